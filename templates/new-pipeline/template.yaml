@@ -24,6 +24,8 @@ spec:
           type: string
           minLength: 1
           maxLength: 80
+          pattern: '\S'
+          errorMessage: { pattern: Enter a title that has more than spaces. }
         description:
           title: Description
           description: Say in one sentence what the agent does.
@@ -48,6 +50,7 @@ spec:
           type: string
           pattern: *label
           ui:field: AgentWorkloadEnvironmentPicker
+        draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
     - title: Describe the agent
       description: >-
         The steps exchange files in the folder `$AGENT_DIR`. The cluster of `npm start` ignores images: there, write the full path of your program on this machine.
@@ -179,6 +182,7 @@ spec:
                         title: The default is yes
                         type: boolean
                         default: false
+        draft: *draft
     - title: Who decides
       required: [mode, approvers, requiredApprovals, delivery]
       properties:
@@ -228,6 +232,7 @@ spec:
             pipelineField: name
             ignoredFields: [delivery, repoUrl]
           ui:backstage: { review: { show: false } }
+        draft: *draft
       dependencies:
         delivery:
           oneOf:

@@ -18,6 +18,8 @@ spec:
           type: string
           minLength: 1
           maxLength: 100
+          pattern: '\S'
+          errorMessage: { pattern: Enter a title that has more than spaces. }
           ui:autofocus: true
         description:
           title: Description
@@ -40,14 +42,15 @@ spec:
             catalogFilter:
               kind: System
         approvers:
-          title: Who decides at the gate
-          description: Choose a group. Pipelines and workloads can only make the rules stricter.
+          title: Who decides if the policy asks for people
+          description: Choose a group. In the first pipeline, the policy approves alone what is safe and certain. A launch can only make the rules stricter.
           type: string
           default: group:default/approvers
           ui:field: AgentWorkloadEntityPicker
           ui:options:
             catalogFilter:
               kind: Group
+        draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
     - title: Namespace and limits
       required: [cluster, namespace]
       properties:
@@ -95,6 +98,7 @@ spec:
           default: 20Gi
           pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
           errorMessage: *sizeProblem
+        draft: *draft
     - title: Services
       description: Runs need these services. You can share those of the platform, use your own, or install new ones in the namespace.
       required: [s3, postgres, browserless, litellm]
@@ -202,6 +206,7 @@ spec:
             title: Address range
             pattern: '^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$'
             errorMessage: { pattern: 'Enter a range, e.g. 10.1.2.0/24, or 10.1.2.3/32 for one address.' }
+        draft: *draft
       dependencies:
         s3:
           oneOf:
@@ -331,6 +336,10 @@ spec:
             - Only open a pull request. Your GitOps tool applies the environment.
             - Only show the manifests. You apply them with kubectl.
           ui:widget: radio
+        draft: *draft
+      # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
+      patternProperties:
+        '^(s3|postgres|browserless|litellm|upstream|model|repo|remove)[A-Z]': { ui:backstage: { review: { show: false } } }
       dependencies:
         basis:
           oneOf:
@@ -382,14 +391,14 @@ spec:
           external: ${{ parameters.delivery == "repository" or parameters.delivery == "pullRequest" }}
           bucket: ${{ parameters.bucket or (parameters.namespace + "-artifacts") }}
           s3Endpoint: ${{ parameters.s3Endpoint }}
-          s3Region: ${{ parameters.s3Region }}
+          s3Region: ${{ parameters.s3Region if parameters.s3 == "bring" else "" }}
           s3Server: ${{ "versitygw" if parameters.s3 == "versitygw" else "" }}
           postgresDsn: ${{ parameters.postgresDsn }}
           browserlessUrl: ${{ parameters.browserlessUrl }}
           litellmUrl: ${{ parameters.litellmUrl }}
-          modelName: ${{ parameters.modelName }}
+          modelName: ${{ parameters.modelName if parameters.litellm != "shared" else "" }}
           litellmModels:
-            - name: ${{ parameters.modelName or "agent-vision" }}
+            - name: ${{ parameters.litellm != "shared" and parameters.modelName or "agent-vision" }}
               model: ${{ parameters.upstreamModel }}
               apiBase: ${{ parameters.upstreamUrl }}
           installOpa: ${{ parameters.opa == "install" }}
@@ -397,7 +406,7 @@ spec:
           proxyUrl: ${{ parameters.proxyUrl }}
           noProxy: ${{ parameters.noProxy }}
           serviceCidrs: ${{ parameters.serviceCidrs }}
-          serviceNamespaces: ${{ (parameters.s3Namespaces or []).concat(parameters.postgresNamespaces or [], parameters.browserlessNamespaces or [], parameters.litellmNamespaces or []) }}
+          serviceNamespaces: ${{ (parameters.s3 == "bring" and parameters.s3Namespaces or []).concat(parameters.postgres == "bring" and parameters.postgresNamespaces or [], parameters.browserless == "bring" and parameters.browserlessNamespaces or [], parameters.litellm == "bring" and parameters.litellmNamespaces or []) }}
           secrets:
             s3: ${{ parameters.s3Secret if parameters.s3 == "bring" else "" }}
             postgres: ${{ parameters.postgresSecret if parameters.postgres == "bring" else "" }}
@@ -468,18 +477,18 @@ spec:
         description: ${{ parameters.description or parameters.title }}
   output:
     links:
-      - title: Launch a first workload
-        icon: dashboard
-        if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
-        url: /agent-workloads/launch?pipeline=${{ parameters.cluster }}%2F${{ parameters.namespace }}%2FWorkflowTemplate%2Fvisual-analysis-template
-      - title: Workloads of the environment
-        icon: dashboard
-        if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
-        url: /agent-workloads?cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}
       - title: The environment in the catalog
         icon: catalog
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
         url: /catalog/default/resource/${{ steps.values.output.values.environmentEntity }}
+      - title: Workloads of the environment
+        icon: dashboard
+        if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
+        url: /agent-workloads?cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}
+      - title: Launch a first workload
+        icon: dashboard
+        if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
+        url: /agent-workloads/launch?pipeline=${{ parameters.cluster }}%2F${{ parameters.namespace }}%2FWorkflowTemplate%2Fvisual-analysis-template
       - title: The pipeline in the catalog
         icon: catalog
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}

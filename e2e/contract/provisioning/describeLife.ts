@@ -259,6 +259,16 @@ export function describeLife(
       await untilSaid();
     });
 
+    it.skipIf(enforces)(
+      'says at once that it starts no services (only in the embedded cluster)',
+      async () => {
+        await expect(forms.submit({ opa: 'install' }, true)).rejects.toThrow(
+          'the embedded cluster starts no services',
+        );
+        await forms.submit({ opa: 'portal' }, true);
+      },
+    );
+
     it.skipIf(!enforces)(
       'says how to change a quota without room (only where quotas are enforced)',
       async () => {

@@ -29,7 +29,7 @@ import type { Clusters } from './inventory/Clusters';
 import { InventoryEvents } from './inventory/InventoryEvents';
 import { AuthorizedLogs } from './logs/AuthorizedLogs';
 import type { Cluster } from './openCluster';
-import { RemovalNotices } from './notifications/RemovalNotices';
+import { EnvironmentNotices } from './notifications/EnvironmentNotices';
 import { createPermissions } from './permissions';
 import { rememberReads } from './permissions/rememberReads';
 import type { WorkloadRef } from './permissions/resource';
@@ -147,7 +147,7 @@ export function createApi(options: ApiOptions): Api {
     launcher: new Launcher({ ...basis, accounts: places.clusters }),
     provisioning: new AuthorizedProvisioning({
       ...places,
-      removalNotices: new RemovalNotices(basis),
+      notices: new EnvironmentNotices(basis),
     }),
     environments: new AuthorizedEnvironments(places),
   };

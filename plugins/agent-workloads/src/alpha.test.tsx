@@ -55,6 +55,7 @@ describe('the plugin in the new frontend system', () => {
     expect(names.sort()).toEqual([
       'AgentWorkloadChanges',
       'AgentWorkloadClusterPicker',
+      'AgentWorkloadDraft',
       'AgentWorkloadEntityPicker',
       'AgentWorkloadEnvironmentPicker',
       'AgentWorkloadNamedList',

@@ -7,6 +7,7 @@ import {
 import {
   changes,
   clusterPicker,
+  draft,
   entityPicker,
   environmentPicker,
   namedList,
@@ -53,3 +54,5 @@ export const AgentWorkloadPipelineName = provide(pipelineName);
 export const AgentWorkloadNamedList = provide(namedList);
 /** Form field that says what ends with an environment, and asks for its name. @public */
 export const AgentWorkloadRemoval = provide(removal);
+/** Form field that shows nothing, and keeps the answers of its form during a reload. @public */
+export const AgentWorkloadDraft = provide(draft);

@@ -339,7 +339,9 @@ describe('templates/pipeline-environment', () => {
       (page: JsonObject) => page['ui:order'],
     );
     const fields: Array<[string, { title: string }]> = [
-      ...Object.entries<{ title: string }>(services.properties),
+      ...Object.entries<{ title: string }>(services.properties).filter(
+        ([name]) => name !== 'draft',
+      ),
       ...Object.values<{ oneOf: JsonObject[] }>(services.dependencies)
         .flatMap(({ oneOf }) => oneOf)
         .flatMap(({ properties }) =>
@@ -437,6 +439,14 @@ describe('an environment that exists', () => {
       expect(await valuesOf(again as JsonObject)).toEqual(values);
     },
   );
+
+  it('forgets the answers to a choice that people took back', async () => {
+    const { form } = await formOf('taken-back', BROUGHT);
+    const fresh = await valuesOf({ ...ANSWERS, bucket: 'mine' });
+    present = { form };
+    const answers = { ...form.answers, ...ANSWERS, basis: form.basis };
+    expect(await valuesOf(answers as JsonObject)).toEqual(fresh);
+  });
 
   it('keeps what the form does not show', async () => {
     const { form } = await formOf('beside', ANSWERS);

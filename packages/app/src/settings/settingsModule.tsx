@@ -11,6 +11,7 @@ const TOPICS = {
   'gate-reminder': 'Little time is left to decide',
   'gate-result': 'The decision about your run',
   'run-result': 'The end of your run',
+  'environment-given': 'A new environment for your team',
   'environment-removed': 'The removal of an environment with your runs',
 };
 

@@ -37,6 +37,7 @@ export const TOPICS = {
   reminder: 'gate-reminder',
   gateResult: 'gate-result',
   runResult: 'run-result',
+  environment: 'environment-given',
   removal: 'environment-removed',
 };
 

@@ -17,7 +17,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRecord } from '../domain/run/nodeShape';
 import { clusterNamed } from '../inventory/Clusters';
-import type { RemovalNotices } from '../notifications/RemovalNotices';
+import type { EnvironmentNotices } from '../notifications/EnvironmentNotices';
 import {
   assertIn,
   type NamespacePermission,
@@ -30,6 +30,7 @@ import type { SharedValues } from './environmentForm';
 import type { EnvironmentRemover } from './EnvironmentRemover';
 import { managerOf, PLATFORM_MANAGER } from './objectNames';
 import { keyOf, onlyPipelines } from './manifests';
+import { newOwners } from './newOwners';
 import { runPrepareJob } from './prepareJob';
 import type { Provisioner } from './Provisioner';
 import { judgedOrThrow } from './refusal';
@@ -51,7 +52,7 @@ export interface ClusterProvisioning {
 type ProvisionedClusters = ReadonlyMap<
   string,
   {
-    store: Pick<ClusterStore, 'schedules'>;
+    store: Pick<ClusterStore, 'schedules' | 'environments'>;
     provisioning?: ClusterProvisioning;
   }
 >;
@@ -69,14 +70,14 @@ interface ByPerson {
 export class AuthorizedProvisioning {
   readonly #clusters: ProvisionedClusters;
   readonly #permissions: NamespacePermissions;
-  readonly #removalNotices: Pick<RemovalNotices, 'send'>;
+  readonly #notices: Pick<EnvironmentNotices, 'given' | 'removed'>;
 
   constructor(options: {
     clusters: ProvisionedClusters;
     namespacePermissions: NamespacePermissions;
-    removalNotices: Pick<RemovalNotices, 'send'>;
+    notices: Pick<EnvironmentNotices, 'given' | 'removed'>;
   }) {
-    this.#removalNotices = options.removalNotices;
+    this.#notices = options.notices;
     this.#clusters = options.clusters;
     this.#permissions = options.namespacePermissions;
   }
@@ -101,7 +102,16 @@ export class AuthorizedProvisioning {
     by: ByPerson,
   ): Promise<ManifestResult> {
     const author = await this.#authorOf(cluster, placesOf(request), by);
-    return this.#in(cluster).provisioner.apply(request, author);
+    const { environments } = clusterNamed(this.#clusters, cluster).store;
+    const given = newOwners(request, at => environments.get(at)?.metadata);
+    const result = await this.#in(cluster).provisioner.apply(request, author);
+    if (result.complete)
+      for (const environment of given)
+        await this.#notices.given(
+          { cluster, ...environment },
+          by.credentials.principal.userEntityRef,
+        );
+    return result;
   }
 
   async status(
@@ -133,7 +143,7 @@ export class AuthorizedProvisioning {
     const removal = await this.#in(ref.cluster).remover.remove(ref.namespace, {
       dryRun,
       by,
-      tell: person => this.#removalNotices.send(ref, person),
+      tell: person => this.#notices.removed(ref, person),
     });
     if (removal.state !== 'Planned') return removal;
     // The provisioner's account may not see schedules.

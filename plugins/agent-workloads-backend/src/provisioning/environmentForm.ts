@@ -74,7 +74,7 @@ export function environmentForm(
 ): TemplateForm {
   const found = environmentValues(objects);
   const answers = { ...place, ...answersOf(found, shared, place.namespace) };
-  const values = valuesBeside(found, shared);
+  const values = valuesBeside(found, shared, answers);
   return {
     template: 'template:default/pipeline-environment',
     answers,
@@ -169,7 +169,14 @@ function answersOf(
 }
 
 /** What the form does not show, and the template keeps. */
-function valuesBeside(values: FoundValues, shared: SharedValues) {
+function valuesBeside(
+  values: FoundValues,
+  shared: SharedValues,
+  answers: JsonObject,
+) {
+  const showsNamespaces = SERVICES.some(
+    ({ name }) => answers[name] === 'bring',
+  );
   const isOwn = ([name, image]: [string, string]) =>
     !Object.entries(ENVIRONMENT_IMAGES).some(
       ([known, preset]) =>
@@ -191,7 +198,9 @@ function valuesBeside(values: FoundValues, shared: SharedValues) {
         return isOwn ? [[name, source]] : [];
       }),
     ),
-    serviceNamespaces: notShared(values, shared, 'serviceNamespaces'),
+    serviceNamespaces: showsNamespaces
+      ? undefined
+      : notShared(values, shared, 'serviceNamespaces'),
     apiServerCidrs: notShared(values, shared, 'apiServerCidrs'),
     portalNamespace: values.portalNamespace,
     storageClass: values.storageClass,

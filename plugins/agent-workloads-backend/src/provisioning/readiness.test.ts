@@ -19,6 +19,12 @@ it.each<[string, Readiness, Readiness['state'], RegExp?]>([
     'Waiting',
     /being deleted/,
   ],
+  [
+    'a StatefulSet whose controller has given up',
+    at('StatefulSet', condition('Stalled', 'True', { message: 'no pods' })),
+    'Failed',
+    /no pods/,
+  ],
   ['a Namespace', at('Namespace', { phase: 'Active' }), 'Ready'],
   [
     'a Namespace that goes',

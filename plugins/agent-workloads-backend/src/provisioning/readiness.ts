@@ -30,6 +30,10 @@ const KINDS: Record<string, ((object: StoredObject) => Readiness) | undefined> =
 export function readinessOf(object: StoredObject | undefined): Readiness {
   if (!object) return { state: 'Missing', message: 'does not exist' };
   if (object.metadata.deletionTimestamp) return waiting('is being deleted');
+  // With this condition of kstatus, a controller says that waiting does not help.
+  const stalled = conditionOf(object.status ?? {}, 'Stalled', 'True');
+  if (stalled && isObserved(object))
+    return failed(stalled.message ?? 'its controller has given up');
   return KINDS[object.kind]?.(object) ?? READY;
 }
 

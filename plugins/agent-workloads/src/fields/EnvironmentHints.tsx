@@ -31,6 +31,9 @@ export const EnvironmentHints = (props: {
           {message}
         </Alert>
       ))}
+      {answers.s3 === 'install' && before.s3 !== 'install' && (
+        <Alert severity="warning">{t('fields.changes.minio')}</Alert>
+      )}
       {commands.length > 0 && (
         <Alert severity="info">
           {t('fields.changes.secrets')}

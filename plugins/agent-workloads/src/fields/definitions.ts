@@ -1,6 +1,7 @@
 import { makeFieldSchema } from '@backstage/plugin-scaffolder-react';
 import { ChangesField } from './ChangesField';
 import { ClusterPicker } from './ClusterPicker';
+import { DraftField } from './DraftField';
 import { EntityField } from './EntityField';
 import { EnvironmentPicker } from './EnvironmentPicker';
 import type { FormPlace } from './fieldProps';
@@ -153,4 +154,9 @@ export const removal = {
     output: z => z.string(),
     uiOptions: sources('cluster', 'namespace'),
   }),
+};
+export const draft = {
+  name: 'AgentWorkloadDraft',
+  component: DraftField,
+  schema: makeFieldSchema({ output: z => z.null() }),
 };

@@ -30,4 +30,5 @@ export const formFields = [
   extension('pipeline-name', 'pipelineName'),
   extension('named-list', 'namedList'),
   extension('removal', 'removal'),
+  extension('draft', 'draft'),
 ];

@@ -67,6 +67,8 @@ export const fieldMessages = {
       'The form can’t show these parts, and would replace them: {{parts}}',
     managed:
       '{{managers}} owns this, so the portal does not change it. Choose “Only open a pull request”, or copy the new text from the result.',
+    minio:
+      'MinIO gets no security fixes any more. Go back, and choose another object store.',
     secrets:
       'The portal does not create these Secrets. Create them as soon as the namespace exists:',
     waiting: 'These runs wait for a decision: {{names}}.',

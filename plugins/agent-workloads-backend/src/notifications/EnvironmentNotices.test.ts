@@ -80,3 +80,46 @@ it('tells each person once what they lose with an environment', async () => {
   expect((await remove()).status).toBe(200);
   await api.stop();
 });
+
+it('tells a team that it gets an environment, and not of each change', async () => {
+  const api = await startApi({
+    history: new InMemoryHistory(),
+    provisioning: {
+      provisioner: { apply: async () => ({ complete: true, objects: [] }) },
+      namespaces: ['demo'],
+    } as never,
+  });
+  const ownedBy = (owner: string) => {
+    const environment = anEnvironment();
+    const annotations = {
+      [ANNOTATIONS.title]: 'Market research',
+      [ANNOTATIONS.owner]: owner,
+    };
+    return {
+      ...environment,
+      metadata: { ...environment.metadata, annotations },
+    };
+  };
+  const apply = (owner: string) =>
+    request(api.server)
+      .post('/api/agent-workloads/clusters/embedded/manifests/apply')
+      .set('Authorization', as('grace'))
+      .send({ manifests: [ownedBy(owner)] })
+      .expect(200);
+  api.store.put(ownedBy('group:default/risk'));
+  await apply('group:default/risk');
+  expect(api.notifications.send).not.toHaveBeenCalled();
+  await apply('group:default/sales');
+  expect(api.notifications.send.mock.calls).toMatchObject([
+    [
+      {
+        recipients: {
+          entityRef: 'group:default/sales',
+          excludeEntityRef: 'user:default/grace',
+        },
+        payload: { title: 'grace gave sales the environment Market research' },
+      },
+    ],
+  ]);
+  await api.stop();
+});

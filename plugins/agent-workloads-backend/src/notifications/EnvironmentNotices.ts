@@ -44,26 +44,57 @@ const ENDINGS = {
 
 const MAX_NAMES = 200;
 
-/** Tells people what they lose with an environment. */
-export class RemovalNotices {
+/** Tells people that they get an environment, and what they lose with one. Nothing fails because of a notification. */
+export class EnvironmentNotices {
   readonly #options: Options;
 
   constructor(options: Options) {
     this.#options = options;
   }
 
-  /** If repeated, Backstage replaces the notifications because of their scope. A removal does not wait for them. */
-  async send(ref: NamespaceRef, by: string): Promise<void> {
+  /** Tells the owner of a new environment, and the new owner of an old one. */
+  async given(
+    environment: NamespaceRef & { title: string; owner: string },
+    by: string,
+  ): Promise<void> {
+    const { members, notifications } = this.#options;
+    const { cluster, namespace, title, owner } = environment;
+    await this.#orWarn({ cluster, namespace }, async () => {
+      const nameOf = await members.namesOf([by, owner]);
+      const query = new URLSearchParams({ cluster, namespace });
+      await notifications.send({
+        recipients: { type: 'entity', entityRef: owner, excludeEntityRef: by },
+        payload: {
+          scope: scopeOf('environment', cluster, namespace),
+          topic: TOPICS.environment,
+          link: `/agent-workloads?${query}`,
+          title: plainText(
+            `${nameOf(by)} gave ${nameOf(owner)} the environment ${title}`,
+          ),
+          description: plainText(
+            `Its workloads run in the namespace ${namespace} of the cluster ${cluster}.`,
+          ),
+        },
+      });
+    });
+  }
+
+  /** If repeated, Backstage replaces the notifications because of their scope. */
+  async removed(ref: NamespaceRef, by: string): Promise<void> {
     const store = clusterNamed(this.#options.clusters, ref.cluster);
     if (!store.workloads.synced)
       throw new ServiceUnavailableError(
         `The cluster "${ref.cluster}" has not answered the portal yet, so the portal does not know whom the removal concerns. Try again in a moment`,
       );
+    await this.#orWarn(ref, () => this.#sendRemoval(store, ref, by));
+  }
+
+  async #orWarn(ref: NamespaceRef, send: () => Promise<void>): Promise<void> {
     try {
-      await this.#send(store, ref, by);
+      await send();
     } catch (error) {
       this.#options.logger.warn(
-        `People were not told that an environment is removed. ${stringifyError(
+        `People were not told what happened to their environment. ${stringifyError(
           error,
         )}`,
         { ...ref },
@@ -71,7 +102,7 @@ export class RemovalNotices {
     }
   }
 
-  async #send(
+  async #sendRemoval(
     store: ClusterStore,
     { cluster, namespace }: NamespaceRef,
     by: string,
