@@ -7,7 +7,7 @@ const { spawn } = require('node:child_process');
 const fs = require('node:fs');
 const { join } = require('node:path');
 const { createInterface } = require('node:readline');
-const { embeddedEnv } = require('./lib/product');
+const { NO_BROWSER, embeddedEnv } = require('./lib/product');
 const { inRoot, readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
 const { prepareCluster } = require('./lib/toolchain');
@@ -53,7 +53,8 @@ async function main() {
   // The cluster prints one line, when it is ready.
   for await (const line of createInterface({ input: cluster.stdout })) {
     const file = join(dataDir, 'backstage.yaml');
-    const values = embeddedEnv({}, settings, JSON.parse(line));
+    const ready = JSON.parse(line);
+    const values = embeddedEnv({}, settings, ready);
     const config = portalConfig({
       ...values,
       AGENT_WORKLOADS_DATA_DIR: dataDir,
@@ -62,6 +63,7 @@ async function main() {
     console.log(
       `\n${config}\nA Backstage on this machine uses this cluster with the config above. It is in ${file}.`,
     );
+    if (!ready.endpoints.chrome) console.log(NO_BROWSER);
   }
 }
 

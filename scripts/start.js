@@ -12,7 +12,7 @@ const {
   startAgainst,
 } = require('./lib/ownCluster');
 const { killRecorded, removeStarter } = require('./lib/processes');
-const { claimPlace, startProduct } = require('./lib/product');
+const { NO_BROWSER, claimPlace, startProduct } = require('./lib/product');
 const { bold, dim, red, seconds } = require('./lib/progress');
 const { inRoot, readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
@@ -50,7 +50,10 @@ const since = Date.now();
 /** Starts the whole product. `print` shows where it runs. */
 async function startEmbedded(context) {
   const product = await startProduct(context);
-  const print = () => printReady(context.settings, product.workload, since);
+  const print = () => {
+    printReady(context.settings, product.workload, since);
+    if (!product.cluster.endpoints.chrome) console.log(bold(NO_BROWSER));
+  };
   return { stop: product.stop, print };
 }
 

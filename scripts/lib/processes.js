@@ -3,46 +3,7 @@
 const fs = require('node:fs');
 const { join } = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
-
-/** Identifies this boot of the machine, because start times count from the boot. */
-function bootId() {
-  try {
-    return fs.readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-  } catch {
-    return '';
-  }
-}
-
-/**
- * Start time in clock ticks since boot. It shows whether the pid now belongs to another process.
- * @param {number} pid
- * @returns {string | undefined}
- */
-function startTimeOf(pid) {
-  try {
-    const stat = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    return fields[0] === 'Z' ? undefined : fields[19];
-  } catch {
-    return undefined;
-  }
-}
-
-/**
- * Identifies a process, also if another one gets its pid later.
- * @typedef {{ pid: number, startTime: string, boot: string }} ProcessIdentity
- */
-
-/**
- * @param {number} pid
- * @returns {ProcessIdentity | undefined} Undefined if the process has ended.
- */
-function identify(pid) {
-  const startTime = startTimeOf(pid);
-  return startTime === undefined
-    ? undefined
-    : { pid, startTime, boot: bootId() };
-}
+const { identify, isAlive } = require('./processIdentity');
 
 /**
  * Records a process, so that somebody can end it if this program is killed.
@@ -71,13 +32,6 @@ function readRecord(file) {
     return undefined;
   }
 }
-
-/**
- * A group without its leader does not count, because its id may belong to another process now.
- * @param {ProcessIdentity} process
- */
-const isAlive = ({ pid, startTime, boot }) =>
-  startTimeOf(pid) === startTime && bootId() === boot;
 
 /**
  * Returns the recorded process if it still runs. Ignores unreadable records.
@@ -175,13 +129,10 @@ module.exports = {
   assertNoOtherStarter,
   endRecorded,
   endLeftovers,
-  identify,
-  isAlive,
   killGroup,
   killRecorded,
   recordStarter,
   removeRecord,
   removeStarter,
-  startTimeOf,
   writeRecord,
 };

@@ -23,8 +23,11 @@ const EXAMPLES = [
   'examples/approvals/pipeline.yaml',
   'examples/refund-agent/pipeline.yaml',
   'examples/refund-agent/workload.yaml',
-  'examples/workloads/competitor-analysis.yaml',
 ];
+/** It needs a browser. */
+const WEB_EXAMPLE = 'examples/workloads/competitor-analysis.yaml';
+const NO_BROWSER =
+  'The web analysis is off, because this machine has no Chrome or Chromium. Install one, or set CHROME_PATH, and start again.';
 const PLURALS = {
   AgentWorkload: 'agentworkloads',
   WorkflowTemplate: 'workflowtemplates',
@@ -160,7 +163,11 @@ async function launchExamples(cluster, { namespace }) {
   const { parse } = require('yaml'); // installed only after this file loads
   const shop = new URL(cluster.endpoints.shop).host;
   // The example uses the default port of the sample shop.
-  const examples = EXAMPLES.map(file =>
+  const files = [
+    ...EXAMPLES,
+    ...(cluster.endpoints.chrome ? [WEB_EXAMPLE] : []),
+  ];
+  const examples = files.map(file =>
     parse(readExample(file).replaceAll('127.0.0.1:21006', shop)),
   );
   let name;
@@ -262,6 +269,7 @@ const startProduct = ({ tools, settings, example = true, ...options }) =>
   });
 
 module.exports = {
+  NO_BROWSER,
   answers,
   claimPlace,
   embeddedEnv,

@@ -77,17 +77,15 @@ const ownSettings = (name, { settings, base }) =>
   });
 
 function chromeProgram() {
-  const folder = inRoot('node_modules/.cache/agent-workloads');
-  const found = fs
-    .readdirSync(folder)
-    .map(name => join(folder, name, 'chrome.sh'))
-    .find(file => fs.existsSync(file));
-  if (!found) throw new Error(`No browser is unpacked in ${folder}.`);
-  return found;
+  // Packages are installed only after this file loads.
+  const { require: requireTypeScript } = require('tsx/cjs/api');
+  const file = inRoot('packages/dev-cluster/src/services/chrome/findChrome.ts');
+  return requireTypeScript(file, __filename).requireChrome();
 }
 
 /** Tests the whole product in Chrome. `npm run screenshots` needs only the pages. */
 async function browser(context) {
+  const chrome = await chromeProgram();
   const settings = ownSettings('browser', context);
   fs.rmSync(settings.dataDir, { recursive: true, force: true });
   await claimPlace(settings);
@@ -113,7 +111,7 @@ async function browser(context) {
           {
             PLAYWRIGHT_JSON_OUTPUT_NAME: report,
             PORTAL_URL: `http://localhost:${settings.portalPort}`,
-            CHROME_PATH: chromeProgram(),
+            CHROME_PATH: chrome,
             SHOP_URL: product.cluster.endpoints.shop,
             KUBECONFIG: settings.kubeconfig,
           },

@@ -4,12 +4,8 @@ const fs = require('node:fs');
 const { homedir } = require('node:os');
 const { join } = require('node:path');
 const { run } = require('./commands');
-const {
-  aliveRecord,
-  removeRecord,
-  startTimeOf,
-  writeRecord,
-} = require('./processes');
+const { aliveRecord, removeRecord, writeRecord } = require('./processes');
+const { identify } = require('./processIdentity');
 const { step } = require('./progress');
 const { inRoot } = require('./settings');
 
@@ -42,7 +38,7 @@ function isRunning() {
         .readFileSync(join(folder, name), 'utf8')
         .trim()
         .split(' ');
-      return startTimeOf(pid) === started;
+      return identify(pid)?.startTime === started;
     });
 }
 

@@ -5,8 +5,13 @@ const { once } = require('node:events');
 const fs = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
-const { afterEach, beforeEach, test } = require('node:test');
-const { endLeftovers, killRecorded, writeRecord } = require('../lib/processes');
+const { afterEach, beforeEach, describe, test } = require('node:test');
+const {
+  assertNoOtherStarter,
+  endLeftovers,
+  killRecorded,
+  writeRecord,
+} = require('../lib/processes');
 
 let pidsDir;
 let file;
@@ -37,48 +42,82 @@ const changeRecord = change =>
     JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), ...change }),
   );
 
-test('ends what was recorded, and forgets it', async () => {
-  const child = await start();
-  writeRecord(file, child.pid, true);
-  const ended = once(child, 'exit');
-  assert.deepEqual(await endLeftovers({ pidsDir }), ['portal']);
-  assert.equal((await ended)[1], 'SIGTERM');
-  assert.deepEqual(fs.readdirSync(pidsDir), []);
-});
+[
+  ['in the way of this system', ''],
+  ['in the way of all systems', '1'],
+].forEach(([way, portable]) =>
+  describe(way, () => {
+    beforeEach(() => {
+      process.env.AGENT_WORKLOADS_PORTABLE = portable;
+    });
 
-const OTHERS = [
-  ['another start time', { startTime: '1' }],
-  ['a start time from before the machine was started', { boot: 'another' }],
-];
-OTHERS.forEach(([what, change]) =>
-  test(`a record with ${what} ends nothing`, async () => {
-    const child = await start();
-    writeRecord(file, child.pid, true);
-    changeRecord(change);
-    const ended = once(child, 'exit');
-    killRecorded({ pidsDir });
-    assert.deepEqual(await endLeftovers({ pidsDir }), []);
-    child.kill('SIGTERM');
-    assert.equal((await ended)[1], 'SIGTERM');
-  }),
-);
+    test('a second start finds the first one, in any time zone', async () => {
+      const child = await start();
+      writeRecord(join(pidsDir, 'starter.json'), child.pid, false);
+      process.env.TZ = portable ? 'Asia/Tokyo' : 'Europe/Lisbon';
+      assert.throws(
+        () => assertNoOtherStarter({ pidsDir }),
+        /is running already/,
+      );
+      child.kill('SIGKILL');
+      await once(child, 'exit');
+      assertNoOtherStarter({ pidsDir });
+    });
 
-test('a group that has lost its leader may be of somebody else, and is left alone', async () => {
-  const leader = await start(`
+    test('ends what was recorded, and forgets it', async () => {
+      const child = await start();
+      writeRecord(file, child.pid, true);
+      const ended = once(child, 'exit');
+      assert.deepEqual(await endLeftovers({ pidsDir }), ['portal']);
+      assert.equal((await ended)[1], 'SIGTERM');
+      assert.deepEqual(fs.readdirSync(pidsDir), []);
+    });
+
+    const OTHERS = [
+      ['another start time', { startTime: '1' }],
+      ['a start time from before the machine was started', { boot: 'another' }],
+    ];
+    OTHERS.forEach(([what, change]) =>
+      test(`a record with ${what} ends nothing`, async () => {
+        const child = await start();
+        writeRecord(file, child.pid, true);
+        changeRecord(change);
+        const ended = once(child, 'exit');
+        killRecorded({ pidsDir });
+        assert.deepEqual(await endLeftovers({ pidsDir }), []);
+        child.kill('SIGTERM');
+        assert.equal((await ended)[1], 'SIGTERM');
+      }),
+    );
+
+    test('a group that has lost its leader may be of somebody else, and is left alone', async () => {
+      const leader = await start(`
     const { spawn } = require('node:child_process');
     const child = spawn('sleep', ['60'], { stdio: 'ignore' });
     console.log(child.pid);
     setInterval(() => {}, 1000)`);
-  const member = Number(await once(leader.stdout, 'data'));
-  writeRecord(file, leader.pid, true);
-  const ended = once(leader, 'exit');
-  leader.kill('SIGKILL');
-  await ended;
-  try {
-    killRecorded({ pidsDir });
-    assert.deepEqual(await endLeftovers({ pidsDir }), []);
-    process.kill(member, 0);
-  } finally {
-    process.kill(member, 'SIGKILL');
-  }
+      const member = Number(await once(leader.stdout, 'data'));
+      writeRecord(file, leader.pid, true);
+      const ended = once(leader, 'exit');
+      leader.kill('SIGKILL');
+      await ended;
+      try {
+        killRecorded({ pidsDir });
+        assert.deepEqual(await endLeftovers({ pidsDir }), []);
+        process.kill(member, 0);
+      } finally {
+        process.kill(member, 'SIGKILL');
+      }
+    });
+  }),
+);
+
+test('a process about which the system says nothing does not count as ended', async t => {
+  process.env.AGENT_WORKLOADS_PORTABLE = '1';
+  writeRecord(file, (await start()).pid, true);
+  const { PATH } = process.env;
+  t.after(() => Object.assign(process.env, { PATH }));
+  process.env.PATH = pidsDir;
+  await assert.rejects(endLeftovers({ pidsDir }), /`ps` does not say if/);
+  assert.deepEqual(fs.readdirSync(pidsDir), ['portal.json']);
 });

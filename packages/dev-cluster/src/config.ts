@@ -1,7 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { inRoot } from '../../../scripts/lib/settings';
-
 export interface Ports {
   kubernetes: number;
   s3: number;
@@ -20,18 +16,6 @@ export function portsFrom(base: number): Ports {
     model: base + 5,
     shop: base + 6,
   };
-}
-
-/** Folder of the unpacked browser. All programs of this clone share it. */
-export function chromeCacheDir(): string {
-  const manifest = join(
-    dirname(require.resolve('@sparticuz/chromium')),
-    '../../package.json',
-  );
-  const { version }: { version: string } = JSON.parse(
-    readFileSync(manifest, 'utf8'),
-  );
-  return inRoot('node_modules/.cache/agent-workloads', `chromium-${version}`);
 }
 
 export const EMBEDDED = {

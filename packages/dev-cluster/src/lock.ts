@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { aliveRecord, identify } from '../../../scripts/lib/processes';
+import { aliveRecord } from '../../../scripts/lib/processes';
+import { identify } from '../../../scripts/lib/processIdentity';
 
 /**
  * Locks a data folder, so that only one process uses it. Returns the function that unlocks it.

@@ -1,8 +1,9 @@
 import { join } from 'node:path';
 import { inRoot } from '../../../scripts/lib/settings';
-import { EMBEDDED, chromeCacheDir, type Ports } from './config';
+import { EMBEDDED, type Ports } from './config';
 import type { EnvironmentSecrets } from './environment';
 import type { LogFiles } from './logs';
+import { findChrome } from './services/chrome/findChrome';
 import { startChrome } from './services/chrome/startChrome';
 import { startModel } from './services/model/startModel';
 import { startPostgres } from './services/postgres/startPostgres';
@@ -29,7 +30,8 @@ export interface ServiceContext {
   onFatal(reason: string): void;
 }
 
-type Starter = (context: ServiceContext) => Promise<Service>;
+/** Undefined if this machine lacks a program that only some pipelines need. */
+type Starter = (context: ServiceContext) => Promise<Service | undefined>;
 
 const STARTERS: Record<ServiceName, Starter> = {
   async postgres({ dataDir, ports, secrets, logs, onFatal }) {
@@ -61,14 +63,17 @@ const STARTERS: Record<ServiceName, Starter> = {
       buckets: [EMBEDDED.bucket],
       log: logs.open('s3'),
     }),
-  chrome: ({ dataDir, ports, logs }) =>
-    startChrome({
+  async chrome({ dataDir, ports, logs }) {
+    const program = await findChrome();
+    if (!program) return undefined;
+    return startChrome({
+      program,
       port: ports.chrome,
       profileDir: join(dataDir, 'chrome'),
-      cacheDir: chromeCacheDir(),
       recordFile: join(dataDir, 'pids/chrome.json'),
       log: logs.open('chrome'),
-    }),
+    });
+  },
   model: ({ ports }) => startModel({ port: ports.model }),
   shop: ({ ports }) =>
     startShop({
@@ -89,7 +94,8 @@ export async function startServices(
   const failures: Error[] = [];
   for (const result of results) {
     if (result.status === 'rejected') failures.push(result.reason);
-    else started.set(result.value.name, result.value.service);
+    else if (result.value.service)
+      started.set(result.value.name, result.value.service);
   }
   if (failures.length === 0) return started;
   for (const service of started.values()) await service.stop();

@@ -1,26 +1,15 @@
-import { mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { requireChrome } from '@agent-workloads/dev-cluster/src/services/chrome/findChrome';
 import { chromium, expect, type Browser, type Page } from '@playwright/test';
 import { signIn } from '../../../browser/portal';
 import { adminKubeconfig } from './KubeApi';
-import { ROOT } from './portalAccount';
 import { CLUSTER } from './portalSettings';
 import type { WorkloadRef } from './workloads';
 
-const CACHE = join(ROOT, 'node_modules/.cache/agent-workloads');
-
-/** `CHROME_PATH`, or the Chrome of the project's other tests. */
-function chromePath(): string {
-  if (process.env.CHROME_PATH) return process.env.CHROME_PATH;
-  const folder = readdirSync(CACHE).find(name => name.startsWith('chromium-'));
-  if (!folder)
-    throw new Error(`no Chrome in ${CACHE}; set CHROME_PATH, or run npm test`);
-  return join(CACHE, folder, 'chrome.sh');
-}
-
-export function startChrome(): Promise<Browser> {
+export async function startChrome(): Promise<Browser> {
   return chromium.launch({
-    executablePath: chromePath(),
+    executablePath: await requireChrome(),
     args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run'],
   });
 }

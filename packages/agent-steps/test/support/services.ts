@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { requireChrome } from '@agent-workloads/dev-cluster/src/services/chrome/findChrome';
 import { startChrome } from '@agent-workloads/dev-cluster/src/services/chrome/startChrome';
 import { startModel } from '@agent-workloads/dev-cluster/src/services/model/startModel';
 import { startPostgres } from '@agent-workloads/dev-cluster/src/services/postgres/startPostgres';
@@ -42,8 +43,7 @@ export async function openChrome(folder: string) {
   return startChrome({
     port: await freePort(),
     profileDir: join(folder, 'chrome-profile'),
-    // Unpacking costs seconds; the folder is shared by runs.
-    cacheDir: join(tmpdir(), 'agent-steps-chromium'),
+    program: await requireChrome(),
     recordFile: join(folder, 'chrome.json'),
   });
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startChrome } from '../../src/services/chrome/startChrome';
-import { chromeCacheDir } from '../../src/config';
+import { requireChrome } from '../../src/services/chrome/findChrome';
 import type { Service } from '../../src/services/Service';
 import { freePort } from '../ports';
 import { until } from './until';
@@ -18,7 +18,7 @@ beforeAll(async () => {
   chrome = await startChrome({
     port: await freePort(),
     profileDir: join(dir, 'profile'),
-    cacheDir: chromeCacheDir(),
+    program: await requireChrome(),
     recordFile,
   });
 });

@@ -1,9 +1,15 @@
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import {
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { startTimeOf } from '../../../../scripts/lib/processes';
+import { identify } from '../../../../scripts/lib/processIdentity';
 import { inRoot } from '../../../../scripts/lib/settings';
 import { EMBEDDED, portsFrom } from '../../src/config';
 import { startDevCluster, type DevCluster } from '../../src/startDevCluster';
@@ -48,13 +54,14 @@ async function read(url: string) {
 }
 
 /** Runs the program as `npm start` does. */
-function runMain() {
+function runMain(env = {}) {
   child = spawn(
     process.execPath,
     ['--import', 'tsx', inRoot('packages/dev-cluster/src/main.ts')],
     {
       env: {
         ...process.env,
+        ...env,
         AGENT_WORKLOADS_DATA_DIR: dataDir,
         AGENT_WORKLOADS_PORT_BASE: String(base),
       },
@@ -159,16 +166,43 @@ describe('the program', () => {
     const orphans = ['postgres', 'chrome'].map(recordedPid);
     main.process.kill('SIGKILL');
     await main.exited;
-    expect(orphans.map(startTimeOf)).not.toContain(undefined);
+    expect(orphans.map(identify)).not.toContain(undefined);
 
     const next = runMain();
     await until('the next is up', () => next.out().includes('"ready":true'));
     const pids = ['postgres', 'chrome'].map(recordedPid);
-    expect(orphans.map(startTimeOf)).toEqual([undefined, undefined]);
+    expect(orphans.map(identify)).toEqual([undefined, undefined]);
     next.process.kill('SIGINT');
     expect(await next.exited).toBe(0);
-    expect(pids.map(startTimeOf)).toEqual([undefined, undefined]);
+    expect(pids.map(identify)).toEqual([undefined, undefined]);
   });
+
+  it.skipIf(process.platform !== 'linux')(
+    'works in the way of other systems, also without a browser',
+    async () => {
+      symlinkSync('/bin/ps', join(dataDir, 'ps'));
+      const env = {
+        AGENT_WORKLOADS_PORTABLE: '1',
+        PATH: dataDir,
+        CHROME_PATH: '',
+      };
+      const main = runMain(env);
+      await until('it is up', () => main.out().includes('"ready":true'));
+      expect(JSON.parse(main.out()).endpoints).not.toHaveProperty('chrome');
+      const second = runMain(env);
+      expect(await second.exited).toBe(1);
+      expect(second.err()).toContain('used by another embedded cluster');
+      const orphan = recordedPid('postgres');
+      main.process.kill('SIGKILL');
+      await main.exited;
+
+      const next = runMain(env);
+      await until('the next is up', () => next.out().includes('"ready":true'));
+      expect(identify(orphan)).toBeUndefined();
+      next.process.kill('SIGINT');
+      expect(await next.exited).toBe(0);
+    },
+  );
 
   it('stops in order when a signal comes in the middle of starting', async () => {
     const main = runMain();

@@ -1,5 +1,5 @@
 import { spawnSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -80,6 +80,24 @@ describe('startPostgres', () => {
     holder.close();
   });
 
+  it('never opens the data twice, also without a record of the first server', async () => {
+    const [first, second] = [await freePort(), await freePort()];
+    const { exited } = await startPostgres(optionsOn(first));
+    await query(first, 'CREATE TABLE kept AS SELECT 42 AS n');
+    rmSync(join(root, 'postgres.json'));
+    await start(second);
+    expect(await exited).toBe(0);
+    expect(await query(second, 'SELECT n FROM kept')).toEqual([{ n: 42 }]);
+  });
+
+  it('starts although another program has the pid in its lock', async () => {
+    const port = await freePort();
+    await (await startPostgres(optionsOn(port))).stop();
+    writeFileSync(join(root, 'postgres/postmaster.pid'), `${process.pid}\n`);
+    await start(port);
+    expect(await query(port, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
+  });
+
   it('takes over from a server whose parent was killed with -9', async () => {
     const port = await freePort();
     const script = `
@@ -105,10 +123,10 @@ describe('startPostgres', () => {
     await start(port);
     expect(await query(port, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
     const listing = spawnSync('pgrep', [
-      '-fc',
+      '-f',
       '--',
       `-D ${join(root, 'postgres')} `,
     ]);
-    expect(listing.stdout.toString().trim()).toBe('1');
+    expect(listing.stdout.toString()).toMatch(/^\d+\n$/);
   });
 });

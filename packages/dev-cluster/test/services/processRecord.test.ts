@@ -5,7 +5,7 @@ import { killLeftover } from '../../src/argo/pods/processGroup';
 import {
   identify,
   type ProcessIdentity,
-} from '../../../../scripts/lib/processes';
+} from '../../../../scripts/lib/processIdentity';
 
 let child: ChildProcess;
 let identity: ProcessIdentity;

@@ -7,7 +7,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ProcessIdentity } from '../../../../../scripts/lib/processes';
+import type { ProcessIdentity } from '../../../../../scripts/lib/processIdentity';
 import type { PathMap } from './pathMap';
 
 /** The end of a process. It is stored before the status of its pod is written. */

@@ -3,7 +3,7 @@ import {
   identify,
   isAlive,
   type ProcessIdentity,
-} from '../../../../../scripts/lib/processes';
+} from '../../../../../scripts/lib/processIdentity';
 import { notInstalled } from './withoutImages';
 
 export interface Launch {

@@ -1,17 +1,16 @@
 import { mkdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { endRecorded } from '../../../../../scripts/lib/processes';
 import { assertPortFree } from '../listen';
 import { Program } from '../Program';
 import { LOOPBACK, type Log, type Service } from '../Service';
-import { unpackChromium } from './unpackChromium';
 
 export interface ChromeOptions {
+  program: string;
   port: number;
   /** Profile of the browser. It is emptied at every start. */
   profileDir: string;
-  /** Where the unpacked browser is kept between runs. */
-  cacheDir: string;
   /** Records the process, so that it can be ended if this program crashes. */
   recordFile: string;
   log?: Log;
@@ -24,7 +23,7 @@ const LAST_RESTART_MS = 15_000;
 const STEADY_MS = 60_000;
 
 const FLAGS = [
-  '--headless=shell',
+  '--headless',
   // Root and containers cannot use Chrome's sandbox. Only this machine can reach the browser.
   '--no-sandbox',
   '--no-zygote',
@@ -38,10 +37,12 @@ const FLAGS = [
   '--disable-sync',
   '--hide-scrollbars',
   '--mute-audio',
+  // macOS would ask for the password of the keychain.
+  '--use-mock-keychain',
 ];
 
-function launch(program: string, options: ChromeOptions): Program {
-  const { port, profileDir, recordFile, log } = options;
+function launch(options: ChromeOptions): Program {
+  const { program, port, profileDir, recordFile, log } = options;
   rmSync(profileDir, { recursive: true, force: true });
   mkdirSync(profileDir, { recursive: true });
   return new Program({
@@ -57,7 +58,8 @@ function launch(program: string, options: ChromeOptions): Program {
     env: {
       PATH: '/usr/bin:/bin',
       HOME: profileDir,
-      TMPDIR: profileDir,
+      // Chrome makes a socket there, whose path must be short.
+      TMPDIR: tmpdir(),
       LANG: 'en_US.UTF-8',
     },
     recordFile,
@@ -69,12 +71,11 @@ function launch(program: string, options: ChromeOptions): Program {
  * Starts headless Chrome behind the DevTools protocol on loopback and starts it again when it dies.
  */
 export async function startChrome(options: ChromeOptions): Promise<Service> {
-  const { port, cacheDir, profileDir, recordFile, log = () => {} } = options;
+  const { port, profileDir, recordFile, log = () => {} } = options;
   await endRecorded(recordFile);
   await assertPortFree(port, 'Chrome');
-  const program = await unpackChromium(cacheDir);
   const stopping = new AbortController();
-  let browser = launch(program, options);
+  let browser = launch(options);
   try {
     await browser.ready(async () => {
       const signal = AbortSignal.timeout(2000);
@@ -99,7 +100,7 @@ export async function startChrome(options: ChromeOptions): Promise<Service> {
       if (stopping.signal.aborted) return;
       pause = Math.min(pause * 2, LAST_RESTART_MS);
       await browser.stop(STOP_MS);
-      browser = launch(program, options);
+      browser = launch(options);
     }
   };
   const watching = watch();

@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import { cannotStart } from '../Program';
 
 /** A script that starts the browser with its own libraries and fonts. */
-export const LAUNCHER = 'chrome.sh';
+const LAUNCHER = 'chrome.sh';
 
 // The package unpacks to TMPDIR. A separate process has its own TMPDIR.
 const UNPACK =

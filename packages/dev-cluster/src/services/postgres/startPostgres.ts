@@ -9,12 +9,12 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Client } from 'pg';
-import { endRecorded } from '../../../../../scripts/lib/processes';
 import { assertPortFree } from '../listen';
 import { Program, type ProgramOptions } from '../Program';
 import { LOOPBACK, type Log, type Service } from '../Service';
 import { giveTo, postgresAccount, type Account } from './account';
 import { postgresBinaries } from './binaries';
+import { freeDataDir } from './freeDataDir';
 
 export interface PostgresOptions {
   dataDir: string;
@@ -130,10 +130,8 @@ export async function startPostgres(
   const { initdb, postgres } = postgresBinaries();
   for (const program of [initdb, postgres]) chmodSync(program, 0o755);
   mkdirSync(dirname(dataDir), { recursive: true });
-  await endRecorded(recordFile);
+  await freeDataDir(dataDir, recordFile);
   await assertPortFree(port, 'PostgreSQL');
-  // Another program may have the pid of a server that was killed. Then PostgreSQL would not start.
-  rmSync(join(dataDir, 'postmaster.pid'), { force: true });
   const account = postgresAccount([dataDir, postgres]);
   if (!existsSync(dataDir)) await initialise(options, account, initdb);
   assertVersion(dataDir);

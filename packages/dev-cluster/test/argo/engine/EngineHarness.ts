@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { identify } from '../../../../../scripts/lib/processIdentity';
 import { KINDS } from '../../../src/store/kinds';
 import { openObjectStore } from '../../../src/store/openObjectStore';
 import type { ObjectStore } from '../../../src/store/ObjectStore';
@@ -139,13 +139,7 @@ export async function startHarness(
 }
 
 /** Whether a process exists and is no zombie. */
-export function isAlive(pid: number): boolean {
-  try {
-    return !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
-  } catch {
-    return false;
-  }
-}
+export const isAlive = (pid: number) => identify(pid) !== undefined;
 
 /** Whether the workflow has ended. */
 export function ended(workflow: Workflow): boolean {
