@@ -76,6 +76,12 @@ function changesFor(options, resolutions, read) {
   const range = `^${version}`;
   const manifest = JSON.parse(read('packages/backend/package.json'));
   const packages = adoption.backendPackages(manifest);
+  // People keep their section in any of the config files. That of the example must not keep them from a real one.
+  const hasOwn = file =>
+    adoption.hasSection(read(file), 'agentWorkloads') &&
+    !read(file).includes('- name: embedded');
+  const isConfigured =
+    !hasOwn('app-config.yaml') && options.configs.some(hasOwn);
   const pins = { ...resolutions, ...adoption.versionsFor(manifest) };
   const sections = options.example
     ? [made(options.embedded, 'npm run dev-cluster'), adoption.PERSON_SECTION]
@@ -88,12 +94,14 @@ function changesFor(options, resolutions, read) {
       adoption.withDependencies(text, packages, range),
     'packages/backend/src/index.ts': text =>
       adoption.withBackendLines(text, packages),
-    'app-config.yaml': text =>
-      options.example
-        ? adoption.withExample(text)
-        : adoption.withSection(text, adoption.clusterSection(options)),
-    'app-config.local.yaml': text =>
-      sections.reduce(adoption.withSection, text),
+    ...((options.example || !isConfigured) && {
+      'app-config.yaml': text =>
+        options.example
+          ? adoption.withExample(text)
+          : adoption.withSection(text, adoption.clusterSection(options)),
+      'app-config.local.yaml': text =>
+        sections.reduce(adoption.withSection, text),
+    }),
     '.gitignore': adoption.withLocalConfigIgnored,
     ...(options.from === 'vendor' && {
       'packages/backend/Dockerfile': adoption.withVendorInImage,
@@ -112,7 +120,7 @@ function show([file, before, after], folder) {
   const labels = ['--label', file, '--label', file];
   const { stdout } = spawnSync(
     'diff',
-    ['-U0', '--new-file', ...labels, join(folder, file), '-'],
+    ['-U0', ...labels, join(folder, file), '-'],
     { input: after, encoding: 'utf8' },
   );
   console.log(before === '' ? `new file ${file}\n${after}` : stdout);
@@ -120,7 +128,10 @@ function show([file, before, after], folder) {
 
 async function agreed() {
   if (!process.stdin.isTTY) return false;
-  const terminal = createInterface(process);
+  const terminal = createInterface({
+    input: process.stdin,
+    output: process.stdout,
+  });
   const answer = await terminal.question('Write these changes? (y/N) ');
   terminal.close();
   return /^y(es)?$/i.test(answer.trim());
@@ -137,6 +148,11 @@ function copyAll(copies, folder) {
     fs.cpSync(source, join(folder, target), { recursive: true });
   }
 }
+
+const fieldNames = () =>
+  fs
+    .readFileSync(inRoot('plugins/agent-workloads/src/legacyFields.ts'), 'utf8')
+    .match(/(?<=^export const )\w+/gm);
 
 async function main() {
   const { values, positionals } = parseArgs({
@@ -165,7 +181,14 @@ async function main() {
   const embedded = join(readSettings().dataDir, 'backstage.yaml');
   const resolutions = resolutionsFrom(values.from);
   const copies = copiesFor(values, resolutions);
-  const changes = changesFor({ ...values, embedded }, resolutions, read);
+  const configs = fs
+    .readdirSync(folder)
+    .filter(name => /^app-config.*\.ya?ml$/.test(name));
+  const changes = changesFor(
+    { ...values, embedded, configs },
+    resolutions,
+    read,
+  );
   for (const change of changes) show(change, folder);
   for (const [, target] of copies) console.log(`copy ${target}`);
   if (changes.length === 0) console.log('No line changes.');
@@ -185,11 +208,15 @@ async function main() {
   for (const [file, , after] of changes) {
     fs.writeFileSync(join(folder, file), after);
   }
-  console.log(`
+  const app = JSON.parse(read('packages/app/package.json'));
+  const config = ['app-config.local.yaml', 'app-config.yaml'].map(read);
+  console.log(`${adoption.linesForApp(app, config.join('\n'), fieldNames())}
 Next, in ${folder}:
   yarn install
   yarn start
-Then open http://localhost:3000/agent-workloads/setup. It says what is missing.`);
+Then open ${adoption.addressOfApp(
+    config,
+  )}/agent-workloads/setup. It says what is missing.`);
 }
 
 main().catch(error => {

@@ -17,6 +17,7 @@ const { durations, seconds, step } = require('./lib/progress');
 const { inRoot, readSettings, root } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
 const { Supervisor } = require('./lib/Supervisor');
+const { runInTerminal } = require('./lib/terminal');
 const { install } = require('./lib/toolchain');
 
 const PORTS = { cluster: 23100, source: 23116, backend: 23117, pages: 23118 };
@@ -108,9 +109,16 @@ async function test(source, createApp, temporary, signal) {
       });
     });
     await step('adding the plugins', async () => {
-      const add = guided('node scripts/add-to-backstage.js ../my-backstage');
-      const options = ['--example', '--yes', '--from', from];
-      await command([...add.slice(0, -1), folder, ...options]);
+      const add = guided(
+        'node scripts/add-to-backstage.js ../my-backstage --example',
+      );
+      const options = source === 'vendor' ? [] : ['--from', from];
+      // The guide has the clone beside the Backstage.
+      const cwd = join(temporary, 'clone');
+      fs.mkdirSync(cwd);
+      fs.symlinkSync(inRoot('scripts'), join(cwd, 'scripts'));
+      const line = [...add, ...options].join(' ');
+      await runInTerminal(line, { question: '(y/N)', answer: 'y', cwd, env });
       for (const [key, value] of config) {
         await command(['yarn', 'config', 'set', '--json', key, value], folder);
       }

@@ -51,8 +51,14 @@ afterAll(async () => {
 });
 
 it(
-  'the types of the installed packages fit to an app and a backend',
+  'the types of the installed packages fit to an app, a backend and the policy in the README',
   async () => {
+    const readme = join(root, 'plugins/agent-workloads-backend/README.md');
+    const [, policy = 'missing'] =
+      /```ts\n(import[^`]*PermissionPolicy[^`]*)```/.exec(
+        await readFile(readme, 'utf8'),
+      ) ?? [];
+    await writeFile(join(portal, 'policy.ts'), policy);
     const tsc = join(root, 'node_modules/.bin/tsc');
     await run(tsc, ['-p', portal], { timeout: TIMEOUT_MS });
   },

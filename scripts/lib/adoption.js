@@ -13,11 +13,11 @@ const MODULES = {
     '@backstage/plugin-search-backend',
 };
 
-/** The backend's packages that fit to a backend with these dependencies. */
-const backendPackages = manifest => [
+/** The backend's packages that fit to a backend with these dependencies. An upgrade adds no module that people left out. */
+const backendPackages = ({ dependencies = {} }) => [
   BACKEND,
   ...Object.keys(MODULES).filter(
-    name => manifest.dependencies?.[MODULES[name]] !== undefined,
+    name => (BACKEND in dependencies ? name : MODULES[name]) in dependencies,
   ),
 ];
 
@@ -118,9 +118,11 @@ function withNewVersions(text) {
   return whole.replace(list, `${list}  - '@agent-workloads/*'\n`);
 }
 
+const hasSection = (text, name) => new RegExp(`^${name}:`, 'm').test(text);
+
 /** Adds a top-level section, unless there is one. */
 const withSection = (text, added) =>
-  new RegExp(`^${added.split(':')[0]}:`, 'm').test(text)
+  hasSection(text, added.split(':')[0])
     ? text
     : `${text.trimEnd()}\n\n${added}`.trimStart();
 
@@ -182,9 +184,53 @@ const PERSON_SECTION = `auth:
       userEntityRef: user:default/\${PERSON:-rita}
 `;
 
+/** The first `app.baseUrl` in these config files. With a variable in it, only people know the address. */
+function addressOfApp(configs) {
+  const address = configs
+    .map(
+      text =>
+        /^app:.*\n(?:[ #].*\n|\n)*? {2}baseUrl: *['"]?([^\s'"]+)/m.exec(
+          text,
+        )?.[1],
+    )
+    .find(Boolean);
+  return address && !address.includes('$')
+    ? address.replace(/\/$/, '')
+    : 'YOUR-BACKSTAGE';
+}
+
+/** What people must write into their app themselves, because each app looks different. Empty if it finds plugins itself. */
+function linesForApp({ dependencies = {} }, config, fields) {
+  if ('@backstage/app-defaults' in dependencies)
+    return `
+Your app has the old frontend system. Add these lines to packages/app/src/App.tsx, unless it has them:
+
+  import { ScaffolderFieldExtensions } from '@backstage/plugin-scaffolder-react';
+  import * as agents from '${PLUGIN}';
+
+  // in <FlatRoutes>
+  <Route path="/agent-workloads" element={<agents.AgentWorkloadsPage />} />
+
+  // in the route with <ScaffolderPage />
+  <ScaffolderFieldExtensions>
+${fields.map(name => `    <agents.${name} />`).join('\n')}
+  </ScaffolderFieldExtensions>
+`;
+  return /^ {2}packages: *all\b/m.test(config)
+    ? ''
+    : `
+Your config does not have "app.packages: all". Unless your app finds the plugin, add it to its features:
+
+  import agentWorkloads from '${PLUGIN}/alpha';
+`;
+}
+
 module.exports = {
   PERSON_SECTION,
   PLUGIN,
+  addressOfApp,
+  hasSection,
+  linesForApp,
   backendPackages,
   clusterSection,
   keySection,

@@ -25,3 +25,12 @@ it('gives up if the lock stays', async () => {
     name: 'MigrationLocked',
   });
 });
+
+it('says that a newer version wrote the data', async () => {
+  const db = await databases.init('SQLITE_3');
+  await migrate(db);
+  await db('knex_migrations').insert({ name: '20990101_later.js', batch: 2 });
+  await expect(migrate(db)).rejects.toThrow(
+    /A newer version .*20990101_later\.js.* Nothing is lost/,
+  );
+});

@@ -1,3 +1,4 @@
+import { readdir } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import type { Knex } from 'knex';
@@ -17,6 +18,7 @@ export async function migrate(
     '@agent-workloads/backstage-plugin-agent-workloads-backend',
     'migrations',
   );
+  await assertNotNewer(db, directory);
   const end = Date.now() + patienceMs;
   for (;;) {
     try {
@@ -29,4 +31,18 @@ export async function migrate(
       await pause();
     }
   }
+}
+
+/** Knex would call the folder corrupt, and people would copy the missing files. Then this version misreads newer records. */
+async function assertNotNewer(db: Knex, directory: string): Promise<void> {
+  if (!(await db.schema.hasTable('knex_migrations'))) return;
+  const known = await readdir(directory);
+  const done: string[] = await db('knex_migrations').pluck('name');
+  const newer = done.filter(name => !known.includes(name));
+  if (newer.length > 0)
+    throw new Error(
+      `A newer version of Agent Workloads has changed this database (${newer.join(
+        ', ',
+      )}), so this version can't use it. Nothing is lost: start the newer version again, or restore the copy from before the upgrade. Do not copy its migrations into this version`,
+    );
 }

@@ -7,9 +7,10 @@ import {
   agentWorkloadCreatePermission,
   agentWorkloadEnvironmentReadPermission,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type {
-  PolicyDecision,
-  ResourcePermission,
+import {
+  AuthorizeResult,
+  type PolicyDecision,
+  type ResourcePermission,
 } from '@backstage/plugin-permission-common';
 import {
   createConditionAuthorizer,
@@ -31,6 +32,8 @@ export type NamespacePermission =
 /** The namespaces for which a caller has a permission. */
 export interface AllowedNamespaces {
   includes(namespace: NamespaceRef): boolean;
+  /** True if the policy denies it everywhere. */
+  isDenied?: boolean;
 }
 
 /** The namespaces that a caller may see, and those in which they may launch. */
@@ -68,6 +71,7 @@ export class NamespacePermissions {
     asked: Record<Name, NamespacePermission>,
   ): Promise<Record<Name, AllowedNamespaces>> {
     return ask(this.#permissions, credentials, asked, decision => ({
+      isDenied: decision.result === AuthorizeResult.DENY,
       includes: ref =>
         this.#isAllowed(decision, namespaceResource(this.#clusters, ref)),
     }));

@@ -307,6 +307,11 @@ describe('GET /environments', () => {
       items: [],
       incomplete: [],
     });
+    const [portal] = (await get('/setup')).body.sections;
+    expect(portal.lines[0]).toMatchObject({
+      healthy: false,
+      reason: expect.stringContaining('agentworkload.environment.read'),
+    });
   });
 });
 

@@ -122,6 +122,14 @@ it('never says that everything works if it could not look', async () => {
   ]);
 });
 
+it('says how many environments it has not checked', async () => {
+  const { setup } = aSetup(Array.from({ length: 23 }, (_, at) => `team-${at}`));
+  const { sections } = await setup.report(ALL);
+  expect(sections[1]?.lines).toContainEqual(
+    expect.objectContaining({ what: '3 more environments', unchecked: true }),
+  );
+});
+
 it('is unhealthy for probes while a cluster does not answer', async () => {
   const { setup, store } = aSetup();
   expect(await setup.isHealthy()).toBe(true);

@@ -14,7 +14,7 @@ import type { Cluster } from '../openCluster';
 import type { AllowedNamespaces } from '../permissions';
 import type { PolicyHealth } from '../policy';
 import { checkEnvironment } from '../provisioning/checkEnvironment';
-import { linesOf } from '../provisioning/environmentChecks';
+import { linesOf, notChecked } from '../provisioning/environmentChecks';
 import { judgedOrThrow } from '../provisioning/refusal';
 import type { AbsentApprovers } from '../workloads/AbsentApprovers';
 import { checkCluster } from './checkCluster';
@@ -35,7 +35,15 @@ interface Options {
   unknownKeys: readonly string[];
 }
 
-/** Enough to see that something is wrong. */
+/** Many permission policies deny what they don't know. */
+const NO_PERMISSION: SetupLine = {
+  what: 'You may see environments and pipelines',
+  healthy: false,
+  reason:
+    'The permission policy of this Backstage denies you agentworkload.environment.read. Add the permissions agentworkload.* to it. The README of the backend plugin lists them',
+};
+
+/** Each takes several requests to its cluster. */
 const MAX_ENVIRONMENTS = 20;
 const STORE_MS = 5_000;
 
@@ -79,7 +87,13 @@ export class Setup {
     const portal = this.#shared('', () => this.#portalLines());
     return {
       sections: [
-        { name: '', lines: await portal },
+        {
+          name: '',
+          lines: [
+            ...(visible.isDenied ? [NO_PERMISSION] : []),
+            ...(await portal),
+          ],
+        },
         ...(await Promise.all(sections)),
       ],
     };
@@ -206,7 +220,14 @@ export class Setup {
     });
     // Without the account, the reason is the same for all.
     const unchecked = account ? [] : checkEnvironment(undefined, '', store);
-    return (await Promise.all([...lines, unchecked])).flat();
+    const more = places.length - MAX_ENVIRONMENTS;
+    const rest = notChecked(
+      `this page checks the first ${MAX_ENVIRONMENTS}. The page of each environment in the catalog says what it lacks`,
+      `${more} more ${more === 1 ? 'environment' : 'environments'}`,
+    );
+    return (
+      await Promise.all([...lines, unchecked, more > 0 ? rest : []])
+    ).flat();
   }
 
   /** An environment whose files the portal can't read has gates that nobody can approve. */

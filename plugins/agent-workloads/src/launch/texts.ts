@@ -25,9 +25,9 @@ export const launchMessages = {
   pipeline: {
     failed: 'The page could not load the pipelines',
     gone: 'The pipeline “{{name}}” does not exist any more. Choose another one. The form keeps your input.',
-    empty: 'There are no pipelines',
+    empty: 'You can see no pipelines',
     emptyText:
-      'The portal found no WorkflowTemplate with the label agent-workloads.io/pipeline="true". You can make one with the template “New pipeline”.',
+      'Either you lack the permission agentworkload.environment.read, or no WorkflowTemplate has the label agent-workloads.io/pipeline="true". The page Setup says if the permission is missing. The template “New pipeline” makes a pipeline.',
     search: 'Search pipelines',
     noMatch: 'No pipeline matches this search',
     noMatchText:

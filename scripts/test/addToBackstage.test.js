@@ -1,0 +1,71 @@
+'use strict';
+const assert = require('node:assert/strict');
+const fs = require('node:fs');
+const { tmpdir } = require('node:os');
+const { dirname, join } = require('node:path');
+const { afterEach, beforeEach, test } = require('node:test');
+const { PLUGIN } = require('../lib/adoption');
+const { root } = require('../lib/settings');
+const { runInTerminal } = require('../lib/terminal');
+
+const needs = (...names) =>
+  JSON.stringify({
+    dependencies: Object.fromEntries(names.map(name => [name, '1'])),
+  });
+const BACKSTAGE = {
+  'package.json': '{}',
+  'app-config.yaml':
+    'app:\n  title: Mine\n  packages: all\n  baseUrl: http://localhost:3100\n',
+  'packages/app/package.json': needs(),
+  'packages/backend/package.json': needs('@backstage/plugin-search-backend'),
+  'packages/backend/src/index.ts': 'backend.start();\n',
+};
+
+let folder;
+beforeEach(() => {
+  folder = fs.mkdtempSync(join(tmpdir(), 'backstage-'));
+});
+afterEach(() => fs.rmSync(folder, { recursive: true }));
+
+const read = file => fs.readFileSync(join(folder, file), 'utf8');
+function add(answer, files = {}) {
+  for (const [file, text] of Object.entries({ ...BACKSTAGE, ...files })) {
+    fs.mkdirSync(dirname(join(folder, file)), { recursive: true });
+    fs.writeFileSync(join(folder, file), text);
+  }
+  const command = `node scripts/add-to-backstage.js ${folder} --from registry`;
+  return runInTerminal(command, { question: '(y/N)', answer, cwd: root });
+}
+
+test('writes after a yes in a terminal, and names the address of this Backstage', async () => {
+  const screen = await add('y');
+  assert.match(read('packages/backend/src/index.ts'), /search-backend-module/);
+  assert.match(read('app-config.yaml'), /^agentWorkloads:/m);
+  assert.match(screen, /http:\/\/localhost:3100\/agent-workloads\/setup/);
+  assert.doesNotMatch(screen, /App\.tsx|its features/);
+});
+
+test('writes nothing after Enter', async () => {
+  assert.match(await add(''), /Nothing was written/);
+  assert.equal(read('app-config.yaml'), BACKSTAGE['app-config.yaml']);
+});
+
+test('prints the lines for an app with the old frontend system', async () => {
+  const screen = await add('y', {
+    'packages/app/package.json': needs('@backstage/app-defaults'),
+  });
+  assert.match(screen, /<agents\.AgentWorkloadsPage \/>/);
+  assert.match(screen, /<agents\.AgentWorkloadPipelinePicker \/>/);
+});
+
+test('an upgrade adds no second section, and no module that people left out', async () => {
+  await add('y', {
+    'app-config.production.yaml': 'agentWorkloads: {}\n',
+    'packages/backend/package.json': needs(
+      '@backstage/plugin-search-backend',
+      `${PLUGIN}-backend`,
+    ),
+  });
+  assert.equal(read('app-config.yaml'), BACKSTAGE['app-config.yaml']);
+  assert.doesNotMatch(read('packages/backend/package.json'), /backend-module/);
+});
