@@ -37,8 +37,11 @@ auth:
         prompt: auto
         signIn:
           resolvers:
-            # The provider must have verified the address.
-            - resolver: emailMatchingUserEntityProfileEmail
+            # Finds people by an annotation with their id at the provider, or else by a verified address.
+            - resolver: companyAccount
+              claim: ${AGENT_WORKLOADS_OIDC_CLAIM:-sub}
+              annotation: ${AGENT_WORKLOADS_OIDC_ANNOTATION:-agent-workloads.io/subject}
+              trustEmail: ${AGENT_WORKLOADS_OIDC_TRUST_EMAIL:-false}
 
 permission:
   enabled: true

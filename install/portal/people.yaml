@@ -4,7 +4,7 @@ apiVersion: backstage.io/v1alpha1
 kind: User
 metadata: { name: ada }
 spec:
-  # The sign-in finds people by their address.
+  # The sign-in finds people by their address, or by the annotation agent-workloads.io/subject.
   profile: { displayName: Ada Example, email: ada@example.com }
   memberOf: [approvers, platform]
 ---

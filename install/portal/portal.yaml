@@ -39,6 +39,8 @@ spec:
             - secretRef: { name: agent-workloads-portal }
           ports:
             - { name: http, containerPort: 7007 }
+            # With OTEL_EXPORTER_PROMETHEUS_PORT=9464.
+            - { name: metrics, containerPort: 9464 }
           # The first start creates the tables.
           startupProbe:
             httpGet: { path: /.backstage/health/v1/readiness, port: http }
@@ -58,10 +60,14 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: config, mountPath: /config, readOnly: true }
+            - { name: ca, mountPath: /ca, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       volumes:
         - name: config
           configMap: { name: agent-workloads-portal }
+        # The authorities of your company, for NODE_EXTRA_CA_CERTS.
+        - name: ca
+          configMap: { name: agent-workloads-ca, optional: true }
         - name: tmp
           emptyDir: {}
 ---

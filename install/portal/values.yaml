@@ -29,12 +29,14 @@ backstage:
                 - path: namespace
                   fieldRef: { fieldPath: metadata.namespace }
     - { name: people, configMap: { name: agent-workloads-portal } }
+    - { name: ca, configMap: { name: agent-workloads-ca, optional: true } }
     - { name: tmp, emptyDir: {} }
   extraVolumeMounts:
     - name: account
       mountPath: /var/run/secrets/kubernetes.io/serviceaccount
       readOnly: true
     - { name: people, mountPath: /config, readOnly: true }
+    - { name: ca, mountPath: /ca, readOnly: true }
     - { name: tmp, mountPath: /tmp }
   startupProbe:
     httpGet: { path: /.backstage/health/v1/readiness, port: 7007 }

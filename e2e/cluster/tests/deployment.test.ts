@@ -3,15 +3,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Browser } from '@playwright/test';
 import { Events, OAuth2Server } from 'oauth2-mock-server';
-import { Client } from 'pg';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { companyCertificate } from './support/companyCertificate';
+import { openCompanyDatabase } from './support/companyDatabase';
 import { Door } from './support/faults/Door';
-import {
-  addressOf,
-  credentialsOf,
-  nodeAddress,
-} from './support/faults/FaultEnvironment';
+import { credentialsOf, nodeAddress } from './support/faults/FaultEnvironment';
 import { gatePipeline, PIPELINE } from './support/gatePipeline';
 import { KubeApi } from './support/KubeApi';
 import { kubectl } from './support/kubectl';
@@ -28,12 +25,14 @@ import {
 const NAME = 'agent-workloads-portal';
 const BASE = join(ROOT, 'install/portal');
 const IN_PORTAL = ['--namespace', PORTAL.namespace];
+const PODS = `/api/v1/namespaces/${PORTAL.namespace}/pods?labelSelector=app.kubernetes.io%2Fname%3D${NAME}`;
 const namespace = `deployment-${Date.now().toString(36)}`;
-const database = namespace.replace('-', '_');
+const DATABASE_HOST = `database.${namespace}`;
 const at = { namespace, name: 'launched' };
 
 const admin = KubeApi.asAdmin();
 const company = new OAuth2Server();
+let database: Awaited<ReturnType<typeof openCompanyDatabase>>;
 let door: Door;
 let url: string;
 let browser: Browser | undefined;
@@ -41,19 +40,6 @@ let browser: Browser | undefined;
 async function done(args: string[], ...input: object[]): Promise<void> {
   const { code, output } = await kubectl(args, ...input);
   if (code !== 0) throw new Error(`kubectl ${args.join(' ')}: ${output}`);
-}
-
-async function query(sql: string): Promise<void> {
-  const { username: user, password } = await credentialsOf(admin, 'postgres');
-  const address = await addressOf(admin, 'postgres');
-  const client = new Client({
-    ...address,
-    user,
-    password,
-    database: 'backstage',
-  });
-  await client.connect();
-  await client.query(sql).finally(() => client.end());
 }
 
 /**
@@ -69,31 +55,72 @@ async function manifests(): Promise<object[]> {
   return parseAllDocuments(named).map(document => document.toJS());
 }
 
-/** The company's sign-in. Everybody is Ada there. */
+/** The company's sign-in. Everybody is Ada there. Like Entra ID, it verifies no address, and sessions need a scope. */
 async function openCompany(): Promise<void> {
   await company.issuer.keys.generate('RS256');
   await company.start(0, await nodeAddress(admin));
-  company.service.on(Events.BeforeUserinfo, answer => {
-    const email = 'ada@example.com';
-    Object.assign(answer.body, { email, email_verified: true });
+  let scopes = '';
+  company.service.on(Events.BeforeAuthorizeRedirect, (_, { url: asked }) => {
+    scopes = asked ?? '';
   });
+  company.service.on(Events.BeforeResponse, ({ body }) => {
+    if (body && !scopes.includes('offline_access')) delete body.refresh_token;
+  });
+  company.service.on(Events.BeforeUserinfo, answer => {
+    Object.assign(answer.body, { name: 'Ada', email: 'ada@example.com' });
+  });
+}
+
+/** The company's database, with a name in the cluster and the certificate of its authority. */
+async function openDatabase(): Promise<void> {
+  const node = await nodeAddress(admin);
+  const tls = companyCertificate(`DNS:${DATABASE_HOST}`);
+  database = await openCompanyDatabase(node, tls);
+  const metadata = { namespace, name: 'database' };
+  const labels = { 'kubernetes.io/service-name': metadata.name };
+  await done(
+    ['apply', '-f', '-'],
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata,
+      spec: { clusterIP: 'None' },
+    },
+    {
+      apiVersion: 'discovery.k8s.io/v1',
+      kind: 'EndpointSlice',
+      metadata: { ...metadata, labels },
+      addressType: 'IPv4',
+      endpoints: [{ addresses: [node], conditions: { ready: true } }],
+      ports: [{ port: database.port }],
+    },
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { namespace: PORTAL.namespace, name: 'agent-workloads-ca' },
+      data: { 'ca.crt': tls.cert },
+    },
+  );
 }
 
 /** What an administrator puts into the Secret, with a name for this portal. */
 async function settings(): Promise<Record<string, string>> {
-  const postgres = await credentialsOf(admin, 'postgres');
   const s3 = await credentialsOf(admin, 's3');
   return {
     AGENT_WORKLOADS_PORTAL_URL: url,
     AGENT_WORKLOADS_OIDC_URL: `${company.issuer.url}/.well-known/openid-configuration`,
     AGENT_WORKLOADS_OIDC_CLIENT: 'portal',
     AGENT_WORKLOADS_OIDC_SECRET: 'secret',
+    AGENT_WORKLOADS_OIDC_TRUST_EMAIL: 'true',
     AGENT_WORKLOADS_SESSION_SECRET: 'signs the cookies of the deployed portal',
-    AGENT_WORKLOADS_POSTGRES_HOST: 'postgres.agent-workloads-services',
-    AGENT_WORKLOADS_POSTGRES_PORT: '5432',
-    AGENT_WORKLOADS_POSTGRES_DATABASE: database,
-    AGENT_WORKLOADS_POSTGRES_USER: postgres.username ?? '',
-    AGENT_WORKLOADS_POSTGRES_PASSWORD: postgres.password ?? '',
+    AGENT_WORKLOADS_POSTGRES_HOST: DATABASE_HOST,
+    AGENT_WORKLOADS_POSTGRES_PORT: String(database.port),
+    AGENT_WORKLOADS_POSTGRES_DATABASE: database.name,
+    AGENT_WORKLOADS_POSTGRES_USER: database.user,
+    AGENT_WORKLOADS_POSTGRES_PASSWORD: database.password,
+    PGSSLMODE: 'require',
+    NODE_EXTRA_CA_CERTS: '/ca/ca.crt',
+    OTEL_EXPORTER_PROMETHEUS_PORT: '9464',
     AGENT_WORKLOADS_INTEGRITY_KEY: 'seals what the deployed portal decides',
     AGENT_WORKLOADS_S3_ENDPOINT: 'http://s3.agent-workloads-services:9000',
     AGENT_WORKLOADS_S3_ACCESS_KEY: s3.accesskey ?? '',
@@ -107,8 +134,8 @@ beforeAll(async () => {
     join(ROOT, 'e2e/cluster/images.sh'),
     'portal',
   ]);
-  await query(`CREATE DATABASE ${database}`);
   await createEnvironment(admin, namespace);
+  await openDatabase();
   await done(['apply', '--namespace', namespace, '-f', '-'], gatePipeline());
   await openCompany();
   await done(['apply', '-f', '-'], ...(await manifests()));
@@ -133,16 +160,21 @@ afterAll(async () => {
   await removeWorkloads(admin, [at]);
   await kubectl(['delete', '-k', BASE, '--wait=false']);
   // A portal that still runs would write its Lease again.
-  const pods = `/api/v1/namespaces/${PORTAL.namespace}/pods?labelSelector=app.kubernetes.io%2Fname%3D${NAME}`;
   await until(
     'the pods are gone',
-    async () => (await admin.get(pods)).body.items.length === 0,
+    async () => (await admin.get(PODS)).body.items.length === 0,
     60_000,
   );
   const lease = `lease/agent-workloads-${namespace}`;
-  await kubectl([...IN_PORTAL, 'delete', `secret/${NAME}`, lease]);
+  await kubectl([
+    ...IN_PORTAL,
+    'delete',
+    `secret/${NAME}`,
+    'configmap/agent-workloads-ca',
+    lease,
+  ]);
   await kubectl(['delete', 'namespace', namespace, '--wait=false']);
-  await query(`DROP DATABASE IF EXISTS ${database} WITH (FORCE)`);
+  await database?.close();
 });
 
 /** Waits until so many replicas are ready. */
@@ -184,12 +216,22 @@ it('runs a workload of its cluster up to the gate', async () => {
   expect(reported.gates).toMatchObject([{ name: 'review' }]);
 });
 
-it('lets a person of the company sign in and approve', async () => {
+it('serves its metrics', async () => {
+  const [pod] = (await admin.get(PODS)).body.items;
+  const answer = await fetch(`http://${pod.status.podIP}:9464/metrics`);
+  expect(await answer.text()).toMatch(
+    /^agent_workloads_cluster_healthy\{.*\} 1$/m,
+  );
+});
+
+it('lets a person of the company sign in, stay signed in and approve', async () => {
   browser = await startChrome();
   const page = await browser.newPage({ baseURL: url });
   page.setDefaultTimeout(30_000);
   await page.goto(`/agent-workloads/cluster/${namespace}/${at.name}/gate`);
   await page.getByRole('button', { name: 'Sign In' }).click();
+  await page.getByRole('button', { name: 'Approve' }).waitFor();
+  await page.reload();
   await page.getByRole('button', { name: 'Approve' }).click();
   await page.getByText('You approved.').waitFor();
 }, 120_000);

@@ -1,11 +1,14 @@
 import { createBackend } from '@backstage/backend-defaults';
 import { rootHttpRouterServiceFactory } from '@backstage/backend-defaults/rootHttpRouter';
+import { companyAuthModule } from './auth/companyAuthModule';
 import { developmentAuthModule } from './auth/developmentAuthModule';
 import { ownAddressOnly } from './auth/ownAddressOnly';
 import { localDefinitionModule } from './catalog/localDefinitionModule';
 import { docsModule } from './docs/docsModule';
 import { examplePermissionModule } from './permissions/examplePermissionModule';
+import { serveMetrics } from './serveMetrics';
 
+serveMetrics();
 const backend = createBackend();
 
 backend.add(
@@ -21,7 +24,7 @@ backend.add(import('@backstage/plugin-app-backend'));
 
 backend.add(import('@backstage/plugin-auth-backend'));
 backend.add(developmentAuthModule);
-backend.add(import('@backstage/plugin-auth-backend-module-oidc-provider'));
+backend.add(companyAuthModule);
 
 backend.add(import('@backstage/plugin-catalog-backend'));
 backend.add(

@@ -72,26 +72,33 @@ it('reads from the environment’s own store, at the address that config says, a
   stores.close();
 });
 
-it('asks AWS in the region of each environment', () => {
-  const cluster = new InMemoryClusterStore({ namespaces: [] });
-  const shared = new S3ArtifactStore({
-    region: 'eu-west-1',
-    forcePathStyle: false,
-  });
-  const stores = new ArtifactStores({ shared, environmentEndpoint: undefined });
-  const storeIn = (namespace: string, region: string) => {
-    const endpoint = 'https://s3.amazonaws.com';
-    cluster.put(
-      anEnvironment(namespace, { s3_endpoint: endpoint, s3_region: region }),
-    );
-    return stores.of(cluster, namespace);
-  };
-  expect(storeIn('a', 'eu-west-1')).toBe(shared);
-  const other = storeIn('b', 'us-east-2');
-  expect(other).not.toBe(shared);
-  expect(storeIn('c', 'us-east-2')).toBe(other);
-  shared.close();
-});
+it.each([undefined, 'https://s3.eu-west-1.amazonaws.com'])(
+  'asks AWS in the region of each environment, with the endpoint %s',
+  own => {
+    const cluster = new InMemoryClusterStore({ namespaces: [] });
+    const shared = new S3ArtifactStore({
+      endpoint: own,
+      region: 'eu-west-1',
+      forcePathStyle: false,
+    });
+    const stores = new ArtifactStores({
+      shared,
+      environmentEndpoint: undefined,
+    });
+    const storeIn = (namespace: string, region: string) => {
+      const endpoint = 'https://s3.amazonaws.com';
+      cluster.put(
+        anEnvironment(namespace, { s3_endpoint: endpoint, s3_region: region }),
+      );
+      return stores.of(cluster, namespace);
+    };
+    expect(storeIn('a', 'eu-west-1')).toBe(shared);
+    const other = storeIn('b', 'us-east-2');
+    expect(other).not.toBe(shared);
+    expect(storeIn('c', 'us-east-2')).toBe(other);
+    shared.close();
+  },
+);
 
 it('says what to set if the portal does not know their address', async () => {
   const { cluster, shared } = setUp();

@@ -18,6 +18,8 @@ import type {
   ListedArtifact,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { S3Config } from '../config/readConfig';
+import { certificateAdvice } from '../domain/certificateAdvice';
+import { placeInRegion } from './awsEndpoint';
 
 const CONNECT_TIMEOUT_MS = 3_000;
 /** Without data for this time, the store counts as unavailable. */
@@ -109,12 +111,13 @@ export class S3ArtifactStore implements ArtifactStore {
     }
   }
 
-  /** The same account in another region. AWS serves a bucket only in its own region; other stores have one address. */
-  inRegion(region: string | undefined): S3ArtifactStore {
+  /** The same account in another region. */
+  inRegion(region = ''): S3ArtifactStore {
     const { endpoint, region: own } = this.#options;
-    if (endpoint !== undefined || !region || region === own) return this;
+    const place = placeInRegion(endpoint, region);
+    if (!place || (place.endpoint === endpoint && region === own)) return this;
     const known = this.#elsewhere.get(region);
-    const store = known ?? new S3ArtifactStore({ ...this.#options, region });
+    const store = known ?? new S3ArtifactStore({ ...this.#options, ...place });
     this.#elsewhere.set(region, store);
     return store;
   }
@@ -151,7 +154,9 @@ export class S3ArtifactStore implements ArtifactStore {
       );
     }
     return new ServiceUnavailableError(
-      `The object store ${this.#where} does not answer. Try again`,
+      `The object store ${this.#where} ${
+        certificateAdvice(error) ?? 'does not answer. Try again'
+      }`,
       error,
     );
   }

@@ -5,6 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { isError } from '@backstage/errors';
 import { z } from 'zod';
+import { certificateAdvice } from '../domain/certificateAdvice';
 import { boundedText } from './boundedText';
 import { DECISION, readAnswer } from './readAnswer';
 import { withDeadline } from './withDeadline';
@@ -152,6 +153,8 @@ function revisionOf(
 
 /** The message `fetch failed` explains nothing, but its cause does. */
 function inWords(error: unknown): Error {
+  const advice = certificateAdvice(error);
+  if (advice) return new OpaError(`OPA ${advice}`);
   return error instanceof OpaError
     ? error
     : new OpaError(`The portal can't reach OPA (${wordsOf(error)}). ${SEE}`);
