@@ -1,6 +1,5 @@
 import type { ServerResponse } from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
-import { boundedFetch } from '../src/adapters/boundedFetch';
 import { CachedLlm } from '../src/adapters/CachedLlm';
 import { OpenAiLlm } from '../src/adapters/OpenAiLlm';
 import type { ObjectStore } from '../src/ports';
@@ -101,13 +100,65 @@ describe('OpenAiLlm', () => {
     expect(site.requests).toHaveLength(1);
   }, 10_000);
 
-  it('does not wait for the end of an answer that stalls', async () => {
-    site = await openSite((_, response) => {
-      response.writeHead(200).write('{');
-    });
-    const response = await boundedFetch(200)(site.origin);
-    await expect(response.text()).rejects.toThrow(/timeout/);
-  }, 10_000);
+  it.each([
+    ['does not come', () => {}],
+    [
+      'stalls',
+      (response: ServerResponse) => response.writeHead(200).write('{'),
+    ],
+  ])(
+    'goes on without an answer that %s, and does not pay for it twice',
+    async (_, begin) => {
+      site = await openSite((__, response) => begin(response));
+      const slow = new OpenAiLlm({
+        url: site.origin,
+        apiKey: 'key',
+        model: 'agent-vision',
+        requestsPerMinute: 6000,
+        log,
+        timeoutMs: 2000,
+      });
+      expect(await slow.complete(request)).toEqual({
+        kind: 'unusable',
+        reason: 'the model did not answer within 2 seconds',
+      });
+      expect(site.requests).toHaveLength(1);
+    },
+    10_000,
+  );
+
+  it.each([408, 504])(
+    'goes on without an answer for which a gateway never waits: %i',
+    async status => {
+      site = await openSite((_, response) => json(response, status, {}));
+      expect(await llm().complete(request)).toEqual({
+        kind: 'unusable',
+        reason: `the model's endpoint did not wait for the answer (HTTP ${status})`,
+      });
+    },
+    10_000,
+  );
+
+  it.each([
+    ['<think>Let me see.</think>fine', fine],
+    ['Let me see.</think>fine', fine],
+    [
+      [
+        { type: 'thinking', thinking: [] },
+        { type: 'text', text: 'fine' },
+      ],
+      fine,
+    ],
+    [
+      '<think>Let me',
+      { kind: 'unusable', reason: 'the model gave an empty answer' },
+    ],
+  ])('takes no thoughts for the answer: %j', async (content, expected) => {
+    site = await openSite((_, response) =>
+      json(response, 200, answer(content)),
+    );
+    expect(await llm().complete(request)).toEqual(expected);
+  });
 
   it('gives up on a model that stays away, and says where and what to check', async () => {
     site = await openSite((_, response) =>

@@ -1,6 +1,6 @@
 import { TokenBucket } from 'limiter';
 import OpenAI from 'openai';
-import { ProxyAgent } from 'undici';
+import { Agent, ProxyAgent } from 'undici';
 import { z } from 'zod';
 import type { CompanyProxy } from '../egress/CompanyProxy';
 import type { Llm, Log, ModelAnswer, ModelRequest } from '../ports';
@@ -8,7 +8,10 @@ import { describeError, StepError } from '../StepError';
 import { AnswerTooLarge, boundedFetch } from './boundedFetch';
 import { GaveUp, retryAfterMs, withPatience } from './withPatience';
 
-const TIMEOUT_MS = 90_000;
+/** Reasoning models think for minutes. */
+const TIMEOUT_MS = 300_000;
+/** Only our own limit counts. */
+const NO_LIMITS = { headersTimeout: 0, bodyTimeout: 0 };
 /** The deadline of the step is later. */
 const PATIENCE = { totalMs: 180_000, maxDelayMs: 30_000, maxTries: 8 };
 /** Size of the token bucket: this many requests can start at once. */
@@ -24,6 +27,7 @@ export interface OpenAiLlmOptions {
   proxy?: CompanyProxy;
   /** For tests. */
   firstDelayMs?: number;
+  timeoutMs?: number;
 }
 
 /** Only the fields that we use. A proxy may answer with anything. */
@@ -32,7 +36,15 @@ const completionSchema = z.object({
     .array(
       z.object({
         message: z.object({
-          content: z.string().nullish(),
+          // Some reasoning models answer with parts, of which the thoughts have no `text`.
+          content: z
+            .string()
+            .or(
+              z
+                .array(z.object({ text: z.string().optional() }))
+                .transform(parts => parts.map(part => part.text).join('')),
+            )
+            .nullish(),
           refusal: z.string().nullish(),
         }),
         finish_reason: z.string().nullish(),
@@ -43,6 +55,10 @@ const completionSchema = z.object({
 
 /** The request itself can't be answered, e.g. because it is too long for the model. */
 const REFUSED_REQUEST = [400, 413, 422];
+/** LiteLLM, or a gateway before the model, did not wait for the answer. */
+const TOO_SLOW = [408, 504, 524];
+/** Open models write their thoughts before the answer. Some servers leave out the first tag. */
+const THOUGHTS = /^[^]*<\/think>|^\s*<think>[^]*/;
 
 /** A model behind LiteLLM. Limits the request rate and retries after 429 and 5xx. */
 export class OpenAiLlm implements Llm {
@@ -68,10 +84,10 @@ export class OpenAiLlm implements Llm {
       apiKey: options.apiKey,
       // We retry ourselves: the SDK reads only one of the two retry-after headers.
       maxRetries: 0,
-      timeout: TIMEOUT_MS,
       fetch: boundedFetch(
-        TIMEOUT_MS,
-        this.proxy && new ProxyAgent(this.proxy.url),
+        this.proxy
+          ? new ProxyAgent({ uri: this.proxy.url, ...NO_LIMITS })
+          : new Agent(NO_LIMITS),
       ),
     });
   }
@@ -94,7 +110,13 @@ export class OpenAiLlm implements Llm {
           }),
       });
     } catch (error) {
-      throw error instanceof GaveUp ? this.explain(error) : error;
+      if (!(error instanceof GaveUp)) throw error;
+      const { cause } = error;
+      if (cause instanceof OpenAI.APIError && TOO_SLOW.includes(cause.status))
+        return unusable(
+          `the model's endpoint did not wait for the answer (HTTP ${cause.status})`,
+        );
+      throw this.explain(error);
     }
   }
 
@@ -109,28 +131,38 @@ export class OpenAiLlm implements Llm {
   }
 
   private async completeOnce(request: ModelRequest): Promise<ModelAnswer> {
+    const { timeoutMs = TIMEOUT_MS } = this.options;
+    const signal = AbortSignal.timeout(timeoutMs);
     let completion: unknown;
     try {
-      completion = await this.client.chat.completions.create({
-        // Only what every model takes: many refuse a temperature or a limit of tokens.
-        model: this.model,
-        messages: [
-          { role: 'system', content: request.system },
-          {
-            role: 'user',
-            content: [
-              ...request.texts.map(text => ({ type: 'text' as const, text })),
-              ...request.images.map(png => ({
-                type: 'image_url' as const,
-                image_url: {
-                  url: `data:image/png;base64,${png.toString('base64')}`,
-                },
-              })),
-            ],
-          },
-        ],
-      });
+      completion = await this.client.chat.completions.create(
+        {
+          // Only what every model takes: many refuse a temperature or a limit of tokens.
+          model: this.model,
+          messages: [
+            { role: 'system', content: request.system },
+            {
+              role: 'user',
+              content: [
+                ...request.texts.map(text => ({ type: 'text' as const, text })),
+                ...request.images.map(png => ({
+                  type: 'image_url' as const,
+                  image_url: {
+                    url: `data:image/png;base64,${png.toString('base64')}`,
+                  },
+                })),
+              ],
+            },
+          ],
+        },
+        { signal },
+      );
     } catch (error) {
+      // Another try would cost as much, and people wait for their report.
+      if (signal.aborted)
+        return unusable(
+          `the model did not answer within ${timeoutMs / 1000} seconds`,
+        );
       const reason = garbageReason(error);
       if (reason) {
         return { kind: 'unusable', reason };
@@ -160,7 +192,7 @@ function readCompletion(completion: unknown): ModelAnswer {
       "the model's endpoint answered with something that is no completion",
     );
   const { message, finish_reason: end } = choice;
-  const text = message.content ?? '';
+  const text = (message.content ?? '').replace(THOUGHTS, '');
   if (message.refusal)
     return unusable(`the model refused: ${message.refusal.slice(0, 300)}`);
   if (text.trim() === '')
@@ -199,10 +231,7 @@ function isPassing(error: unknown): boolean {
     return [408, 409, 429].includes(error.status) || error.status >= 500;
   }
   // fetch reports an interrupted answer with its own errors.
-  return (
-    !(error instanceof OpenAI.OpenAIError) &&
-    (error instanceof TypeError || (error as Error).name === 'TimeoutError')
-  );
+  return error instanceof TypeError;
 }
 
 /** LiteLLM renames the provider's retry-after header. */

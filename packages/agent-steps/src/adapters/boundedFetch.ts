@@ -16,15 +16,10 @@ const fetchWith = undiciFetch as unknown as (
   init: RequestInit & { dispatcher?: Dispatcher },
 ) => Promise<Response>;
 
-/** `fetch` with limits on size and time for the whole response. Clients apply their timeout only until the headers. */
-export function boundedFetch(
-  timeoutMs: number,
-  dispatcher?: Dispatcher,
-): typeof fetch {
+/** `fetch` with a limit on the size of the response. */
+export function boundedFetch(dispatcher: Dispatcher): typeof fetch {
   return async (url, init) => {
-    const late = AbortSignal.timeout(timeoutMs);
-    const signal = init?.signal ? AbortSignal.any([init.signal, late]) : late;
-    const response = await fetchWith(url, { ...init, signal, dispatcher });
+    const response = await fetchWith(url, { ...init, dispatcher });
     if (!response.body) {
       return response;
     }
