@@ -146,7 +146,14 @@ test('an environment is set up, a person launches there, another approves, both 
     title,
   );
   await next(petra);
+  await expect(
+    petra.getByRole('textbox', { name: /^Namespace/ }),
+  ).not.toBeEditable();
   await petra.getByRole('textbox', { name: /^Limit of CPUs/ }).fill('12');
+  // A reload loses nothing.
+  await expect(petra).toHaveURL(/cpu%22%3A%2212/);
+  await petra.reload();
+  await next(petra);
   await acceptTheRest(petra);
   await expect(petra.getByRole('listitem').filter({ hasText: '→' })).toHaveText(
     'Limit of CPUs: 16 → 12',
@@ -171,6 +178,31 @@ test('an environment is set up, a person launches there, another approves, both 
   // The archive keeps the run after its environment is gone.
   await open(rita, run);
   await expect(step(rita, 'synthesis Succeeded')).toBeVisible();
+});
+
+test('the review has the titles of the form, and no answers that people took back', async ({
+  petra,
+}) => {
+  await openTemplate(petra, 'pipeline-environment');
+  await describeEnvironment(petra, 'Review');
+  await next(petra);
+  const select = (name: string) => petra.getByRole('radio', { name }).click();
+  await select('Use my own S3 store');
+  await petra
+    .getByRole('textbox', { name: /^Address of the store/ })
+    .fill('https://taken.back');
+  await petra
+    .getByRole('radio', { name: 'Shared by the platform' })
+    .first()
+    .click();
+  await select('Install PostgreSQL with PgBouncer');
+  await next(petra);
+  await expect(petra.getByText('This is new.')).toBeVisible();
+  await petra.getByRole('button', { name: 'Review', exact: true }).click();
+  await expect(
+    petra.getByRole('row', { name: /Size of the database's volume/ }),
+  ).toContainText('5Gi');
+  await expect(petra.getByText('taken.back')).toBeHidden();
 });
 
 test('the form tells of a namespace that is taken, no name, or not allowed, and nothing is made', async ({

@@ -58,9 +58,9 @@ spec:
           title: Cluster
           type: string
           ui:field: AgentWorkloadClusterPicker
+          ui:options: { basisField: basis }
         namespace:
           title: Namespace
-          description: The portal creates this namespace.
           type: string
           minLength: 1
           maxLength: 40
@@ -108,6 +108,8 @@ spec:
         - s3Endpoint
         - s3Region
         - s3Secret
+        - s3TemporaryKeys
+        - s3OwnAuthority
         - s3Namespaces
         - s3Size
         - bucket
@@ -207,113 +209,128 @@ spec:
             pattern: '^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$'
             errorMessage: { pattern: 'Enter a range, e.g. 10.1.2.0/24, or 10.1.2.3/32 for one address.' }
         draft: *draft
-      dependencies:
-        s3:
-          oneOf:
-            - properties:
-                s3: { enum: [shared] }
-            - required: [s3Endpoint]
-              properties:
-                s3: { enum: [bring] }
-                s3Endpoint: { title: Address of the store, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
-                s3Region: { title: Region, type: string, default: us-east-1, pattern: '^[-a-z0-9]+$', errorMessage: { pattern: 'Enter lower-case letters, digits and hyphens, e.g. eu-central-1.' } }
-                s3Secret:
-                  title: Keys of the store
-                  description: &secretHelp 'Enter existing if you create the Secret yourself. Enter config:NAME to use a value from agentWorkloads.provisioning.secrets in the config of the portal.'
-                  type: string
-                  default: existing
-                  pattern: &secretPattern '^(existing|config:[a-z0-9]([-a-z0-9]*[a-z0-9])?)$'
-                  errorMessage: &secretProblem { pattern: 'Enter existing, or config: and a name, e.g. config:shared-store.' }
-                s3Namespaces:
-                  title: Namespaces in which the store runs
-                  description: &namespacesHelp Fill this in only if the service runs in this cluster. The network rules then allow access.
-                  type: array
-                  maxItems: 10
-                  items: &namespaceItem { type: string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', errorMessage: { pattern: 'Enter the name of a namespace, e.g. shared-services.' } }
-            - properties:
-                s3: { enum: [versitygw, install] }
-                s3Size: { title: Size of the store's volume, type: string, default: 10Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
-        postgres:
-          oneOf:
-            - properties:
-                postgres: { enum: [shared] }
-            - required: [postgresDsn]
-              properties:
-                postgres: { enum: [bring] }
-                postgresDsn: { title: 'Address of the database (DSN without user and password)', type: string, pattern: '^postgres(ql)?://[^@\s]+$', errorMessage: { pattern: 'Enter the address without user and password, e.g. postgresql://db.example:5432/checkpoints.' } }
-                postgresSecret:
-                  title: User and password of the database
-                  description: *secretHelp
-                  type: string
-                  default: existing
-                  pattern: *secretPattern
-                  errorMessage: *secretProblem
-                postgresNamespaces:
-                  title: Namespaces in which the database runs
-                  description: *namespacesHelp
-                  type: array
-                  maxItems: 10
-                  items: *namespaceItem
-            - properties:
-                postgres: { enum: [install] }
-                postgresSize: { title: Size of the database's volume, type: string, default: 5Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
-        browserless:
-          oneOf:
-            - properties:
-                browserless: { enum: [shared] }
-            - required: [browserlessUrl]
-              properties:
-                browserless: { enum: [bring] }
-                browserlessUrl: { title: Address of the browser (CDP), type: string, pattern: '^(wss?|https?)://\S+$', errorMessage: { pattern: 'Enter an address that starts with ws://, wss://, http:// or https://.' } }
-                browserlessSecret:
-                  title: Token of the browser
-                  description: *secretHelp
-                  type: string
-                  default: existing
-                  pattern: *secretPattern
-                  errorMessage: *secretProblem
-                browserlessNamespaces:
-                  title: Namespaces in which the browser runs
-                  description: *namespacesHelp
-                  type: array
-                  maxItems: 10
-                  items: *namespaceItem
-            - properties:
-                browserless: { enum: [install] }
-        litellm:
-          oneOf:
-            - properties:
-                litellm: { enum: [shared] }
-            - required: [litellmUrl]
-              properties:
-                litellm: { enum: [bring] }
-                litellmUrl: { title: Address of the endpoint, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
-                modelName: { title: Name of the vision model, type: string, default: agent-vision, maxLength: 100 }
-                litellmSecret:
-                  title: Key of the endpoint
-                  description: *secretHelp
-                  type: string
-                  default: existing
-                  pattern: *secretPattern
-                  errorMessage: *secretProblem
-                litellmNamespaces:
-                  title: Namespaces in which the endpoint runs
-                  description: *namespacesHelp
-                  type: array
-                  maxItems: 10
-                  items: *namespaceItem
-            - required: [upstreamModel]
-              properties:
-                litellm: { enum: [install] }
-                upstreamModel: { title: Name of the model in LiteLLM, description: 'For example openai/gpt-5-vision.', type: string, maxLength: 200, pattern: '^\S+$', errorMessage: { pattern: 'Enter the name without spaces.' } }
-                upstreamUrl: { title: Address of the model, description: If this is empty, LiteLLM uses the address of the provider., type: string, pattern: '^(https?://\S+)?$', errorMessage: *urlProblem }
-                upstreamSecret:
-                  title: Key of the model
-                  description: *secretHelp
-                  type: string
-                  default: existing
-                  pattern: *secretPattern
-                  errorMessage: *secretProblem
+      # Backstage's review finds the titles of only one `oneOf` in a list of dependencies. So each choice has a list of its
+      # own, and this one only names the choices.
+      dependencies: { s3: [], postgres: [], browserless: [], litellm: [] }
+      allOf:
+        - dependencies:
+            s3:
+              oneOf:
+                - properties:
+                    s3: { enum: [shared] }
+                - required: [s3Endpoint]
+                  properties:
+                    s3: { enum: [bring] }
+                    s3Endpoint: { title: Address of the store, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
+                    s3Region: { title: Region, type: string, default: us-east-1, pattern: '^[-a-z0-9]+$', errorMessage: { pattern: 'Enter lower-case letters, digits and hyphens, e.g. eu-central-1.' } }
+                    s3Secret:
+                      title: Keys of the store
+                      description: &secretHelp 'Enter existing if you create the Secret yourself. Enter config:NAME to use a value from agentWorkloads.provisioning.secrets in the config of the portal.'
+                      type: string
+                      default: existing
+                      pattern: &secretPattern '^(existing|config:[a-z0-9]([-a-z0-9]*[a-z0-9])?)$'
+                      errorMessage: &secretProblem { pattern: 'Enter existing, or config: and a name, e.g. config:shared-store.' }
+                    s3TemporaryKeys:
+                      title: The keys are temporary
+                      description: The Secret agent-workloads-s3 then also needs the key sessiontoken.
+                      type: boolean
+                    s3OwnAuthority:
+                      title: The store has a certificate of your company's authority
+                      description: The Secret agent-workloads-s3 then also needs the key cacert, with the certificate of the authority.
+                      type: boolean
+                    s3Namespaces:
+                      title: Namespaces in which the store runs
+                      description: &namespacesHelp Fill this in only if the service runs in this cluster. The network rules then allow access.
+                      type: array
+                      maxItems: 10
+                      items: &namespaceItem { type: string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', errorMessage: { pattern: 'Enter the name of a namespace, e.g. shared-services.' } }
+                - properties:
+                    s3: { enum: [versitygw, install] }
+                    s3Size: { title: Size of the store's volume, type: string, default: 10Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
+        - dependencies:
+            postgres:
+              oneOf:
+                - properties:
+                    postgres: { enum: [shared] }
+                - required: [postgresDsn]
+                  properties:
+                    postgres: { enum: [bring] }
+                    postgresDsn: { title: 'Address of the database (DSN without user and password)', type: string, pattern: '^postgres(ql)?://[^@\s]+$', errorMessage: { pattern: 'Enter the address without user and password, e.g. postgresql://db.example:5432/checkpoints.' } }
+                    postgresSecret:
+                      title: User and password of the database
+                      description: *secretHelp
+                      type: string
+                      default: existing
+                      pattern: *secretPattern
+                      errorMessage: *secretProblem
+                    postgresNamespaces:
+                      title: Namespaces in which the database runs
+                      description: *namespacesHelp
+                      type: array
+                      maxItems: 10
+                      items: *namespaceItem
+                - properties:
+                    postgres: { enum: [install] }
+                    postgresSize: { title: Size of the database's volume, type: string, default: 5Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
+        - dependencies:
+            browserless:
+              oneOf:
+                - properties:
+                    browserless: { enum: [shared] }
+                - required: [browserlessUrl]
+                  properties:
+                    browserless: { enum: [bring] }
+                    browserlessUrl: { title: Address of the browser (CDP), type: string, pattern: '^(wss?|https?)://\S+$', errorMessage: { pattern: 'Enter an address that starts with ws://, wss://, http:// or https://.' } }
+                    browserlessSecret:
+                      title: Token of the browser
+                      description: *secretHelp
+                      type: string
+                      default: existing
+                      pattern: *secretPattern
+                      errorMessage: *secretProblem
+                    browserlessNamespaces:
+                      title: Namespaces in which the browser runs
+                      description: *namespacesHelp
+                      type: array
+                      maxItems: 10
+                      items: *namespaceItem
+                - properties:
+                    browserless: { enum: [install] }
+        - dependencies:
+            litellm:
+              oneOf:
+                - properties:
+                    litellm: { enum: [shared] }
+                - required: [litellmUrl]
+                  properties:
+                    litellm: { enum: [bring] }
+                    litellmUrl: { title: Address of the endpoint, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
+                    modelName: { title: Name of the vision model, type: string, default: agent-vision, maxLength: 100 }
+                    litellmSecret:
+                      title: Key of the endpoint
+                      description: *secretHelp
+                      type: string
+                      default: existing
+                      pattern: *secretPattern
+                      errorMessage: *secretProblem
+                    litellmNamespaces:
+                      title: Namespaces in which the endpoint runs
+                      description: *namespacesHelp
+                      type: array
+                      maxItems: 10
+                      items: *namespaceItem
+                - required: [upstreamModel]
+                  properties:
+                    litellm: { enum: [install] }
+                    upstreamModel: { title: Name of the model in LiteLLM, description: 'For example openai/gpt-5-vision.', type: string, maxLength: 200, pattern: '^\S+$', errorMessage: { pattern: 'Enter the name without spaces.' } }
+                    upstreamUrl: { title: Address of the model, description: 'If this is empty, LiteLLM uses the address of the provider.', type: string, pattern: '^(https?://\S+)?$', errorMessage: *urlProblem }
+                    upstreamSecret:
+                      title: Key of the model
+                      description: *secretHelp
+                      type: string
+                      default: existing
+                      pattern: *secretPattern
+                      errorMessage: *secretProblem
     - title: Apply or publish
       required: [delivery]
       properties:
@@ -344,12 +361,12 @@ spec:
         basis:
           oneOf:
             - properties:
-                basis: { enum: [new, unconfirmed, unreadable, ''] }
+                basis: { enum: [new, unreadable, ''] }
             - properties:
-                basis: { pattern: '^[0-9a-f]{8}$' }
+                basis: { pattern: '^([0-9a-f]{8}|unconfirmed)$' }
                 removeData:
                   title: Delete the files and checkpoints of installed services that the environment does not use any more
-                  description: Without this, such an object store or database goes on running, so you can copy its files first.
+                  description: An installed object store or database that you replace goes on running, so you can copy its files first.
                   type: boolean
                   default: false
         delivery:
@@ -392,6 +409,8 @@ spec:
           bucket: ${{ parameters.bucket or (parameters.namespace + "-artifacts") }}
           s3Endpoint: ${{ parameters.s3Endpoint }}
           s3Region: ${{ parameters.s3Region if parameters.s3 == "bring" else "" }}
+          s3TemporaryKeys: ${{ parameters.s3TemporaryKeys if parameters.s3 == "bring" else false }}
+          s3OwnAuthority: ${{ parameters.s3OwnAuthority if parameters.s3 == "bring" else false }}
           s3Server: ${{ "versitygw" if parameters.s3 == "versitygw" else "" }}
           postgresDsn: ${{ parameters.postgresDsn }}
           browserlessUrl: ${{ parameters.browserlessUrl }}

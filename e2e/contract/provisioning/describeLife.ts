@@ -109,14 +109,16 @@ export function describeLife(
         body,
       });
     const remove = (path: string) => admin.request({ method: 'DELETE', path });
-    const patchQuota = (hard: object) =>
+    const patch = (path: string, body: object) =>
       admin.request({
         method: 'PATCH',
-        path: `${core}/resourcequotas/agent-workloads`,
+        path,
         query: { fieldManager: 'kubectl-patch' },
         contentType: 'application/merge-patch+json',
-        body: { spec: { hard } },
+        body,
       });
+    const QUOTA = `${core}/resourcequotas/agent-workloads`;
+    const patchQuota = (hard: object) => patch(QUOTA, { spec: { hard } });
     /** The objects of services that the environment installed. */
     const servicesLeft = async () => {
       const apps = within('apis/apps/v1');
@@ -222,9 +224,20 @@ export function describeLife(
 
     it('keeps what somebody changed with kubectl, and shows it', async () => {
       const before = await answers();
-      await patchQuota({ pods: '50' });
+      await patchQuota({ pods: '50', 'services.nodeports': '3' });
+      const annotations = {
+        'agent-workloads.io/secrets-before-gate': 'crm-login',
+      };
+      const path = `${core}/configmaps/agent-workloads-environment`;
+      await patch(path, { metadata: { annotations } });
       const change = { memory: '30Gi' };
       await forms.submit(change, enforces);
+      expect(await admin.request({ path })).toMatchObject({
+        metadata: { annotations },
+      });
+      expect(await admin.request({ path: QUOTA })).toMatchObject({
+        spec: { hard: { 'services.nodeports': '3' } },
+      });
       expect(await answers()).toEqual({ ...before, pods: 50, ...change });
     });
 
@@ -233,6 +246,7 @@ export function describeLife(
       await forms.submit(SHARED, enforces);
       expect(await answers()).toEqual({ ...before, ...SHARED });
       expect(await servicesLeft()).not.toEqual([]);
+      expect((await forms.read()).dataServices).toContain('postgres');
       await forms.submit({ removeData: true }, enforces);
       const areGone = async () =>
         (await servicesLeft()).length === 0 || undefined;

@@ -71,7 +71,14 @@ async function main(): Promise<void> {
       )}> --work <folder>; got ${JSON.stringify(name)}`,
     );
   }
-  trustCertificates(process.env.CA_CERTIFICATES);
+  trustCertificates(
+    process.env.CA_CERTIFICATES,
+    'ca.crt of the ConfigMap agent-workloads-ca',
+  );
+  trustCertificates(
+    process.env.S3_CA_CERTIFICATES,
+    'cacert of the Secret agent-workloads-s3',
+  );
   const log = createLog(name);
   try {
     await step(

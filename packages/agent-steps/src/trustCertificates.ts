@@ -6,10 +6,13 @@ const CERTIFICATE =
   /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;
 
 /**
- * Trusts the certificate authorities of a company, beside the public ones, for all connections of this process. `pem` comes
- * from the ConfigMap `agent-workloads-ca` of the environment.
+ * Trusts the certificate authorities of a company, beside the public ones, for all connections of this process.
+ * `place` says where people wrote them.
  */
-export function trustCertificates(pem: string | undefined): void {
+export function trustCertificates(
+  pem: string | undefined,
+  place: string,
+): void {
   if (!pem?.trim()) return;
   try {
     const certificates = pem.match(CERTIFICATE) ?? [pem];
@@ -21,7 +24,7 @@ export function trustCertificates(pem: string | undefined): void {
     ]);
   } catch (error) {
     throw new StepError(
-      `The certificates in ca.crt of the ConfigMap agent-workloads-ca can't be read: ${describeError(
+      `The certificates in ${place} can't be read: ${describeError(
         error,
       )}. Write them in PEM format.`,
       { cause: error },

@@ -39,16 +39,18 @@ afterAll(() => server.close());
 it('trusts the authority of a company only where the environment names it', async () => {
   const refused = await fetch(url).catch(describeError);
   expect(refused).toContain('ca.crt of the ConfigMap agent-workloads-ca');
-  trustCertificates(CERTIFICATE);
+  trustCertificates(CERTIFICATE, 'ca.crt of the ConfigMap agent-workloads-ca');
   expect(await (await fetch(url)).text()).toBe('fine');
 });
 
 it.each([undefined, '', '\n'])('takes %j for no certificate', pem => {
-  expect(() => trustCertificates(pem)).not.toThrow();
+  expect(() =>
+    trustCertificates(pem, 'ca.crt of the ConfigMap agent-workloads-ca'),
+  ).not.toThrow();
 });
 
 it('says where certificates are that nobody can read', () => {
-  expect(() => trustCertificates('hello')).toThrow(
-    'ca.crt of the ConfigMap agent-workloads-ca',
-  );
+  expect(() =>
+    trustCertificates('hello', 'ca.crt of the ConfigMap agent-workloads-ca'),
+  ).toThrow('ca.crt of the ConfigMap agent-workloads-ca');
 });

@@ -262,7 +262,10 @@ describe('a page in Chrome behind a proxy of the company', () => {
       message: expect.stringContaining('ConfigMap agent-workloads-ca'),
     });
     expect(await capture(url, proxy.url)).toMatchObject({ kind: 'failure' });
-    trustCertificates(CERTIFICATE);
+    trustCertificates(
+      CERTIFICATE,
+      'ca.crt of the ConfigMap agent-workloads-ca',
+    );
     expect(await fetchPage(url, proxy.url)).toMatchObject({ status: 200 });
     expect(await capture(url, proxy.url)).toMatchObject({ kind: 'captured' });
   });

@@ -304,6 +304,8 @@ describe('the visual-analysis template', () => {
       );
       // The entry point reads it, before and whatever the step.
       variables.push('TERMINATION_LOG', 'CA_CERTIFICATES');
+      if (variables.includes('S3_ENDPOINT'))
+        variables.push('S3_CA_CERTIFICATES');
       expect(env.map(one => one.name).sort()).toEqual(variables.sort());
       for (const one of env.filter(({ name: key }) =>
         /KEY|PASSWORD|TOKEN|USER/.test(key),

@@ -116,6 +116,8 @@ const BROUGHT: JsonObject = {
   s3Endpoint: 'https://s3.example',
   s3Region: 'eu-central-1',
   s3Secret: 'config:market-s3',
+  s3TemporaryKeys: true,
+  s3OwnAuthority: true,
   s3Namespaces: ['data'],
   postgres: 'bring',
   postgresDsn: 'postgresql://db.data.svc:5432/x',
@@ -338,11 +340,15 @@ describe('templates/pipeline-environment', () => {
     const [services] = template.spec.parameters.filter(
       (page: JsonObject) => page['ui:order'],
     );
+    const choices: Record<string, { oneOf: JsonObject[] }> = Object.assign(
+      {},
+      ...services.allOf.map((part: JsonObject) => part.dependencies),
+    );
     const fields: Array<[string, { title: string }]> = [
       ...Object.entries<{ title: string }>(services.properties).filter(
         ([name]) => name !== 'draft',
       ),
-      ...Object.values<{ oneOf: JsonObject[] }>(services.dependencies)
+      ...Object.values(choices)
         .flatMap(({ oneOf }) => oneOf)
         .flatMap(({ properties }) =>
           Object.entries(properties as Record<string, { title: string }>),
@@ -353,9 +359,7 @@ describe('templates/pipeline-environment', () => {
     expect([...services['ui:order']].sort()).toEqual(['*', ...names].sort());
     const titles = fields.map(([, { title }]) => title);
     expect(titles).toEqual([...new Set(titles)]);
-    for (const [choice, { oneOf }] of Object.entries<{ oneOf: JsonObject[] }>(
-      services.dependencies,
-    )) {
+    for (const [choice, { oneOf }] of Object.entries(choices)) {
       const own = oneOf.flatMap(({ properties }) =>
         Object.keys(properties as JsonObject).filter(key => key !== choice),
       );
@@ -364,6 +368,10 @@ describe('templates/pipeline-environment', () => {
         own.sort(),
       );
     }
+  });
+
+  it('has no text that YAML cuts at a comma', () => {
+    expect(JSON.stringify(template.spec.parameters)).not.toMatch(/":null/);
   });
 
   it('says nothing in angle brackets, which forms take for HTML and leave out', () => {

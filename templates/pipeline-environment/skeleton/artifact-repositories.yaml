@@ -22,3 +22,14 @@ data:
       secretKeySecret:
         name: agent-workloads-s3
         key: secretkey
+{%- if values.s3TemporaryKeys %}
+      sessionTokenSecret:
+        name: agent-workloads-s3
+        key: sessiontoken
+{%- endif %}
+{%- if values.s3OwnAuthority %}
+      # For this store, Argo then trusts no other authority.
+      caSecret:
+        name: agent-workloads-s3
+        key: cacert
+{%- endif %}

@@ -23,7 +23,7 @@ metadata:
 {%- endif %}
     agent-workloads.io/template-version: ${{ values.templateVersion | dump }}
     # Steps may have these Secrets before anybody approves, because they only lead to the services of this environment.
-    agent-workloads.io/secrets-before-gate: agent-workloads-s3,agent-workloads-postgres,agent-workloads-litellm,agent-workloads-browserless
+    agent-workloads.io/secrets-before-gate: ${{ values.secretsBeforeGate | dump }}
 data:
   # Image with the steps (packages/agent-steps), by digest where possible.
   agent_image: ${{ values.agentImage | dump }}

@@ -73,6 +73,12 @@ spec:
                   name: agent-workloads-s3
                   key: sessiontoken
                   optional: true
+            - name: S3_CA_CERTIFICATES
+              valueFrom:
+                secretKeyRef:
+                  name: agent-workloads-s3
+                  key: cacert
+                  optional: true
             - name: POSTGRES_DSN
               valueFrom:
                 configMapKeyRef:

@@ -14,8 +14,8 @@ spec:
     pods: ${{ values.quota.pods | dump }}
     requests.storage: ${{ values.quota.storage | dump }}
     # Nobody opens the environment to the outside by accident.
-    services.loadbalancers: '0'
-    services.nodeports: '0'
+    services.loadbalancers: ${{ values.quota.loadBalancers | dump }}
+    services.nodeports: ${{ values.quota.nodePorts | dump }}
 ---
 # For containers that name no limits, as those that Argo adds to a run's pods: the quota refuses pods without.
 apiVersion: v1

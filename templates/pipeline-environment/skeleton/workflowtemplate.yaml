@@ -280,6 +280,12 @@ spec:
                 name: agent-workloads-s3
                 key: sessiontoken
                 optional: true
+          - name: S3_CA_CERTIFICATES
+            valueFrom:
+              secretKeyRef:
+                name: agent-workloads-s3
+                key: cacert
+                optional: true
           - name: POSTGRES_USER
             valueFrom:
               secretKeyRef:
@@ -508,6 +514,12 @@ spec:
                 name: agent-workloads-s3
                 key: sessiontoken
                 optional: true
+          - name: S3_CA_CERTIFICATES
+            valueFrom:
+              secretKeyRef:
+                name: agent-workloads-s3
+                key: cacert
+                optional: true
         resources:
           requests:
             cpu: 500m
@@ -568,7 +580,7 @@ spec:
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/synthesis/manifest.json'
-      activeDeadlineSeconds: 600
+      activeDeadlineSeconds: 900
       retryStrategy:
         limit: '3'
         retryPolicy: Always
@@ -637,6 +649,12 @@ spec:
               secretKeyRef:
                 name: agent-workloads-s3
                 key: sessiontoken
+                optional: true
+          - name: S3_CA_CERTIFICATES
+            valueFrom:
+              secretKeyRef:
+                name: agent-workloads-s3
+                key: cacert
                 optional: true
           - name: LITELLM_API_KEY
             valueFrom:

@@ -99,6 +99,9 @@ export class AuthorizedEnvironments {
         provisioning &&
         objects && {
           form: environmentForm(ref, objects, provisioning.sharedValues),
+          dataServices: objects.flatMap(({ kind, metadata }) =>
+            kind === 'StatefulSet' ? metadata.name : [],
+          ),
         }),
       checks: await checks,
     };

@@ -84,6 +84,33 @@ it('finds nothing wrong with the environment of the template, and says when the 
   expect(lines.at(-1)?.reason).toBe('Checked 2026-11-23T12:34:56Z');
 });
 
+it('compares the keys of the object store with those that Argo reads', async () => {
+  const { objects, problems } = anEnvironment();
+  const change = (kind: string, name: string, data: object) => {
+    const object = objects.get(kind, name, NS)!;
+    objects.put({ ...object, data: { ...(object.data as object), ...data } });
+  };
+  change('Secret', 'agent-workloads-s3', { sessiontoken: 'dG9rZW4=' });
+  change('ConfigMap', 'artifact-repositories', {
+    default: 's3: { caSecret: { name: agent-workloads-s3, key: cacert } }',
+  });
+  expect(await problems()).toMatchObject([
+    {
+      reason: 'The Secret agent-workloads-s3 has no cacert. Argo needs it',
+      cure: [expect.stringContaining('--from-file=cacert=…')],
+    },
+    { reason: expect.stringMatching(/sessiontoken, but Argo does not get it/) },
+  ]);
+  change('ConfigMap', 'artifact-repositories', { default: 's3: {' });
+  expect(await problems()).toMatchObject([
+    {
+      reason: expect.stringContaining(
+        'artifact-repositories has no valid YAML',
+      ),
+    },
+  ]);
+});
+
 it('has one line with the repair for a missing Secret, a quota of 0 and a missing binding', async () => {
   const { objects, problems, drop } = anEnvironment();
   drop('Secret', 'agent-workloads-s3');

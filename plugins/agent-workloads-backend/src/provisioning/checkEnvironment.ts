@@ -13,6 +13,7 @@ import type { ClusterObjects, KubeObject } from '../kube/ClusterObjects';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { KubeApiError } from '../kube/errors';
 import { KINDS } from '../kube/kinds';
+import { ARGO_CONFIGMAP, keysForArgo } from './argoSecrets';
 import { CONTENT_KINDS } from './environmentKinds';
 import { checkRuns, linesOf, notChecked } from './environmentChecks';
 import { lineInWords, keysOf } from './missingSecrets';
@@ -38,7 +39,10 @@ export function checkEnvironment(
   return inTime(objects, async account => {
     assertListed(store, namespace);
     const kinds = [...FOR_RUNS, ...SERVICES, ...(pipeline ? [] : FOR_PREPARE)];
-    const { Secret = [], ...found } = await listAll(account, namespace, kinds);
+    const [{ Secret = [], ...found }, forArgo] = await Promise.all([
+      listAll(account, namespace, kinds),
+      account.read(KINDS.configMaps, { namespace, name: ARGO_CONFIGMAP }),
+    ]);
     const pipelines = store.templates
       .list(namespace)
       .filter(({ metadata }) => metadata.labels?.[LABELS.pipeline] === 'true');
@@ -52,6 +56,7 @@ export function checkEnvironment(
         ]),
       ),
       secrets: keysOf(Secret),
+      argoKeys: keysForArgo(forArgo),
       objects: found,
       isIdle: store.workflows
         .list(namespace)

@@ -6,6 +6,7 @@ import {
 import type { StepNeeds } from '../domain/pipeline/lint';
 import type { KubeObject } from '../kube/ClusterObjects';
 import { OBJECT_STORE_SECRET } from '../kube/objectStoreCredentials';
+import { ARGO_CONFIGMAP } from './argoSecrets';
 import {
   missingSecrets,
   secretsOfObject,
@@ -18,6 +19,8 @@ export interface EnvironmentFacts {
   /** By pipeline. Undefined if the portal can't read all of it. */
   needs: ReadonlyMap<string, readonly StepNeeds[] | undefined>;
   secrets: SecretKeys;
+  /** The keys that Argo reads from the Secret of the object store. Undefined if nobody can read its ConfigMap. */
+  argoKeys: readonly string[] | undefined;
   /** All others, by kind. */
   objects: Readonly<Record<string, readonly KubeObject[] | undefined>>;
   /** Whether no run uses a part of the quotas. */
@@ -29,7 +32,10 @@ type Problem = Pick<SetupLine, 'reason' | 'cure'>;
 /** What a run needs before it can start, and go on after its gates. */
 export function checkRuns(facts: EnvironmentFacts): SetupLine[] {
   return [
-    ...linesOf('Secrets that runs need', secretProblems(facts)),
+    ...linesOf('Secrets that runs need', [
+      ...secretProblems(facts),
+      ...unusedKeys(facts),
+    ]),
     ...linesOf('Account of the steps', missingRights(facts)),
     ...linesOf('Room for a run', tightQuotas(facts)),
     ...[...facts.needs].flatMap(([pipeline, steps]) =>
@@ -54,9 +60,9 @@ export function linesOf(what: string, problems: Problem[]): SetupLine[] {
 
 function secretProblems(facts: EnvironmentFacts): Problem[] {
   const { Deployment = [], StatefulSet = [], Job = [] } = facts.objects;
-  const files = { name: OBJECT_STORE_SECRET, keys: ['accesskey', 'secretkey'] };
+  const keys = ['accesskey', 'secretkey', ...(facts.argoKeys ?? [])];
   return missingSecrets(facts, [
-    { ...files, who: 'Argo' },
+    { name: OBJECT_STORE_SECRET, keys, who: 'Argo' },
     ...[...facts.needs].flatMap(([pipeline, steps = []]) =>
       steps.flatMap(({ step, secrets }) =>
         secrets.map(use => ({
@@ -67,6 +73,28 @@ function secretProblems(facts: EnvironmentFacts): Problem[] {
     ),
     ...[...Deployment, ...StatefulSet, ...Job].flatMap(secretsOfObject),
   ]);
+}
+
+/** The answers of the form that give a key to Argo. */
+const ARGO_ANSWERS = {
+  sessiontoken: 'The keys are temporary',
+  cacert: "The store has a certificate of your company's authority",
+};
+
+/** The Job prepare works with these keys. Without them, Argo fails after the first step. */
+function unusedKeys({ secrets, argoKeys }: EnvironmentFacts): Problem[] {
+  if (!argoKeys)
+    return [
+      {
+        reason: `The ConfigMap ${ARGO_CONFIGMAP} has no valid YAML. Change the environment without another answer to write it again`,
+      },
+    ];
+  const present = argoKeys.length > 0 ? secrets.get(OBJECT_STORE_SECRET) : [];
+  return Object.entries(ARGO_ANSWERS)
+    .filter(([key]) => present?.includes(key) && !argoKeys.includes(key))
+    .map(([key, answer]) => ({
+      reason: `The Secret ${OBJECT_STORE_SECRET} has the key ${key}, but Argo does not get it. Change the environment and select “${answer}”, or remove the key`,
+    }));
 }
 
 const ACCOUNT = 'agent-workloads-workflow';

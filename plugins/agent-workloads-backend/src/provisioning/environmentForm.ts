@@ -16,7 +16,7 @@ const SERVICES = [
     name: 's3',
     install: 'installS3',
     address: 's3Endpoint',
-    beside: ['s3Region'],
+    beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority'],
   },
   {
     name: 'postgres',
@@ -174,6 +174,7 @@ function valuesBeside(
   shared: SharedValues,
   answers: JsonObject,
 ) {
+  const { loadBalancers, nodePorts } = values.quota;
   const showsNamespaces = SERVICES.some(
     ({ name }) => answers[name] === 'bring',
   );
@@ -203,6 +204,8 @@ function valuesBeside(
       : notShared(values, shared, 'serviceNamespaces'),
     apiServerCidrs: notShared(values, shared, 'apiServerCidrs'),
     portalNamespace: values.portalNamespace,
+    secretsBeforeGate: values.secretsBeforeGate,
+    quota: withoutEmpty({ loadBalancers, nodePorts }),
     storageClass: values.storageClass,
     images: Object.fromEntries(Object.entries(values.images).filter(isOwn)),
   });

@@ -4,6 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
 import { isRecord } from '../domain/run/nodeShape';
+import { ARGO_CONFIGMAP, keysForArgo } from './argoSecrets';
 import type { Manifest } from './manifests';
 
 /** Every environment can connect to these. */
@@ -70,6 +71,7 @@ export function environmentValues(objects: readonly Manifest[]): FoundValues {
   const { annotations = {} } =
     find('ConfigMap', 'agent-workloads-environment')?.metadata ?? {};
   const data = dataOf('agent-workloads-environment');
+  const argoKeys = keysForArgo(find('ConfigMap', ARGO_CONFIGMAP));
   const hard = specOf('ResourceQuota', 'agent-workloads')?.hard ?? {};
   // A service that the environment used before can still be there, because it has data.
   const isUsed = (kind: string, name: string, address = '') =>
@@ -100,6 +102,8 @@ export function environmentValues(objects: readonly Manifest[]): FoundValues {
     bucket: data.bucket,
     s3Endpoint: data.s3_endpoint,
     s3Region: data.s3_region,
+    s3TemporaryKeys: argoKeys?.includes('sessiontoken') || undefined,
+    s3OwnAuthority: argoKeys?.includes('cacert') || undefined,
     postgresDsn: data.postgres_dsn,
     browserlessUrl: data.browserless_url,
     litellmUrl: data.litellm_url,
@@ -128,7 +132,14 @@ export function environmentValues(objects: readonly Manifest[]): FoundValues {
       memory: hard['limits.memory'],
       pods: hard.pods,
       storage: hard['requests.storage'],
+      loadBalancers: hard['services.loadbalancers'],
+      nodePorts: hard['services.nodeports'],
     },
+    // An empty text would stand for the usual ones.
+    secretsBeforeGate: annotations[ANNOTATIONS.secretsBeforeGate]?.replace(
+      /^$/,
+      ',',
+    ),
     storage: {
       postgres: volumeOfPostgres?.resources?.requests?.storage,
       s3: volumeOfS3?.resources?.requests?.storage,

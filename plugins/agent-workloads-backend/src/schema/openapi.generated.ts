@@ -3220,6 +3220,13 @@ export const spec = {
               "content": {
                 "$ref": "#/components/schemas/EnvironmentContent"
               },
+              "dataServices": {
+                "type": "array",
+                "items": {
+                  "type": "string"
+                },
+                "description": "Installed services that have data, e.g. `postgres`. The environment may not use them any more."
+              },
               "checks": {
                 "type": "array",
                 "items": {

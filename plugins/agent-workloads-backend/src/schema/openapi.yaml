@@ -702,6 +702,7 @@ components:
             limits: { type: object, description: 'Absent if the portal could not read them.', additionalProperties: { $ref: '#/components/schemas/EnvironmentLimit' } }
             version: { type: string, enum: [current, older], description: Whether the environment is as today's template makes it. }
             content: { $ref: '#/components/schemas/EnvironmentContent' }
+            dataServices: { type: array, items: { type: string }, description: 'Installed services that have data, e.g. `postgres`. The environment may not use them any more.' }
             checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: What runs need there. }
             form: { $ref: '#/components/schemas/TemplateForm' }
     EnvironmentLimit:

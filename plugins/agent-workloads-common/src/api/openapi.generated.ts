@@ -926,6 +926,8 @@ export interface components {
              */
             version?: "current" | "older";
             content?: components["schemas"]["EnvironmentContent"];
+            /** @description Installed services that have data, e.g. `postgres`. The environment may not use them any more. */
+            dataServices?: string[];
             /** @description What runs need there. */
             checks: components["schemas"]["SetupLine"][];
             form?: components["schemas"]["TemplateForm"];

@@ -56,6 +56,9 @@ export interface EnvironmentValues {
   installOpa: boolean;
   s3Endpoint: string;
   s3Region: string;
+  /** Whether Argo reads the keys `sessiontoken` and `cacert` of the store's Secret. It fails if they are missing. */
+  s3TemporaryKeys?: boolean;
+  s3OwnAuthority?: boolean;
   postgresDsn: string;
   browserlessUrl: string;
   litellmUrl: string;
@@ -73,7 +76,16 @@ export interface EnvironmentValues {
   serviceCidrs: string[];
   apiServerCidrs: string[];
   portalNamespace: string;
-  quota: { cpu: string; memory: string; pods: string; storage: string };
+  quota: {
+    cpu: string;
+    memory: string;
+    pods: string;
+    storage: string;
+    loadBalancers?: string;
+    nodePorts?: string;
+  };
+  /** Secrets that steps may have before a gate, with commas between them. */
+  secretsBeforeGate?: string;
   storage: { postgres: string; s3: string };
   storageClass: string;
   images: Record<
@@ -137,6 +149,8 @@ const SERVICES = {
   installOpa: flag,
   s3Endpoint: url(HTTP),
   s3Region: text(/^[-a-z0-9]+$/, 'us-east-1'),
+  s3TemporaryKeys: flag,
+  s3OwnAuthority: flag,
   // PostgreSQL would take a slash at the end for a part of the database's name.
   postgresDsn: url(['postgresql:', 'postgres:']).transform(dsn =>
     dsn.replace(/^([^?]*[^/?])\/+(?=\?|$)/, '$1'),
@@ -184,7 +198,13 @@ const SCHEMA = object({
     memory: size('24Gi'),
     pods: text(/^[0-9]+$/, '40'),
     storage: size('20Gi'),
+    loadBalancers: size('0'),
+    nodePorts: size('0'),
   }),
+  secretsBeforeGate: text(
+    /^[-a-z0-9., ]+$/,
+    'agent-workloads-s3,agent-workloads-postgres,agent-workloads-litellm,agent-workloads-browserless',
+  ),
   storage: object({ postgres: size('5Gi'), s3: size('10Gi') }),
   storageClass: text(/^[-a-z0-9.]+$/, ''),
   images: object({

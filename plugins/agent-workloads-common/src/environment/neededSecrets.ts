@@ -12,6 +12,11 @@ const SECRETS = [
   ['litellm', 'install', 'upstreamSecret', 'litellm-upstream', 'api_key'],
 ] as const;
 
+const moreKeys = (name: string, answers: Readonly<Record<string, unknown>>) => [
+  ...(name === 's3' && answers.s3TemporaryKeys ? ['sessiontoken'] : []),
+  ...(name === 's3' && answers.s3OwnAuthority ? ['cacert'] : []),
+];
+
 /**
  * The Secrets that people must create themselves for these answers of the template "Set up a pipeline environment".
  * @public
@@ -22,7 +27,12 @@ export function neededSecrets(
   return SECRETS.flatMap(([service, choice, source, name, ...keys]) =>
     answers[service] === choice &&
     (answers[source] || 'existing') === 'existing'
-      ? [{ name: `agent-workloads-${name}`, keys }]
+      ? [
+          {
+            name: `agent-workloads-${name}`,
+            keys: [...keys, ...moreKeys(name, answers)],
+          },
+        ]
       : [],
   );
 }
@@ -47,7 +57,7 @@ export function secretCommand(
   if (!keys.every(key => KEY.test(key))) return undefined;
   // If nobody names the keys, the program knows them.
   const values = (keys.length > 0 ? keys : ['KEY']).map(
-    key => `--from-literal=${key}=…`,
+    key => `--from-${key === 'cacert' ? 'file' : 'literal'}=${key}=…`,
   );
   return createCommand(namespace, `secret generic ${name} ${values.join(' ')}`);
 }

@@ -88,6 +88,37 @@ describe('AgentWorkloadChanges', () => {
     );
   });
 
+  it('names the data that stays, or is deleted, and sizes that do not work', async () => {
+    const before = {
+      ...PLACE,
+      s3: 'versitygw',
+      s3Size: '8Gi',
+      storage: '20Gi',
+    };
+    const detail = {
+      form: { ...FORM, answers: before },
+      dataServices: ['postgres', 'versitygw'],
+      checks: [],
+    };
+    const answers = new Map([['/environments/embedded/team-a', detail]]);
+    await renderForm([formOf({})], {
+      answers,
+      initial: { ...before, s3Size: '50Gi' },
+    });
+    expect(
+      await screen.findByText(/with their data: postgres\./),
+    ).toBeVisible();
+    expect(screen.getByText(/size of the volume of versitygw/)).toBeVisible();
+    expect(screen.getByText(/do not fit into the limit/)).toBeVisible();
+    await renderForm([formOf({})], {
+      answers,
+      initial: { ...before, removeData: true },
+    });
+    expect(
+      (await screen.findByText('deleted for good')).closest('li'),
+    ).toHaveTextContent('The service postgres with all its data');
+  });
+
   it('asks before it undoes what somebody else changed since the form was opened', async () => {
     await renderForm([PIPELINE], {
       answers: new Map([[PATH, FORM]]),

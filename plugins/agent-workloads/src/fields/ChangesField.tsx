@@ -9,13 +9,16 @@ import { Readable } from '../shared/Readable';
 import { useText } from '../shared/useText';
 import { ChangeList } from './ChangeList';
 import { EnvironmentHints } from './EnvironmentHints';
-import { type FormSources, placeOf } from './fieldProps';
+import {
+  type FormSources,
+  isVersion,
+  placeOf,
+  UNCONFIRMED,
+  UNREAD,
+} from './fieldProps';
 import { listChanges } from './listChanges';
 import { useExisting } from './useExisting';
-
-/** Values with which the form does not go on. */
-export const UNREAD = '';
-export const UNCONFIRMED = 'unconfirmed';
+import { unusedServices } from './volumes';
 
 /** The task applies nothing then. It can still open a pull request. */
 const UNREADABLE = 'unreadable';
@@ -45,18 +48,24 @@ export const ChangesField = (
   const [opened] = useState(formData);
   const query = useExisting(placeOf(props), pipelineField !== undefined);
   const { existing, refusal } = query.data ?? {};
+  const answers = formContext?.formData ?? {};
+  const unused = unusedServices(existing?.dataServices ?? [], answers);
+  const deletions = (answers.removeData ? unused : []).map(service => ({
+    field: 'removeData',
+    title: t('fields.changes.service', { service }),
+    before: t('fields.changes.kept'),
+    after: t('fields.changes.deleted'),
+  }));
   const changes = existing
-    ? listChanges(
-        existing.pages,
-        [existing.form.answers, formContext?.formData ?? {}],
-        { yes: t('fields.changes.yes'), no: t('fields.changes.no') },
-      ).filter(({ field }) => ![name, ...ignoredFields].includes(field))
+    ? listChanges(existing.pages, [existing.form.answers, answers], {
+        yes: t('fields.changes.yes'),
+        no: t('fields.changes.no'),
+      }).filter(({ field }) => ![name, ...ignoredFields].includes(field))
     : [];
   const losesData = changes.some(({ field }) => dataFields.includes(field));
-  // Programs and earlier tries have other words than the version of something.
   const isOutdated =
     existing !== undefined &&
-    /^[0-9a-f]{8}$/.test(opened ?? '') &&
+    isVersion(opened) &&
     opened !== existing.form.basis;
   const needsYes = losesData || isOutdated;
   const basis = query.data ? existing?.form.basis ?? NEW : UNREAD;
@@ -73,7 +82,7 @@ export const ChangesField = (
         {({ hasEarlierRuns }) =>
           existing ? (
             <>
-              <ChangeList {...existing} changes={changes} />
+              <ChangeList {...existing} changes={[...changes, ...deletions]} />
               {isOutdated && (
                 <Alert severity="warning">{t('fields.changes.outdated')}</Alert>
               )}
@@ -112,7 +121,8 @@ export const ChangesField = (
       </Await>
       {pipelineField === undefined && (
         <EnvironmentHints
-          answers={formContext?.formData ?? {}}
+          answers={answers}
+          unused={unused}
           before={existing?.form.answers}
         />
       )}

@@ -1,7 +1,7 @@
 import { StatusLabel } from '../shared/StatusLabel';
 import { useClusters } from '../shared/useClusters';
 import { useText } from '../shared/useText';
-import type { FieldProps } from './fieldProps';
+import { type FieldProps, isChange, placeOf } from './fieldProps';
 import { Picker } from './Picker';
 
 /** Selects a cluster. The value is its name. */
@@ -10,6 +10,7 @@ export const ClusterPicker = (props: FieldProps<string>) => {
   return (
     <Picker
       {...props}
+      disabled={props.disabled || isChange(placeOf(props))}
       query={useClusters()}
       own={{
         title: t('fields.cluster.title'),

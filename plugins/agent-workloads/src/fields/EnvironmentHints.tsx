@@ -7,33 +7,46 @@ import {
 import { CommandSnippet } from '../shared/CommandSnippet';
 import { useText } from '../shared/useText';
 import type { Answers } from './listChanges';
+import { exceedsStorage, resizedServices } from './volumes';
 
 /** What people should know before they create an environment with these answers. */
 export const EnvironmentHints = (props: {
   answers: Answers;
   /** Those of today. */
   before?: Answers;
+  /** Services with data that nothing uses after the change. */
+  unused: readonly string[];
 }) => {
-  const { answers, before = {} } = props;
+  const { answers, before = {}, unused } = props;
   const t = useText();
   const limits = (['cpu', 'memory'] as const).flatMap(limit => {
     const text = answers[limit];
     return (typeof text === 'string' && limitProblem(limit, text)) || [];
   });
+  const resized = resizedServices(before, answers);
+  const warnings = [
+    ...limits,
+    answers.s3 === 'install' &&
+      before.s3 !== 'install' &&
+      t('fields.changes.minio'),
+    resized.length > 0 &&
+      t('fields.changes.resized', { names: resized.join(', ') }),
+    exceedsStorage(answers) && t('fields.changes.tooLarge'),
+    unused.length > 0 &&
+      !answers.removeData &&
+      t('fields.changes.unused', { names: unused.join(', ') }),
+  ].filter(text => text !== false);
   const present = neededSecrets(before).map(({ name }) => name);
   const commands = neededSecrets(answers)
     .filter(({ name }) => !present.includes(name))
     .flatMap(secret => secretCommand(String(answers.namespace), secret) ?? []);
   return (
     <>
-      {limits.map(message => (
+      {warnings.map(message => (
         <Alert key={message} severity="warning">
           {message}
         </Alert>
       ))}
-      {answers.s3 === 'install' && before.s3 !== 'install' && (
-        <Alert severity="warning">{t('fields.changes.minio')}</Alert>
-      )}
       {commands.length > 0 && (
         <Alert severity="info">
           {t('fields.changes.secrets')}

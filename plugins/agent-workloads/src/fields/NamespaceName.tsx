@@ -13,7 +13,7 @@ import {
   namespaceNameProblem,
   suggestNamespace,
 } from './checkNamespace';
-import { type FieldProps, frameOf, placeOf } from './fieldProps';
+import { type FieldProps, frameOf, isChange, placeOf } from './fieldProps';
 import { useNamespaceCheck } from './useNamespaceCheck';
 
 const TONES: Record<NamespaceCheck['state'], Tone> = {
@@ -38,6 +38,18 @@ export const NamespaceName = (props: FieldProps<string>) => {
     name === '' ? undefined : namespaceNameProblem(name, maxLength);
   const problem =
     invalid && t(`fields.namespace.${invalid}`, { max: String(maxLength) });
+  if (isChange(placeOf(props)))
+    return (
+      <Readable>
+        <TextField
+          {...frame}
+          fullWidth
+          value={name}
+          helperText={t('fields.namespace.fixed')}
+          InputProps={{ readOnly: true }}
+        />
+      </Readable>
+    );
   return (
     <Readable>
       <TextField

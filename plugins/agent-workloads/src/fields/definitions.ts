@@ -43,7 +43,10 @@ const sources =
 export const clusterPicker = {
   name: 'AgentWorkloadClusterPicker',
   component: ClusterPicker,
-  schema: makeFieldSchema({ output: z => z.string() }),
+  schema: makeFieldSchema({
+    output: z => z.string(),
+    uiOptions: sources('basis'),
+  }),
 };
 export const environmentPicker = {
   name: 'AgentWorkloadEnvironmentPicker',

@@ -48,6 +48,17 @@ export const placeOf = <T>({
 }: FieldProps<T>): FormPlace =>
   placeIn(formContext?.formData, uiSchema['ui:options']);
 
+/** Values of `AgentWorkloadChanges` with which the form does not go on. */
+export const UNREAD = '';
+export const UNCONFIRMED = 'unconfirmed';
+
+/** Programs and earlier tries have other words than the version of something. */
+export const isVersion = (basis = ''): boolean => /^[0-9a-f]{8}$/.test(basis);
+
+/** Whether the form has the values of something that exists. They must not replace those of something else. */
+export const isChange = ({ basis }: FormPlace): boolean =>
+  isVersion(basis) || basis === UNCONFIRMED;
+
 /** Label, help and state of a field. The author of the template can change the texts. */
 export function frameOf<T, O>(
   props: FieldExtensionComponentProps<T, O>,

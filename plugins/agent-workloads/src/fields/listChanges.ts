@@ -10,6 +10,7 @@ export interface FormPart {
   default?: unknown;
   properties?: Record<string, FormPart>;
   dependencies?: Record<string, { oneOf?: FormPart[] }>;
+  allOf?: FormPart[];
   items?: FormPart;
 }
 
@@ -86,8 +87,9 @@ function shownIn(
 
 /** The fields that the form shows for these answers. */
 function fieldsOf(part: FormPart, answers: Answers): Array<[string, FormPart]> {
-  const { properties = {}, dependencies = {} } = part;
-  const asked = Object.entries(dependencies)
+  const { properties = {}, allOf = [] } = part;
+  const asked = [part, ...allOf]
+    .flatMap(({ dependencies = {} }) => Object.entries(dependencies))
     .flatMap(([name, { oneOf = [] }]) =>
       oneOf.filter(branch =>
         branch.properties?.[name]?.enum?.includes(answers[name]),

@@ -69,14 +69,23 @@ export const fieldMessages = {
       '{{managers}} owns this, so the portal does not change it. Choose “Only open a pull request”, or copy the new text from the result.',
     minio:
       'MinIO gets no security fixes any more. Go back, and choose another object store.',
+    resized:
+      'Kubernetes does not change the size of the volume of {{names}} in this way. Enter the old size, and enlarge its PersistentVolumeClaim with kubectl.',
+    tooLarge:
+      'The volumes of the installed services do not fit into the limit of storage.',
+    unused:
+      'The environment does not use these services, but they go on running with their data: {{names}}.',
+    service: 'The service {{service}} with all its data',
+    kept: 'runs',
+    deleted: 'deleted for good',
     secrets:
-      'The portal does not create these Secrets. Create them as soon as the namespace exists:',
+      'The portal does not create these Secrets. Create them now, or as soon as the namespace exists:',
     waiting: 'These runs wait for a decision: {{names}}.',
     schedules: 'These schedules use it: {{names}}.',
     confirm:
-      'I know that the files of earlier runs stay behind, and that waiting runs lose theirs.',
+      'I know that files and checkpoints do not move to their new place, and that waiting runs can lose theirs.',
     outdated:
-      'Somebody changed this after you opened the form. The list also shows what you would undo.',
+      'Somebody changed this after you opened the form, or the form began with something else. The list also shows what you would undo.',
     confirmUndo: 'I have looked at each line of the list.',
     unread:
       'Wait until the form says what changes. If the portal can’t read it, try again there.',
@@ -99,6 +108,8 @@ export const fieldMessages = {
   namespace: {
     title: 'Namespace',
     help: 'Enter a new name. Use lower-case letters, digits and dashes.',
+    fixed:
+      'This form changes this environment. Its namespace can’t get another name.',
     allowed: 'Allowed names: {{names}}.',
     tooLong: 'Enter at most {{max}} characters.',
     notALabel:

@@ -21,6 +21,8 @@ export interface Existing {
   uses: Partial<Pick<EnvironmentContent, 'waiting' | 'schedules'>>;
   /** Whether an older version of the template made it. */
   isOlder?: boolean;
+  /** Installed services that have data. */
+  dataServices?: string[];
 }
 
 interface Found {
@@ -67,7 +69,7 @@ export function useExisting(
 
 type Read = Pick<Found, 'refusal'> &
   Partial<Pick<Existing, 'form'>> &
-  Pick<Existing, 'uses' | 'isOlder'>;
+  Pick<Existing, 'uses' | 'isOlder' | 'dataServices'>;
 
 async function readEnvironment(
   api: AgentWorkloadsApi,
@@ -75,13 +77,11 @@ async function readEnvironment(
   options: RequestOptions,
 ): Promise<Read> {
   const path = { cluster, namespace };
-  const { form, content, version, checks } = await api.getEnvironment(
-    path,
-    options,
-  );
+  const { form, content, version, checks, dataServices } =
+    await api.getEnvironment(path, options);
   const refusal = checks.find(({ unchecked }) => unchecked)?.reason;
   const isOlder = version === 'older';
-  return { form, uses: content ?? {}, isOlder, refusal };
+  return { form, uses: content ?? {}, isOlder, refusal, dataServices };
 }
 
 async function readPipeline(

@@ -11,13 +11,18 @@ import { parameterValue } from '../form/parameterValue';
 import { sayProblem } from '../form/sayProblem';
 import type { Text } from '../shared/useText';
 import { agentWorkloadsTranslationRef } from '../translation';
-import { UNCONFIRMED, UNREAD } from './ChangesField';
 import {
   checkNamespace,
   MAX_LENGTH,
   namespaceNameProblem,
 } from './checkNamespace';
-import { type FormPlace, type FormSources, placeIn } from './fieldProps';
+import {
+  type FormPlace,
+  type FormSources,
+  placeIn,
+  UNCONFIRMED,
+  UNREAD,
+} from './fieldProps';
 import type { Named } from './NamedList';
 import type { ParameterValues } from './ParametersField';
 import { pipelineAt, takesPages } from './pipelinesIn';

@@ -22,7 +22,7 @@ export const SERVICES = {
     title: 'object store',
     address: 's3Endpoint',
     install: 'installS3',
-    beside: ['s3Region'],
+    beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority'],
   },
   postgres: {
     title: 'PostgreSQL',

@@ -12,6 +12,9 @@ import { withoutEmpty } from './chooseServices';
 /** Lists of which the form shows only the first entry. */
 const LISTS = ['approvers', 'litellmModels'];
 
+/** Groups of values of which the form shows only some. */
+const GROUPS = ['secrets', 'quota'];
+
 /** Another value of these leaves files or checkpoints behind, or takes the environment from its team. */
 const PLACES = ['owner', 'bucket', 's3Endpoint', 'postgresDsn'] as const;
 
@@ -72,10 +75,11 @@ export function withPresent(
   const merged: JsonObject = { ...kept, ...answers };
   for (const name of LISTS)
     merged[name] = [...listOf(answers[name]), ...listOf(kept[name]).slice(1)];
-  merged.secrets = {
-    ...(kept.secrets as JsonObject | undefined),
-    ...withoutEmpty((answers.secrets ?? {}) as JsonObject),
-  };
+  for (const name of GROUPS)
+    merged[name] = {
+      ...(kept[name] as JsonObject | undefined),
+      ...withoutEmpty((answers[name] ?? {}) as JsonObject),
+    };
   merged.external = Boolean(answers.external || kept.external);
   return merged;
 }

@@ -42,6 +42,9 @@ export interface EnvironmentOptions {
   bucket: string;
   allowedHosts: string[];
   browserlessUrl?: string;
+  /** More values for the skeleton, and more keys for the Secret of the object store. */
+  values?: object;
+  storeKeys?: Record<string, string>;
 }
 
 /**
@@ -60,7 +63,7 @@ export async function createFaultEnvironment(
   );
   for (const manifest of [
     ...manifests.filter(one => !isNamespace(one)),
-    ...(await secrets(admin)),
+    ...(await secrets(admin, options)),
   ]) {
     await create(admin, namespace, manifest);
   }
@@ -74,6 +77,7 @@ function manifestsOf(options: EnvironmentOptions): Manifest[] {
     bucket: options.bucket,
     allowedHosts: options.allowedHosts.join(','),
     ...(options.browserlessUrl && { browserlessUrl: options.browserlessUrl }),
+    ...options.values,
   });
   return objectsOf(rendered).filter(({ kind }) => kind !== 'Job');
 }
@@ -95,12 +99,16 @@ export async function addTemplate(
   await create(admin, namespace, manifest);
 }
 
-async function secrets(admin: KubeApi): Promise<Manifest[]> {
+async function secrets(
+  admin: KubeApi,
+  { storeKeys }: EnvironmentOptions,
+): Promise<Manifest[]> {
   return Promise.all(
     Object.entries(SECRETS).map(async ([service, name]) => ({
       kind: 'Secret',
       metadata: { name },
       data: await secretOf(admin, service),
+      stringData: service === 's3' ? storeKeys : undefined,
     })),
   );
 }

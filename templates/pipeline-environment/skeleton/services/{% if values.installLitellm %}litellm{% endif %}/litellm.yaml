@@ -23,7 +23,7 @@ data:
       drop_params: true
       # The steps try again themselves, and know for how long.
       num_retries: 0
-      request_timeout: 90
+      request_timeout: 300
       telemetry: false
 ---
 apiVersion: v1
