@@ -7,6 +7,12 @@ app:
   # One replica needs no copy of the pages in its database.
   disableStaticFallbackCache: true
   packages: all
+  extensions:
+    # Environments and pipelines are resources, and most people own none.
+    - catalog-filter:catalog/kind:
+        config: { initialFilter: resource }
+    - catalog-filter:catalog/list:
+        config: { initialFilter: all }
 
 organization:
   name: Example Company

@@ -3,7 +3,7 @@ import { open, test } from './portal';
 
 test('the portal shows its documents and its API', async ({ rita }) => {
   await open(rita, '/agent-workloads');
-  await rita.getByRole('link', { name: 'Documentation' }).click();
+  await rita.getByRole('link', { name: 'Docs', exact: true }).click();
   await rita
     .getByRole('article')
     .getByRole('link', { name: 'Life of a workload' })

@@ -111,7 +111,7 @@ test('an environment is set up, a person launches there, another approves, both 
 
   await openTab(rita, 'Gate');
   await expect(rita.getByText('Review: people must decide')).toBeVisible();
-  await expect(rita.getByText(/The policy would allow/).first()).toBeVisible();
+  await expect(rita.getByText(/, people decide/).first()).toBeVisible();
   await expect(
     rita.getByText('You requested this run. Another person must decide.'),
   ).toBeVisible();
@@ -119,6 +119,7 @@ test('an environment is set up, a person launches there, another approves, both 
 
   await open(adam, `${run}/gate`);
   const evidence = adam.getByRole('region', { name: 'Evidence' });
+  await expect(evidence.getByRole('table').first()).toBeVisible();
   await expectDrawn(evidence.locator('img').first());
   await adam.getByRole('textbox', { name: /Comment/ }).fill('Go on.');
   await adam.getByRole('button', { name: 'Approve' }).click();
@@ -127,6 +128,10 @@ test('an environment is set up, a person launches there, another approves, both 
   // The requester's page updates without a reload.
   await openTab(rita, 'Overview');
   await expect(step(rita, 'synthesis Succeeded')).toBeVisible(PIPELINE);
+  await expect(
+    rita.getByRole('region', { name: 'Result' }).getByRole('article'),
+  ).toContainText(/product/);
+  await expect(rita.getByText('Only recorded').first()).toBeVisible();
   await openTab(rita, 'Artifacts');
   const report = rita.getByRole('region', { name: 'Report' });
   // Pictures load when they come into sight.

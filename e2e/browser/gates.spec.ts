@@ -56,7 +56,7 @@ test('two people of different groups approve together, and one of them changes t
   await open(adam, gate);
   // The page above it still grows, so a click could miss it.
   await adam.locator('summary', { hasText: 'Who decides' }).press('Enter');
-  await expect(adam.getByText(/^A member of .* must approve/)).toBeVisible();
+  await expect(adam.getByText(/A member of .* must approve/)).toBeVisible();
   await approve(adam, 5);
   await expect(adam.getByText(/The gate still waits/)).toBeVisible();
   await adam.getByRole('button', { name: 'Withdraw my approval' }).click();

@@ -34,6 +34,13 @@ test('an agent that is one file proposes refunds, and exactly the approved ones 
   const outcome = adam.getByRole('region', { name: 'What was done' });
   await expect(outcome.getByText('Done', { exact: true })).toHaveCount(3);
   await openTab(adam, 'Overview');
+  await expect(outcome).toContainText('Total 62.00 EUR.');
+  await expect(outcome).toContainText(
+    /Refund 45.5 EUR to Sam\s*Changed\s*Amount\s*45.5 → 30/,
+  );
+  await expect(outcome).toContainText(
+    /Not done\s*Refund 900 EUR to Kim\s*Excluded by Adam Osei/,
+  );
   await step(adam, 'pay Succeeded').click();
   await openTab(adam, 'Timeline');
   await expect(
@@ -66,7 +73,9 @@ test('what an attempt has paid is not paid again, unless a person asks for it', 
   await open(rita, pageOf(run));
   await rita.getByRole('button', { name: 'Run again' }).click();
   const dialog = rita.getByRole('dialog');
-  await expect(dialog).toContainText('Attempt 1 did 5 actions: T-1, T-2, T-3');
+  await expect(dialog).toContainText(
+    'Attempt 1 did 5 actions: Refund 20 EUR to Noor; Refund 45.5 EUR to Sam',
+  );
   await dialog.getByRole('button', { name: 'Run again' }).click();
 
   await expect(adam.getByText('Done in attempt 1')).toHaveCount(5);

@@ -57,7 +57,7 @@ test('a person changes the limit of a policy, sees the effect on past gates, and
   await expect(
     adam.getByText('Allow: the run may continue without people'),
   ).toBeVisible();
-  await expect(adam.getByText('Nobody has decided yet.')).toBeVisible();
+  await expect(adam.getByText('The policy approved alone.')).toBeVisible();
   const outcome = adam.getByRole('region', { name: 'What was done' });
   await expect(outcome.getByText('Done', { exact: true })).toHaveCount(5);
 });

@@ -208,20 +208,20 @@ export const PAGES: Shown[] = [
     name: 'gate-approver',
     ...asAdam,
     path: own(`${pathOf(RUNS.waiting)}/gate`),
-    says: 'remove-stale-listings',
+    says: 'Destructive',
     inDocs: 'gate.png',
   },
   {
     name: 'gate-requester',
     ...asRita,
     path: own(`${pathOf(RUNS.waiting)}/gate`),
-    says: 'remove-stale-listings',
+    says: 'Destructive',
   },
   {
     name: 'gate-long-names',
     ...asAdam,
     path: own(`${pathOf(RUNS.longNames)}/gate`),
-    says: 'remove-listings',
+    says: 'Remove 3 products that nobody sells',
   },
   {
     name: 'gate-rejected',

@@ -23,15 +23,25 @@ let bucket: Bucket;
 let store: Server;
 let site: HeldSite;
 
-/** The real object store behind TLS. It has no temporary keys, so this server checks their token. */
+/** The real object store behind TLS. It refuses tokens, so this server checks the token, and signs the request again without it. */
 async function openStore(node: string, tls: { cert: string; key: string }) {
   const target = await addressOf(admin, 's3');
-  store = createServer(tls, (incoming, answer) => {
-    const { method, url: path, headers } = incoming;
-    if (headers['x-amz-security-token'] !== TOKEN) {
+  store = createServer(tls, async (incoming, answer) => {
+    const { method = 'GET', url: path = '/' } = incoming;
+    const {
+      authorization: _,
+      'x-amz-security-token': token,
+      ...rest
+    } = incoming.headers;
+    if (token !== TOKEN) {
       answer.writeHead(403).end('<Error><Code>InvalidToken</Code></Error>');
       return;
     }
+    const headers = await bucket.sign(
+      method,
+      path,
+      rest as Record<string, string>,
+    );
     const onward = request({ ...target, method, path, headers }, response =>
       response.pipe(
         answer.writeHead(response.statusCode ?? 502, response.headers),

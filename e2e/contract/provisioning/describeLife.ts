@@ -261,6 +261,13 @@ export function describeLife(
       await repair('The Secret agent-workloads-s3 does not exist');
     });
 
+    it('says how to add a key to that Secret, and the others stay', async () => {
+      await patch(`${core}/secrets/agent-workloads-s3`, {
+        data: { secretkey: null },
+      });
+      await repair('The Secret agent-workloads-s3 has no secretkey');
+    });
+
     it('says why a database does not work, until somebody corrects its address', async () => {
       const wrong = {
         postgres: 'bring',

@@ -54,7 +54,7 @@ describeLife('the embedded cluster', { enforces: false }, async () => {
       },
     },
     missingDatabase: `${endpoints.postgres}/missing`,
-    /** Does what `kubectl create secret … | kubectl apply` does. This machine may have no kubectl. */
+    /** Does what `kubectl create secret …` does with `kubectl apply` or `kubectl patch`. This machine may have no kubectl. */
     async run(command) {
       const [, namespace, name] =
         /^kubectl -n (\S+) create secret generic (\S+) /.exec(command) ?? [];
@@ -62,17 +62,26 @@ describeLife('the embedded cluster', { enforces: false }, async () => {
       const annotations = {
         'kubectl.kubernetes.io/last-applied-configuration': '{}',
       };
-      await admin.request({
-        method: 'POST',
-        path: `/api/v1/namespaces/${namespace}/secrets`,
-        query: { fieldManager: 'kubectl-client-side-apply' },
-        body: {
-          metadata: { name, annotations },
-          stringData: Object.fromEntries(
-            [...values].map(([, key, value]) => [key, value]),
-          ),
-        },
-      });
+      const stringData = Object.fromEntries(
+        [...values].map(([, key, value]) => [key, value]),
+      );
+      const path = `/api/v1/namespaces/${namespace}/secrets`;
+      await admin.request(
+        command.includes(' patch secret ')
+          ? {
+              method: 'PATCH',
+              path: `${path}/${name}`,
+              query: { fieldManager: 'kubectl-patch' },
+              contentType: 'application/merge-patch+json',
+              body: { stringData },
+            }
+          : {
+              method: 'POST',
+              path,
+              query: { fieldManager: 'kubectl-client-side-apply' },
+              body: { metadata: { name, annotations }, stringData },
+            },
+      );
     },
   };
 });

@@ -320,7 +320,7 @@ describe('the whole pipeline on the sample shops', () => {
     });
     expect(run.code).toBe(1);
     expect(run.output).toMatch(
-      /None of the 1 pages could be captured.*browserless_url of the environment can't be reached/,
+      /The page could not be captured.*browserless_url of the environment can't be reached/,
     );
   });
 });

@@ -218,7 +218,7 @@ describe('the scraper', () => {
     });
     expect(run.code).toBe(1);
     expect(run.output).toMatch(
-      /None of the 1 pages could be read\. (http:\S+): Connections to (\S+) are not allowed: 127\.0\.0\.1 is a loopback address/,
+      /The page could not be read\. (http:\S+): Connections to (\S+) are not allowed: 127\.0\.0\.1 is a loopback address/,
     );
     expect(site.requests).toEqual([]);
   });
@@ -267,7 +267,7 @@ describe('the scraper', () => {
     const work = join(folder.path, job);
     const first = await runStep('scraper', work, environment(job));
     expect(first.code).toBe(1);
-    expect(first.output).toContain('None of the 1 pages could be read');
+    expect(first.output).toContain('The page could not be read');
     answer = (path, response) =>
       html(response, path === '/robots.txt' ? '' : '<h1>Back</h1>');
     const second = await runStep(

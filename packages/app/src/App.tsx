@@ -4,6 +4,7 @@ import { apiModule } from './api';
 import { docsModule } from './docs';
 import { homeModule } from './home';
 import { navModule } from './nav';
+import { notificationsModule } from './notifications';
 import { settingsModule } from './settings';
 import { signInModule } from './signIn';
 import { themeModule } from './theme';
@@ -16,6 +17,7 @@ export const app = createApp({
     docsModule,
     homeModule,
     navModule,
+    notificationsModule,
     settingsModule,
     signInModule,
     themeModule,

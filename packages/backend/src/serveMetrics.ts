@@ -4,7 +4,10 @@ import { MeterProvider } from '@opentelemetry/sdk-metrics';
 
 /** Serves `/metrics` for Prometheus, if OpenTelemetry's variable names a port. Call it before the plugins start. */
 export function serveMetrics(): void {
-  if (!process.env.OTEL_EXPORTER_PROMETHEUS_PORT) return;
-  const readers = [new PrometheusExporter()];
+  const port = process.env.OTEL_EXPORTER_PROMETHEUS_PORT;
+  if (!port) return;
+  // The exporter reads no variables, and on its own host nobody outside the pod would reach it.
+  const host = process.env.OTEL_EXPORTER_PROMETHEUS_HOST || '0.0.0.0';
+  const readers = [new PrometheusExporter({ host, port: Number(port) })];
   metrics.setGlobalMeterProvider(new MeterProvider({ readers }));
 }

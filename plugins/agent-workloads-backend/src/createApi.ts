@@ -30,6 +30,8 @@ import { InventoryEvents } from './inventory/InventoryEvents';
 import { AuthorizedLogs } from './logs/AuthorizedLogs';
 import type { Cluster } from './openCluster';
 import { EnvironmentNotices } from './notifications/EnvironmentNotices';
+import { NoticeLog } from './notifications/NoticeLog';
+import { Reminders } from './notifications/Reminders';
 import { createPermissions } from './permissions';
 import { rememberReads } from './permissions/rememberReads';
 import type { WorkloadRef } from './permissions/resource';
@@ -73,7 +75,7 @@ export interface ApiOptions {
   members: Pick<Members, 'groupsOf' | 'usersBehind' | 'namesOf'>;
   notifications: NotificationService;
   absentApprovers: AbsentApprovers;
-  settings: TermsSettings;
+  settings: TermsSettings & { timeZone?: string };
   /** How long people have at each gate by default. */
   gateSeconds: number;
   clock: Clock;
@@ -163,6 +165,7 @@ export function createApi(options: ApiOptions): Api {
       signer: options.signer,
     }),
     approvals: new AuthorizedApprovals(services),
+    reminders: new Reminders({ ...basis, log: new NoticeLog(options.db) }),
     pastGates: new PastGates(basis),
     policies: new AuthorizedPolicies({ ...basis, ...options.policies }),
     setup: new Setup({ unknownKeys: [], ...options }),

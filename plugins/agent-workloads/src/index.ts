@@ -3,6 +3,7 @@
  * @packageDocumentation
  */
 export * from './api';
+export { AgentApprovalsIcon } from './approvals/AgentApprovalsIcon';
 export { AgentApprovalsSidebarItem } from './approvals/AgentApprovalsSidebarItem';
 export { AgentWorkloadsPage, agentWorkloadsPlugin } from './plugin';
 export {

@@ -23,8 +23,6 @@ metadata:
     agent-workloads.io/user-parameters: max_pages,max_captures,min_captures,propose_cleanup
     agent-workloads.io/parameter-types: >-
       {"max_pages":"integer","max_captures":"integer","min_captures":"integer","propose_cleanup":"boolean"}
-    # People have 30 minutes at each gate, if a launch names no other time.
-    agent-workloads.io/gate-seconds: '1800'
     # Terms that a workload may tighten, never loosen.
     agent-workloads.io/approval-floor: >-
       {"mode":"PolicyThenManual","threshold":"0.95","opaPolicy":"strict","approvers":${{ values.approvers | dump }},"allowSelfApproval":false}
@@ -438,6 +436,14 @@ spec:
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/dom/proposal.json'
+          # The table of products and prices for the gate. Without products there is none.
+          - name: evidence
+            path: /work/out/comparison.md
+            optional: true
+            archive:
+              none: {}
+            s3:
+              key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/dom/comparison.md'
           - name: facts
             path: /work/out/facts.json
             archive:

@@ -1,4 +1,5 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { count } from '../count';
 import type { Listing } from '../model/facts';
 import type { Page } from '../model/pages';
 import { compareListings, spreadOf } from './compare';
@@ -69,8 +70,4 @@ export function proposeActions(input: {
         ]
       : []),
   ];
-}
-
-function count(number: number, noun: string): string {
-  return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }

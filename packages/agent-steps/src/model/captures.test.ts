@@ -23,7 +23,7 @@ it.each([
     'no picture where one is wanted',
     [failed],
     1,
-    'None of the 1 pages could be captured. https://shop.example/: The site answered 500',
+    'The page could not be captured. https://shop.example/: The site answered 500',
   ],
 ])('judges %s', (_, captures, minimum, problem) => {
   expect(shortfall(captures, minimum)).toBe(problem);

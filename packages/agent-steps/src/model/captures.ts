@@ -41,9 +41,13 @@ export function shortfall(
   if (captured >= required || !first) {
     return undefined;
   }
+  const none =
+    captures.length === 1
+      ? 'The page could not'
+      : `None of the ${captures.length} pages could`;
   const count =
     captured === 0
-      ? `None of the ${captures.length} pages could be captured`
+      ? `${none} be captured`
       : `Only ${captured} of ${captures.length} pages could be captured, and min_captures asks for ${required}`;
   return `${count}. ${first.url}: ${first.message}`;
 }

@@ -8,12 +8,14 @@ import { S3ObjectStore } from '../adapters/S3ObjectStore';
 import { confidenceOf } from '../dom/confidence';
 import { listingsOf, measure } from '../dom/listings';
 import { proposeActions } from '../dom/proposeActions';
+import { sayFindings } from '../dom/sayFindings';
 import { sayNothing, whyNothing } from '../dom/whyNothing';
 import type { FactsFile, FactsPage } from '../model/facts';
 import { type Page, type PagesFile, pagesFileSchema } from '../model/pages';
 import { type DomOptions, scopeOf, storeAccess } from '../options';
 import type { Log, ObjectStore } from '../ports';
 import { StepError } from '../StepError';
+import { renderComparison } from '../synthesis/renderComparison';
 import type { WorkFolder } from '../WorkFolder';
 
 /** jsdom's time grows faster than the size of the page. The step cuts larger pages and counts them. */
@@ -62,7 +64,7 @@ export async function extractFacts(
       ? whyNothing(crawl, pages, options.MAX_CAPTURES)
       : undefined;
   await folder.writeAgentFile('proposal.json', {
-    summary: nothingFound ? sayNothing(nothingFound) : titleOf(facts),
+    summary: nothingFound ? sayNothing(nothingFound) : sayFindings(facts),
     confidence,
     actions,
   });
@@ -125,10 +127,6 @@ function judge(crawl: PagesFile, pages: FactsPage[]): FactsFile {
   };
 }
 
-function titleOf({ listings, pages, confidence }: FactsFile): string {
-  return `${listings.length} listings from ${pages.length} pages, confidence ${confidence.value}`;
-}
-
 async function writeFacts(
   facts: FactsFile,
   folder: WorkFolder,
@@ -138,11 +136,21 @@ async function writeFacts(
     {
       artifact: 'facts',
       contentType: 'application/json',
-      title: titleOf(facts),
+      title: 'The facts as data',
     },
     'facts.json',
     `${JSON.stringify(facts, null, 2)}\n`,
   );
+  if (facts.listings.length > 0)
+    await folder.writeArtifact(
+      {
+        artifact: 'evidence',
+        contentType: 'text/markdown',
+        title: 'Products and prices',
+      },
+      'comparison.md',
+      `${renderComparison(facts.listings).join('\n\n')}\n`,
+    );
   await folder.writeParameter('pages_total', String(facts.pagesTotal));
   await folder.writeParameter('pages_failed', String(facts.pagesFailed));
   await folder.writeManifest();

@@ -170,9 +170,13 @@ async function describeCrawl(
 function nothingRead({ pages }: CrawlResult): StepError {
   const first = pages.find(page => page.message !== undefined);
   return new StepError(
-    `None of the ${pages.length} pages could be read. ${
-      first?.url ?? 'The first page'
-    }: ${first?.message ?? 'no answer'}`,
+    `${
+      pages.length === 1
+        ? 'The page could not'
+        : `None of the ${pages.length} pages could`
+    } be read. ${first?.url ?? 'The first page'}: ${
+      first?.message ?? 'no answer'
+    }`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { count } from '../count';
 import { CdpCamera } from '../adapters/CdpCamera';
 import { ProxiedFetcher } from '../adapters/ProxiedFetcher';
 import { CAMERA_POLICY, ResilientCamera } from '../adapters/ResilientCamera';
@@ -174,7 +175,9 @@ async function finish(
       artifact: 'screenshots',
       file: 'captures.json',
       contentType: 'application/json',
-      title: `${captured} pages captured, ${captures.length - captured} not`,
+      title: `Screenshots of ${
+        captured < captures.length ? `${captured} of ` : ''
+      }${count(captures.length, 'page')}`,
     },
     'screenshots/captures.json',
     `${JSON.stringify(file, null, 2)}\n`,

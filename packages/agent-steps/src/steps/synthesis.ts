@@ -149,11 +149,7 @@ async function writeReport(
   // To do an action means only that the report records it. So the template may retry this step.
   const actions = report.approval?.actions ?? [];
   await folder.writeAgentFile('result.json', {
-    done: actions.map(({ id }) => ({
-      id,
-      ok: true,
-      message: 'Recorded in the report',
-    })),
+    done: actions.map(({ id }) => ({ id, ok: true, recorded: true })),
   });
   await folder.writeManifest();
 }

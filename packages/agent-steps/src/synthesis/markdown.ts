@@ -1,6 +1,9 @@
 import { gfmToMarkdown } from 'mdast-util-gfm';
 import { toMarkdown } from 'mdast-util-to-markdown';
 
+/** Longer tables are cut. */
+export const MAX_ROWS = 300;
+
 const EXTENSIONS = [
   gfmToMarkdown(),
   // The text can stand in a table.

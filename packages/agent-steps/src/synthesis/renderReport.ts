@@ -1,17 +1,24 @@
-import { compareListings, type Comparison, spreadOf } from '../dom/compare';
-import type { Listing, NothingFound } from '../model/facts';
-import { escapeMarkdown, link, pageName, quote, table } from './markdown';
+import { sayFindings } from '../dom/sayFindings';
+import type { NothingFound } from '../model/facts';
+import {
+  escapeMarkdown,
+  link,
+  MAX_ROWS,
+  pageName,
+  quote,
+  table,
+} from './markdown';
+import { renderComparison } from './renderComparison';
 import type { ReportInput } from './ReportInput';
-
-const MAX_ROWS = 300;
 
 /** The report for people. Its tables come from the data. Only the quoted summary comes from the model. */
 export function renderReport(input: ReportInput): string {
   return `${[
     `# ${escapeMarkdown(titleOf(input))}`,
+    // The overview of a run shows the first paragraph, so only quotations stand before the answer.
     quote(input.objective),
     ...(input.feedback
-      ? ['A reviewer asked for this revision:', quote(input.feedback)]
+      ? [quote(`A reviewer asked for this revision: ${input.feedback}`)]
       : []),
     ...(input.facts.nothingFound
       ? renderReasons(input, input.facts.nothingFound)
@@ -64,92 +71,20 @@ function renderReasons(
 }
 
 function renderSummary({ summary, model, facts }: ReportInput): string[] {
-  const numbers = `${facts.pages.length} pages read, ${facts.pagesFailed} of ${facts.pagesTotal} not obtained, ${facts.listings.length} product listings found, confidence ${facts.confidence.value}.`;
+  const findings = sayFindings(facts);
   if (summary.kind === 'none') {
     return [
-      numbers,
-      `**Without a summary:** ${escapeMarkdown(
+      `${findings} **Without a summary:** ${escapeMarkdown(
         summary.reason,
-      )}. Everything below comes from the data alone.`,
+      )}. The report comes from the data alone.`,
     ];
   }
   return [
-    numbers,
-    `The model ${escapeMarkdown(model)} wrote, from the facts below${
+    `${findings} The model ${escapeMarkdown(model)} wrote, from these facts${
       summary.cut ? ' (not complete: its end is missing)' : ''
     }:`,
     quote(summary.text),
   ];
-}
-
-function renderComparison(listings: readonly Listing[]): string[] {
-  const rows = compareListings(listings);
-  if (rows.length === 0) {
-    return ['The pages hold no products with structured data.'];
-  }
-  const sites = [...new Set(listings.map(listing => listing.site))];
-  const body = rows
-    .slice(0, MAX_ROWS)
-    .map(row => [
-      escapeMarkdown(row.name),
-      ...sites.map(site => renderOffer(row.bySite.get(site))),
-      ...(sites.length > 1 ? [renderDifference(row)] : []),
-    ]);
-  const head = [
-    'Product',
-    ...sites.map(site => link(siteName(site), site)),
-    ...(sites.length > 1 ? ['Difference'] : []),
-  ];
-  const contradictions = listings.filter(
-    listing => listing.textPrice !== undefined,
-  );
-  return [
-    table(head, body),
-    ...(rows.length > MAX_ROWS
-      ? [`${rows.length - MAX_ROWS} more products are in report.json.`]
-      : []),
-    ...(contradictions.length > 0
-      ? [
-          'Structured data and the text of the page disagree:',
-          contradictions
-            .map(
-              listing =>
-                `- ${link(listing.name, listing.url)} on ${escapeMarkdown(
-                  siteName(listing.site),
-                )}: ${money(
-                  listing.price,
-                  listing.currency,
-                )} in the structured data, ${money(
-                  listing.textPrice,
-                  listing.currency,
-                )} in the text`,
-            )
-            .join('\n'),
-        ]
-      : []),
-  ];
-}
-
-function renderOffer(listing: Listing | undefined): string {
-  if (!listing) {
-    return '–';
-  }
-  const soldOut = listing.availability === 'OutOfStock' ? ' (sold out)' : '';
-  return `${link(
-    money(listing.price, listing.currency),
-    listing.url,
-  )}${soldOut}`;
-}
-
-function renderDifference(row: Comparison): string {
-  const spread = spreadOf(row);
-  if (spread) {
-    return `${money(
-      spread.difference,
-      spread.low.currency,
-    )}, cheaper at ${escapeMarkdown(siteName(spread.low.site))}`;
-  }
-  return row.bySite.size > 1 ? 'same price' : 'only there';
 }
 
 function renderScreenshots({ captures }: ReportInput): string[] {
@@ -220,7 +155,7 @@ function renderActions({ approval }: ReportInput): string {
   return `${table(
     ['Action', 'Details', 'Destructive'],
     rows,
-  )}\n\nThis pipeline carries an approved action out by recording it here; nothing outside this report is changed.`;
+  )}\n\nThis pipeline only records approved actions here. It changes nothing outside this report.`;
 }
 
 function renderProvenance({
@@ -253,19 +188,4 @@ function renderProvenance({
       ([name, digest]) => `- sha256 of ${name}: \`${digest}\``,
     ),
   ].join('\n');
-}
-
-/** Host and path of a site. */
-function siteName(site: string): string {
-  const { host, pathname } = new URL(site);
-  return `${host}${pathname}`.replace(/\/$/, '');
-}
-
-function money(
-  amount: number | undefined,
-  currency: string | undefined,
-): string {
-  return amount === undefined
-    ? 'no price'
-    : `${amount.toFixed(2)} ${escapeMarkdown(currency ?? '')}`.trim();
 }

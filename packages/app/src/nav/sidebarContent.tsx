@@ -1,5 +1,8 @@
 import type { ReactElement } from 'react';
-import { AgentApprovalsSidebarItem } from '@agent-workloads/backstage-plugin-agent-workloads';
+import {
+  AgentApprovalsIcon,
+  AgentApprovalsSidebarItem,
+} from '@agent-workloads/backstage-plugin-agent-workloads';
 import {
   Sidebar,
   SidebarDivider,
@@ -13,7 +16,9 @@ import { NavContentBlueprint } from '@backstage/plugin-app-react';
 import { SidebarSearchModal } from '@backstage/plugin-search';
 import { NotificationsSidebarItem } from '@backstage/plugin-notifications';
 import { UserSettingsSignInAvatar } from '@backstage/plugin-user-settings';
+import Badge from '@material-ui/core/Badge';
 import MenuIcon from '@material-ui/icons/Menu';
+import NotificationsIcon from '@material-ui/icons/Notifications';
 import SearchIcon from '@material-ui/icons/Search';
 import { useLocation } from 'react-router-dom';
 import { SidebarLogo } from './SidebarLogo';
@@ -42,13 +47,20 @@ const DocumentationItem = (props: {
   const own =
     builder === 'external' ? '/default/component/agent-workloads' : '';
   return (
-    <SidebarItem
-      icon={() => props.icon}
-      to={props.href + own}
-      text="Documentation"
-    />
+    <SidebarItem icon={() => props.icon} to={props.href + own} text="Docs" />
   );
 };
+
+const UnreadIcon = () => (
+  <NotificationsSidebarItem
+    snackbarEnabled={false}
+    renderItem={({ unreadCount }) => (
+      <Badge badgeContent={unreadCount} color="primary" overlap="rectangular">
+        <NotificationsIcon />
+      </Badge>
+    )}
+  />
+);
 
 export const sidebarContent = NavContentBlueprint.make({
   params: {
@@ -82,8 +94,22 @@ export const sidebarContent = NavContentBlueprint.make({
           </SidebarGroup>
           <SidebarSpace />
           <SidebarDivider />
-          {/* The number is enough. A message would cover the buttons of a gate. */}
-          <NotificationsSidebarItem snackbarEnabled={false} />
+          {/* Phones show only the icons of groups, in their bottom bar. Other screens show only what is in them. */}
+          {workloads && (
+            <SidebarGroup
+              label="Approvals"
+              icon={<AgentApprovalsIcon />}
+              to={`${workloads.href}/approvals`}
+            />
+          )}
+          <SidebarGroup
+            label="Notifications"
+            icon={<UnreadIcon />}
+            to="/notifications"
+          >
+            {/* The number is enough. A message would cover the buttons of a gate. */}
+            <NotificationsSidebarItem snackbarEnabled={false} />
+          </SidebarGroup>
           <SidebarGroup
             label="Settings"
             icon={<UserSettingsSignInAvatar />}

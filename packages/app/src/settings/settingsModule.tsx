@@ -8,9 +8,9 @@ import { UserNotificationSettingsCard } from '@backstage/plugin-notifications';
 const ORIGINS = { 'plugin:agent-workloads': 'Agent Workloads' };
 const TOPICS = {
   'gate-waiting': 'A gate waits for you',
-  'gate-reminder': 'Little time is left to decide',
+  'gate-reminder': 'A reminder to decide',
   'gate-result': 'The decision about your run',
-  'run-result': 'The end of your run',
+  'run-result': 'Your run has failed or completed',
   'environment-given': 'A new environment for your team',
   'environment-removed': 'The removal of an environment with your runs',
 };

@@ -21,6 +21,19 @@ function themeOf(variant: 'light' | 'dark', title: string, icon: JSX.Element) {
     pageTheme: { home: FLAT },
     components: {
       MuiTextField: { defaultProps: { variant: 'outlined', size: 'small' } },
+      MuiButton: { styleOverrides: { root: { textTransform: 'none' } } },
+      // Five icons fit into the bottom bar of a phone.
+      MuiBottomNavigationAction: {
+        styleOverrides: {
+          root: { '&&': { flexGrow: 1, minWidth: 0, margin: 0 } },
+        },
+      },
+      // Backstage's tables break names in the middle of a word before they make a column wider.
+      MuiTableBody: {
+        styleOverrides: {
+          root: { '& > tr > td[value]': { wordBreak: 'normal' } },
+        },
+      },
       MuiCheckbox: { defaultProps: { color: 'primary' } },
       MuiFormHelperText: { styleOverrides: { contained: { marginLeft: 0 } } },
     },

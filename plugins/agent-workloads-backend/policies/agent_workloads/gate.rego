@@ -54,13 +54,12 @@ confidence := input.confidence if is_share(input.confidence)
 approvals contains {"code": "confidence", "message": message} if {
 	not nothing_proposed
 	confidence >= threshold
-	message := concat("", ["The confidence ", text(confidence), " reaches the threshold ", text(threshold), "."])
+	message := concat("", ["The agent is ", percent(confidence), " sure. From ", percent(threshold), " on, the policy decides alone."])
 }
 
 reviews contains {
 	"code": "confidence-low",
-	"message": concat("", ["The confidence ", text(confidence), " is below the threshold ", text(threshold), "."]),
-	"wouldPass": concat("", ["A confidence of at least ", text(threshold), "."]),
+	"message": concat("", [how_sure(confidence), " Below ", percent(threshold), ", people decide."]),
 } if {
 	confidence < threshold
 }
@@ -102,8 +101,7 @@ actions := [{"id": action.id, "verdict": "review", "reasons": [reason]} |
 
 objection(action) := {
 	"code": "destructive-action",
-	"message": concat("", ["This action is destructive. ", compared(action, destructive_threshold)]),
-	"wouldPass": concat("", ["A confidence of at least ", text(destructive_threshold), " in the action and in the proposal."]),
+	"message": concat("", [compared(action), " Below ", percent(destructive_threshold), ", people decide about what can't be undone."]),
 } if {
 	action.destructive == true
 	certainty(action) < destructive_threshold
@@ -112,7 +110,10 @@ objection(action) := {
 # An action that does not say what it is needs as much for the strict policy.
 objection(action) := {
 	"code": "destructive-unknown",
-	"message": concat("", ["The agent does not say whether this action is destructive. ", compared(action, destructive_threshold)]),
+	"message": concat("", [
+		"The agent does not say whether this can be undone. ", compared(action),
+		" Below ", percent(destructive_threshold), ", people decide then.",
+	]),
 	"wouldPass": "The field \"destructive\" with true or false in the action.",
 } if {
 	needs_to_say(action)
@@ -122,8 +123,7 @@ objection(action) := {
 # Only the strict policy looks at every action for itself.
 objection(action) := {
 	"code": "action-confidence-low",
-	"message": compared(action, threshold),
-	"wouldPass": concat("", ["A confidence of at least ", text(threshold), " for each action."]),
+	"message": concat("", [compared(action), " Below ", percent(threshold), ", people decide."]),
 } if {
 	strictness == "strict"
 	not action.destructive == true
@@ -137,13 +137,18 @@ needs_to_say(action) if {
 }
 
 # Names the number that is too low, and whose it is.
-compared(action, limit) := concat("", ["Its confidence ", text(action.confidence), " is below ", text(limit), "."]) if {
+compared(action) := how_sure(action.confidence) if {
 	is_share(action.confidence)
 	action.confidence <= confidence
-} else := concat("", ["The confidence ", text(confidence), " of the proposal is below ", text(limit), "."]) if {
-	confidence < limit
-	certainty(action) == confidence
-} else := "Its confidence is not known."
+} else := concat("", ["The agent is ", percent(confidence), " sure of its whole proposal."]) if {
+	is_share(action.confidence)
+	confidence < action.confidence
+} else := how_sure(confidence) if {
+	not "confidence" in object.keys(action)
+	confidence >= 0
+} else := "The agent does not say how sure it is."
+
+how_sure(number) := concat("", ["The agent is ", percent(number), " sure."])
 
 # The lower of the action's own confidence and that of the evidence; 0 when one of them is unknown.
 certainty(action) := min([confidence, action.confidence]) if is_share(action.confidence)
@@ -298,3 +303,13 @@ whole(value) := to_number(value) if {
 }
 
 text(number) := json.marshal(number)
+
+# A share in percent, with at most one decimal. Rounded down, so that too little never looks like enough.
+percent(number) := concat("", [text((tenths - rest) / 10), decimal(rest), " %"]) if {
+	tenths := floor((number * 1000) + 0.000000001)
+	rest := tenths % 10
+}
+
+decimal(digit) := "" if digit == 0
+
+decimal(digit) := concat("", [".", text(digit)]) if digit != 0

@@ -32,3 +32,8 @@ test_every_case_comes_out_as_wanted if {
 test_no_input_is_not_allow if {
 	gate.decision.verdict == "review" with input as {}
 }
+
+test_percent if {
+	written := [gate.percent(number) | some number in [0, 0.0000001, 0.29, 0.57, 0.9499, 0.955, 1]]
+	written == ["0 %", "0 %", "29 %", "57 %", "94.9 %", "95.5 %", "100 %"]
+}

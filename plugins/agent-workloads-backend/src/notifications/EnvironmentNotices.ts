@@ -15,8 +15,8 @@ import type { NamespaceRef } from '../permissions';
 import type { WorkloadResource } from '../permissions/resource';
 import { seeSchedule } from '../schedules/SeenSchedule';
 import type { LiveWorkloads } from '../workloads/LiveWorkloads';
+import { MAX_PEOPLE } from './deciders';
 import { scopeOf, TOPICS } from './notices';
-import { MAX_PEOPLE } from './Notifier';
 import { plainText } from './plainText';
 
 interface Options {
@@ -52,18 +52,26 @@ export class EnvironmentNotices {
     this.#options = options;
   }
 
-  /** Tells the owner of a new environment, and the new owner of an old one. */
+  /** Tells the owner of a new environment, and both owners of one that changes hands. */
   async given(
-    environment: NamespaceRef & { title: string; owner: string },
+    environment: NamespaceRef & {
+      title: string;
+      owner: string;
+      former?: string;
+    },
     by: string,
   ): Promise<void> {
     const { members, notifications } = this.#options;
-    const { cluster, namespace, title, owner } = environment;
+    const { cluster, namespace, title, owner, former } = environment;
     await this.#orWarn({ cluster, namespace }, async () => {
       const nameOf = await members.namesOf([by, owner]);
       const query = new URLSearchParams({ cluster, namespace });
       await notifications.send({
-        recipients: { type: 'entity', entityRef: owner, excludeEntityRef: by },
+        recipients: {
+          type: 'entity',
+          entityRef: former ? [owner, former] : owner,
+          excludeEntityRef: by,
+        },
         payload: {
           scope: scopeOf('environment', cluster, namespace),
           topic: TOPICS.environment,

@@ -6,11 +6,10 @@ import type {
 import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { Members } from '../approvals/Members';
-import { viewerRights } from '../approvals/viewer';
 import type { ArtifactStores } from '../artifacts/ArtifactStores';
 import type { Clock } from '../controller/Clock';
 import { Controller } from '../controller/Controller';
-import { approversNow, isOverdue } from '../domain/gate/deadlines';
+import { isOverdue } from '../domain/gate/deadlines';
 import { dossierOf, type Dossier } from '../domain/gate/dossier';
 import { sealsOf } from '../domain/seals/WorkloadSeals';
 import type { AttemptKey, AttemptRecord, History } from '../history/History';
@@ -19,6 +18,7 @@ import type { ClusterStore } from '../kube/ClusterStore';
 import { keyOf, refOf } from '../reconciler/keys';
 import { RunFiles } from '../runFiles/RunFiles';
 import { storedRunOf } from '../runFiles/storedRun';
+import { decidersAt, mayDecide } from './deciders';
 import type { NoticeLog, SentNotice } from './NoticeLog';
 import {
   askNotice,
@@ -27,16 +27,17 @@ import {
   peopleOf,
   personalNotice,
   remindAt,
-  resultNotice,
   type Notice,
 } from './notices';
 import { plainText } from './plainText';
+import { resultNotice } from './resultNotice';
+import { seriesOf } from './seriesOf';
 
 export interface NotifierOptions {
   members: Pick<Members, 'usersBehind' | 'namesOf'>;
   notifications: NotificationService;
   log: Pick<NoticeLog, 'about' | 'put' | 'open' | 'prune'>;
-  history: Pick<History, 'get'>;
+  history: Pick<History, 'get' | 'list'>;
   sealer: Sealer;
   clock: Clock;
   logger: LoggerService;
@@ -52,11 +53,9 @@ const TIMEOUT_MS = 60_000;
 const NEWS_MS = 24 * 60 * 60_000;
 /** A group without members can get some. */
 const LATER_MS = 5 * 60_000;
-/** The service of Backstage does not take a longer list at once. */
-export const MAX_PEOPLE = 1_000;
 
 /**
- * Tells people about the gates of one cluster while this replica leads. It compares the archive with what people were
+ * Tells people about the gates and runs of one cluster while this replica leads. It compares the archive with what people were
  * told, so nothing gets lost when the process ends. It has its own queue, so no gate waits for it.
  */
 export class Notifier {
@@ -157,7 +156,13 @@ export class Notifier {
         await this.#remember(run, { ...last, content: 'over', people: [] });
     }
     await this.#askPeople(run, sent, signal);
-    const result = resultNotice(run, gates, this.#options.timeZone);
+    const { history, timeZone } = this.#options;
+    const result = resultNotice(
+      run,
+      gates,
+      timeZone,
+      await seriesOf(run, history),
+    );
     const last = sent.find(({ scope }) => scope === result?.scope);
     if (result && run.requester && last?.content !== result.content)
       await this.#send(run, result, [run.requester], [], signal);
@@ -190,7 +195,7 @@ export class Notifier {
       timeZone,
     });
     if (notice) {
-      const people = await this.#deciders(gate, now);
+      const people = await decidersAt(gate, this.#options.members, now);
       if (people.length === 0) {
         const unmet = nobodyNotice(run, gate, timeZone);
         const { requester } = run;
@@ -227,16 +232,6 @@ export class Notifier {
       )
         await this.#send(current, notice, [notice.person], [], signal);
     }
-  }
-
-  /** Everybody who could decide on the gate's page now. */
-  async #deciders(gate: WorkloadGate, now: Date): Promise<string[]> {
-    const approvers = approversNow(gate);
-    const behind = await this.#options.members.usersBehind(approvers);
-    const people = approvers.flatMap(ref => [...(behind.get(ref) ?? [])]);
-    return [...new Set(people)]
-      .filter(person => mayDecide(gate, person, now))
-      .slice(0, MAX_PEOPLE);
   }
 
   /** The text is also useful without its proposal. */
@@ -317,13 +312,6 @@ function attemptsWithNews(
     one => [`${one.workloadUid} ${one.attempt}`, one] as const,
   );
   return [...new Map(all).values()];
-}
-
-/** Of somebody who is one of the approvers. */
-function mayDecide(gate: WorkloadGate, userEntityRef: string, now: Date) {
-  const ownershipEntityRefs = approversNow(gate);
-  const viewer = { userEntityRef, ownershipEntityRefs, permitted: true };
-  return viewerRights(gate, viewer, now).mayDecide;
 }
 
 function before(now: Date, ms: number): Date {

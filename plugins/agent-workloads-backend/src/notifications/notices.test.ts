@@ -2,13 +2,10 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import { dossierOf } from '../domain/gate/dossier';
 import { anArchivedAttempt } from '../rest/__testUtils__/anArchivedAttempt';
 import { InMemoryClusterStore, aGate } from '../testUtils';
-import {
-  askNotice,
-  gateScope,
-  remindAt,
-  resultNotice,
-  type Notice,
-} from './notices';
+import { InMemoryHistory } from '../testUtils/InMemoryHistory';
+import { askNotice, gateScope, remindAt, type Notice } from './notices';
+import { resultNotice } from './resultNotice';
+import { seriesOf } from './seriesOf';
 
 const POLICY: WorkloadGate['policy'] = {
   verdict: 'review',
@@ -208,6 +205,64 @@ describe('the notification to the requester', () => {
     expect(stoppedBy('user:default/ada')).toBeUndefined();
   });
 
+  describe('about a run in which no person decided', () => {
+    const ended = (phase: 'Completed' | 'Failed', seconds = 5) => ({
+      ...RUN,
+      phase,
+      startedAt: '2026-11-23T12:00:00Z',
+      finishedAt: new Date(
+        at('12:00').getTime() + seconds * 1000,
+      ).toISOString(),
+      status: { message: 'Step scraper: The page could not be read' },
+    });
+
+    it('comes after each failure, with its cause', () => {
+      expect(
+        inFull(resultNotice(ended('Failed'), [], 'UTC'))?.payload,
+      ).toMatchObject({
+        topic: 'run-result',
+        severity: 'high',
+        title: 'Failed: Compare the prices of two shops',
+        description: 'Step scraper: The page could not be read',
+      });
+    });
+
+    it('comes after a success only if that took longer than a minute', () => {
+      const titles = [60, 61].map(
+        seconds =>
+          resultOf(ended('Completed', seconds), closed('Approved', 'policy'))
+            ?.title,
+      );
+      expect(titles).toEqual([undefined, expect.stringMatching(/^Completed/)]);
+    });
+
+    it('comes from a schedule for the first failure, and for the next success', async () => {
+      const history = new InMemoryHistory();
+      const phases = [
+        'Completed',
+        'Failed',
+        'Failed',
+        'Completed',
+        'Completed',
+        'Failed',
+      ] as const;
+      const told = [];
+      for (const [day, phase] of phases.entries()) {
+        const run = {
+          ...ended(phase, 600),
+          name: `prices-2977488${day}`,
+          workloadUid: `uid-${day}`,
+          createdAt: `2026-11-1${day}T12:00:00Z`,
+        };
+        await history.upsert(run);
+        told.push(
+          Boolean(resultNotice(run, [], 'UTC', await seriesOf(run, history))),
+        );
+      }
+      expect(told).toEqual([false, true, false, true, false, true]);
+    });
+  });
+
   describe('about a run that found nothing', () => {
     const message = 'No prices: 2 pages. The limit is 2.5';
     const nothing = {
@@ -236,8 +291,7 @@ describe('the notification to the requester', () => {
     });
 
     it('does not come from a schedule, which may find nothing every night', () => {
-      const scheduled = { ...nothing, name: 'prices-29774880' };
-      expect(resultOf(scheduled, byPolicy)).toBeUndefined();
+      expect(resultNotice(nothing, [byPolicy], 'UTC', {})).toBeUndefined();
     });
   });
 

@@ -1,9 +1,7 @@
 import {
   addAmounts,
   formatMoney,
-  gateEndText,
   timeText,
-  type ShownState,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
@@ -11,13 +9,10 @@ import { digestOf } from '../domain/digest';
 import { lastClaim } from '../domain/gate/claim';
 import { deadlineNow } from '../domain/gate/deadlines';
 import { runsIn, type Dossier } from '../domain/gate/dossier';
-import { POLICY, standingVotes } from '../domain/gate/judgeGate';
-import { isRunName } from '../domain/schedule/scheduledNames';
 import { fit } from '../domain/text';
-import { standingOf } from '../domain/workload/standing';
 import type { AttemptRecord } from '../history/History';
 
-type Payload = NotificationSendOptions['payload'];
+export type Payload = NotificationSendOptions['payload'];
 
 /** Says what people call a person. */
 export type NameOf = (ref: string) => string;
@@ -30,6 +25,11 @@ export interface Notice {
   /** Only a notification that is sent needs the names. */
   payload(nameOf: NameOf): Payload;
 }
+
+type RunOfNotice = Pick<
+  AttemptRecord,
+  'cluster' | 'namespace' | 'name' | 'workloadUid' | 'attempt'
+>;
 
 /** People can turn off each topic. */
 export const TOPICS = {
@@ -153,90 +153,6 @@ export function nobodyNotice(
   };
 }
 
-const differs = ({ status: { conditions = [] } }: AttemptRecord): boolean =>
-  conditions.some(
-    ({ type, status }) => type === 'ResultDiffers' && status === 'True',
-  );
-
-/** Words for how a run ended, if the state does not say it. */
-const ENDS: Partial<Record<ShownState, string>> = {
-  Differs: 'Check the results',
-  NothingFound: 'Nothing found',
-};
-
-/** Backstage shows a green tick beside what is normal. */
-const END_SEVERITIES: Partial<Record<ShownState, Payload['severity']>> = {
-  Completed: 'normal',
-  Stopped: 'low',
-};
-
-/** A schedule finds nothing again and again, and nobody waits for it. */
-const isScheduled = ({ name }: AttemptRecord): boolean =>
-  isRunName(name.slice(0, name.lastIndexOf('-')), name);
-
-/**
- * The news for the requester: how people decided, and then how the run ended. Undefined if only the policy decided, or the
- * requester. But who waits for a run must know if it found nothing.
- */
-export function resultNotice(
-  run: AttemptRecord,
-  gates: readonly WorkloadGate[],
-  timeZone: string,
-): Notice | undefined {
-  const { status, phase } = run;
-  const { state: end, standing = end } = standingOf({ ...status, phase });
-  const foundNothing = standing === 'NothingFound' && !isScheduled(run);
-  const [gate] = gates
-    .filter(
-      ({ state, resolution }) =>
-        !['Waiting', 'Cancelled'].includes(state) &&
-        (foundNothing ||
-          !(state === 'Approved' && resolution?.by.includes(POLICY))),
-    )
-    .sort((a, b) => (b.resolvedAt ?? '').localeCompare(a.resolvedAt ?? ''));
-  if (!gate) return undefined;
-  const scope = scopeOf('run', gate.workflowUid);
-  // A rejection already says that the run ends, and so does an approval that no step waits for.
-  if (
-    run.ended &&
-    gate.state === 'Approved' &&
-    (foundNothing || !endsWith(run, gate))
-  ) {
-    const stopper = standing === 'Stopped' && status.stopRequest?.by;
-    if (stopper === run.requester) return undefined;
-    return {
-      scope,
-      content: 'ended',
-      payload: nameOf => ({
-        link: pageOf(run),
-        topic: TOPICS.runResult,
-        severity: END_SEVERITIES[standing] ?? 'high',
-        title: titled(ENDS[standing] ?? standing, run),
-        description: stopper ? `Stopped by ${nameOf(stopper)}` : runText(run),
-      }),
-    };
-  }
-  const by = gate.resolution?.by ?? [];
-  if (by.length === 1 && by[0] === run.requester) return undefined;
-  return {
-    scope,
-    content: digestOf([gate.nodeId, gate.state]).slice(-16),
-    payload: nameOf => ({
-      link: linkTo(run, gate),
-      topic: TOPICS.gateResult,
-      // Backstage shows a green tick beside what is normal.
-      severity: gate.state === 'Approved' ? 'normal' : 'high',
-      title: titled(endWord(gate), run, gate),
-      description: endText(gate, timeZone, nameOf),
-    }),
-  };
-}
-
-/** True if no step follows the gate. */
-function endsWith({ nodes }: AttemptRecord, { nodeId }: WorkloadGate): boolean {
-  return nodes.some(({ id, children }) => id === nodeId && !children.length);
-}
-
 /** The scope of the notifications to a gate's approvers. */
 export function gateScope({
   workflowUid,
@@ -250,13 +166,13 @@ export function scopeOf(kind: string, ...parts: string[]): string {
   return `${kind}:${digestOf(parts).slice(-32)}`;
 }
 
-function linkTo(run: AttemptRecord, { nodeId }: WorkloadGate): string {
+export function linkTo(run: RunOfNotice, { nodeId }: WorkloadGate): string {
   return pageOf(run, '/gate', { attempt: `${run.attempt}`, gate: nodeId });
 }
 
 /** People can open a notification long after another run got the same name. */
-function pageOf(
-  { cluster, namespace, name, workloadUid: uid }: AttemptRecord,
+export function pageOf(
+  { cluster, namespace, name, workloadUid: uid }: RunOfNotice,
   tab = '',
   query: Record<string, string> = {},
 ): string {
@@ -265,9 +181,9 @@ function pageOf(
 }
 
 /** If a run has several gates, the title of a notice about one ends with its name. */
-function titled(
+export function titled(
   what: string,
-  { spec, status: { gates = [] } }: AttemptRecord,
+  { spec, status: { gates = [] } }: Pick<AttemptRecord, 'spec' | 'status'>,
   gate?: Pick<WorkloadGate, 'name'>,
 ): string {
   const where = gate && gates.length > 1 ? ` (${fit(gate.name, 40)})` : '';
@@ -275,11 +191,6 @@ function titled(
     `${what}: ${spec.objective}`,
     MAX_TITLE - where.length,
   )}${where}`;
-}
-
-function endWord({ state, resolution }: WorkloadGate): string {
-  if (resolution?.sentBack) return 'Sent back';
-  return state === 'TimedOut' ? 'Expired' : state;
 }
 
 /** Everybody whose name a notification can have. */
@@ -290,30 +201,6 @@ export function peopleOf({ requester, status }: AttemptRecord): string[] {
   return [requester, status.stopRequest?.by, ...decided].flatMap(
     ref => ref ?? [],
   );
-}
-
-function endText(gate: WorkloadGate, timeZone: string, nameOf: NameOf): string {
-  const { approvals } = standingVotes({
-    ...gate,
-    decisions: gate.decisions ?? [],
-  });
-  return gateEndText(
-    {
-      ...gate,
-      deadline: deadlineNow(gate).toISOString(),
-      outcome: gate.resolution,
-      given: approvals.map(({ by }) => by),
-    },
-    { person: nameOf, time: time => timeText(time, timeZone) },
-  );
-}
-
-/** What a step did against the approval is in its own words, so only the page shows them. */
-function runText(run: AttemptRecord): string {
-  const { status, phase } = run;
-  return differs(run)
-    ? 'The results differ from what was approved. The page of the run says more.'
-    : status.message ?? phase;
 }
 
 /** Agents write titles and summaries. A mail from the portal must not carry their links, so it has only numbers. */

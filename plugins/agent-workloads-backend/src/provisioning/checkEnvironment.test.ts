@@ -171,17 +171,17 @@ describe('Secrets of pipelines', () => {
     [
       'a key after the gate',
       env({ name: 'crm-login', key: 'token' }),
-      'crm-login --from-literal=token=…',
+      `crm-login --from-literal=token=…${APPLY}`,
     ],
     [
       'a whole Secret',
       { envFrom: [{ secretRef: { name: 'crm-login' } }] },
-      'crm-login --from-literal=KEY=…',
+      `crm-login --from-literal=KEY=…${APPLY}`,
     ],
     [
       'a key that an existing Secret lacks',
       env({ name: 'agent-workloads-s3', key: 'region' }),
-      'agent-workloads-s3 --from-literal=region=…',
+      `agent-workloads-s3 --from-literal=region=… --dry-run=client -o json | kubectl -n ${NS} patch secret agent-workloads-s3 --type=merge --patch-file=/dev/stdin`,
     ],
   ])('names %s', async (_, use, secret) => {
     const { store, problems } = anEnvironment();
@@ -189,7 +189,7 @@ describe('Secrets of pipelines', () => {
     expect(await problems()).toEqual([
       expect.objectContaining({
         reason: expect.stringContaining('The step act of crm needs it'),
-        cure: [`kubectl -n ${NS} create secret generic ${secret}${APPLY}`],
+        cure: [`kubectl -n ${NS} create secret generic ${secret}`],
       }),
     ]);
   });

@@ -76,7 +76,11 @@ export function missingSecrets(
     const lacks = `has no ${keys.join(' and ') || 'values'}`;
     const what = present ? lacks : 'does not exist';
     const need = others.length > 0 ? `and ${others.length} more need` : 'needs';
-    const command = secretCommand(namespace, { name, keys });
+    const command = secretCommand(
+      namespace,
+      { name, keys },
+      { exists: present !== undefined },
+    );
     return [
       {
         reason: `The Secret ${name} ${what}. ${first} ${need} it`,

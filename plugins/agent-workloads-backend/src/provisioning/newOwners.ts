@@ -13,7 +13,7 @@ export function newOwners(
     namespace: string;
     name: string;
   }) => Pick<ObjectMeta, 'annotations'> | undefined,
-): Array<{ namespace: string; title: string; owner: string }> {
+): Array<{ namespace: string; title: string; owner: string; former?: string }> {
   return request.manifests.flatMap(({ kind, metadata }) => {
     if (kind !== 'ConfigMap' || !isRecord(metadata)) return [];
     const { name, namespace = request.namespace, annotations } = metadata;
@@ -22,8 +22,7 @@ export function newOwners(
     if (typeof namespace !== 'string' || typeof owner !== 'string') return [];
     const before = present({ namespace, name })?.annotations;
     const title = String(annotations[ANNOTATIONS.title] || namespace);
-    return before?.[ANNOTATIONS.owner] === owner
-      ? []
-      : [{ namespace, title, owner }];
+    const former = before?.[ANNOTATIONS.owner];
+    return former === owner ? [] : [{ namespace, title, owner, former }];
   });
 }

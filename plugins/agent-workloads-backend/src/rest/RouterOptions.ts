@@ -8,6 +8,7 @@ import type { AuthorizedArtifacts } from '../artifacts';
 import type { AuthorizedAttestations } from '../attestation/AuthorizedAttestations';
 import type { AuthorizedEvents } from '../events/AuthorizedEvents';
 import type { AuthorizedLogs } from '../logs/AuthorizedLogs';
+import type { Reminders } from '../notifications/Reminders';
 import type { NamespacePermissions } from '../permissions';
 import type { PolicyHealth } from '../policy';
 import type { PastGates } from '../approvals/PastGates';
@@ -40,6 +41,7 @@ export interface RouterOptions {
   scheduleControl: Pick<ScheduleControl, 'create' | 'change' | 'delete'>;
   scheduleRunner: Pick<ScheduleRunner, 'run'>;
   approvals: AuthorizedApprovals;
+  reminders: Pick<Reminders, 'send'>;
   artifacts: AuthorizedArtifacts;
   attestations: Pick<AuthorizedAttestations, 'keys' | 'sign'>;
   logs: Pick<AuthorizedLogs, 'open'>;

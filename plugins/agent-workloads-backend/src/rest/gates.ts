@@ -13,7 +13,7 @@ import { attemptRef, workloadRef } from './requests';
 /** Shows gates, and takes decisions of people. */
 export function addGateRoutes(
   router: Router,
-  { approvals, artifacts, change, read, workloads }: Routes,
+  { approvals, artifacts, change, read, reminders, workloads }: Routes,
 ): void {
   const readers = new Readers();
   router.get(
@@ -52,6 +52,18 @@ export function addGateRoutes(
           ),
         resultMeta: ({ id, by }) => ({ decisionId: id, by }),
         status: 201,
+      };
+    }),
+  );
+
+  router.post(
+    '/workloads/:cluster/:namespace/:name/gates/:nodeId/reminders',
+    change(req => {
+      const { nodeId = '' } = req.params;
+      return {
+        eventId: 'gate-remind',
+        severityLevel: 'low',
+        act: caller => reminders.send({ ...workloadRef(req), nodeId }, caller),
       };
     }),
   );

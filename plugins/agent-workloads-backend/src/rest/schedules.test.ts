@@ -11,7 +11,7 @@ import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
 } from '../permissions';
-import { anEnvironment, aSchedule, aScheduled } from '../testUtils';
+import { anEnvironment, aSchedule, aScheduled, aTemplate } from '../testUtils';
 import { startApi } from './__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/schedules';
@@ -66,6 +66,23 @@ const stored = async () => {
   if (!schedule) throw new Error('there is no schedule');
   return schedule;
 };
+
+describe('a schedule whose pipeline changes', () => {
+  const problem = async () => (await get(NIGHTLY)).body.problem;
+
+  it('says at once that the pipeline does not take its values', async () => {
+    await create({
+      ...REQUEST,
+      launch: { ...REQUEST.launch, parameters: { max_pages: '3' } },
+    });
+    expect(await problem()).toBeUndefined();
+    const annotations = { 'agent-workloads.io/user-parameters': '' };
+    api.store.put(aTemplate({ metadata: { annotations } }));
+    expect(await problem()).toMatch(
+      /^Its pipeline does not take its values: .*max_pages/,
+    );
+  });
+});
 
 describe('POST /schedules', () => {
   it('creates a schedule, with the caller as its requester, and lists the next times', async () => {

@@ -1,5 +1,6 @@
 import {
   ENVIRONMENT_CONFIGMAP,
+  type AgentWorkloadSchedule,
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { checkParameters } from '../domain/pipeline/preflightParameters';
@@ -7,14 +8,29 @@ import type { WorkflowTemplate } from '../domain/run/argo';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { launchedSpec } from './SeenSchedule';
 
+type Store = Pick<ClusterStore, 'schedules' | 'environments'>;
+
+/** Why the values of a schedule do not fit this version of its pipeline. */
+export function valuesProblem(
+  { metadata, spec }: AgentWorkloadSchedule,
+  template: WorkflowTemplate,
+  { environments }: Store,
+): string | undefined {
+  const at = { namespace: metadata.namespace, name: ENVIRONMENT_CONFIGMAP };
+  const environment = environments.get(at)?.data;
+  const workload = {
+    metadata,
+    spec: spec.workloadTemplate.spec as AgentWorkloadSpec,
+  };
+  return checkParameters({ workload, template, environment })[0]?.message;
+}
+
 /** What active schedules lack for a new version of their pipeline, in words. */
 export function brokenSchedules(
   template: WorkflowTemplate,
   namespace: string,
-  store: Pick<ClusterStore, 'schedules' | 'environments'>,
+  store: Store,
 ): string[] {
-  const at = { namespace, name: ENVIRONMENT_CONFIGMAP };
-  const environment = store.environments.get(at)?.data;
   return store.schedules.cache
     .list(namespace)
     .filter(
@@ -22,12 +38,10 @@ export function brokenSchedules(
         !schedule.spec.suspend &&
         launchedSpec(schedule).pipeline === template.metadata.name,
     )
-    .flatMap(({ metadata, spec }) => {
-      const launched = spec.workloadTemplate.spec as AgentWorkloadSpec;
-      const workload = { metadata, spec: launched };
-      const [problem] = checkParameters({ workload, template, environment });
+    .flatMap(schedule => {
+      const problem = valuesProblem(schedule, template, store);
       return problem
-        ? `The schedule ${metadata.name} can't launch this version: ${problem.message}. Change the schedule`
+        ? `The schedule ${schedule.metadata.name} can't launch this version: ${problem}. Change the schedule`
         : [];
     });
 }

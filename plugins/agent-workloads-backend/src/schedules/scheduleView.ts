@@ -7,9 +7,11 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { toSeconds } from '../domain/time';
 import { isRunning, timingProblem } from '../domain/schedule/due';
+import { templateLookup } from '../inventory/templates';
 import type { TitleOf } from '../workloads/filterValues';
 import type { LiveWorkload } from '../workloads/LiveWorkloads';
 import { shortened } from '../workloads/workloadViews';
+import { valuesProblem } from './brokenSchedules';
 import { LAUNCHED } from './launchScheduled';
 import { launchedSpec, type SeenSchedule } from './SeenSchedule';
 
@@ -36,7 +38,7 @@ export function scheduleSummary(
   const runs = context.runsOf(seen);
   const [last] = runs;
   const cannot = timingProblem(spec);
-  const problem = cannot ?? problemOf(seen);
+  const problem = cannot ?? pipelineProblem(seen) ?? problemOf(seen);
   return {
     ...resource,
     uid: metadata.uid,
@@ -81,6 +83,28 @@ export function scheduleDetail(
     spec: { ...schedule.spec.workloadTemplate.spec },
     manifest: writeYaml(schedule.spec.workloadTemplate.spec),
   };
+}
+
+/** People learn it now, and not at the next time of the schedule. What the portal can't read is not missing. */
+function pipelineProblem({
+  store,
+  schedule,
+  resource: { namespace },
+}: SeenSchedule): string | undefined {
+  const { pipeline, isClusterWide } = launchedSpec(schedule);
+  const isRead = isClusterWide
+    ? store.clusterTemplates?.synced
+    : store.templates.listed(namespace);
+  if (!pipeline || !isRead || !store.environments.listed(namespace))
+    return undefined;
+  const template = templateLookup(store, namespace)(pipeline, isClusterWide);
+  if (!template)
+    return `Its pipeline ${pipeline} does not exist. Edit its workload, and choose another one`;
+  const problem = valuesProblem(schedule, template, store);
+  return (
+    problem &&
+    `Its pipeline does not take its values: ${problem}. Edit its workload`
+  );
 }
 
 /** Says nothing about a launch before the last change. */

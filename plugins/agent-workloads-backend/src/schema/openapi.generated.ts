@@ -2349,6 +2349,68 @@ export const spec = {
         }
       }
     },
+    "/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/reminders": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        },
+        {
+          "name": "uid",
+          "in": "query",
+          "allowReserved": true,
+          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "schema": {
+            "type": "string",
+            "maxLength": 64
+          }
+        },
+        {
+          "name": "nodeId",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "post": {
+        "operationId": "remindApprovers",
+        "description": "The requester of a run reminds those who can decide at its gate, at most once an hour.",
+        "responses": {
+          "200": {
+            "$ref": "#/components/responses/Requested"
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/schedules": {
       "get": {
         "operationId": "listSchedules",
@@ -3849,7 +3911,7 @@ export const spec = {
               },
               "failures24h": {
                 "type": "integer",
-                "description": "Without those that a person stopped."
+                "description": "Without those that a person stopped. In a list of the archive, with those that are deleted."
               }
             }
           }
@@ -4680,6 +4742,10 @@ export const spec = {
                 },
                 "ok": {
                   "type": "boolean"
+                },
+                "recorded": {
+                  "type": "boolean",
+                  "description": "The step has only written the action down, and changed nothing."
                 },
                 "message": {
                   "type": "string"

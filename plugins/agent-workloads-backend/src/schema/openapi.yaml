@@ -464,7 +464,7 @@ paths:
           content: { application/json: { schema: { type: object, required: [items], properties: { items: { type: array, items: { $ref: '#/components/schemas/StepResult' } } } } } }
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/decisions:
-    parameters:
+    parameters: &gatePath
       - { name: cluster, in: path, required: true, schema: { type: string, maxLength: 63 } }
       - { name: namespace, in: path, required: true, schema: { type: string, maxLength: 63 } }
       - { name: name, in: path, required: true, schema: { type: string, maxLength: 253 } }
@@ -484,6 +484,14 @@ paths:
         '201':
           description: Recorded, now or before
           content: { application/json: { schema: { $ref: '#/components/schemas/Decision' } } }
+        default: { $ref: '#/components/responses/Error' }
+  /workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/reminders:
+    parameters: *gatePath
+    post:
+      operationId: remindApprovers
+      description: The requester of a run reminds those who can decide at its gate, at most once an hour.
+      responses:
+        '200': { $ref: '#/components/responses/Requested' }
         default: { $ref: '#/components/responses/Error' }
   /schedules:
     get:
@@ -851,7 +859,7 @@ components:
             waiting: { type: integer }
             running: { type: integer }
             failed24h: { type: integer, description: 'Runs whose state is Failed, also those that a person stopped.' }
-            failures24h: { type: integer, description: Without those that a person stopped. }
+            failures24h: { type: integer, description: 'Without those that a person stopped. In a list of the archive, with those that are deleted.' }
     Condition:
       type: object
       required: [type, status, reason, message, lastTransitionTime]
@@ -1071,7 +1079,7 @@ components:
       properties:
         nodeId: { type: string }
         step: { type: string, description: Display name of the step. }
-        done: { type: array, items: { type: object, required: [id, ok], properties: { id: { type: string, description: Of the proposed action. }, ok: { type: boolean }, message: { type: string } } } }
+        done: { type: array, items: { type: object, required: [id, ok], properties: { id: { type: string, description: Of the proposed action. }, ok: { type: boolean }, recorded: { type: boolean, description: 'The step has only written the action down, and changed nothing.' }, message: { type: string } } } }
         problem: { type: string, description: Why the file is not readable. }
     Decision:
       type: object

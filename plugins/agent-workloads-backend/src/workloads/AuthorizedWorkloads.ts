@@ -25,7 +25,7 @@ import { attemptSummaries, type Attempts, type SeenAttempt } from './Attempts';
 import { VIEW, type Caller, type Callers, type CallOptions } from './Callers';
 import { filterValues } from './filterValues';
 import type { Launched } from './Launcher';
-import { livePage } from './livePage';
+import { dayBefore, livePage } from './livePage';
 import type { LiveWorkload, LiveWorkloads } from './LiveWorkloads';
 import { CONTROL, runControls } from './runControls';
 import { archivedResourceOf, type SeenWorkload } from './SeenWorkload';
@@ -72,11 +72,18 @@ export class AuthorizedWorkloads {
       return { ...page, items: toItems(page.items) };
     }
     const { counts } = livePage(live.list, {}, context);
-    const page = await history.list(archiveQuery(query, context.caller));
+    const find = (asked: ListWorkloadsQuery) =>
+      history.list(archiveQuery(asked, context.caller));
+    const finishedSince = dayBefore(context.now);
+    const [page, failures] = await Promise.all([
+      find(query),
+      // The archive also knows the runs that somebody has deleted.
+      find({ shown: ['Failed'], finishedSince, limit: 1 }),
+    ]);
     return {
       ...page,
       items: toItems(page.items.map(record => live.seeArchived(record))),
-      counts,
+      counts: { ...counts, failures24h: failures.total },
     };
   }
 

@@ -16,6 +16,9 @@ import { gatesForCaller, type ViewContext } from './workloadViews';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
+export const dayBefore = (now: Date): string =>
+  toSeconds(new Date(now.getTime() - DAY_MS));
+
 export const DEFAULT_SORT = '-created';
 
 /**
@@ -35,7 +38,7 @@ export function livePage(
 } {
   const { sort = DEFAULT_SORT } = query;
   const { newestFirst, groups } = live.read(context.now);
-  const since = toSeconds(new Date(context.now.getTime() - DAY_MS));
+  const since = dayBefore(context.now);
   const counts = {
     ...{ waitingForMe: 0, waiting: 0, running: 0 },
     ...{ failed24h: 0, failures24h: 0 },

@@ -684,6 +684,31 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/reminders": {
+        parameters: {
+            query?: {
+                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+                nodeId: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description The requester of a run reminds those who can decide at its gate, at most once an hour. */
+        post: operations["remindApprovers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/schedules": {
         parameters: {
             query?: never;
@@ -1117,7 +1142,7 @@ export interface components {
                 running: number;
                 /** @description Runs whose state is Failed, also those that a person stopped. */
                 failed24h: number;
-                /** @description Without those that a person stopped. */
+                /** @description Without those that a person stopped. In a list of the archive, with those that are deleted. */
                 failures24h: number;
             };
         };
@@ -1380,6 +1405,8 @@ export interface components {
                 /** @description Of the proposed action. */
                 id: string;
                 ok: boolean;
+                /** @description The step has only written the action down, and changed nothing. */
+                recorded?: boolean;
                 message?: string;
             }[];
             /** @description Why the file is not readable. */
@@ -2873,6 +2900,27 @@ export interface operations {
                     "application/json": components["schemas"]["Decision"];
                 };
             };
+            default: components["responses"]["Error"];
+        };
+    };
+    remindApprovers: {
+        parameters: {
+            query?: {
+                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+                nodeId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Requested"];
             default: components["responses"]["Error"];
         };
     };

@@ -440,6 +440,22 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, input, options);
   }
 
+  /** Reminds those who can decide at a gate. Only the requester of the run may. */
+  remindApprovers(
+    workload: WorkloadRef,
+    nodeId: string,
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    const route =
+      '/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/reminders';
+    return this.#json(
+      'post',
+      route,
+      { path: { ...workload, nodeId } },
+      options,
+    );
+  }
+
   /** Asks for another attempt. */
   runAgain(
     path: WorkloadRef,

@@ -32,10 +32,14 @@ it.each([
 
 it.each([
   ['memory', '24', 'Enter a unit, e.g. 24Gi.'],
-  ['memory', '24M', 'No run fits into this limit. Enter at least 5Gi.'],
+  [
+    'memory',
+    '24M',
+    'No run fits into this limit of memory. Enter at least 5Gi.',
+  ],
   ['memory', '4Gi', 'A run needs up to 5Gi.'],
   ['memory', 'much', 'Enter a limit, e.g. 24Gi.'],
-  ['cpu', '0', 'No run fits into this limit. Enter at least 5 CPUs.'],
+  ['cpu', '0', 'No run fits into this limit of CPU. Enter at least 5 CPUs.'],
   ['cpu', '2400m', 'No run fits'],
   ['cpu', '4', 'A run needs up to 5 CPUs.'],
 ] as const)('says what is wrong with %s %s', (limit, text, message) => {

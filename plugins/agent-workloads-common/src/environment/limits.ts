@@ -41,6 +41,8 @@ export function limitProblem(
   if (limit === 'memory' && /\d$/.test(text.trim()))
     return `Enter a unit, e.g. ${example}.`;
   return isBelow(step)
-    ? `No run fits into this limit. Enter at least ${run}${unit}.`
+    ? `No run fits into this limit of ${
+        limit === 'cpu' ? 'CPU' : limit
+      }. Enter at least ${run}${unit}.`
     : `A run needs up to ${run}${unit}. With less, its steps wait for each other.`;
 }

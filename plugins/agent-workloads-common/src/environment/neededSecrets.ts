@@ -45,13 +45,14 @@ export const createCommand = (namespace: string, what: string): string =>
   `kubectl -n ${namespace} create ${what} --dry-run=client -o yaml | kubectl apply -f -`;
 
 /**
- * The command that creates a Secret, or adds keys to one. People replace each `…` by a value. Undefined if Kubernetes
- * has no such names: a shell could run something else.
+ * The command that creates a Secret, or adds keys to one that exists. People replace each `…` by a value. Undefined if
+ * Kubernetes has no such names: a shell could run something else.
  * @public
  */
 export function secretCommand(
   namespace: string,
   { name, keys }: NeededSecret,
+  { exists = false } = {},
 ): string | undefined {
   if (![namespace, name].every(each => NAME.test(each))) return undefined;
   if (!keys.every(key => KEY.test(key))) return undefined;
@@ -59,5 +60,9 @@ export function secretCommand(
   const values = (keys.length > 0 ? keys : ['KEY']).map(
     key => `--from-${key === 'cacert' ? 'file' : 'literal'}=${key}=…`,
   );
-  return createCommand(namespace, `secret generic ${name} ${values.join(' ')}`);
+  const secret = `secret generic ${name} ${values.join(' ')}`;
+  // `kubectl apply` would remove the keys of the last apply.
+  return exists
+    ? `kubectl -n ${namespace} create ${secret} --dry-run=client -o json | kubectl -n ${namespace} patch secret ${name} --type=merge --patch-file=/dev/stdin`
+    : createCommand(namespace, secret);
 }

@@ -77,19 +77,19 @@ it('has a field for each parameter that people set, to match its type', () => {
         pattern: '^-?[0-9]+$',
       },
       deep: {
-        title: 'deep',
+        title: 'Deep',
         type: 'string',
         default: 'true',
         enum: ['true', 'false'],
       },
       notes: {
-        title: 'notes',
+        title: 'Notes',
         type: 'string',
         description: 'Why',
         maxLength: 768,
         'ui:widget': 'textarea',
       },
-      size: { title: 'size', type: 'string', enum: ['s', 'm'] },
+      size: { title: 'Size', type: 'string', enum: ['s', 'm'] },
     },
   });
 });

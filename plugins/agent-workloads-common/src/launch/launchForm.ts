@@ -1,6 +1,6 @@
 import type { PipelineView } from '../api';
 import type { LaunchField, LaunchFormPage } from './LaunchField';
-import { ownParameters, parameterField, takesField } from './parameters';
+import { ownParameters, parameterFields, takesField } from './parameters';
 import { matching, minutesUpTo, named, upTo } from './rules';
 import { LAUNCH_PROBLEMS, LAUNCH_TEXTS, MAX_TARGET_URLS } from './texts';
 
@@ -150,7 +150,10 @@ export function launchForm(
           .filter(({ required }) => required)
           .map(({ name }) => name),
         properties: Object.fromEntries(
-          own.map(parameter => [parameter.name, parameterField(parameter)]),
+          parameterFields(pipeline).map(({ parameter, field }) => [
+            parameter.name,
+            field,
+          ]),
         ),
       },
     }),

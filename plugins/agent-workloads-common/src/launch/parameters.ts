@@ -1,5 +1,6 @@
 import type { PipelineParameter, PipelineView } from '../api';
 import { BUILT_IN_USER_PARAMETERS } from '../constants';
+import { labelsOf } from '../text/labelsOf';
 import type { LaunchField } from './LaunchField';
 import { matching, named } from './rules';
 
@@ -25,6 +26,18 @@ export function ownParameters({
     ({ name, filledFrom }) =>
       !filledFrom && NAME.test(name) && !BUILT_IN.includes(name),
   );
+}
+
+/** The parameters that people set, each with its field and a label in words. @public */
+export function parameterFields(
+  pipeline: Pick<PipelineView, 'parameters'>,
+): Array<{ parameter: PipelineParameter; field: LaunchField }> {
+  const own = ownParameters(pipeline);
+  const labelOf = labelsOf(own.map(({ name }) => name));
+  return own.map(parameter => ({
+    parameter,
+    field: { ...parameterField(parameter), title: labelOf(parameter.name) },
+  }));
 }
 
 /** Whether the pipeline has a parameter for this field of the workload. @public */

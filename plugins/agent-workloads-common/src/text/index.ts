@@ -1,5 +1,6 @@
 export * from './errorCause';
 export * from './gateEndText';
+export * from './labelsOf';
 export * from './readText';
 export * from './timeText';
 export * from './writeYaml';

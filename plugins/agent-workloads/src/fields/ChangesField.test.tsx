@@ -64,7 +64,9 @@ describe('AgentWorkloadChanges', () => {
       initial: FORM.answers,
     });
     expect(await screen.findByText(/A step “check”\./)).toBeVisible();
-    expect(screen.getByText(/^argocd-controller owns this/)).toBeVisible();
+    expect(
+      screen.getByText(/^This belongs to argocd-controller/),
+    ).toBeVisible();
   });
 
   it('asks before an environment loses its files', async () => {
@@ -124,7 +126,9 @@ describe('AgentWorkloadChanges', () => {
       answers: new Map([[PATH, FORM]]),
       initial: { ...FORM.answers, command: 'older', basis: '00000000' },
     });
-    expect(await screen.findByText(/^Somebody changed this/)).toBeVisible();
+    expect(
+      await screen.findByText(/^The form did not begin with/),
+    ).toBeVisible();
     await press('Review');
     expect(await screen.findAllByText(/^Confirm that/)).not.toHaveLength(0);
     await userEvent.click(screen.getByRole('checkbox', { name: /each line/ }));

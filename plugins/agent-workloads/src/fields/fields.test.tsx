@@ -25,7 +25,7 @@ const DATA = {
   ],
   pipelines: [
     aPipeline({
-      parameters: [{ name: 'depth', type: 'integer', required: false }],
+      parameters: [{ name: 'Depth', type: 'integer', required: false }],
     }),
     aPipeline({ name: 'broken', title: 'Broken', problems: ['No gate.'] }),
   ],
@@ -49,7 +49,7 @@ describe('the fields of a launching template', () => {
     await choose(/^Cluster/, /embedded connected/);
     expect(await button(/^Environment/)).toHaveTextContent('Market research');
     expect(await button(/^Pipeline/)).toHaveTextContent('Visual analysis');
-    const depth = await screen.findByRole('textbox', { name: 'depth' });
+    const depth = await screen.findByRole('textbox', { name: 'Depth' });
     await userEvent.type(depth, 'deep');
     await press('Review');
     expect(

@@ -66,7 +66,7 @@ export const fieldMessages = {
     notInForm:
       'The form can’t show these parts, and would replace them: {{parts}}',
     managed:
-      '{{managers}} owns this, so the portal does not change it. Choose “Only open a pull request”, or copy the new text from the result.',
+      'This belongs to {{managers}}, so the portal does not change it. Choose “Only open a pull request”, or copy the new text from the result.',
     minio:
       'MinIO gets no security fixes any more. Go back, and choose another object store.',
     resized:
@@ -81,11 +81,12 @@ export const fieldMessages = {
     secrets:
       'The portal does not create these Secrets. Create them now, or as soon as the namespace exists:',
     waiting: 'These runs wait for a decision: {{names}}.',
-    schedules: 'These schedules use it: {{names}}.',
+    schedules:
+      'These schedules use it: {{names}}. If their values do not fit afterwards, the result of this task and their pages say so.',
     confirm:
       'I know that files and checkpoints do not move to their new place, and that waiting runs can lose theirs.',
     outdated:
-      'Somebody changed this after you opened the form, or the form began with something else. The list also shows what you would undo.',
+      'The form did not begin with what exists under this name now. So the list also shows what you would undo.',
     confirmUndo: 'I have looked at each line of the list.',
     unread:
       'Wait until the form says what changes. If the portal can’t read it, try again there.',

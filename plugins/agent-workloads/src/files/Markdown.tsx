@@ -5,6 +5,7 @@ import remarkGfm from 'remark-gfm';
 import { CodeSnippet } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { OWN_DIRECTION } from '../shared/readableTheme';
+import { keepLead, type Part, textOf } from './keepLead';
 import { ReportLink } from './ReportLink';
 import { ReportPicture } from './ReportPicture';
 
@@ -41,10 +42,12 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** Numbers have a single tilde between them, e.g. 3~5 days. */
-const REMARK: Options['remarkPlugins'] = [
+const REMARK: NonNullable<Options['remarkPlugins']> = [
   [remarkGfm, { singleTilde: false }],
   () => showAllCells,
 ];
+
+const REMARK_LEAD = [...REMARK, () => keepLead];
 
 const { attributes } = defaultSchema;
 const REHYPE: Options['rehypePlugins'] = [
@@ -88,16 +91,24 @@ const COMPONENTS: Components = {
   td: ({ node, isHeader: _, style, ...cell }) => (
     <td
       {...cell}
-      style={lengthOf(node) > LONG_CELL ? { ...style, minWidth: 130 } : style}
+      style={
+        textOf(node).length > LONG_CELL ? { ...style, minWidth: 130 } : style
+      }
     />
   ),
 };
 
 /** Sanitized Markdown of an agent. */
-export const Markdown = ({ text }: { text: string }) => (
+export const Markdown = ({
+  text,
+  onlyLead,
+}: {
+  text: string;
+  onlyLead?: boolean;
+}) => (
   <article className={useStyles().markdown}>
     <ReactMarkdown
-      remarkPlugins={REMARK}
+      remarkPlugins={onlyLead ? REMARK_LEAD : REMARK}
       rehypePlugins={REHYPE}
       components={COMPONENTS}
       // The sanitizer checks links.
@@ -107,12 +118,6 @@ export const Markdown = ({ text }: { text: string }) => (
     </ReactMarkdown>
   </article>
 );
-
-type Part = { type: string; value?: string; children?: Part[] };
-
-function lengthOf({ value = '', children = [] }: Part): number {
-  return children.reduce((sum, each) => sum + lengthOf(each), value.length);
-}
 
 /**
  * Shows each row of a table with its own cells if they are not alike. With `align`, rows get as many as the head has, so

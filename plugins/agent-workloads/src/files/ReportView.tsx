@@ -8,20 +8,30 @@ import { ReportContext, type ReportFiles } from './useReportFile';
 import { withFrontMatterAsCode, withoutWholeFence } from './wholeFence';
 
 /** A stored Markdown file, sanitized, with its stored images. */
-export const ReportView = (props: ReportFiles) => {
-  const { report } = props;
+export const ReportView = (
+  props: ReportFiles & {
+    /** Shows only its first paragraph. */
+    onlyLead?: boolean;
+  },
+) => {
+  const { report, onlyLead } = props;
   const t = useText();
   return (
     <StoredText artifact={report} failed={t('workload.artifacts.reportFailed')}>
       {text =>
         isHeavyMarkdown(text) ? (
-          <>
-            <Alert severity="info">{t('workload.artifacts.heavy')}</Alert>
-            <LongText text={text} />
-          </>
+          !onlyLead && (
+            <>
+              <Alert severity="info">{t('workload.artifacts.heavy')}</Alert>
+              <LongText text={text} />
+            </>
+          )
         ) : (
           <ReportContext.Provider value={props}>
-            <Markdown text={withFrontMatterAsCode(withoutWholeFence(text))} />
+            <Markdown
+              onlyLead={onlyLead}
+              text={withFrontMatterAsCode(withoutWholeFence(text))}
+            />
           </ReportContext.Provider>
         )
       }

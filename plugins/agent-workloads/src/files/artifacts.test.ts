@@ -111,3 +111,34 @@ describe('isTooLarge', () => {
     expect(image && isTooLarge({ ...image, bytes })).toBe(tooLarge);
   });
 });
+
+it('shows pictures with the same digest once, with the titles of all', () => {
+  const picture = (
+    nodeId: string,
+    title: string,
+    sha256?: string,
+  ): Artifact => ({
+    ...RUN,
+    nodeId,
+    step: nodeId,
+    artifact: 'shot',
+    contentType: 'image/png',
+    view: 'image',
+    title,
+    sha256,
+  });
+  const images = imagesOf([
+    picture('a', 'Tents', '1'),
+    picture('b', 'Tents', '1'),
+    picture('c', 'Boots', '1'),
+    picture('d', 'Maps', '2'),
+    picture('e', 'Lamps'),
+    picture('f', 'Ropes'),
+  ]);
+  expect(images.map(artifactTitle)).toEqual([
+    'Tents, Boots',
+    'Maps',
+    'Lamps',
+    'Ropes',
+  ]);
+});

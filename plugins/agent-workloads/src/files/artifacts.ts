@@ -55,8 +55,26 @@ export function fileName(artifact: Artifact): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
+/** More titles make a caption unreadable. */
+const MAX_TITLES = 3;
+
+/** The pictures. Those with the same digest appear once, with the titles of all: different pages can show the same error. */
 export function imagesOf(artifacts: readonly Artifact[]): Artifact[] {
-  return withClearTitles(artifacts.filter(({ view }) => view === 'image'));
+  const pictures = new Map<string, { first: Artifact; titles: Set<string> }>();
+  for (const file of artifacts.filter(({ view }) => view === 'image')) {
+    const key = (!file.problem && file.sha256) || artifactKey(file);
+    const picture = pictures.get(key) ?? { first: file, titles: new Set() };
+    picture.titles.add(artifactTitle(file));
+    pictures.set(key, picture);
+  }
+  return withClearTitles(
+    [...pictures.values()].map(({ first, titles }) => {
+      const more =
+        titles.size > MAX_TITLES ? [`+${titles.size - MAX_TITLES}`] : [];
+      const title = [...[...titles].slice(0, MAX_TITLES), ...more].join(', ');
+      return titles.size > 1 ? { ...first, title } : first;
+    }),
+  );
 }
 
 /** Files that the gate page shows in its other sections. */

@@ -1,6 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import type { JudgedAction, ProposalChanges } from './proposal';
 import type { Draft } from './selection';
+import type { SharedFacts } from './sharedFacts';
 import { ActionCheckbox } from './ActionCheckbox';
 import { ActionItem, type SelectActions } from './ActionItem';
 import { useText } from '../shared/useText';
@@ -20,6 +21,7 @@ const useStyles = makeStyles(theme => ({
 type Props = {
   name?: string;
   actions: readonly JudgedAction[];
+  shared: SharedFacts;
   draft: Draft;
   changes?: ProposalChanges;
   select?: SelectActions;
@@ -38,6 +40,7 @@ export const ActionGroup = (props: Props) => {
           <ActionItem
             key={action.id}
             action={action}
+            shared={props.shared}
             isOneOfMany={isOneOfMany}
             isExcluded={draft.excluded.has(action.id)}
             edited={draft.edited.get(action.id)}

@@ -8,6 +8,7 @@ import { isLeftOut, type JudgedAction } from './proposal';
 import { type Tone, VERDICT_TONES } from '../shared/tone';
 import { ActionCheckbox } from './ActionCheckbox';
 import { ParameterList } from './ParameterList';
+import { percentOf, type SharedFacts } from './sharedFacts';
 import { StatusLabel } from '../shared/StatusLabel';
 import { useText } from '../shared/useText';
 
@@ -52,10 +53,11 @@ export type SelectActions = OnSelect & {
   startEdit(action: JudgedAction): void;
 };
 
-/** One proposed action with everything that the next step would get. `memo`, because there can be a thousand. */
+/** One proposed action with all values that the next step would get. `memo`, because there can be a thousand. */
 export const ActionItem = memo(
   (props: {
     action: JudgedAction;
+    shared: SharedFacts;
     isOneOfMany: boolean;
     isExcluded: boolean;
     /** The parameters after an edit. */
@@ -70,7 +72,8 @@ export const ActionItem = memo(
       props;
     const t = useText();
     const classes = useStyles();
-    const { verdict, reason, before } = action;
+    const { shared } = props;
+    const { verdict, reason, before, confidence } = action;
     const isDenied = verdict === 'deny';
     return (
       <li className={`${classes.item} ${isOneOfMany ? classes.oneOfMany : ''}`}>
@@ -135,13 +138,11 @@ export const ActionItem = memo(
               )}
             </>
           )}
-          <span className={`${classes.quiet} ${classes.end}`}>
-            {action.confidence === undefined
-              ? t('gate.actions.noConfidence')
-              : t('gate.actions.confidence', {
-                  value: String(action.confidence),
-                })}
-          </span>
+          {confidence !== undefined && confidence !== shared.confidence && (
+            <span className={`${classes.quiet} ${classes.end}`}>
+              {t('gate.actions.confidence', { value: percentOf(confidence) })}
+            </span>
+          )}
         </div>
         <div className={classes.facts}>
           {action.description && (
@@ -162,12 +163,13 @@ export const ActionItem = memo(
               ),
           )}
           <ParameterList
-            id={action.id}
+            id={shared.titles.has(action.title) ? action.id : undefined}
+            schema={action.schema}
             pairs={pairsOf(action.parameters, edited ?? action.parameters)}
             earlier={earlier?.parameters}
           />
         </div>
-        {reason && (
+        {reason && !shared.reasons.has(verdict) && (
           <div dir="auto" className={classes.reason}>
             {reason.message}{' '}
             {reason.wouldPass &&

@@ -2,6 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import type {
   DecisionView,
+  GateState,
   Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EntityLink } from '../shared/EntityLink';
@@ -9,6 +10,11 @@ import { RefText } from '../shared/RefText';
 import { SelectionDetails } from './SelectionDetails';
 import { Moment } from '../shared/Times';
 import { useText } from '../shared/useText';
+
+const NOBODY: Partial<Record<GateState, 'none' | 'policy'>> = {
+  Waiting: 'none',
+  Approved: 'policy',
+};
 
 const useStyles = makeStyles(theme => ({
   list: { listStyle: 'none', margin: 0, padding: 0 },
@@ -29,6 +35,7 @@ const useStyles = makeStyles(theme => ({
 /** All decisions at a gate, with person, time, comment and changes. */
 export const DecisionList = (props: {
   decisions: readonly DecisionView[];
+  state: GateState;
   proposal?: Proposal;
 }) => {
   const t = useText();
@@ -36,7 +43,7 @@ export const DecisionList = (props: {
   if (props.decisions.length === 0) {
     return (
       <Typography variant="body2" color="textSecondary">
-        {t('gate.decisions.none')}
+        {t(`gate.decisions.${NOBODY[props.state] ?? 'nobody'}`)}
       </Typography>
     );
   }

@@ -16,6 +16,7 @@ import {
   textsOf,
 } from '../files/artifacts';
 import { type Facts, factsFrom } from './gates';
+import { percentOf } from './sharedFacts';
 import { EvidenceFiles } from './EvidenceFiles';
 import { ArtifactViewer } from '../files/ArtifactViewer';
 import { ImageGallery } from '../files/ImageGallery';
@@ -104,7 +105,11 @@ export const EvidenceSection = (props: {
         />
       )}
       <FactTiles
-        confidence={props.confidence?.toString()}
+        confidence={
+          props.confidence === undefined
+            ? undefined
+            : percentOf(props.confidence)
+        }
         facts={facts}
         images={readsPages ? images.length : undefined}
       />

@@ -1,11 +1,17 @@
+import Button from '@material-ui/core/Button';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
-import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useNow } from '../shared/useNow';
 import { useTimeWords } from '../shared/useTimeWords';
 import { timeLeft } from '../shared/time';
 import { ButtonLink } from '../shared/ButtonLink';
 import { toneColor, toneTint } from '../shared/toneColors';
 import { ToneIcon } from '../shared/ToneIcon';
+import { Failure } from '../shared/Failure';
+import { RefText } from '../shared/RefText';
+import { useLinks } from '../shared/useLinks';
+import { useMe } from '../shared/usePeople';
+import { useServerMutation } from '../shared/useServerQuery';
 import { useText } from '../shared/useText';
 
 const useStyles = makeStyles<Theme>(theme => ({
@@ -27,42 +33,93 @@ const useStyles = makeStyles<Theme>(theme => ({
   },
   text: { fontWeight: 600 },
   left: { color: theme.palette.text.secondary },
-  action: { marginLeft: 'auto' },
+  actions: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    alignItems: 'center',
+    gap: theme.spacing(1.5),
+    marginLeft: 'auto',
+  },
+  failure: { flexBasis: '100%' },
 }));
 
 /** Says that a run waits at a gate, for whom, and how long. */
 export const GateBanner = (props: {
-  gate: WorkloadSummary['gates'][number];
-  to: string;
+  workload: WorkloadDetail;
+  gate: WorkloadDetail['gates'][number];
 }) => {
-  const { gate, to } = props;
+  const { workload, gate } = props;
   const t = useText();
   const classes = useStyles();
   const say = useTimeWords();
+  const links = useLinks();
+  const me = useMe();
+  const remind = useServerMutation(api =>
+    api.remindApprovers(workload, gate.nodeId),
+  );
   const left = timeLeft(gate.deadline, useNow());
-  const text = gate.waitingForMe ? 'waitingForYou' : 'waiting';
+  const { missing = [], terms } =
+    workload.gateHistory.find(({ nodeId }) => nodeId === gate.nodeId) ?? {};
+  const needsOthers =
+    !gate.waitingForMe && terms?.mode !== 'Policy' && missing.length > 0;
+  const isMine =
+    me !== undefined && me.toLowerCase() === workload.requester?.toLowerCase();
   return (
     <div className={classes.banner} role="status">
       <span className={classes.icon}>
         <ToneIcon tone="waiting" />
       </span>
       <span className={classes.text}>
-        {t(`workload.banner.${text}`, { gate: gate.name })}
+        {needsOthers ? (
+          <RefText
+            text={t('workload.banner.waitingFor', {
+              missing: missing.join(t('launch.terms.and')),
+            })}
+          />
+        ) : (
+          t(
+            gate.waitingForMe
+              ? 'workload.banner.waitingForYou'
+              : 'workload.banner.waiting',
+          )
+        )}
       </span>
+      {workload.gateHistory.length > 1 && (
+        <span>{t('workload.banner.gate', { gate: gate.name })}</span>
+      )}
       <span className={classes.left} aria-live="off">
         {left === undefined
           ? t('workload.banner.late')
           : t('workload.banner.left', { left: say.duration(left) })}
       </span>
-      <ButtonLink
-        to={to}
-        size="small"
-        variant="contained"
-        color="primary"
-        className={classes.action}
-      >
-        {t('workload.banner.open')}
-      </ButtonLink>
+      <span className={classes.actions}>
+        {remind.data && <span>{remind.data.message}.</span>}
+        {needsOthers && isMine && (
+          <Button
+            size="small"
+            variant="outlined"
+            color="primary"
+            onClick={() => remind.mutate()}
+          >
+            {t('workload.banner.remind')}
+          </Button>
+        )}
+        <ButtonLink
+          to={links.gate(workload, gate)}
+          size="small"
+          variant="contained"
+          color="primary"
+        >
+          {t('workload.banner.open')}
+        </ButtonLink>
+      </span>
+      {remind.error && (
+        <Failure
+          title={t('workload.banner.remindFailed')}
+          error={remind.error}
+          className={classes.failure}
+        />
+      )}
     </div>
   );
 };

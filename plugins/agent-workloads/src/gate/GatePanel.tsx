@@ -142,6 +142,7 @@ export const GatePanel = (props: {
           >
             {loaded => (
               <ProposalSection
+                confidence={loaded.confidence}
                 summary={loaded.summary}
                 actions={judged}
                 draft={draft}
@@ -152,7 +153,11 @@ export const GatePanel = (props: {
             )}
           </Await>
         )}
-        <VerdictSection workload={workload} policy={gate.policy} />
+        <VerdictSection
+          workload={workload}
+          policy={gate.policy}
+          actions={gate.problem ? [] : judged}
+        />
         {gate.state === 'Approved' && <OutcomeSection workload={workload} />}
         <Await
           query={artifacts}
@@ -240,6 +245,7 @@ export const GatePanel = (props: {
             <div style={{ marginTop: 12 }}>
               <DecisionList
                 decisions={gate.decisions}
+                state={gate.state}
                 proposal={
                   facts && { actions: [...judged], questions: facts.questions }
                 }

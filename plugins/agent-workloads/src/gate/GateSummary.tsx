@@ -107,9 +107,9 @@ export const GateTally = ({ gate }: { gate: GateView }) => {
           t('gate.given'),
           gate.given.length > 0 ? (
             <RefText text={gate.given.join(', ')} />
-          ) : (
+          ) : gate.state === 'Waiting' ? (
             t('gate.nobodyYet')
-          ),
+          ) : undefined,
         ],
         [
           t('gate.missing'),

@@ -12,7 +12,13 @@ import {
   type ArtifactView,
   type GateView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { aGate, anAttempt, aWorkload } from '../../dev/examples';
+import {
+  aGate,
+  anAttempt,
+  artifactsOf,
+  aWorkload,
+  WAITING,
+} from '../../dev/examples';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { renderPages } from '../__testUtils__';
 import { AgentWorkloadsRouter } from '../AgentWorkloadsRouter';
@@ -52,6 +58,9 @@ const gateWith = (change: Parameters<typeof aGate>[1]) => ({
   workloads: [aWorkload(NOW, { gateHistory: [aGate(NOW, change)] })],
 });
 
+/** The recorded pictures are all alike, so the page would show only one. */
+const artifacts = artifactsOf(WAITING).map(({ sha256: _, ...file }) => file);
+
 describe('GateTab', () => {
   it('names failed steps, and says when an approval has no effect yet', async () => {
     const view = anAttempt(NOW);
@@ -78,14 +87,14 @@ describe('GateTab', () => {
       await screen.findByText('May this run continue?'),
     ).toBeInTheDocument();
     expect(
-      screen.getByText(/^Otherwise this gate needs 1 approval from/),
+      screen.getByText(/^This gate needs 1 approval from/),
     ).toHaveTextContent('group:default/risk.');
     expect(screen.getByText('Review: people must decide')).toBeInTheDocument();
     expect(
       screen.getByText('The policy would allow: a confidence of 0.95 or more'),
     ).toBeInTheDocument();
     const evidence = await screen.findByRole('region', { name: 'Evidence' });
-    expect(await within(evidence).findByText('0.91')).toBeInTheDocument();
+    expect(await within(evidence).findByText('91 %')).toBeInTheDocument();
     expect(
       within(evidence).getAllByRole('button', { name: /^Open http/ }),
     ).toHaveLength(2);
@@ -184,9 +193,12 @@ describe('GateTab', () => {
         { verdict: 'deny', reason, runs: undefined },
       ],
     });
-    const [first, last] = within(
-      await screen.findByRole('region', { name: '2 proposed actions' }),
-    ).getAllByRole('listitem');
+    const section = await screen.findByRole('region', {
+      name: '2 proposed actions',
+    });
+    const [first, last] = within(section)
+      .getAllByRole('checkbox')
+      .map(box => box.closest('li'));
     expect(first).toHaveTextContent('The policy denies it');
     expect(first).toHaveTextContent(
       'The policy would allow: a confidence of 0.95 or more',
@@ -219,7 +231,7 @@ describe('GateTab', () => {
   });
 
   it('shows pictures under Backstage’s default policy, which allows data: and no blob:', async () => {
-    await renderPages(GATE);
+    await renderPages(GATE, { artifacts });
     const evidence = await screen.findByRole('region', { name: 'Evidence' });
     await waitFor(() =>
       expect(evidence.querySelectorAll('img[src^="data:image/"]')).toHaveLength(
@@ -411,7 +423,10 @@ describe('GateTab', () => {
     const confirmation = () => screen.findByRole('checkbox', { name: SEEN });
 
     it('says so in its place, and asks before an approval', async () => {
-      const { api } = await renderPages(GATE, { unreadable: away() });
+      const { api } = await renderPages(GATE, {
+        artifacts,
+        unreadable: away(),
+      });
       const evidence = await screen.findByRole('region', { name: 'Evidence' });
       expect(
         await within(evidence).findByText('The object store is away.'),
@@ -428,7 +443,10 @@ describe('GateTab', () => {
     });
 
     it('lets a person reject without a confirmation', async () => {
-      const { api } = await renderPages(GATE, { unreadable: away() });
+      const { api } = await renderPages(GATE, {
+        artifacts,
+        unreadable: away(),
+      });
       await confirmation();
       await userEvent.type(
         screen.getByRole('textbox', { name: 'Comment' }),
@@ -442,7 +460,7 @@ describe('GateTab', () => {
 
     it('asks no more once the picture is there', async () => {
       const unreadable = away();
-      await renderPages(GATE, { unreadable });
+      await renderPages(GATE, { artifacts, unreadable });
       await confirmation();
       unreadable.clear();
       const evidence = screen.getByRole('region', { name: 'Evidence' });
@@ -456,7 +474,7 @@ describe('GateTab', () => {
     });
 
     it('asks again when something else goes missing', async () => {
-      await renderPages(GATE, { unreadable: away() });
+      await renderPages(GATE, { artifacts, unreadable: away() });
       await userEvent.click(await confirmation());
       const evidence = screen.getByRole('region', { name: 'Evidence' });
       const pictures = await waitFor(() => {

@@ -6,9 +6,12 @@ import {
   errorCause,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { pairsOf } from './parameters';
+import { isChanged, pairsOf } from './parameters';
 import { ParameterList } from './ParameterList';
-import { type Outcome, outcomesOf } from './results';
+import { countedActions, type Outcome, outcomesOf } from './results';
+import { sayTotal } from './saySelection';
+import { Failure } from '../shared/Failure';
+import { RefText } from '../shared/RefText';
 import type { Tone } from '../shared/tone';
 import { useResults } from '../shared/useWorkload';
 import { Section } from '../shared/Section';
@@ -18,6 +21,8 @@ import { useApproved } from './useApproved';
 
 const TONES: Record<Outcome['state'], Tone> = {
   done: 'ok',
+  recorded: 'skipped',
+  leftOut: 'skipped',
   repeated: 'rejected',
   failed: 'failed',
   notReported: 'idle',
@@ -29,6 +34,7 @@ const useStyles = makeStyles(theme => ({
   item: {
     display: 'flex',
     flexWrap: 'wrap',
+    alignItems: 'baseline',
     gap: theme.spacing(0.5, 1.5),
     padding: theme.spacing(0.75, 0),
     overflowWrap: 'anywhere',
@@ -47,51 +53,49 @@ export const OutcomeSection = (props: {
   workload: WorkloadDetail;
 }) => {
   const { workload } = props;
-  const results = useResults(workload, workload.attempt).data ?? [];
-  const approval = useApproved(workload).data;
+  const results = useResults(workload, workload.attempt);
+  const approved = useApproved(workload);
   const t = useText();
   const classes = useStyles();
   const [all, setAll] = useState(false);
+  if (results.data?.length === 0) return null;
   // Without the approval, the page would call everything unapproved.
-  if (results.length === 0 || approval === undefined) return null;
-  const unreadable = results.filter(({ problem }) => problem);
-  const outcomes = outcomesOf(approval?.actions, results);
-  if (unreadable.length === 0 && outcomes.length === 0) {
-    return null;
+  if (!results.data || approved.data === undefined) {
+    const error = results.error ?? approved.error;
+    return (
+      error && (
+        <Failure
+          title={t('gate.outcome.loadFailed')}
+          error={error}
+          className={classes.alert}
+        />
+      )
+    );
   }
+  const unreadable = results.data.filter(({ problem }) => problem);
+  const outcomes = outcomesOf(approved.data, results.data);
+  if (unreadable.length === 0 && outcomes.length === 0) return null;
+  const leftOut = outcomes.filter(({ state }) => state === 'leftOut').length;
   return (
-    <Section title={t('gate.outcome.title')}>
+    <Section
+      title={t('gate.outcome.title')}
+      aside={
+        <span>
+          {leftOut > 0 &&
+            t('gate.outcome.leftOutCount', { number: String(leftOut) })}{' '}
+          <strong>{sayTotal(t, countedActions(outcomes))}</strong>
+        </span>
+      }
+    >
       {unreadable.map(({ nodeId, step, problem }) => (
         <Alert key={nodeId} severity="error" className={classes.alert}>
           {t('gate.outcome.unreadable', { step, problem: problem ?? '' })}
         </Alert>
       ))}
       <ul className={classes.list}>
-        {outcomes.slice(0, all ? undefined : SHOWN).map(each => {
-          const { id, title, state, message } = each;
-          const parameters = approval?.edited.get(id);
-          return (
-            <li key={id} className={classes.item}>
-              <StatusLabel tone={TONES[state]}>
-                {t(`gate.outcome.${state}`)}
-              </StatusLabel>
-              {parameters ? (
-                // The agent's title can name the values from before the change.
-                <ParameterList
-                  id={id}
-                  pairs={pairsOf(parameters, parameters)}
-                />
-              ) : (
-                <span dir="auto">{title}</span>
-              )}
-              {message && (
-                <span dir="auto" className={classes.quiet}>
-                  {errorCause(message) ?? message}
-                </span>
-              )}
-            </li>
-          );
-        })}
+        {outcomes.slice(0, all ? undefined : SHOWN).map(outcome => (
+          <OutcomeItem key={outcome.id} outcome={outcome} />
+        ))}
       </ul>
       {outcomes.length > SHOWN && !all && (
         <Button size="small" color="primary" onClick={() => setAll(true)}>
@@ -101,3 +105,41 @@ export const OutcomeSection = (props: {
     </Section>
   );
 };
+
+function OutcomeItem({ outcome }: { outcome: Outcome }) {
+  const { title, state, message, proposed, runs, because } = outcome;
+  const t = useText();
+  const classes = useStyles();
+  const changes = pairsOf(proposed?.parameters, runs?.parameters).filter(
+    isChanged,
+  );
+  return (
+    <li className={classes.item}>
+      <StatusLabel tone={TONES[state]}>
+        {t(`gate.outcome.${state}`)}
+      </StatusLabel>
+      <span dir="auto">{title}</span>
+      {changes.length > 0 && (
+        // The agent's title can name the values from before the change.
+        <>
+          <StatusLabel tone="running">{t('gate.proposal.edited')}</StatusLabel>
+          <ParameterList pairs={changes} schema={proposed?.schema} />
+        </>
+      )}
+      {because && (
+        <span className={classes.quiet}>
+          {because.kind === 'excluded' && (
+            <RefText text={t('gate.outcome.excluded', because)} />
+          )}
+          {because.kind === 'denied' && t('gate.outcome.denied')}
+          {because.kind === 'earlier' && t('gate.outcome.earlier', because)}
+        </span>
+      )}
+      {message && (
+        <span dir="auto" className={classes.quiet}>
+          {errorCause(message) ?? message}
+        </span>
+      )}
+    </li>
+  );
+}

@@ -1,11 +1,14 @@
 import { makeStyles } from '@material-ui/core/styles';
+import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   isChanged,
   type ParameterPair,
   type Parameters,
+  looksAlike,
+  parameterLabels,
   valueText,
-  valueTexts,
 } from './parameters';
+import { ParameterValue } from './ParameterValue';
 import { useText } from '../shared/useText';
 
 const useStyles = makeStyles(theme => ({
@@ -22,7 +25,7 @@ const useStyles = makeStyles(theme => ({
   name: { flexShrink: 0, maxWidth: 240 },
   value: {
     margin: 0,
-    fontFamily: 'monospace',
+    minWidth: 0,
     whiteSpace: 'pre-wrap',
     overflowWrap: 'anywhere',
   },
@@ -31,15 +34,22 @@ const useStyles = makeStyles(theme => ({
 
 /** Parameters of an action. A changed one has both values. */
 export const ParameterList = (props: {
-  /** The id of the action. */
+  /** The id of the action, if its title does not tell it from others. */
   id?: string;
   pairs: readonly ParameterPair[];
+  /** It can have titles for the parameters. */
+  schema?: ProposedAction['schema'];
   /** The parameters in the attempt before. */
   earlier?: Parameters;
 }) => {
-  const { id, pairs, earlier } = props;
+  const { id, pairs, schema, earlier } = props;
   const t = useText();
   const classes = useStyles();
+  const labelOf = parameterLabels(
+    pairs.map(({ name }) => name),
+    schema,
+  );
+  if (id === undefined && pairs.length === 0) return null;
   return (
     <dl className={classes.list}>
       {id !== undefined && (
@@ -52,26 +62,33 @@ export const ParameterList = (props: {
       )}
       {pairs.map(pair => {
         const { name, before, after } = pair;
-        const was = { name, before: earlier?.[name], after: before };
-        const isEdited = isChanged(pair);
-        const isOther = earlier !== undefined && isChanged(was);
-        const [old, changed] = valueTexts(before, after);
-        const [earlierText, text] = valueTexts(was.before, before);
+        const was = earlier ? earlier[name] : before;
+        const isOther = isChanged({ name, before: was, after: before });
         return (
           <div key={name} className={classes.pair}>
-            <dt className={`${classes.quiet} ${classes.name}`}>{name}</dt>
+            <dt className={`${classes.quiet} ${classes.name}`} title={name}>
+              {labelOf(name)}
+            </dt>
             <dd className={classes.value}>
-              {isEdited && (
+              {isChanged(pair) ? (
                 <>
-                  <del className={classes.quiet}>{old}</del> →{' '}
-                  <ins className={classes.after}>{changed}</ins>
+                  <del className={classes.quiet}>
+                    <Value value={before} beside={after} />
+                  </del>{' '}
+                  →{' '}
+                  <ins className={classes.after}>
+                    <Value value={after} beside={before} />
+                  </ins>
                 </>
+              ) : (
+                <Value value={after} beside={was} />
               )}
-              {!isEdited && (isOther ? text : valueText(after))}
               {isOther && (
                 <span className={classes.quiet}>
                   {' '}
-                  {t('gate.proposal.earlier', { value: earlierText })}
+                  {t('gate.proposal.earlier', {
+                    value: <Value value={was} beside={before} />,
+                  })}
                 </span>
               )}
             </dd>
@@ -81,3 +98,11 @@ export const ParameterList = (props: {
     </dl>
   );
 };
+
+/** JSON if people would otherwise see no difference to the value beside it. */
+const Value = ({ value, beside }: { value: unknown; beside: unknown }) =>
+  looksAlike(value, beside) ? (
+    <>{JSON.stringify(value) ?? valueText(value)}</>
+  ) : (
+    <ParameterValue value={value} />
+  );

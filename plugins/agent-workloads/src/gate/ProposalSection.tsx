@@ -3,6 +3,7 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
+import { labelsOf } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { OnSelect } from './useDraft';
 import {
   findActions,
@@ -20,6 +21,7 @@ import type { SelectActions } from './ActionItem';
 import { Choice } from '../shared/Choice';
 import { SearchField } from '../shared/SearchField';
 import { sayTotal } from './saySelection';
+import { sharedFactsOf } from './sharedFacts';
 import { Section } from '../shared/Section';
 import { type Text, useText } from '../shared/useText';
 
@@ -39,12 +41,19 @@ const useStyles = makeStyles(theme => ({
     alignItems: 'center',
     gap: theme.spacing(1, 2),
   },
+  reason: {
+    marginTop: theme.spacing(1),
+    whiteSpace: 'pre-wrap',
+    overflowWrap: 'anywhere',
+  },
   gone: { marginTop: theme.spacing(1.5), overflowWrap: 'anywhere' },
 }));
 
 /** All actions that an agent proposes at a gate, as the step after the gate would get them. */
 export const ProposalSection = (props: {
   summary?: string;
+  /** How sure the agent is of its proposal. */
+  confidence?: number;
   actions: readonly JudgedAction[];
   draft: Draft;
   /** What is different from the attempt before. */
@@ -62,6 +71,11 @@ export const ProposalSection = (props: {
   const [editing, setEditing] = useState<JudgedAction>();
   const orders = useMemo(() => ordersOf(actions), [actions]);
   const matches = useMemo(() => findActions(actions, text), [actions, text]);
+  const { confidence } = props;
+  const shared = useMemo(
+    () => sharedFactsOf(actions, confidence),
+    [actions, confidence],
+  );
   const order = orders[place];
   const groups = useMemo(
     () => groupActions(order ? sortActions(matches, order) : matches),
@@ -121,11 +135,27 @@ export const ProposalSection = (props: {
           {t('gate.proposal.unclear')}
         </Alert>
       )}
+      {[...shared.reasons].map(([verdict = 'review', { reason, count }]) => (
+        <Typography key={verdict} variant="body2" className={classes.reason}>
+          <strong>
+            {t(
+              `gate.proposal.shared.${
+                count === actions.length ? 'all' : verdict
+              }`,
+              { number: String(count) },
+            )}
+          </strong>{' '}
+          <bdi>{reason.message}</bdi>{' '}
+          {reason.wouldPass &&
+            t('gate.verdict.wouldPass', { text: reason.wouldPass })}
+        </Typography>
+      ))}
       {groups.map(({ name, actions: members }) => (
         <ActionGroup
           key={name ?? ''}
           name={name}
           actions={members}
+          shared={shared}
           draft={draft}
           changes={changes}
           select={select}
@@ -161,6 +191,6 @@ export const ProposalSection = (props: {
 
 function sayOrder(t: Text, order: Order): string {
   return 'name' in order
-    ? t(`gate.proposal.orders.${order.by}`, { name: order.name })
+    ? t(`gate.proposal.orders.${order.by}`, { name: labelsOf([])(order.name) })
     : t(`gate.proposal.orders.${order.by}`);
 }

@@ -52,6 +52,7 @@ export const SelectionDetails = (props: {
           <li key={`edited ${id}`}>
             {titleOf(id)}
             <ParameterList
+              schema={actions.get(id)?.schema}
               pairs={pairsOf(actions.get(id)?.parameters, parameters).filter(
                 isChanged,
               )}

@@ -88,7 +88,7 @@ export const ShareDecision = (props: {
   return (
     <div className={classes.root}>
       <Typography variant="body2" role="status">
-        {isMine && t('gate.share.mine')}
+        {isMine && t(isAlone ? 'gate.share.onlyMine' : 'gate.share.mine')}
         {claimedBy && !isMine && (
           <RefText text={t('gate.share.claimed', { person: claimedBy })} />
         )}

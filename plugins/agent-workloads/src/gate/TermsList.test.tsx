@@ -1,6 +1,5 @@
 import { entityRouteRef } from '@backstage/plugin-catalog-react';
 import { renderInTestApp } from '@backstage/test-utils';
-import { screen } from '@testing-library/react';
 import { aGate } from '../../dev/examples';
 import { TermsList } from './TermsList';
 
@@ -8,18 +7,18 @@ const { terms } = aGate(Date.now());
 
 /** The sentences for these terms. */
 async function say(shown: Partial<typeof terms>): Promise<string> {
-  await renderInTestApp(<TermsList terms={shown} />, {
+  const { container } = await renderInTestApp(<TermsList terms={shown} />, {
     mountedRoutes: { '/catalog/:namespace/:kind/:name': entityRouteRef },
   });
-  const sentences = screen.queryAllByRole('listitem');
+  const sentences = [...container.querySelectorAll('p, li')];
   return sentences.map(({ textContent }) => textContent).join('\n');
 }
 
 describe('TermsList', () => {
   it('says who decides, by when and how strictly', async () => {
     expect((await say(terms)).split('\n')).toEqual([
+      expect.stringMatching(/^This gate needs/),
       expect.stringMatching(/^The policy can approve alone/),
-      expect.stringMatching(/^Otherwise this gate needs/),
       'The requester can’t approve their own run.',
       'When the time is up, the gate rejects the run.',
       'The strict policy applies.',

@@ -5,6 +5,7 @@ import type {
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { JudgedAction } from './proposal';
 import { VERDICT_TONES } from '../shared/tone';
 import { Section } from '../shared/Section';
 import { StatusLabel } from '../shared/StatusLabel';
@@ -19,6 +20,7 @@ const useStyles = makeStyles(theme => ({
     margin: theme.spacing(1.5, 0, 0),
     padding: 0,
     display: 'grid',
+    '&:empty': { display: 'none' },
     gap: theme.spacing(1.25),
   },
   reason: {
@@ -33,8 +35,13 @@ const useStyles = makeStyles(theme => ({
 export const VerdictSection = (props: {
   workload: WorkloadDetail;
   policy?: Policy;
+  /** The page shows their reasons beside them. */
+  actions: readonly JudgedAction[];
 }) => {
-  const { workload, policy } = props;
+  const { workload, policy, actions } = props;
+  const said = new Set(actions.map(({ reason }) => reason?.message));
+  const reasons =
+    policy?.reasons.filter(({ message }) => !said.has(message)) ?? [];
   const t = useText();
   const classes = useStyles();
   const linkOf = usePolicyLink();
@@ -49,7 +56,7 @@ export const VerdictSection = (props: {
             {t(`gate.verdict.${policy.verdict}`)}
           </StatusLabel>
           <ul className={classes.reasons}>
-            {policy.reasons.map(({ code, message, wouldPass }) => (
+            {reasons.map(({ code, message, wouldPass }) => (
               <li key={code + message} className={classes.reason}>
                 <div dir="auto">{message}</div>
                 {wouldPass && (

@@ -1,4 +1,7 @@
-import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  labelsOf,
+  type ProposedAction,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isEqual } from '../shared/isEqual';
 
 /** The parameters of an action by name. */
@@ -24,13 +27,40 @@ export function isChanged({ before, after }: ParameterPair): boolean {
   return !isEqual(before, after);
 }
 
-/** Two values, so that people see the difference between `7` and `"7"`. */
-export function valueTexts(one: unknown, other: unknown): [string, string] {
-  const isClear =
-    one !== '' && other !== '' && valueText(one) !== valueText(other);
-  const textOf = (value: unknown) =>
-    isClear || value === undefined ? valueText(value) : JSON.stringify(value);
-  return [textOf(one), textOf(other)];
+/** True for different values that differ only in their kind, e.g. `7` and `"7"`. */
+export function looksAlike(one: unknown, other: unknown): boolean {
+  const signsOf = (value: unknown) => valueText(value).replace(/["\s]/g, '');
+  return !isEqual(one, other) && signsOf(one) === signsOf(other);
+}
+
+/** The label of each parameter: its title in the schema, or else its name in words. */
+export function parameterLabels(
+  names: readonly string[],
+  schema: ProposedAction['schema'],
+): (name: string) => string {
+  const inWords = labelsOf(names);
+  const labels = new Map(
+    names.map(name => {
+      const title = ['properties', name, 'title'].reduce<unknown>(
+        partOf,
+        schema,
+      );
+      return [
+        name,
+        typeof title === 'string' && title.trim() ? title : inWords(name),
+      ];
+    }),
+  );
+  const areDistinct = new Set(labels.values()).size === labels.size;
+  return name => (areDistinct && labels.get(name)) || inWords(name);
+}
+
+function partOf(whole: unknown, name: string): unknown {
+  return typeof whole === 'object' &&
+    whole !== null &&
+    Object.hasOwn(whole, name)
+    ? Reflect.get(whole, name)
+    : undefined;
 }
 
 /** Longer values get several lines. */

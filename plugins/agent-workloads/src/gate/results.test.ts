@@ -1,9 +1,11 @@
-import { outcomesOf } from './results';
+import { countedActions, outcomesOf } from './results';
 
-const approved = ['T-1', 'T-2', 'T-3', 'T-4'].map(id => ({
-  id,
-  title: `Pay ${id}`,
-}));
+const pay = (id: string) => ({ id, title: `Pay ${id}` });
+const approved = (id: string) => ({ proposed: pay(id), runs: pay(id) });
+const NOBODY = { decisions: [] };
+const GATES = [
+  { gate: NOBODY, actions: ['T-1', 'T-2', 'T-3', 'T-4'].map(approved) },
+];
 
 it('says what was done, what failed or is unknown, and what should not have been done', () => {
   // The page reuses equal parts of an answer, so both reports can be the same object.
@@ -15,7 +17,7 @@ it('says what was done, what failed or is unknown, and what should not have been
     twice,
     twice,
   ];
-  const states = outcomesOf(approved, [{ nodeId: 'a', step: 'pay', done }]).map(
+  const states = outcomesOf(GATES, [{ nodeId: 'a', step: 'pay', done }]).map(
     ({ title, state }) => [title, state],
   );
   expect(states).toEqual([
@@ -25,4 +27,58 @@ it('says what was done, what failed or is unknown, and what should not have been
     ['Pay T-3', 'notReported'],
     ['Pay T-1', 'done'],
   ]);
+});
+
+it('says what was only recorded, and who left something out', () => {
+  const approval = (by: string, ...excluded: string[]) =>
+    ({
+      id: by,
+      by,
+      at: '',
+      decision: 'approve',
+      selection: { excluded },
+    } as const);
+  const gates = [
+    {
+      gate: {
+        decisions: [
+          approval('adam', 'T-3', 'T-6'),
+          approval('anna', 'T-3', 'T-6'),
+        ],
+      },
+      actions: [
+        approved('T-1'),
+        approved('T-2'),
+        { proposed: pay('T-3') },
+        { proposed: pay('T-4'), verdict: 'deny' as const },
+        { proposed: pay('T-5'), before: { attempt: 1, kind: 'done' as const } },
+        { proposed: pay('T-6') },
+      ],
+    },
+    { gate: NOBODY, actions: [approved('T-6')] },
+  ];
+  const done = [
+    { id: 'T-1', ok: true },
+    { id: 'T-2', ok: true, recorded: true },
+    { id: 'T-6', ok: true },
+  ];
+  const outcomes = outcomesOf(gates, [{ nodeId: 'a', step: 'pay', done }]);
+  expect(
+    outcomes.map(({ id, state, because }) => [id, state, because]),
+  ).toEqual([
+    ['T-1', 'done', undefined],
+    ['T-6', 'done', undefined],
+    ['T-2', 'recorded', undefined],
+    ['T-3', 'leftOut', { kind: 'excluded', person: 'adam' }],
+    ['T-4', 'leftOut', { kind: 'denied' }],
+    ['T-5', 'leftOut', { kind: 'earlier', attempt: '1' }],
+  ]);
+  expect(countedActions(outcomes)).toEqual([pay('T-1'), pay('T-6')]);
+});
+
+it('has no total if something ran that nobody approved', () => {
+  const done = ['T-1', 'T-9'].map(id => ({ id, ok: true }));
+  expect(
+    countedActions(outcomesOf(GATES, [{ nodeId: 'a', step: 'pay', done }])),
+  ).toEqual([]);
 });

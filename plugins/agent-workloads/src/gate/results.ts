@@ -1,41 +1,119 @@
 import type {
+  GateDossier,
   ProposedAction,
   StepResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
+/** What needs a look comes first. */
+const ORDER = [
+  'notApproved',
+  'repeated',
+  'failed',
+  'notReported',
+  'done',
+  'recorded',
+  'leftOut',
+] as const;
 
 /** What became of an action after a gate. */
 export interface Outcome {
   id: string;
   title: string;
-  state: 'done' | 'repeated' | 'failed' | 'notReported' | 'notApproved';
+  state: (typeof ORDER)[number];
   message?: string;
+  /** The action as the agent proposed it, and as it was approved. */
+  proposed?: ProposedAction;
+  runs?: ProposedAction;
+  /** Why it did not run. */
+  because?:
+    | { kind: 'excluded'; person: string }
+    | { kind: 'denied' }
+    | { kind: 'earlier'; attempt: string };
 }
 
-const ORDER = ['notApproved', 'repeated', 'failed', 'notReported', 'done'];
+type ApprovedGate = Pick<GateDossier, 'actions'> & {
+  gate: Pick<GateDossier['gate'], 'decisions'>;
+};
 
-/**
- * Compares what steps report with what is approved. Actions that nobody approved come first. `approved` is undefined if
- * there was nothing to approve.
- */
+/** Compares what steps report with what is approved. `gates` is null if there was nothing to approve. */
 export function outcomesOf(
-  approved: readonly ProposedAction[] | undefined,
+  gates: readonly ApprovedGate[] | null,
   results: readonly StepResult[],
 ): Outcome[] {
+  const approved = new Map(
+    gates?.flatMap(({ actions }) =>
+      actions.flatMap(({ proposed, runs }) =>
+        runs
+          ? [
+              [
+                runs.id,
+                { id: runs.id, title: runs.title, proposed, runs },
+              ] as const,
+            ]
+          : [],
+      ),
+    ),
+  );
   const reports = results.flatMap(({ done }) => done);
-  const titles = new Map(approved?.map(({ id, title }) => [id, title]));
   const last = new Map(reports.map(report => [report.id, report]));
-  const outcomes = [...last.values()].map(({ id, ok, message }): Outcome => {
-    const title = approved ? titles.get(id) : id;
-    if (title === undefined)
-      return { id, title: id, state: 'notApproved', message };
-    const times = reports.filter(other => other.id === id && other.ok).length;
-    if (times > 1) return { id, title, state: 'repeated', message };
-    return { id, title, state: ok ? 'done' : 'failed', message };
-  });
-  const silent = (approved ?? [])
+  const reported = [...last.values()].map(
+    ({ id, ok, recorded, message }): Outcome => {
+      const action = gates ? approved.get(id) : { id, title: id };
+      if (!action) return { id, title: id, state: 'notApproved', message };
+      const times = reports.filter(other => other.id === id && other.ok).length;
+      if (times > 1) return { ...action, state: 'repeated', message };
+      const success = recorded ? 'recorded' : 'done';
+      return { ...action, state: ok ? success : 'failed', message };
+    },
+  );
+  const silent = [...approved.values()]
     .filter(({ id }) => !last.has(id))
-    .map(({ id, title }): Outcome => ({ id, title, state: 'notReported' }));
-  return [...outcomes, ...silent].sort(
+    .map((action): Outcome => ({ ...action, state: 'notReported' }));
+  // A later gate can approve what an earlier one left out.
+  const leftOut = new Map(
+    gates
+      ?.flatMap(leftOutAt)
+      .filter(({ id }) => !approved.has(id) && !last.has(id))
+      .map(each => [each.id, each]),
+  );
+  return [...reported, ...silent, ...leftOut.values()].sort(
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
   );
+}
+
+function leftOutAt({ gate, actions }: ApprovedGate): Outcome[] {
+  // Approvers confirm the selection of the one before. The first of such a row made it.
+  let excluders = new Map<string, string>();
+  for (const { decision, by, selection } of gate.decisions) {
+    if (decision !== 'approve') continue;
+    const before = excluders;
+    excluders = new Map(
+      selection?.excluded?.map(id => [id, before.get(id) ?? by]),
+    );
+  }
+  return actions
+    .filter(({ runs }) => !runs)
+    .map(({ proposed: { id, title }, verdict, before }): Outcome => {
+      const action = { id, title, state: 'leftOut' } as const;
+      const person = excluders.get(id);
+      if (verdict === 'deny') return { ...action, because: { kind: 'denied' } };
+      if (person) return { ...action, because: { kind: 'excluded', person } };
+      return before
+        ? {
+            ...action,
+            because: { kind: 'earlier', attempt: String(before.attempt) },
+          }
+        : action;
+    });
+}
+
+/** The actions for the total. None if something ran whose amount nobody knows. */
+export function countedActions(outcomes: readonly Outcome[]): ProposedAction[] {
+  return outcomes.some(
+    ({ state }) => state === 'notApproved' || state === 'repeated',
+  )
+    ? []
+    : outcomes.flatMap(({ state, runs }) =>
+        state === 'done' && runs ? [runs] : [],
+      );
 }

@@ -47,7 +47,15 @@ export const gateMessages = {
       least: '{{name}}, smallest first',
     },
     group: '{{name}} ({{size}})',
-    id: 'id',
+    id: 'Id',
+    empty: 'empty',
+    noValue: 'no value',
+    shared: {
+      all: 'For all {{number}}:',
+      allow: 'For all {{number}} that the policy allows:',
+      review: 'For all {{number}} that people decide:',
+      deny: 'For all {{number}} that the policy denies:',
+    },
     allow: 'The policy allows it',
     review: 'People decide',
     deny: 'The policy denies it',
@@ -122,6 +130,13 @@ export const gateMessages = {
   outcome: {
     title: 'What was done',
     done: 'Done',
+    recorded: 'Only recorded',
+    leftOut: 'Not done',
+    leftOutCount: '{{number}} left out.',
+    excluded: 'Excluded by {{person}}',
+    denied: 'The policy denied it',
+    earlier: 'Left out because of attempt {{attempt}}',
+    loadFailed: 'The page could not load what was done',
     failed: 'Failed',
     all: 'Show all {{number}}',
     notReported: 'Not reported',
@@ -131,8 +146,7 @@ export const gateMessages = {
   },
   actions: {
     title: 'What the agent proposes to do',
-    confidence: 'confidence {{value}}',
-    noConfidence: 'no confidence given',
+    confidence: '{{value}} sure',
     destructive: 'Destructive',
   },
   evidence: {
@@ -151,7 +165,7 @@ export const gateMessages = {
     factsFailed: 'The page could not load the facts',
   },
   fact: {
-    confidence: 'Confidence',
+    confidence: 'How sure the agent is',
     pagesTotal: 'Pages',
     pagesFailed: 'Failed pages',
     images: 'Screenshots',
@@ -209,6 +223,7 @@ export const gateMessages = {
   },
   share: {
     mine: 'You should decide. Others can too.',
+    onlyMine: 'You should decide.',
     claimed: '{{person}} should decide. Others can too.',
     claim: 'I’ll decide',
     release: 'Leave it to others',
@@ -230,6 +245,8 @@ export const gateMessages = {
   decisions: {
     title: 'Decisions so far',
     none: 'Nobody has decided yet.',
+    policy: 'The policy approved alone.',
+    nobody: 'No person decided here.',
     approve: 'approved',
     reject: 'rejected',
     sendBack: 'sent it back',

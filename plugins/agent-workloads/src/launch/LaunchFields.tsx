@@ -17,7 +17,6 @@ import {
   secondsOf,
   type ShownField,
 } from './launchForm';
-import { GateTime } from './GateTime';
 import { ParameterList } from './ParameterList';
 import { SchemaField } from '../form/SchemaField';
 import { UrlListField } from './UrlListField';
@@ -92,12 +91,10 @@ export const LaunchFields = (
       <FoldedFields {...props} page="storage" />
       <FoldedFields {...props} page="approval">
         {gates.length > 0 && (
-          <>
-            {terms && <TermsList terms={terms} />}
-            <GateTime
-              seconds={secondsOf(props.form.gateMinutes) || gateSeconds}
-            />
-          </>
+          <TermsList
+            terms={terms ?? {}}
+            seconds={secondsOf(props.form.gateMinutes) || gateSeconds}
+          />
         )}
       </FoldedFields>
     </div>

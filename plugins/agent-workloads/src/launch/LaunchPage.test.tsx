@@ -65,8 +65,8 @@ describe('LaunchPage', () => {
       expect.any(String),
     ]);
     await screen.findByRole('region', { name: 'What each launch creates' });
-    expect(screen.queryAllByText('Rules of the gates')).toHaveLength(rules);
-    expect(screen.queryAllByText(/^People have .* to decide/)).toHaveLength(
+    expect(screen.queryAllByText('Who must approve')).toHaveLength(rules);
+    expect(screen.queryAllByText(/People have .* to decide/)).toHaveLength(
       rules,
     );
   });
@@ -169,7 +169,7 @@ describe('LaunchPage', () => {
     expect(await screen.findByText(/copy does not have the CPU/)).toBeVisible();
     expect(screen.getByText(/petra/)).toBeInTheDocument();
     expect(screen.getAllByText('Stays empty')).toHaveLength(2);
-    await userEvent.type(await field(/^place/), 'x{Backspace}');
+    await userEvent.type(await field(/^Place/), 'x{Backspace}');
     expect(screen.getAllByText('Stays empty')).toHaveLength(1);
     await press('Review');
     await press('Launch');

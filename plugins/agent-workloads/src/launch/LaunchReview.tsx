@@ -1,5 +1,4 @@
 import Button from '@material-ui/core/Button';
-import Grid from '@material-ui/core/Grid';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
@@ -14,13 +13,13 @@ import { sayWhen } from '../schedules/sayWhen';
 import { nextTimes, type TimingForm, timingOf } from '../schedules/timingForm';
 import { Await } from '../shared/Await';
 import { Failure } from '../shared/Failure';
+import { FoldedSection } from '../shared/FoldedSection';
 import { RefText } from '../shared/RefText';
 import { Section } from '../shared/Section';
 import { useNow } from '../shared/useNow';
 import { useText } from '../shared/useText';
 import { useTimeWords } from '../shared/useTimeWords';
 import { YamlSnippet } from '../shared/YamlSnippet';
-import { GateTime } from './GateTime';
 import { useLaunch } from './useLaunch';
 
 const useStyles = makeStyles(theme => ({
@@ -66,25 +65,19 @@ export const LaunchReview = (props: {
         {({ problems, terms, manifest, warnings }) => (
           <>
             <Verdict problems={problems} warnings={warnings} />
-            <Grid container spacing={2}>
-              {hasGates && (
-                <Grid item xs={12} md={5}>
-                  <Section title={t('launch.review.terms')}>
-                    <TermsList terms={terms} />
-                    <GateTime
-                      seconds={props.request.timeouts?.suspendGate ?? 1800}
-                    />
-                  </Section>
-                </Grid>
-              )}
-              <Grid item xs={12} md={hasGates ? 7 : 12}>
-                <Section title={say('manifest')}>
-                  <div className={classes.manifest}>
-                    <YamlSnippet text={manifest} />
-                  </div>
-                </Section>
-              </Grid>
-            </Grid>
+            {hasGates && (
+              <Section title={t('launch.review.terms')}>
+                <TermsList
+                  terms={terms}
+                  seconds={props.request.timeouts?.suspendGate ?? 1800}
+                />
+              </Section>
+            )}
+            <FoldedSection title={say('manifest')} isOpen={!hasGates}>
+              <div className={classes.manifest}>
+                <YamlSnippet text={manifest} />
+              </div>
+            </FoldedSection>
           </>
         )}
       </Await>

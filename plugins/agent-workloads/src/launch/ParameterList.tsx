@@ -1,7 +1,6 @@
 import { makeStyles } from '@material-ui/core/styles';
 import {
-  ownParameters,
-  parameterField,
+  parameterFields,
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { SchemaField } from '../form/SchemaField';
@@ -32,10 +31,10 @@ export const ParameterList = (props: {
   const classes = useStyles();
   return (
     <div className={classes.fields}>
-      {ownParameters(pipeline).map(parameter => (
+      {parameterFields(pipeline).map(({ parameter, field }) => (
         <SchemaField
           key={parameter.name}
-          schema={parameterField(parameter)}
+          schema={field}
           required={parameter.required}
           value={parameterValue(values, parameter.name)}
           staysEmpty={values[parameter.name] === ''}

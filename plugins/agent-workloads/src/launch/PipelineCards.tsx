@@ -1,16 +1,15 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import Card from '@material-ui/core/Card';
 import CardActionArea from '@material-ui/core/CardActionArea';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
-import {
-  ownParameters,
-  type PipelineView,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Nothing } from '../shared/Nothing';
 import { SearchField } from '../shared/SearchField';
 import { findPipelines } from './findPipelines';
+import { placesOf } from './placesOf';
+import { useEnvironments } from '../shared/useEnvironments';
 import { pipelineKey } from '../shared/useLinks';
 import { useText } from '../shared/useText';
 
@@ -51,7 +50,12 @@ export const PipelineCards = (props: {
   const t = useText();
   const classes = useStyles();
   const [text, setText] = useState('');
-  const matches = findPipelines(pipelines, text);
+  const environments = useEnvironments().data?.items;
+  const placeOf = useMemo(
+    () => placesOf(t, pipelines, environments),
+    [t, pipelines, environments],
+  );
+  const matches = findPipelines(pipelines, text, placeOf);
   return (
     <>
       {pipelines.length > FEW && (
@@ -74,6 +78,7 @@ export const PipelineCards = (props: {
           <li key={pipelineKey(pipeline)}>
             <PipelineCard
               pipeline={pipeline}
+              place={placeOf(pipeline)}
               onChoose={() => onChoose(pipeline)}
             />
           </li>
@@ -83,19 +88,16 @@ export const PipelineCards = (props: {
   );
 };
 
-function PipelineCard(props: { pipeline: PipelineView; onChoose(): void }) {
+function PipelineCard(props: {
+  pipeline: PipelineView;
+  place: string;
+  onChoose(): void;
+}) {
   const { pipeline, onChoose } = props;
   const t = useText();
   const classes = useStyles();
-  const { title, description, cluster, namespace, gates, problems } = pipeline;
+  const { title, description, gates, problems } = pipeline;
   const { fixedParameters: fixed = [] } = pipeline;
-  const sayGates =
-    gates.length > 0
-      ? t('launch.pipeline.gates', {
-          count: gates.length,
-          names: gates.join(', '),
-        })
-      : t('launch.pipeline.noGates');
   return (
     <Card variant="outlined" className={classes.card}>
       <CardActionArea
@@ -106,16 +108,13 @@ function PipelineCard(props: { pipeline: PipelineView; onChoose(): void }) {
         <Typography variant="h6" component="h3">
           {title}
         </Typography>
-        {/* All environments come from one template, so their pipelines often differ only in the namespace. */}
-        <div className={classes.where}>
-          {t('launch.pipeline.where', { namespace, cluster })}
-        </div>
+        {/* All environments come from one template, so their pipelines often differ only in their place. */}
+        <div className={classes.where}>{props.place}</div>
         <Typography className={classes.text}>{description}</Typography>
         <div className={classes.quiet}>
-          {t('launch.pipeline.parameters', {
-            count: ownParameters(pipeline).length,
-          })}{' '}
-          · {sayGates}
+          {gates.length > 0
+            ? t('launch.pipeline.gates', { count: gates.length })
+            : t('launch.pipeline.noGates')}
         </div>
         {fixed.length > 0 && (
           <div className={classes.quiet}>

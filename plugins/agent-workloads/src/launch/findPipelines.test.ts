@@ -21,6 +21,11 @@ it.each([
   ['complaints open', [REFUNDS]],
   ['market research', [PRICES]],
   ['market refunds', []],
-])('finds by title, name, description and owner: %j', (text, want) =>
-  expect(findPipelines([REFUNDS, PRICES], text)).toEqual(want),
+  ['berlin', [PRICES]],
+])('finds by title, name, description, owner and place: %j', (text, want) =>
+  expect(
+    findPipelines([REFUNDS, PRICES], text, ({ name }) =>
+      name === 'prices' ? 'Berlin' : '',
+    ),
+  ).toEqual(want),
 );

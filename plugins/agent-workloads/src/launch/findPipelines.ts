@@ -7,13 +7,21 @@ import {
 export function findPipelines(
   pipelines: readonly PipelineView[],
   text: string,
+  placeOf: (pipeline: PipelineView) => string,
 ): PipelineView[] {
   const words = toSearchText(text).split(/\s+/);
-  return pipelines.filter(
-    ({ title, name, description, owner, namespace, cluster }) => {
-      const texts = [title, name, description, owner, namespace, cluster];
-      const all = toSearchText(texts.join('\n'));
-      return words.every(word => all.includes(word));
-    },
-  );
+  return pipelines.filter(pipeline => {
+    const { title, name, description, owner, namespace, cluster } = pipeline;
+    const texts = [
+      title,
+      name,
+      description,
+      owner,
+      namespace,
+      cluster,
+      placeOf(pipeline),
+    ];
+    const all = toSearchText(texts.join('\n'));
+    return words.every(word => all.includes(word));
+  });
 }

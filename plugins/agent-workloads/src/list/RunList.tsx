@@ -5,6 +5,7 @@ import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-wo
 import type { Links } from '../shared/useLinks';
 import { Clipped } from '../shared/Clipped';
 import { RunState } from './RunState';
+import { secondLine } from './secondLine';
 import { StatusLabel } from '../shared/StatusLabel';
 import { Moment } from '../shared/Times';
 import { useText } from '../shared/useText';
@@ -35,7 +36,7 @@ const Run = memo(({ run, links }: { run: WorkloadSummary; links: Links }) => {
           {run.name}
         </Link>
         <div className={classes.quiet}>
-          <Clipped text={run.objective} />
+          <Clipped text={secondLine(run)} />
         </div>
       </div>
       <RunState run={run} links={links} />

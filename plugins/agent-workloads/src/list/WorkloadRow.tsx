@@ -10,6 +10,7 @@ import { EntityLink } from '../shared/EntityLink';
 import { useRowStyles } from './ListFrame';
 import { ProgressBar } from '../shared/ProgressBar';
 import { RunState } from './RunState';
+import { secondLine } from './secondLine';
 import { StatusLabel } from '../shared/StatusLabel';
 import { Elapsed, Moment } from '../shared/Times';
 import { useText } from '../shared/useText';
@@ -75,7 +76,7 @@ export const WorkloadRow = memo(
             </Link>
           </Clipped>
           <span className={classes.quiet}>
-            <Clipped text={`${tries}${workload.objective}`} />
+            <Clipped text={`${tries}${secondLine(workload)}`} />
           </span>
         </TableCell>
         <TableCell title={workload.blocked ? undefined : workload.message}>
@@ -89,7 +90,7 @@ export const WorkloadRow = memo(
         </TableCell>
         <TableCell>
           <div className={classes.line}>
-            <Moment at={workload.createdAt} short />
+            <Moment at={workload.createdAt} before={finishedAt} short />
           </div>
           {startedAt && finishedAt && (
             <div className={`${classes.quiet} ${classes.line}`}>

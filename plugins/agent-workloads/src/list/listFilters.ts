@@ -184,17 +184,18 @@ const OF_TILE: Record<Tile, Partial<ListFilters>> = {
 
 /** Shows only the runs of a tile. If the tile is already chosen, shows all runs. */
 export function withTile(filters: ListFilters, tile: Tile): ListFilters {
-  return tileOf(filters) === tile
-    ? NO_FILTERS
-    : { ...NO_FILTERS, ...OF_TILE[tile] };
+  // The history has failures too, and its tile counts them.
+  const all = {
+    ...NO_FILTERS,
+    archived: filters.archived && tile === 'failures24h',
+  };
+  return tileOf(filters) === tile ? all : { ...all, ...OF_TILE[tile] };
 }
 
 /** The tile with the same filters, if there is one. */
 export function tileOf(filters: ListFilters): Tile | undefined {
-  if (filters.archived) {
-    return undefined;
-  }
   return TILES.find(tile => {
+    if (filters.archived && tile !== 'failures24h') return false;
     const want = { ...NO_FILTERS, ...OF_TILE[tile] };
     return (
       want.waitingForMe === filters.waitingForMe &&

@@ -1,5 +1,7 @@
 export const listMessages = {
   title: 'Workloads',
+  about: 'A workload is a job that an agent does for you.',
+  setup: 'Check the setup',
   launch: 'Launch workload',
   summary: {
     label: 'What needs attention',
@@ -69,7 +71,7 @@ export const listMessages = {
   next: 'Next page',
   empty: {
     title: 'No workloads yet',
-    text: 'A workload is a job that an agent does for you. Launch one to see it here.',
+    text: 'Launch one to see it here.',
   },
   archiveEmpty: {
     title: 'No run has ended yet',

@@ -16,14 +16,17 @@ export const DoneAlready = ({ workload }: { workload: WorkloadDetail }) => {
   if (!results || (approval.data === undefined && !approval.error)) return null;
   const done = results.flatMap(one => one.done).filter(({ ok }) => ok);
   const ids = [...new Set(done.map(({ id }) => id))];
-  const approved = approval.data?.actions;
+  const outcomes = outcomesOf(approval.data ?? null, results);
   const isSilent =
     approval.error !== null ||
-    outcomesOf(approved, results).some(({ state }) => state === 'notReported');
+    outcomes.some(({ state }) => state === 'notReported');
   const isUnclear =
     results.some(({ problem }) => problem) ||
     (workload.phase === 'Failed' && isSilent);
-  const named = ids.slice(0, MAX_NAMED).join(', ');
+  const named = ids
+    .slice(0, MAX_NAMED)
+    .map(id => outcomes.find(each => each.id === id)?.title ?? id)
+    .join('; ');
   return (
     <>
       {ids.length > 0 && (
@@ -31,7 +34,7 @@ export const DoneAlready = ({ workload }: { workload: WorkloadDetail }) => {
           {t('control.done', {
             count: ids.length,
             attempt: String(attempt),
-            actions: ids.length > MAX_NAMED ? `${named}, …` : named,
+            actions: ids.length > MAX_NAMED ? `${named}; …` : named,
           })}
         </div>
       )}

@@ -5,13 +5,15 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { OutcomeSection } from '../gate/OutcomeSection';
 import { Await } from '../shared/Await';
+import { AnswerSection } from './AnswerSection';
 import { ConditionList } from './ConditionList';
 import { Section } from '../shared/Section';
 import { StepsSection } from './steps/StepsSection';
+import { shownState } from '../shared/tone';
 import { useText } from '../shared/useText';
 import { useAttempt, useRecord } from '../shared/useWorkload';
 
-/** The steps of an attempt, with details of the chosen one. */
+/** The result of an attempt, and its steps with details of the chosen one. */
 export const OverviewTab = (props: {
   workload: WorkloadDetail;
   attempt: number;
@@ -22,6 +24,9 @@ export const OverviewTab = (props: {
   const record = useRecord(workload, attempt).data;
   return (
     <>
+      {record && shownState(record) === 'Completed' && (
+        <AnswerSection workload={workload} attempt={attempt} />
+      )}
       {record && isFinalPhase(record.phase) && (
         <OutcomeSection workload={record} />
       )}

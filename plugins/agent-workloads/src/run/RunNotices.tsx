@@ -5,7 +5,6 @@ import { GateBanner } from '../gate/GateBanner';
 import { sayGateEnd } from '../gate/gates';
 import { QuotingText } from '../shared/RefText';
 import { shownState } from '../shared/tone';
-import { useLinks } from '../shared/useLinks';
 import { useText } from '../shared/useText';
 import { BlockedNotice } from './BlockedNotice';
 
@@ -23,7 +22,6 @@ export const RunNotices = ({ workload }: { workload: WorkloadDetail }) => (
 /** The most important message about the run. */
 function Notice({ workload }: { workload: WorkloadDetail }) {
   const t = useText();
-  const links = useLinks();
   const { phase, message } = workload;
   if (workload.gates.length > 0) {
     return (
@@ -34,7 +32,7 @@ function Notice({ workload }: { workload: WorkloadDetail }) {
             {};
           return (
             <Fragment key={gate.nodeId}>
-              <GateBanner gate={gate} to={links.gate(workload, gate)} />
+              <GateBanner workload={workload} gate={gate} />
               {problem && <Message severity="error" text={problem} />}
             </Fragment>
           );

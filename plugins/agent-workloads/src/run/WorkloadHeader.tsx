@@ -142,7 +142,9 @@ function MainFacts({ workload, record, attempt, onAttempt }: Props) {
       </EntityLink>
       {startedAt && (
         <span>
-          {t('workload.meta.startedAgo', { ago: <Moment at={startedAt} /> })}
+          {t('workload.meta.startedAgo', {
+            ago: <Moment at={startedAt} before={finishedAt} />,
+          })}
           {requester && (
             <>
               {' '}

@@ -10,9 +10,7 @@ describe('WorkloadPage', () => {
   it('leads to the gate that waits', async () => {
     await renderPages(`${RUN}/competitor-analysis`);
     expect(
-      await screen.findByText(
-        'The gate “suspend-gate” waits for your decision.',
-      ),
+      await screen.findByText('This run waits for your decision.'),
     ).toBeInTheDocument();
     await userEvent.click(screen.getByRole('link', { name: 'Open the gate' }));
     expect(
@@ -340,7 +338,7 @@ describe('WorkloadPage', () => {
     const { api } = await renderPages(`${RUN}/competitor-analysis`, {
       pipelines: [
         aPipeline({
-          parameters: [{ name: 'depth', type: 'integer', required: false }],
+          parameters: [{ name: 'Depth', type: 'integer', required: false }],
         }),
       ],
       workloads: [
@@ -358,7 +356,7 @@ describe('WorkloadPage', () => {
     await userEvent.click(
       await dialog.findByRole('button', { name: 'Change the inputs' }),
     );
-    const depth = dialog.getByRole('textbox', { name: 'depth' });
+    const depth = dialog.getByRole('textbox', { name: 'Depth' });
     const again = dialog.getByRole('button', { name: 'Run again' });
     await userEvent.type(depth, 'three');
     expect(depth).toBeValid();

@@ -22,7 +22,7 @@ const COLUMNS = [
   ['when', 232],
   ['lastRun', 152],
   ['pipeline', 152],
-  ['owner', 144],
+  ['owner', 168],
 ] as const;
 
 const useStyles = makeStyles(theme => ({
@@ -95,7 +95,7 @@ function Row({ schedule }: Props) {
       <TableCell>
         <Clipped text={pipeline.title ?? pipeline.name} />
       </TableCell>
-      <TableCell className={classes.line}>
+      <TableCell>
         <EntityLink entityRef={schedule.owner} />
       </TableCell>
     </TableRow>
@@ -149,7 +149,7 @@ function When({ schedule }: Props) {
   const { timing } = schedule;
   return (
     <div>
-      <Clipped text={sayWhen(t, say, timing.schedule)} />
+      <Clipped text={sayWhen(t, say, timing.schedule)} lines={2} />
       <span className={classes.quiet}>
         <Clipped text={timing.timeZone ?? 'Etc/UTC'} />
       </span>

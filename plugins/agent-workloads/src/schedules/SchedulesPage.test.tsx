@@ -20,7 +20,9 @@ describe('SchedulesPage', () => {
     expect(await row(/^weekly-prices/)).toHaveTextContent(
       /Active.*Every Monday at 6:00/,
     );
-    expect(await row(/^often/)).toHaveTextContent('*/30 6-18 * * 1-5');
+    expect(await row(/^often/)).toHaveTextContent(
+      /Every 30 minutes, between 06:00.* Monday through Friday/,
+    );
     expect(await row(/^off/)).toHaveTextContent('Suspended');
     expect(await row(/^broken/)).toHaveTextContent(/Problem.*was not found/);
     await expectNoA11yProblems(container);

@@ -12,8 +12,10 @@ export const Moment = (props: {
   isNext?: boolean;
   /** Where its day counts. Without it, in the time zone of the browser. */
   timeZone?: string;
+  /** A later time that has passed already. */
+  before?: string;
 }) => {
-  const { at, short, isNext, timeZone } = props;
+  const { at, short, isNext, timeZone, before } = props;
   const t = useText();
   const say = useTimeWords();
   const clock = useNow(10_000);
@@ -21,7 +23,9 @@ export const Moment = (props: {
     return <>{t('common.notYet')}</>;
   }
   // The clock of the server can be ahead, and this one stands still for some seconds.
-  const now = isNext ? clock : Math.max(clock, Date.parse(at));
+  const now = isNext
+    ? clock
+    : Math.max(clock, Date.parse(at), Date.parse(before ?? at));
   return (
     <Tooltip title={say.exact(at)}>
       <time dateTime={at}>

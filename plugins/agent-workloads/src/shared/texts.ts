@@ -33,7 +33,7 @@ export const commonMessages = {
     Skipped: 'Skipped',
     Failed: 'Failed',
     Error: 'Error',
-    Omitted: 'Omitted',
+    Omitted: 'Skipped',
   },
   gateState: {
     Waiting: 'Waiting',

@@ -1,6 +1,8 @@
 import { useState } from 'react';
+import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
+import Typography from '@material-ui/core/Typography';
 import type { WorkloadPage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/Await';
 import { BulkControls } from './BulkControls';
@@ -32,6 +34,7 @@ import {
 /** The list of workloads. */
 export const WorkloadsPage = () => {
   const t = useText();
+  const links = useLinks();
   const [filters, setFilters] = useListFilters();
   const query = useWorkloads(filters);
   const clusters = useClusters().data ?? [];
@@ -40,6 +43,12 @@ export const WorkloadsPage = () => {
   return (
     <PageContent>
       <ListTitle page="workloads" waiting={counts?.waitingForMe} />
+      <Typography color="textSecondary" variant="body2" paragraph>
+        {t('list.about')}{' '}
+        <Link to={links.setup()} underline="always">
+          {t('list.setup')}
+        </Link>
+      </Typography>
       <ClusterNotice clusters={clusters} />
       <SummaryStrip
         counts={counts}

@@ -34,6 +34,26 @@ export class Bucket {
     await this.#client.send(new CreateBucketCommand({ Bucket: this.name }));
   }
 
+  /** The headers of a request, signed with the keys of the store. */
+  async sign(
+    method: string,
+    target: string,
+    headers: Record<string, string>,
+  ): Promise<Record<string, string>> {
+    const { pathname: path, searchParams } = new URL(target, 'http://store');
+    const query = Object.fromEntries(searchParams);
+    const signer = await this.#client.config.signer();
+    const request = {
+      method,
+      protocol: 'http:',
+      hostname: 'store',
+      path,
+      query,
+      headers,
+    };
+    return (await signer.sign(request)).headers;
+  }
+
   async put(key: string, body: string | Buffer): Promise<void> {
     await this.#client.send(
       new PutObjectCommand({ Bucket: this.name, Key: key, Body: body }),

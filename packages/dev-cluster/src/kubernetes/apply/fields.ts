@@ -126,3 +126,6 @@ export const printPath = (path: readonly string[]) =>
         .join(',')}]`;
     })
     .join('');
+
+export const isEmpty = (fields: Fields): boolean =>
+  Object.keys(fields).length === 0;

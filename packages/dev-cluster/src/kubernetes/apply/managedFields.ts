@@ -3,6 +3,7 @@ import { ApiError, KubeObject, StatusCause } from '../../store';
 import { kubeTime } from '../../store/objectMeta';
 import {
   Fields,
+  isEmpty,
   leafAt,
   printPath,
   sharedLeaves,
@@ -87,12 +88,17 @@ export function settleConflicts(
 ): ManagedFields[] {
   const found = conflictsWith(others, fields, live, applied);
   if (found.length > 0 && !force) refuse(found);
-  return others.map(entry => ({
-    ...entry,
-    fieldsV1: found
-      .filter(conflict => conflict.entry === entry)
-      .reduce((rest, { path }) => subtract(rest, leafAt(path)), entry.fieldsV1),
-  }));
+  return others
+    .map(entry => ({
+      ...entry,
+      fieldsV1: found
+        .filter(conflict => conflict.entry === entry)
+        .reduce(
+          (rest, { path }) => subtract(rest, leafAt(path)),
+          entry.fieldsV1,
+        ),
+    }))
+    .filter(({ fieldsV1 }) => !isEmpty(fieldsV1));
 }
 
 /** The entry of this manager. Its time changes only with its fields. */

@@ -12,6 +12,7 @@ import {
   subtract,
   union,
   valueAt,
+  isEmpty,
 } from './fields';
 import { ManagedFields, managersOf } from './managedFields';
 import { ownable } from './ownable';
@@ -36,8 +37,6 @@ function difference(before: Json, after: Json, schema: Schema | undefined) {
     );
   return { changed, removed: subtract(old, now) };
 }
-
-const isEmpty = (fields: Fields) => Object.keys(fields).length === 0;
 
 /**
  * The object with a note of who wrote what, for those who apply later: a field that somebody wrote without applying

@@ -39,7 +39,12 @@ const previousSchema = z
 const resultsSchema = z
   .strictObject({
     done: z
-      .array(doneSchema.extend({ attempt: z.int().min(1) }).strict())
+      .array(
+        doneSchema
+          .omit({ recorded: true })
+          .extend({ attempt: z.int().min(1) })
+          .strict(),
+      )
       .describe(
         'The newest attempt first. An action that worked once stays worked.',
       ),

@@ -15,6 +15,12 @@ const MAX_MESSAGE = 1024;
 export const doneSchema = z.object({
   id: z.string().min(1).max(128),
   ok: z.boolean(),
+  recorded: z
+    .boolean()
+    .optional()
+    .describe(
+      'The step has only written the action down, e.g. in a report or a dry run.',
+    ),
   message: z.string().max(MAX_MESSAGE).optional(),
 });
 

@@ -1,0 +1,27 @@
+import type { Text } from '../shared/useText';
+
+type Place = { cluster: string; namespace: string };
+
+const keyOf = ({ cluster, namespace }: Place) => `${cluster}/${namespace}`;
+
+/** Says where a pipeline runs: the title of its environment, and the cluster if there are several. */
+export function placesOf(
+  t: Text,
+  pipelines: readonly Place[],
+  environments: ReadonlyArray<Place & { title: string }> = [],
+): (pipeline: Place) => string {
+  const titles = new Map(environments.map(each => [keyOf(each), each.title]));
+  const counts = new Map<string, number>();
+  for (const title of titles.values())
+    counts.set(title, (counts.get(title) ?? 0) + 1);
+  const hasOneCluster =
+    new Set(pipelines.map(({ cluster }) => cluster)).size === 1;
+  return pipeline => {
+    const title = titles.get(keyOf(pipeline));
+    const namespace =
+      title && counts.get(title) === 1 ? title : pipeline.namespace;
+    return hasOneCluster
+      ? namespace
+      : t('launch.pipeline.where', { namespace, cluster: pipeline.cluster });
+  };
+}

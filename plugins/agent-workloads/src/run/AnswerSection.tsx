@@ -1,0 +1,62 @@
+import { Link } from '@backstage/core-components';
+import { makeStyles } from '@material-ui/core/styles';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { reportOf } from '../files/artifacts';
+import { ReportView } from '../files/ReportView';
+import { useArtifacts } from '../files/useStoredFile';
+import { Failure } from '../shared/Failure';
+import { Section } from '../shared/Section';
+import { attemptIn, useLinks } from '../shared/useLinks';
+import { useText } from '../shared/useText';
+import { useWorkloadRef } from '../shared/useWorkloadRef';
+
+const useStyles = makeStyles(theme => ({
+  answer: {
+    fontSize: '1rem',
+    '& article > :first-child': { marginTop: 0 },
+    '& article > :last-child': { marginBottom: 0 },
+  },
+  failure: { marginBottom: theme.spacing(2) },
+}));
+
+/** The first paragraph of the report of a completed attempt. Nothing if it has no report. */
+export const AnswerSection = (props: {
+  workload: WorkloadDetail;
+  attempt: number;
+}) => {
+  const { workload, attempt } = props;
+  const t = useText();
+  const classes = useStyles();
+  const links = useLinks();
+  const { uid } = useWorkloadRef();
+  const { data: files, error } = useArtifacts(workload, attempt);
+  if (!files)
+    return (
+      error && (
+        <Failure
+          title={t('workload.artifacts.reportFailed')}
+          error={error}
+          className={classes.failure}
+        />
+      )
+    );
+  // Evidence says what the agent wanted to do, and not how the run ended.
+  const report = reportOf(
+    files.filter(({ artifact }) => artifact !== 'evidence'),
+  );
+  if (!report) return null;
+  const whole = links.workload(workload, 'artifacts', {
+    ...(uid && { uid }),
+    attempt: attemptIn(workload, attempt),
+  });
+  return (
+    <Section
+      title={t('workload.answer.title')}
+      aside={<Link to={whole}>{t('workload.answer.whole')}</Link>}
+    >
+      <div className={classes.answer}>
+        <ReportView report={report} artifacts={files} onlyLead />
+      </div>
+    </Section>
+  );
+};
