@@ -73,6 +73,13 @@ const EXCEPTIONS = [
     reason:
       'It refuses only limits below a gigabyte, e.g. 24 without a unit. Nothing runs in them.',
   },
+  ...['0a21568', 'c36184e4'].flatMap(release =>
+    ['pipeline-environment', 'new-pipeline'].map(template => ({
+      change: `${release}: templates/${template}/template.yaml > title now has the pattern \\S`,
+      reason:
+        'It refuses only blank titles, which gave entries without a name.',
+    })),
+  ),
 ];
 
 module.exports = { EXCEPTIONS };

@@ -65,19 +65,19 @@ describeLife('the embedded cluster', { enforces: false }, async () => {
       const stringData = Object.fromEntries(
         [...values].map(([, key, value]) => [key, value]),
       );
-      const path = `/api/v1/namespaces/${namespace}/secrets`;
+      const all = `/api/v1/namespaces/${namespace}/secrets`;
       await admin.request(
         command.includes(' patch secret ')
           ? {
               method: 'PATCH',
-              path: `${path}/${name}`,
+              path: `${all}/${name}`,
               query: { fieldManager: 'kubectl-patch' },
               contentType: 'application/merge-patch+json',
               body: { stringData },
             }
           : {
               method: 'POST',
-              path,
+              path: all,
               query: { fieldManager: 'kubectl-client-side-apply' },
               body: { metadata: { name, annotations }, stringData },
             },

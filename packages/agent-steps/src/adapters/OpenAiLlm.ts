@@ -165,7 +165,7 @@ export class OpenAiLlm implements Llm {
         );
       const reason = garbageReason(error);
       if (reason) {
-        return { kind: 'unusable', reason };
+        return unusable(reason);
       }
       throw error;
     }
@@ -173,10 +173,9 @@ export class OpenAiLlm implements Llm {
   }
 }
 
-const unusable = (reason: string): ModelAnswer => ({
-  kind: 'unusable',
-  reason,
-});
+function unusable(reason: string): ModelAnswer {
+  return { kind: 'unusable', reason };
+}
 
 /** Why there is no text, by the reason for the end of the answer. */
 const EMPTY: Readonly<Record<string, string>> = {

@@ -195,8 +195,8 @@ function valuesBeside(
     secrets: Object.fromEntries(
       SERVICES.flatMap(({ name, install }) => {
         const source = values.secrets?.[name];
-        const isOwn = values[install] && source?.startsWith('config:');
-        return isOwn ? [[name, source]] : [];
+        const isKept = values[install] && source?.startsWith('config:');
+        return isKept ? [[name, source]] : [];
       }),
     ),
     serviceNamespaces: showsNamespaces

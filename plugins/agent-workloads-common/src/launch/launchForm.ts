@@ -150,9 +150,9 @@ export function launchForm(
           .filter(({ required }) => required)
           .map(({ name }) => name),
         properties: Object.fromEntries(
-          parameterFields(pipeline).map(({ parameter, field }) => [
-            parameter.name,
-            field,
+          parameterFields(pipeline).map(each => [
+            each.parameter.name,
+            each.field,
           ]),
         ),
       },

@@ -11,7 +11,7 @@ import { Failure } from '../shared/Failure';
 import { RefText } from '../shared/RefText';
 import { useLinks } from '../shared/useLinks';
 import { useMe } from '../shared/usePeople';
-import { useServerMutation } from '../shared/useServerQuery';
+import { useRemind } from './useRemind';
 import { useText } from '../shared/useText';
 
 const useStyles = makeStyles<Theme>(theme => ({
@@ -54,9 +54,7 @@ export const GateBanner = (props: {
   const say = useTimeWords();
   const links = useLinks();
   const me = useMe();
-  const remind = useServerMutation(api =>
-    api.remindApprovers(workload, gate.nodeId),
-  );
+  const remind = useRemind(workload, gate.nodeId);
   const left = timeLeft(gate.deadline, useNow());
   const { missing = [], terms } =
     workload.gateHistory.find(({ nodeId }) => nodeId === gate.nodeId) ?? {};

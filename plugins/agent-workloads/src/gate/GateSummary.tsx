@@ -100,6 +100,7 @@ export const GateSummary = (props: {
 /** The approvals so far, and the missing ones. */
 export const GateTally = ({ gate }: { gate: GateView }) => {
   const t = useText();
+  const nobody = gate.state === 'Waiting' ? t('gate.nobodyYet') : undefined;
   return (
     <Definitions
       items={[
@@ -107,9 +108,9 @@ export const GateTally = ({ gate }: { gate: GateView }) => {
           t('gate.given'),
           gate.given.length > 0 ? (
             <RefText text={gate.given.join(', ')} />
-          ) : gate.state === 'Waiting' ? (
-            t('gate.nobodyYet')
-          ) : undefined,
+          ) : (
+            nobody
+          ),
         ],
         [
           t('gate.missing'),

@@ -100,9 +100,10 @@ export const ParameterList = (props: {
 };
 
 /** JSON if people would otherwise see no difference to the value beside it. */
-const Value = ({ value, beside }: { value: unknown; beside: unknown }) =>
-  looksAlike(value, beside) ? (
+function Value({ value, beside }: { value: unknown; beside: unknown }) {
+  return looksAlike(value, beside) ? (
     <>{JSON.stringify(value) ?? valueText(value)}</>
   ) : (
     <ParameterValue value={value} />
   );
+}
