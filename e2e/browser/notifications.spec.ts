@@ -30,7 +30,7 @@ test('the requester reminds the approvers, and one decides on a phone with three
   );
   await expect(rita.getByText(/^This run waits for 1 approval/)).toBeVisible();
   await rita.getByRole('button', { name: 'Remind' }).click();
-  await expect(rita.getByText(/^You reminded \d+ pe/)).toBeVisible();
+  await expect(rita.getByText(/^The reminder is on its way/)).toBeVisible();
   await rita.getByRole('button', { name: 'Remind' }).click();
   await expect(
     rita.getByText('You have reminded them in the last hour.'),

@@ -268,6 +268,23 @@ export function describeLife(
       await repair('The Secret agent-workloads-s3 has no secretkey');
     });
 
+    it('says that a network rule is gone, and the form makes it again', async () => {
+      await remove(
+        `${within('apis/networking.k8s.io/v1')}/networkpolicies/default-deny`,
+      );
+      await untilSaid('The NetworkPolicy default-deny does not exist');
+      expect((await forms.read()).form?.missing).toEqual([
+        'NetworkPolicy default-deny',
+      ]);
+      await forms.submit({}, enforces);
+      await untilSaid();
+    });
+
+    it('reads a limit in the unit that Kubernetes chooses', async () => {
+      await patchQuota({ pods: '1k' });
+      expect(await answers()).toMatchObject({ pods: 1000 });
+    });
+
     it('says why a database does not work, until somebody corrects its address', async () => {
       const wrong = {
         postgres: 'bring',

@@ -19,6 +19,8 @@ import Typography from '@material-ui/core/Typography';
 import { NotificationItem } from './NotificationItem';
 
 const PAGE_SIZE = 20;
+/** Backstage's colour for the pointer is nearly white in both themes, and stays after a tap. */
+const PLAIN = { background: 'none' };
 
 /** The user's notifications in one column, the newest first. */
 export const NotificationList = () => {
@@ -55,8 +57,8 @@ export const NotificationList = () => {
         value={isAll ? 'all' : 'unread'}
         onChange={(_, tab) => setPlace({ isAll: tab === 'all', offset: 0 })}
       >
-        <Tab label="Unread" value="unread" />
-        <Tab label="All" value="all" />
+        <Tab label="Unread" value="unread" style={PLAIN} />
+        <Tab label="All" value="all" style={PLAIN} />
       </Tabs>
       {error && <ResponseErrorPanel error={error} />}
       {!value && !error && <Progress />}

@@ -114,7 +114,7 @@ objection(action) := {
 		"The agent does not say whether this can be undone. ", compared(action),
 		" Below ", percent(destructive_threshold), ", people decide then.",
 	]),
-	"wouldPass": "The field \"destructive\" with true or false in the action.",
+	"wouldPass": "An action whose agent says if it can be undone, in the field \"destructive\".",
 } if {
 	needs_to_say(action)
 	certainty(action) < destructive_threshold

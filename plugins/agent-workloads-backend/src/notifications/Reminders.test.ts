@@ -26,7 +26,7 @@ it('lets only the requester remind those who can decide, and not again at once',
   await remind('ada', 'another').expect(409);
   expect((await remind('ada')).body).toEqual({
     changed: true,
-    message: 'You reminded 2 people',
+    message: 'The reminder is on its way to 2 people',
   });
   expect((await remind('ada')).body.changed).toBe(false);
   expect(api.notifications.send.mock.calls).toMatchObject([

@@ -118,7 +118,7 @@ export class Reminders {
     const people = entityRef.length === 1 ? 'person' : 'people';
     return {
       changed: true,
-      message: `You reminded ${entityRef.length} ${people}`,
+      message: `The reminder is on its way to ${entityRef.length} ${people}`,
     };
   }
 }

@@ -122,8 +122,7 @@ function isNews(
     // Whoever deletes a workload leaves no name, and is often its requester.
     return by ? by !== requester : approved !== undefined;
   }
-  // A step did what nobody approved.
-  if (shown === 'Differs') return true;
+  if (wentAgainstApproval(run)) return true;
   if (series) return isTurn(run, series);
   const isLong = Date.parse(finishedAt) - Date.parse(startedAt) > LONG_MS;
   return shown !== 'Completed' || isLong || approved !== undefined;
@@ -168,11 +167,14 @@ function endText(gate: WorkloadGate, timeZone: string, nameOf: NameOf): string {
 }
 
 /** What a step did against the approval is in its own words, so only the page shows them. */
-function runText({ status, phase }: AttemptRecord): string {
-  const differs = status.conditions?.some(
-    each => each.type === 'ResultDiffers' && each.status === 'True',
-  );
-  return differs
+function runText(run: AttemptRecord): string {
+  return wentAgainstApproval(run)
     ? 'The results differ from what was approved. The page of the run says more.'
-    : status.message ?? phase;
+    : run.status.message ?? run.phase;
+}
+
+function wentAgainstApproval({ status }: AttemptRecord): boolean {
+  return (status.conditions ?? []).some(
+    each => each.reason === 'ResultDiffers' && each.status === 'True',
+  );
 }

@@ -84,6 +84,18 @@ it('finds nothing wrong with the environment of the template, and says when the 
   expect(lines.at(-1)?.reason).toBe('Checked 2026-11-23T12:34:56Z');
 });
 
+it('names parts of the template that somebody has deleted', async () => {
+  const { problems, drop } = anEnvironment();
+  drop('NetworkPolicy', 'default-deny');
+  drop('ResourceQuota', 'agent-workloads');
+  expect((await problems()).map(({ reason }) => reason?.split(',')[0])).toEqual(
+    [
+      'The NetworkPolicy default-deny does not exist',
+      'The ResourceQuota agent-workloads does not exist',
+    ],
+  );
+});
+
 it('compares the keys of the object store with those that Argo reads', async () => {
   const { objects, problems } = anEnvironment();
   const change = (kind: string, name: string, data: object) => {

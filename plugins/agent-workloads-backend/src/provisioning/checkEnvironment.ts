@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import {
+  ENVIRONMENT_CONFIGMAP,
   LABELS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -17,6 +18,7 @@ import { ARGO_CONFIGMAP, keysForArgo } from './argoSecrets';
 import { CONTENT_KINDS } from './environmentKinds';
 import { checkRuns, linesOf, notChecked } from './environmentChecks';
 import { lineInWords, keysOf } from './missingSecrets';
+import { KINDS_OF_PARTS, missingParts } from './missingParts';
 import { prepareLine } from './prepareJob';
 import { refusalOf } from './refusal';
 
@@ -38,7 +40,11 @@ export function checkEnvironment(
 ): Promise<SetupLine[]> {
   return inTime(objects, async account => {
     assertListed(store, namespace);
-    const kinds = [...FOR_RUNS, ...SERVICES, ...(pipeline ? [] : FOR_PREPARE)];
+    const kinds = [
+      ...FOR_RUNS,
+      ...SERVICES,
+      ...(pipeline ? [] : [...FOR_PREPARE, ...KINDS_OF_PARTS]),
+    ];
     const [{ Secret = [], ...found }, forArgo] = await Promise.all([
       listAll(account, namespace, kinds),
       account.read(KINDS.configMaps, { namespace, name: ARGO_CONFIGMAP }),
@@ -66,8 +72,17 @@ export function checkEnvironment(
     const sharers = sharersOf(namespace, store).map(other => ({
       reason: `The environment ${other} uses the same bucket, so each can change the files of the other. Give one of them another bucket`,
     }));
+    const missing = missingParts(
+      store.environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP }),
+      Object.entries(found).flatMap(([kind, list = []]) =>
+        list.map(object => ({ ...object, kind })),
+      ),
+    ).map(({ part, effect }) => ({
+      reason: `The ${part} does not exist, so ${effect}. Select "Change this environment" on its page, or apply its files again`,
+    }));
     return [
       ...runs,
+      ...linesOf('Limits and network rules', missing),
       ...linesOf('A bucket of its own', sharers),
       prepareLine(found.Job ?? [], found.Pod ?? []),
     ];

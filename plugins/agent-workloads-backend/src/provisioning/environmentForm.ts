@@ -1,6 +1,7 @@
 import {
   ENVIRONMENT_CONFIGMAP,
   ENVIRONMENT_IMAGES,
+  readQuantity,
   shortDigest,
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -9,6 +10,7 @@ import type { KubeObject } from '../kube/ClusterObjects';
 import { environmentValues, type FoundValues } from './environmentValues';
 import { editorsOf, toolsOf } from './fieldOwners';
 import { keyOf, nameOf } from './manifests';
+import { missingParts } from './missingParts';
 
 /** Services with the names of their values. */
 const SERVICES = [
@@ -75,16 +77,19 @@ export function environmentForm(
   const found = environmentValues(objects);
   const answers = { ...place, ...answersOf(found, shared, place.namespace) };
   const values = valuesBeside(found, shared, answers);
+  const own = objects.filter(
+    ({ metadata }) => metadata.name === ENVIRONMENT_CONFIGMAP,
+  );
+  const missing = missingParts(own[0], objects).map(({ part }) => part);
   return {
     template: 'template:default/pipeline-environment',
     answers,
     values,
     basis: shortDigest(JSON.stringify([answers, values])),
     // People create single objects with kubectl, too. Who owns this one owns the environment.
-    managers: toolsOf(
-      objects.filter(({ metadata }) => metadata.name === ENVIRONMENT_CONFIGMAP),
-    ),
+    managers: toolsOf(own),
     notInForm: [...ownRequests(objects), ...editsOf(objects)],
+    ...(missing.length > 0 && { missing }),
   };
 }
 
@@ -108,6 +113,18 @@ function ownRequests(objects: readonly KubeObject[]): string[] {
   });
 }
 
+const LARGE_UNITS = /[MGT]i?$/;
+
+/** Kubernetes chooses the unit of a quantity, e.g. `1k` for 1000. In a unit that its field does not take, it is a plain number. */
+function inUnits(
+  quantity: string | undefined,
+  taken: RegExp,
+): string | undefined {
+  return quantity === undefined || taken.test(quantity)
+    ? quantity
+    : String(readQuantity(quantity) ?? quantity);
+}
+
 /** What the form shows. */
 function answersOf(
   values: FoundValues,
@@ -122,10 +139,10 @@ function answersOf(
     owner: values.owner,
     system: values.system,
     approvers: approvers?.[0],
-    cpu: quota.cpu,
-    memory: quota.memory,
-    pods: quota.pods && Number(quota.pods),
-    storage: quota.storage,
+    cpu: inUnits(quota.cpu, /^[\d.]+m?$/),
+    memory: inUnits(quota.memory, LARGE_UNITS),
+    pods: quota.pods && readQuantity(String(quota.pods)),
+    storage: inUnits(quota.storage, LARGE_UNITS),
     // An empty field stands for this bucket.
     bucket: values.bucket === `${namespace}-artifacts` ? '' : values.bucket,
     opa: values.installOpa ? 'install' : 'portal',

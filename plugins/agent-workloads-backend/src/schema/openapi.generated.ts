@@ -3388,6 +3388,13 @@ export const spec = {
               "type": "string"
             },
             "description": "What the template would not make, in words. A change would replace it."
+          },
+          "missing": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Parts of the template that somebody has deleted. A change makes them again."
           }
         }
       },

@@ -738,6 +738,7 @@ components:
         basis: { type: string, description: 'Version of what exists. The template refuses to change another version.' }
         managers: { type: array, items: { type: string }, description: 'Tools that own the objects, e.g. argocd-controller. The portal does not change these objects.' }
         notInForm: { type: array, items: { type: string }, description: 'What the template would not make, in words. A change would replace it.' }
+        missing: { type: array, items: { type: string }, description: Parts of the template that somebody has deleted. A change makes them again. }
     EnvironmentRemoval:
       type: object
       required: [state, remaining]

@@ -988,6 +988,8 @@ export interface components {
             managers: string[];
             /** @description What the template would not make, in words. A change would replace it. */
             notInForm: string[];
+            /** @description Parts of the template that somebody has deleted. A change makes them again. */
+            missing?: string[];
         };
         EnvironmentRemoval: {
             /** @enum {string} */

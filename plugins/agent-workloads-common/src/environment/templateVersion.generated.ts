@@ -1,4 +1,4 @@
 // Generated from templates/pipeline-environment/skeleton by `npm run generate`. Do not edit.
 /* eslint-disable */
 /** @public */
-export const TEMPLATE_VERSION = 'f5ca29be';
+export const TEMPLATE_VERSION = 'c1636ff5';

@@ -3,6 +3,7 @@ import { Link } from '@backstage/core-components';
 import Checkbox from '@material-ui/core/Checkbox';
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { PAPER } from '../files/ArtifactImage';
 import { useWaitingGate, useThumbnail } from './useGates';
 import { useInView } from '../shared/useInView';
 import { useLinks } from '../shared/useLinks';
@@ -151,7 +152,7 @@ export const ApprovalRow = (props: {
         <GateChip gate={waiting} to={to} />
       </span>
       <div className={classes.picture}>
-        {picture && <img src={picture} alt="" />}
+        {picture && <img src={picture} alt="" style={PAPER} />}
       </div>
     </li>
   );

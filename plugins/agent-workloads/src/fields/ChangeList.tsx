@@ -35,7 +35,10 @@ export const ChangeList = (props: {
   const { waiting = [], schedules = [] } = props.uses;
   const t = useText();
   const classes = useStyles();
+  const { missing = [] } = form;
   const warnings = [
+    missing.length > 0 &&
+      t('fields.changes.missing', { parts: missing.join(', ') }),
     form.notInForm.length > 0 &&
       t('fields.changes.notInForm', { parts: form.notInForm.join(', ') }),
     form.managers.length > 0 &&
@@ -59,10 +62,13 @@ export const ChangeList = (props: {
           </ul>
         </>
       ) : (
-        !isOlder && <Alert severity="info">{t('fields.changes.none')}</Alert>
+        !isOlder &&
+        missing.length === 0 && (
+          <Alert severity="info">{t('fields.changes.none')}</Alert>
+        )
       )}
       {isOlder && <Alert severity="info">{t('fields.changes.renews')}</Alert>}
-      {(changes.length > 0 || form.notInForm.length > 0) &&
+      {[...changes, ...form.notInForm, ...missing].length > 0 &&
         warnings.map(text => (
           <Alert key={text} severity="warning" className={classes.warning}>
             <RefText text={text} />

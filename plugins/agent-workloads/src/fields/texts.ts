@@ -63,6 +63,8 @@ export const fieldMessages = {
     noForms: 'This portal has no page for software templates.',
     yes: 'yes',
     no: 'no',
+    missing:
+      'Somebody has deleted these parts. They come back with the values of this form, so look at its limits: {{parts}}',
     notInForm:
       'The form can’t show these parts, and would replace them: {{parts}}',
     managed:

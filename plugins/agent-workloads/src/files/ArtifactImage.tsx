@@ -9,6 +9,9 @@ import { useText } from '../shared/useText';
 
 const useStyles = makeStyles({ waiting: { height: '100%', minHeight: 124 } });
 
+/** Charts often have black lines and no background. */
+export const PAPER = { backgroundColor: 'white' };
+
 type Props = {
   artifact: Artifact;
   alt: string;
@@ -61,6 +64,7 @@ function FetchedImage(props: Props) {
         src={data}
         alt={alt}
         className={className}
+        style={PAPER}
         onError={() => setBroken(true)}
       />
     ) : (

@@ -1,7 +1,7 @@
+import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMemo } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
-import { withoutTerminalCodes } from './terminalCodes';
 import { type Artifact, artifactTitle } from './artifacts';
 import { formatJson } from './formatJson';
 import { ArtifactImage } from './ArtifactImage';

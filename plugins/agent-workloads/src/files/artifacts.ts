@@ -34,7 +34,10 @@ export function artifactTitle(artifact: Artifact): string {
 
 /** A short name for small places: without the host, which many artifacts share. */
 export function artifactCaption(artifact: Artifact): string {
-  return artifactTitle(artifact).replace(/^https?:\/\/[^/]+(?=\/.)/, '');
+  return artifactTitle(artifact).replace(
+    /(^|, )https?:\/\/[^/ ]+(?=\/[^,])/g,
+    '$1',
+  );
 }
 
 /** The files, with the names of their steps in titles that several of them have. */

@@ -8,7 +8,7 @@ import { isLeftOut, type JudgedAction } from './proposal';
 import { type Tone, VERDICT_TONES } from '../shared/tone';
 import { ActionCheckbox } from './ActionCheckbox';
 import { ParameterList } from './ParameterList';
-import { percentOf, type SharedFacts } from './sharedFacts';
+import { ownReason, percentOf, type SharedFacts } from './sharedFacts';
 import { StatusLabel } from '../shared/StatusLabel';
 import { useText } from '../shared/useText';
 
@@ -73,7 +73,8 @@ export const ActionItem = memo(
     const t = useText();
     const classes = useStyles();
     const { shared } = props;
-    const { verdict, reason, before, confidence } = action;
+    const { verdict, before, confidence } = action;
+    const reason = ownReason(action, shared);
     const isDenied = verdict === 'deny';
     return (
       <li className={`${classes.item} ${isOneOfMany ? classes.oneOfMany : ''}`}>
@@ -169,7 +170,7 @@ export const ActionItem = memo(
             earlier={earlier?.parameters}
           />
         </div>
-        {reason && !shared.reasons.has(verdict) && (
+        {reason && (
           <div dir="auto" className={classes.reason}>
             {reason.message}{' '}
             {reason.wouldPass &&

@@ -5,6 +5,7 @@ import Alert from '@material-ui/lab/Alert';
 import {
   errorCause,
   type WorkloadDetail,
+  withoutTerminalCodes,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isChanged, pairsOf } from './parameters';
 import { ParameterList } from './ParameterList';
@@ -107,7 +108,8 @@ export const OutcomeSection = (props: {
 };
 
 function OutcomeItem({ outcome }: { outcome: Outcome }) {
-  const { title, state, message, proposed, runs, because } = outcome;
+  const { title, state, proposed, runs, because } = outcome;
+  const message = withoutTerminalCodes(outcome.message ?? '');
   const t = useText();
   const classes = useStyles();
   const changes = pairsOf(proposed?.parameters, runs?.parameters).filter(

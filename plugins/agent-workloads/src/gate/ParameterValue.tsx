@@ -10,9 +10,10 @@ const MAX_DEPTH = 3;
 const ADDRESS = /^https?:\/\/[a-z0-9.:-]+(?:[/?#][!-~]*)?$/i;
 
 const useStyles = makeStyles(theme => ({
-  list: { margin: 0, paddingLeft: theme.spacing(2) },
+  list: { margin: 0, paddingLeft: theme.spacing(2.5), listStyleType: 'disc' },
   quiet: { color: theme.palette.text.secondary },
-  link: { textDecoration: 'underline' },
+  // Fingers need room to hit one of several links.
+  link: { display: 'inline-block', minHeight: 24, textDecoration: 'underline' },
 }));
 
 /** The value of a parameter, without the signs of JSON. */

@@ -135,21 +135,23 @@ export const ProposalSection = (props: {
           {t('gate.proposal.unclear')}
         </Alert>
       )}
-      {[...shared.reasons].map(([verdict = 'review', { reason, count }]) => (
-        <Typography key={verdict} variant="body2" className={classes.reason}>
-          <strong>
-            {t(
-              `gate.proposal.shared.${
-                count === actions.length ? 'all' : verdict
-              }`,
-              { number: String(count) },
-            )}
-          </strong>{' '}
-          <bdi>{reason.message}</bdi>{' '}
-          {reason.wouldPass &&
-            t('gate.verdict.wouldPass', { text: reason.wouldPass })}
-        </Typography>
-      ))}
+      {[...shared.reasons].map(
+        ([verdict = 'review', { reason, count, hasExceptions }]) => (
+          <Typography key={verdict} variant="body2" className={classes.reason}>
+            <strong>
+              {count === actions.length
+                ? t('gate.proposal.shared.all', { number: String(count) })
+                : t(`gate.proposal.shared.${hasExceptions ? 'most' : 'some'}`, {
+                    number: String(count),
+                    verdict: t(`gate.proposal.shared.${verdict}`),
+                  })}
+            </strong>{' '}
+            <bdi>{reason.message}</bdi>{' '}
+            {reason.wouldPass &&
+              t('gate.verdict.wouldPass', { text: reason.wouldPass })}
+          </Typography>
+        ),
+      )}
       {groups.map(({ name, actions: members }) => (
         <ActionGroup
           key={name ?? ''}

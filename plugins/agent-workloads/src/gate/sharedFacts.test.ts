@@ -1,4 +1,4 @@
-import { percentOf, sharedFactsOf } from './sharedFacts';
+import { ownReason, percentOf, sharedFactsOf } from './sharedFacts';
 
 const action = (
   title: string,
@@ -11,21 +11,30 @@ const action = (
   reason: { code: 'Limit', message },
 });
 
-it('shares a reason only if all actions with its verdict have it', () => {
-  const { reasons, titles } = sharedFactsOf(
-    [
-      action('A', 'allow', 'Small'),
-      action('B', 'allow', 'Small'),
-      action('C', 'review', 'Large'),
-      action('D', 'review', 'Large'),
-      action('D', 'review', 'Unsure'),
-    ],
-    0.9,
-  );
-  expect([...reasons]).toEqual([
-    ['allow', { reason: { code: 'Limit', message: 'Small' }, count: 2 }],
-  ]);
-  expect([...titles]).toEqual(['D']);
+it('says the most common reason of a verdict once, and the others at their actions', () => {
+  const actions = [
+    action('A', 'allow', 'Small'),
+    action('B', 'allow', 'Small'),
+    action('C', 'review', 'Large'),
+    action('D', 'review', 'Large'),
+    action('D', 'review', 'Small'),
+  ];
+  const shared = sharedFactsOf(actions, 0.9);
+  expect(Object.fromEntries(shared.reasons)).toMatchObject({
+    allow: { reason: { message: 'Small' }, count: 2, hasExceptions: false },
+    review: { reason: { message: 'Large' }, count: 2, hasExceptions: true },
+  });
+  expect(actions.filter(each => ownReason(each, shared))).toEqual([actions[4]]);
+  expect([...shared.titles]).toEqual(['D']);
+});
+
+it('shares no reason if an action has none', () => {
+  const actions = [
+    action('A', 'review', 'Large'),
+    action('B', 'review', 'Large'),
+    { id: 'C', title: 'C', verdict: 'review' as const },
+  ];
+  expect(sharedFactsOf(actions, 0.9).reasons.size).toBe(0);
 });
 
 it.each([

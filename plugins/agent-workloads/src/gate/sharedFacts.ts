@@ -3,10 +3,12 @@ import type { JudgedAction } from './proposal';
 type Reason = NonNullable<JudgedAction['reason']>;
 type Verdict = NonNullable<JudgedAction['verdict']>;
 
+type SharedReason = { reason: Reason; count: number; hasExceptions: boolean };
+
 /** What several actions of a proposal have in common, so that the page says it once. */
 export interface SharedFacts {
-  /** The reason of all actions with a verdict, if there are several and all have the same. */
-  reasons: ReadonlyMap<Verdict | undefined, { reason: Reason; count: number }>;
+  /** The most common reason for each verdict. */
+  reasons: ReadonlyMap<Verdict | undefined, SharedReason>;
   /** Titles that several actions have. Only their ids tell them apart. */
   titles: ReadonlySet<string>;
   /** How sure the agent is of the whole proposal. */
@@ -22,19 +24,44 @@ export function sharedFactsOf(
   for (const { title } of actions) (seen.has(title) ? titles : seen).add(title);
   const reasons = [...new Set(actions.map(({ verdict }) => verdict))].flatMap(
     verdict => {
-      const alike = actions.filter(action => action.verdict === verdict);
-      const reason = alike[0]?.reason;
-      const isShared = alike.every(
-        other =>
-          other.reason?.message === reason?.message &&
-          other.reason?.wouldPass === reason?.wouldPass,
+      const shared = commonReason(
+        actions.filter(action => action.verdict === verdict),
       );
-      return reason && isShared && alike.length > 1
-        ? [[verdict, { reason, count: alike.length }] as const]
-        : [];
+      return shared ? [[verdict, shared] as const] : [];
     },
   );
   return { reasons: new Map(reasons), titles, confidence };
+}
+
+const keyOf = (reason?: Reason) =>
+  JSON.stringify([reason?.message, reason?.wouldPass]);
+
+function commonReason(
+  actions: readonly JudgedAction[],
+): SharedReason | undefined {
+  const counts = new Map<string, { reason: Reason; count: number }>();
+  for (const { reason } of actions) {
+    // People would take the common reason for that of this action.
+    if (!reason) return undefined;
+    counts.set(keyOf(reason), {
+      reason,
+      count: (counts.get(keyOf(reason))?.count ?? 0) + 1,
+    });
+  }
+  const [most] = [...counts.values()].sort((a, b) => b.count - a.count);
+  return most && most.count > 1
+    ? { ...most, hasExceptions: counts.size > 1 }
+    : undefined;
+}
+
+/** The reason of an action, unless it stands above all actions. */
+export function ownReason(
+  { verdict, reason }: JudgedAction,
+  { reasons }: SharedFacts,
+): Reason | undefined {
+  return keyOf(reason) === keyOf(reasons.get(verdict)?.reason)
+    ? undefined
+    : reason;
 }
 
 /** E.g. "92.5 %" for 0.925. It rounds nothing, because a limit can lie between two whole numbers. */

@@ -106,10 +106,10 @@ describe('stepGraph', () => {
     });
   });
 
-  it('tells of a traceback only the cause', () => {
+  it('tells of a traceback only the cause, without colours', () => {
     const message = `main: Error (exit code 1): Traceback (most recent call last):
   File "/app/agent.py", line 4, in main
-ValueError: the site answered 404`;
+\u001b[1;35mValueError\u001b[0m: the site answered 404`;
     const [view] = stepGraph({
       workflowName: NAME,
       nodes: byId(node('.scraper', { type: 'Pod', phase: 'Failed', message })),

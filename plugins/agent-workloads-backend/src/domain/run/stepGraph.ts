@@ -1,6 +1,7 @@
 import {
   errorCause,
   type NodeView,
+  withoutTerminalCodes,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoNode, ArgoParameter } from './argo';
 import type { PlannedStep } from '../pipeline/plannedSteps';
@@ -211,7 +212,8 @@ function messageOf(
 }
 
 /** Why a step or try failed, in plain words. Of a traceback only the cause, because the log has all of it. */
-function failureIn(message: string): string {
+function failureIn(written: string): string {
+  const message = withoutTerminalCodes(written);
   return (
     refusalIn(message) ??
     missingFileIn(message) ??

@@ -11,8 +11,41 @@ export interface StepReport {
 
 const MAX_NAMED = 5;
 
-/** Finds what the steps report but nobody approved, and what they did more than once. */
+const FAILED = 'Approved actions failed';
+
+/** The reason of the condition if the steps did nothing wrong, but could not do everything. */
+export const ACTIONS_FAILED = 'ActionsFailed';
+
+/** How the results differ from what was approved. */
 export function resultProblems(
+  approved: ReadonlySet<string>,
+  reports: readonly StepReport[],
+): string[] {
+  return [
+    ...forbiddenResults(approved, reports),
+    ...failedActions(approved, reports),
+  ];
+}
+
+/** A step can report that an action failed, and still end well. */
+function failedActions(
+  approved: ReadonlySet<string>,
+  reports: readonly StepReport[],
+): string[] {
+  const all = reports.flatMap(({ result }) => result.done);
+  const done = new Set(all.filter(({ ok }) => ok).map(({ id }) => id));
+  const failed = new Set(
+    all.map(({ id }) => id).filter(id => approved.has(id) && !done.has(id)),
+  );
+  return failed.size > 0
+    ? [
+        `${FAILED}: ${failed.size} of ${approved.size}. The overview of the run says why`,
+      ]
+    : [];
+}
+
+/** Finds what the steps report but nobody approved, and what they did more than once. */
+function forbiddenResults(
   approved: ReadonlySet<string>,
   reports: readonly StepReport[],
 ): string[] {
@@ -66,7 +99,9 @@ export function resultDiffers(
         {
           type: 'ResultDiffers',
           status: 'True',
-          reason: 'ResultDiffers',
+          reason: problems.every(problem => problem.startsWith(FAILED))
+            ? ACTIONS_FAILED
+            : 'ResultDiffers',
           message: problems.join('. '),
         },
       ];

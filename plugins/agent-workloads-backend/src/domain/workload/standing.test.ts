@@ -32,6 +32,7 @@ it.each([
   ['Running', 'Succeeded', 'StepBlocked', 'Running', 'Blocked'],
   ['Suspended', 'Succeeded', 'StepRetried', 'Suspended', undefined],
   ['Completed', 'ResultDiffers', 'ResultDiffers', 'Completed', 'Differs'],
+  ['Completed', 'ResultDiffers', 'ActionsFailed', 'Completed', 'Differs'],
   ['Completed', 'Succeeded', 'NothingFound', 'Completed', 'NothingFound'],
   ['Pending', 'Accepted', 'TemplateNotFound', 'Pending', 'Blocked'],
   ['Pending', 'Accepted', 'Stopped', 'Pending', 'Stopped'],

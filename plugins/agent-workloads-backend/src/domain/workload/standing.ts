@@ -8,6 +8,7 @@ import type {
 import { blockedIn, STEP_BLOCKED } from '../run/blockedStep';
 import { STEP_RETRIED } from '../run/retriedStep';
 import { NOTHING_FOUND } from './nothingFound';
+import { ACTIONS_FAILED } from './resultProblems';
 
 /** Reasons of the condition `Succeeded` if a gate ended the run. */
 export const REFUSED_REASONS: readonly string[] = [
@@ -22,6 +23,7 @@ const STANDINGS: ReadonlyArray<[Phase, reason: string, Standing]> = [
   ['Running', STEP_BLOCKED, 'Blocked'],
   ['Running', STEP_RETRIED, 'Retrying'],
   ['Completed', 'ResultDiffers', 'Differs'],
+  ['Completed', ACTIONS_FAILED, 'Differs'],
   ['Completed', NOTHING_FOUND, 'NothingFound'],
   ['Failed', 'GateTimedOut', 'Expired'],
   ['Failed', 'Stopped', 'Stopped'],

@@ -43,8 +43,9 @@ function conditionTransitions(
       return [{ type: 'Normal', reason, message }];
     if (type === 'EvidenceChanged' && status === 'True')
       return [{ type: 'Warning', reason, message }];
-    if (type === 'GateTampered' || type === 'ResultDiffers')
+    if (type === 'GateTampered')
       return [{ type: 'Warning', reason: type, message }];
+    if (type === 'ResultDiffers') return [{ type: 'Warning', reason, message }];
     return [];
   });
 }

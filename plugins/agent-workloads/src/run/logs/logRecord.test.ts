@@ -1,4 +1,4 @@
-import { withoutTerminalCodes } from '../../files/terminalCodes';
+import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readRecord, readSpans, splitFound } from './logRecord';
 
 it.each([

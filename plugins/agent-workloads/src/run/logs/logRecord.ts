@@ -1,5 +1,7 @@
-import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ESCAPE } from '../../files/terminalCodes';
+import {
+  toSearchText,
+  TERMINAL_CODE,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Tone } from '../../shared/tone';
 
 /** Part of a line in one style. */
@@ -70,7 +72,7 @@ const TONES: Record<string, Tone> = {
 };
 /** Splits a line at the codes that colour it in a terminal. */
 export function readSpans(line: string): LogSpan[] {
-  const parts = line.split(ESCAPE);
+  const parts = line.split(TERMINAL_CODE);
   let style: Omit<LogSpan, 'text'> = {};
   const spans: LogSpan[] = [];
   // Every second part is the code before the next text.

@@ -1,0 +1,25 @@
+import { resultDiffers, resultProblems } from './resultProblems';
+
+const APPROVED = new Set(['a', 'b', 'c']);
+const conditionOf = (...done: Array<[id: string, ok: boolean]>) => {
+  const result = { done: done.map(([id, ok]) => ({ id, ok })) };
+  return resultDiffers(
+    resultProblems(APPROVED, [{ nodeId: 'n', step: 'pay', result }]),
+  )[0];
+};
+
+it('counts approved actions that failed, although their step ended well', () => {
+  expect(conditionOf(['a', true], ['b', false], ['b', false])).toMatchObject({
+    reason: 'ActionsFailed',
+    message:
+      'Approved actions failed: 1 of 3. The overview of the run says why',
+  });
+});
+
+it('has nothing to say of an action that worked at its second try', () => {
+  expect(conditionOf(['a', false], ['a', true])).toBeUndefined();
+});
+
+it('keeps the graver reason if a step also did what nobody approved', () => {
+  expect(conditionOf(['a', false], ['x', true])?.reason).toBe('ResultDiffers');
+});
