@@ -114,7 +114,7 @@ it('tells a team that it gets an environment, and not of each change', async () 
     [
       {
         recipients: {
-          entityRef: 'group:default/sales',
+          entityRef: ['group:default/sales', 'group:default/risk'],
           excludeEntityRef: 'user:default/grace',
         },
         payload: { title: 'grace gave sales the environment Market research' },

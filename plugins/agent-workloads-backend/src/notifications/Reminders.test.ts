@@ -1,7 +1,7 @@
 import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { migrate } from '../history/migrate';
-import { putWaiting } from '../rest/__testUtils__/putWorkloads';
+import { putLaunched, putWaiting } from '../rest/__testUtils__/putWorkloads';
 import { startApi } from '../rest/__testUtils__/startApi';
 import { aGate } from '../testUtils';
 import { InMemoryHistory } from '../testUtils/InMemoryHistory';
@@ -12,7 +12,11 @@ it('lets only the requester remind those who can decide, and not again at once',
   const db = await databases.init('SQLITE_3');
   await migrate(db);
   const api = await startApi({ history: new InMemoryHistory(), db });
-  putWaiting(api.store);
+  const { metadata, status } = putWaiting(api.store);
+  putLaunched(api.store, metadata.name, {
+    metadata: { uid: metadata.uid },
+    status,
+  });
   const remind = (user: string, nodeId = aGate().nodeId) =>
     request(api.server)
       .post(

@@ -143,7 +143,7 @@ describe('RegoPolicyEvaluator', () => {
     );
     expect(answers.map(({ reasons }) => reasons[0]?.message)).toEqual(
       answers.map((_, index) =>
-        expect.stringContaining(`confidence ${(10 + index) / 100} is`),
+        expect.stringContaining(`is ${10 + index} % sure`),
       ),
     );
   });

@@ -227,6 +227,7 @@ describe('GET /workloads', () => {
         workloadUid: name,
         name,
         phase: 'Failed',
+        finishedAt,
         status,
       });
     }

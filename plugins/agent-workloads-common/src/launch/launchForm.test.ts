@@ -69,7 +69,7 @@ it('has a field for each parameter that people set, to match its type', () => {
     required: ['max_pages'],
     properties: {
       max_pages: {
-        title: 'max_pages',
+        title: 'Max pages',
         type: 'string',
         default: '6',
         maxLength: 768,
