@@ -20,6 +20,7 @@ type Service = { endpoint: string; stop(): Promise<void> };
 const FILES: Record<string, string> = {
   pages: 'pages.json',
   facts: 'facts.json',
+  evidence: 'comparison.md',
   report: 'report.md',
   'report-json': 'report.json',
 };
@@ -153,15 +154,18 @@ describe('the whole pipeline on the sample shops', () => {
       done: [{ id: 'publish-comparison', ok: true }],
     });
     const report = await read('synthesis', 'report.md');
-    // Prices of the shops' own catalogue, side by side.
-    expect(report).toMatch(
-      /\| Ridge 2 Tent \| \[289\.00 EUR\].*\| \[265\.88 EUR\].*23\.12 EUR, cheaper at/,
-    );
+    // Prices of the shops' own catalogue, side by side: before the gate, and after it.
+    for (const text of [await read('dom', 'comparison.md'), report])
+      expect(text).toMatch(
+        /\| Ridge 2 Tent \| \[289\.00 EUR\].*\| \[265\.88 EUR\].*23\.12 EUR, cheaper at/,
+      );
     expect(report).toContain(
       'Structured data and the text of the page disagree',
     );
     expect(report).toMatch(/> Written by the embedded extractive model/);
-    expect(report).toContain('> Say more about tents');
+    expect(report).toContain(
+      '> A reviewer asked for this revision: Say more about tents',
+    );
     expect(report).toContain(proposal.actions[0].title);
     expect(report).not.toContain(proposal.actions[2].title);
     expect(report).toContain('Approved by user:default/anna');
