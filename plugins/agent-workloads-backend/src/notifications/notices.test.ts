@@ -199,7 +199,8 @@ describe('the notification to the requester', () => {
       );
     expect(stoppedBy('user:default/grace')).toMatchObject({
       severity: 'low',
-      description: 'Stopped by Name of user:default/grace',
+      description:
+        'Stopped by Name of user:default/grace. Approved by Name of user:default/grace',
       title: expect.stringMatching(/^Stopped: /),
     });
     expect(stoppedBy('user:default/ada')).toBeUndefined();
@@ -293,6 +294,25 @@ describe('the notification to the requester', () => {
     it('does not come from a schedule, which may find nothing every night', () => {
       expect(resultNotice(nothing, [byPolicy], 'UTC', {})).toBeUndefined();
     });
+  });
+
+  it('keeps the approval, with its comment and what it left out, when the run has ended', () => {
+    const gate = closed('Approved', 'user:default/grace');
+    const selection = JSON.stringify({
+      excluded: ['a', 'b'],
+      edited: { c: {} },
+    });
+    const resolution = {
+      ...gate.resolution!,
+      selection,
+      comment: 'Kim gets a tent',
+    };
+    const status = { ...RUN.status, message: 'The run completed' };
+    expect(
+      resultOf({ ...RUN, status }, { ...gate, resolution })?.description,
+    ).toBe(
+      'The run completed. 2 actions were left out. 1 action was changed. Approved by Name of user:default/grace: Kim gets a tent',
+    );
   });
 
   it('has no words of a step that did something else', () => {

@@ -7,6 +7,7 @@ import {
 import { digestOf } from '../domain/digest';
 import { deadlineNow } from '../domain/gate/deadlines';
 import { POLICY, standingVotes } from '../domain/gate/judgeGate';
+import { readSelection } from '../domain/gate/selection';
 import { standingOf } from '../domain/workload/standing';
 import type { AttemptRecord } from '../history/History';
 import {
@@ -83,7 +84,12 @@ export function resultNotice(
       (endsWith(run, gate) && shownOf(run) === 'Completed'));
   if (run.ended && !saysEnd)
     return isNews(run, gate, series)
-      ? { scope, content: 'ended', payload: nameOf => endPayload(run, nameOf) }
+      ? {
+          scope,
+          content: 'ended',
+          payload: nameOf =>
+            endPayload(run, nameOf, gate && endText(gate, timeZone, nameOf)),
+        }
       : undefined;
   if (!gate) return undefined;
   const by = gate.resolution?.by ?? [];
@@ -128,7 +134,12 @@ function isNews(
   return shown !== 'Completed' || isLong || approved !== undefined;
 }
 
-function endPayload(run: AttemptRecord, nameOf: NameOf): Payload {
+/** It replaces the notification about the approval, so it says that again. */
+function endPayload(
+  run: AttemptRecord,
+  nameOf: NameOf,
+  approval: string | undefined,
+): Payload {
   const shown = shownOf(run);
   const stopper = shown === 'Stopped' && run.status.stopRequest?.by;
   return {
@@ -136,7 +147,10 @@ function endPayload(run: AttemptRecord, nameOf: NameOf): Payload {
     topic: TOPICS.runResult,
     severity: END_SEVERITIES[shown] ?? 'high',
     title: titled(ENDS[shown] ?? shown, run),
-    description: stopper ? `Stopped by ${nameOf(stopper)}` : runText(run),
+    description: sentences([
+      stopper ? `Stopped by ${nameOf(stopper)}` : runText(run),
+      approval,
+    ]),
   };
 }
 
@@ -155,7 +169,7 @@ function endText(gate: WorkloadGate, timeZone: string, nameOf: NameOf): string {
     ...gate,
     decisions: gate.decisions ?? [],
   });
-  return gateEndText(
+  const end = gateEndText(
     {
       ...gate,
       deadline: deadlineNow(gate).toISOString(),
@@ -164,6 +178,22 @@ function endText(gate: WorkloadGate, timeZone: string, nameOf: NameOf): string {
     },
     { person: nameOf, time: time => timeText(time, timeZone) },
   );
+  const { excluded = [], edited = {} } = readSelection(gate.resolution ?? {});
+  const were = (count: number, what: string) =>
+    count > 0 &&
+    `${count} ${count === 1 ? 'action was' : 'actions were'} ${what}`;
+  // A long comment is cut, so it comes last.
+  return sentences([
+    were(excluded.length, 'left out'),
+    were(Object.keys(edited).length, 'changed'),
+    end,
+  ]);
+}
+
+function sentences(all: ReadonlyArray<string | false | undefined>): string {
+  return all
+    .flatMap(text => text || [])
+    .reduce((text, next) => `${text.replace(/\.$/, '')}. ${next}`);
 }
 
 /** What a step did against the approval is in its own words, so only the page shows them. */

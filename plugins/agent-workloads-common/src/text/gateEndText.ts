@@ -32,7 +32,13 @@ export function gateEndText(
       ? `Only ${named(given)} approved ${until}`
       : `Nobody decided ${until}`;
   }
-  if (!outcome) return gate.reason ?? state;
+  if (!outcome) {
+    const { reason = state } = gate;
+    // These are Argo's words.
+    return reason.startsWith('Stopped with strategy')
+      ? 'Somebody stopped the run'
+      : reason;
+  }
   const what = `${outcome.sentBack ? 'Sent back' : state} by ${named(
     outcome.by,
   )}`;

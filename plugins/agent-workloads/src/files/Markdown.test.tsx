@@ -46,3 +46,15 @@ it.each([
 ])('does not show the tags of %s', (_, markdown, text) => {
   expect(textOf(markdown)).toBe(text);
 });
+
+it('colours a diff like a file with a diff, and no other code', () => {
+  const text =
+    '```diff\n-old\n+new\n```\n\n```bash\nrm x # deletes backups\n```';
+  const { container } = render(<Markdown text={text} />);
+  const coloured = [...container.querySelectorAll('pre [style*=color]')];
+  expect(coloured.map(({ textContent }) => textContent)).toEqual([
+    '-old',
+    '+new',
+  ]);
+  expect(container).toHaveTextContent('rm x # deletes backups');
+});

@@ -2,9 +2,9 @@ import ReactMarkdown, { type Components, type Options } from 'react-markdown';
 import rehypeRaw from 'rehype-raw';
 import rehypeSanitize, { defaultSchema } from 'rehype-sanitize';
 import remarkGfm from 'remark-gfm';
-import { CodeSnippet } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { OWN_DIRECTION } from '../shared/readableTheme';
+import { DiffText } from './DiffText';
 import { keepLead, type Part, textOf } from './keepLead';
 import { ReportLink } from './ReportLink';
 import { ReportPicture } from './ReportPicture';
@@ -19,6 +19,13 @@ const useStyles = makeStyles(theme => ({
     '& a': { color: theme.palette.link, textDecoration: 'underline' },
     // A larger area to click for links that stand alone.
     '& p > a': { display: 'inline-block', padding: '3px 0' },
+    '& pre': {
+      margin: theme.spacing(1.5, 0),
+      padding: theme.spacing(1),
+      border: `1px solid ${theme.palette.divider}`,
+      borderRadius: theme.shape.borderRadius,
+      whiteSpace: 'pre-wrap',
+    },
     '& h1': { fontSize: '1.5rem', marginTop: 0 },
     '& h2': { fontSize: '1.2rem' },
     '& h3': { fontSize: '1rem' },
@@ -68,15 +75,16 @@ const LONG_CELL = 30;
 const COMPONENTS: Components = {
   a: ReportLink,
   img: ReportPicture,
-  code: ({ inline, className, children }) => {
-    const language = /language-(\w+)/.exec(className ?? '')?.[1];
-    return language && !inline ? (
-      <CodeSnippet
-        language={language}
-        text={children.join('').replace(/\n+$/, '')}
-      />
+  // Colours for syntax would make comments faint, and those are often the warnings.
+  pre: ({ node, children }) => {
+    const [code] = node.children;
+    const isDiff =
+      code?.type === 'element' &&
+      String(code.properties?.className) === 'language-diff';
+    return isDiff ? (
+      <DiffText text={textOf(node).replace(/\n+$/, '')} />
     ) : (
-      <code>{children}</code>
+      <pre>{children}</pre>
     );
   },
   // The first letter decides the side of bullets and of the first column.

@@ -24,9 +24,10 @@ export const OverviewTab = (props: {
   const record = useRecord(workload, attempt).data;
   return (
     <>
-      {record && shownState(record) === 'Completed' && (
-        <AnswerSection workload={workload} attempt={attempt} />
-      )}
+      {record?.phase === 'Completed' &&
+        shownState(record) !== 'NothingFound' && (
+          <AnswerSection workload={workload} attempt={attempt} />
+        )}
       {record && isFinalPhase(record.phase) && (
         <OutcomeSection workload={record} />
       )}

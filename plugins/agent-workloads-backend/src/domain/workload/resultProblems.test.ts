@@ -11,8 +11,7 @@ const conditionOf = (...done: Array<[id: string, ok: boolean]>) => {
 it('counts approved actions that failed, although their step ended well', () => {
   expect(conditionOf(['a', true], ['b', false], ['b', false])).toMatchObject({
     reason: 'ActionsFailed',
-    message:
-      'Approved actions failed: 1 of 3. The overview of the run says why',
+    message: 'Approved actions failed: 1 of 3, and no step reported on 1 more',
   });
 });
 

@@ -37,10 +37,12 @@ function failedActions(
   const failed = new Set(
     all.map(({ id }) => id).filter(id => approved.has(id) && !done.has(id)),
   );
+  const silent = [...approved].filter(
+    id => !done.has(id) && !failed.has(id),
+  ).length;
+  const rest = silent > 0 ? `, and no step reported on ${silent} more` : '';
   return failed.size > 0
-    ? [
-        `${FAILED}: ${failed.size} of ${approved.size}. The overview of the run says why`,
-      ]
+    ? [`${FAILED}: ${failed.size} of ${approved.size}${rest}`]
     : [];
 }
 
