@@ -82,6 +82,21 @@ const lasting = (answer: unknown) =>
     return value === 'StepRetried' ? 'Running' : value;
   });
 
+/** What an update changes on purpose: its new policy approves no gate that waits, and the example pipeline has three days. */
+const updated = (answer: unknown) =>
+  JSON.parse(JSON.stringify(answer ?? null), (_, value) => {
+    if (value?.state === 'Waiting' && value.policy?.verdict === 'allow') {
+      const reasons = [{ code: 'policy-updated' }];
+      return {
+        ...value,
+        policy: { ...value.policy, verdict: 'review', reasons },
+      };
+    }
+    return value?.name === 'visual-analysis-template' && value.gateSeconds
+      ? { ...value, gateSeconds: 3 * 24 * 3600 }
+      : value;
+  });
+
 /** Newer versions also list files that a step's own list leaves out. */
 function withMoreFiles(path: string, answer: ReturnType<typeof lasting>) {
   return path.endsWith('/artifacts')
@@ -100,9 +115,9 @@ describe.each(readdirSync(RECORDINGS))('the data of %s', file => {
     const { people, recorded } = product;
     const now = await readAnswers(people);
     for (const [path, answer] of Object.entries(recorded.answers))
-      expect
-        .soft({ [path]: lasting(now[path]) })
-        .toMatchObject({ [path]: withMoreFiles(path, lasting(answer)) });
+      expect.soft({ [path]: lasting(now[path]) }).toMatchObject({
+        [path]: withMoreFiles(path, lasting(updated(answer))),
+      });
   });
 
   it.each<[string, keyof People, Selection | undefined, string[]]>([

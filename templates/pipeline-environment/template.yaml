@@ -195,7 +195,7 @@ spec:
           errorMessage: &urlProblem { pattern: 'Enter an address that starts with http:// or https://.' }
         noProxy:
           title: Hosts that steps reach without the proxy
-          description: 'Enter hosts, domains that start with a dot, and address ranges, with commas between them.'
+          description: 'Enter hosts, domains that start with a dot, and address ranges, with commas between them. Without a proxy, the environment does not keep this list.'
           type: string
           maxLength: 2000
         serviceCidrs:

@@ -8,6 +8,7 @@ import { isLeftOut, type JudgedAction } from './proposal';
 import { type Tone, VERDICT_TONES } from '../shared/tone';
 import { ActionCheckbox } from './ActionCheckbox';
 import { ParameterList } from './ParameterList';
+import { sayWouldPass } from './sayWouldPass';
 import { ownReason, percentOf, type SharedFacts } from './sharedFacts';
 import { StatusLabel } from '../shared/StatusLabel';
 import { useText } from '../shared/useText';
@@ -172,9 +173,7 @@ export const ActionItem = memo(
         </div>
         {reason && (
           <div dir="auto" className={classes.reason}>
-            {reason.message}{' '}
-            {reason.wouldPass &&
-              t('gate.verdict.wouldPass', { text: reason.wouldPass })}
+            {reason.message} {sayWouldPass(t, reason)}
           </div>
         )}
       </li>

@@ -21,6 +21,7 @@ import type { SelectActions } from './ActionItem';
 import { Choice } from '../shared/Choice';
 import { SearchField } from '../shared/SearchField';
 import { sayTotal } from './saySelection';
+import { sayWouldPass } from './sayWouldPass';
 import { sharedFactsOf } from './sharedFacts';
 import { Section } from '../shared/Section';
 import { type Text, useText } from '../shared/useText';
@@ -146,9 +147,7 @@ export const ProposalSection = (props: {
                     verdict: t(`gate.proposal.shared.${verdict}`),
                   })}
             </strong>{' '}
-            <bdi>{reason.message}</bdi>{' '}
-            {reason.wouldPass &&
-              t('gate.verdict.wouldPass', { text: reason.wouldPass })}
+            <bdi>{reason.message}</bdi> {sayWouldPass(t, reason)}
           </Typography>
         ),
       )}

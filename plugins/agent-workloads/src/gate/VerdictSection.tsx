@@ -6,6 +6,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { JudgedAction } from './proposal';
+import { sayWouldPass } from './sayWouldPass';
 import { VERDICT_TONES } from '../shared/tone';
 import { Section } from '../shared/Section';
 import { StatusLabel } from '../shared/StatusLabel';
@@ -59,11 +60,9 @@ export const VerdictSection = (props: {
             {reasons.map(({ code, message, wouldPass }) => (
               <li key={code + message} className={classes.reason}>
                 <div dir="auto">{message}</div>
-                {wouldPass && (
-                  <div className={classes.pass}>
-                    {t('gate.verdict.wouldPass', { text: wouldPass })}
-                  </div>
-                )}
+                <div className={classes.pass}>
+                  {sayWouldPass(t, { code, wouldPass })}
+                </div>
               </li>
             ))}
           </ul>

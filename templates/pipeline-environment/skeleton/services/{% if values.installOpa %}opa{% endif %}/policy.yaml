@@ -69,6 +69,7 @@ data:
     reviews contains {
     	"code": "confidence-low",
     	"message": concat("", [how_sure(confidence), " Below ", percent(threshold), ", people decide."]),
+    	"wouldPass": concat("", ["A confidence of at least ", text(threshold), "."]),
     } if {
     	confidence < threshold
     }
@@ -111,6 +112,7 @@ data:
     objection(action) := {
     	"code": "destructive-action",
     	"message": concat("", [compared(action), " Below ", percent(destructive_threshold), ", people decide about what can't be undone."]),
+    	"wouldPass": concat("", ["A confidence of at least ", text(destructive_threshold), " in the action and in the proposal."]),
     } if {
     	action.destructive == true
     	certainty(action) < destructive_threshold
@@ -133,6 +135,7 @@ data:
     objection(action) := {
     	"code": "action-confidence-low",
     	"message": concat("", [compared(action), " Below ", percent(threshold), ", people decide."]),
+    	"wouldPass": concat("", ["A confidence of at least ", text(threshold), " for each action."]),
     } if {
     	strictness == "strict"
     	not action.destructive == true
