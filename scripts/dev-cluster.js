@@ -7,6 +7,7 @@ const { spawn } = require('node:child_process');
 const fs = require('node:fs');
 const { join } = require('node:path');
 const { createInterface } = require('node:readline');
+const { localEnv } = require('./lib/localEnv');
 const { NO_BROWSER, embeddedEnv } = require('./lib/product');
 const { inRoot, readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
@@ -43,7 +44,7 @@ async function main() {
     ['--import', 'tsx', inRoot('packages/dev-cluster/src/main.ts')],
     {
       cwd: settings.root,
-      env: { ...env, AGENT_WORKLOADS_DATA_DIR: dataDir },
+      env: { ...localEnv(env), AGENT_WORKLOADS_DATA_DIR: dataDir },
       stdio: ['ignore', 'pipe', 'inherit'],
       detached: true, // On Ctrl-C, this process sends the only signal.
     },

@@ -33,7 +33,7 @@ async function assertPortsFree({ ports, portalPort }) {
   throw new Error(
     `In use by another program:\n${busy.join(
       '\n',
-    )}\nStop what holds them (\`lsof -i :PORT\` shows it), or move ours, e.g. AGENT_WORKLOADS_PORT_BASE=24000.`,
+    )}\nStop what holds them (\`lsof -i :PORT\` shows it), or set the variable to another port, e.g. 24000.`,
   );
 }
 

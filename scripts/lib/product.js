@@ -4,6 +4,7 @@ const fs = require('node:fs');
 const { join } = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { claimFolder } = require('./dataFolder');
+const { localEnv } = require('./localEnv');
 const { assertPortsFree } = require('./ports');
 const {
   assertNoOtherStarter,
@@ -55,7 +56,7 @@ async function answers(url) {
 }
 
 const clusterEnv = (env, { base, dataDir }) => ({
-  ...env,
+  ...localEnv(env),
   AGENT_WORKLOADS_PORT_BASE: String(base),
   AGENT_WORKLOADS_DATA_DIR: dataDir,
 });
@@ -67,7 +68,7 @@ function embeddedEnv(env, settings, cluster) {
     fs.readFileSync(join(dataDir, 'secrets/credentials.json'), 'utf8'),
   );
   return {
-    ...env,
+    ...localEnv(env),
     AGENT_WORKLOADS_POSTGRES_PORT: String(base + 3),
     AGENT_WORKLOADS_POSTGRES_PASSWORD: credentials.postgresPassword,
     AGENT_WORKLOADS_S3_ENDPOINT: cluster.endpoints.s3,

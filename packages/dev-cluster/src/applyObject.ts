@@ -37,3 +37,39 @@ export async function applyObject(
     } ${await response.text()}`,
   );
 }
+
+/** A ConfigMap with the values that people gave its keys with kubectl. Other objects stay as they are. */
+export async function withEdits(
+  server: string,
+  object: KubeObject,
+): Promise<KubeObject> {
+  if (object.kind !== 'ConfigMap') return object;
+  const response = await fetch(`${server}${pathOf(object)}`);
+  if (response.status === 404) return object;
+  if (!response.ok)
+    throw new Error(
+      `The embedded API server did not give the ConfigMap ${object.metadata.name}: ${response.status}`,
+    );
+  const live = (await response.json()) as {
+    metadata: {
+      managedFields?: Array<{
+        manager: string;
+        fieldsV1: { 'f:data'?: object };
+      }>;
+    };
+    data?: Record<string, string>;
+  };
+  const isEdited = (key: string) =>
+    live.metadata.managedFields?.some(
+      ({ manager, fieldsV1 }) =>
+        manager.startsWith('kubectl') &&
+        `f:${key}` in (fieldsV1['f:data'] ?? {}),
+    );
+  const edits = Object.entries(live.data ?? {}).filter(([key]) =>
+    isEdited(key),
+  );
+  return {
+    ...object,
+    data: { ...(object.data as object), ...Object.fromEntries(edits) },
+  };
+}

@@ -2,7 +2,7 @@ import {
   objectsOf,
   renderEnvironment,
 } from '../../../scripts/lib/renderEnvironment';
-import { applyObject } from './applyObject';
+import { applyObject, withEdits } from './applyObject';
 import type { KubeObject } from './store';
 
 /** Credentials of the steps. */
@@ -47,9 +47,7 @@ function secretsOf({ values, secrets }: EnvironmentOptions): KubeObject[] {
   }));
 }
 
-/**
- * Creates a pipeline environment with its Secrets.
- */
+/** Creates a pipeline environment with its Secrets, or renews it. */
 export async function applyEnvironment(
   options: EnvironmentOptions,
 ): Promise<void> {
@@ -59,6 +57,6 @@ export async function applyEnvironment(
     throw new Error('The skeleton does not begin with the Namespace.');
   }
   for (const object of [namespace, ...secretsOf(options), ...others]) {
-    await applyObject(server, object);
+    await applyObject(server, await withEdits(server, object));
   }
 }

@@ -104,7 +104,7 @@ export class OpenAiLlm implements Llm {
         isPassing,
         askedPause,
         onRetry: (error, delay) =>
-          log.warn('the model is busy, trying again', {
+          log.warn('the model gave no answer, trying again', {
             delay,
             message: describeError(error),
           }),

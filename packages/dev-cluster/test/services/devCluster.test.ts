@@ -118,7 +118,7 @@ describe('startDevCluster', () => {
     expect(template.status).toBe(200);
   });
 
-  it('serves our custom resource, and keeps objects over a restart', async () => {
+  it('serves our custom resource, and keeps objects and edits over a restart', async () => {
     const workloads = namespaced(
       '/apis/agent-workloads.io/v1alpha1',
       'agentworkloads',
@@ -143,8 +143,20 @@ describe('startDevCluster', () => {
     });
     const { metadata } = await created.json();
     expect(created.status).toBe(201);
+    const environment = namespaced(
+      '/api/v1',
+      'configmaps',
+      'agent-workloads-environment',
+    );
+    const data = { allowed_hosts: 'shop.corp:443' };
+    await fetch(`${environment}?fieldManager=kubectl-patch`, {
+      method: 'PATCH',
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: JSON.stringify({ data }),
+    });
     await first.stop();
     await start();
+    expect((await read(environment)).json.data).toMatchObject(data);
     expect((await read(`${workloads}/kept`)).json.metadata.uid).toBe(
       metadata.uid,
     );
