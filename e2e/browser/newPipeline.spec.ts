@@ -33,7 +33,7 @@ test('an own agent gets a pipeline from the form, and does what is approved', as
   await rita.getByRole('link', { name: 'Launch a workload' }).click();
   await field(/^Name/).fill(name);
   await field(/^Objective/).fill('Greet somebody.');
-  await choose(rita, /^who/, 'Sam');
+  await choose(rita, /^Who/, 'Sam');
   await rita.getByRole('button', { name: 'Review', exact: true }).click();
   await rita.getByRole('button', { name: 'Launch', exact: true }).click();
   await expect(rita).toHaveURL(new RegExp(pageOf(name)));
