@@ -19,6 +19,11 @@ const useStyles = makeStyles(theme => ({
     '& a': { color: theme.palette.link, textDecoration: 'underline' },
     // A larger area to click for links that stand alone.
     '& p > a': { display: 'inline-block', padding: '3px 0' },
+    '& blockquote': {
+      margin: theme.spacing(1.5, 0),
+      paddingInlineStart: theme.spacing(1.5),
+      borderInlineStart: `3px solid ${theme.palette.divider}`,
+    },
     '& pre': {
       margin: theme.spacing(1.5, 0),
       padding: theme.spacing(1),

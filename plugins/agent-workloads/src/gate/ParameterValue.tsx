@@ -13,7 +13,12 @@ const useStyles = makeStyles(theme => ({
   list: { margin: 0, paddingLeft: theme.spacing(2.5), listStyleType: 'disc' },
   quiet: { color: theme.palette.text.secondary },
   // Fingers need room to hit one of several links.
-  link: { display: 'inline-block', minHeight: 24, textDecoration: 'underline' },
+  link: {
+    display: 'inline-block',
+    minHeight: 24,
+    verticalAlign: 'top',
+    textDecoration: 'underline',
+  },
 }));
 
 /** The value of a parameter, without the signs of JSON. */
