@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { freshName } from './freshName';
-import { open, signIn, test, USERS } from './portal';
+import { open, openTab, signIn, test, USERS } from './portal';
 import { applyRefunds } from './refunds';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -31,6 +31,7 @@ test('the requester reminds the approvers, and one decides on a phone with three
   await expect(rita.getByText(/^This run waits for 1 approval/)).toBeVisible();
   await rita.getByRole('button', { name: 'Remind' }).click();
   await expect(rita.getByText(/^The reminder is on its way/)).toBeVisible();
+  await openTab(rita, 'Gate');
   await rita.getByRole('button', { name: 'Remind' }).click();
   await expect(
     rita.getByText('You have reminded them in the last hour.'),

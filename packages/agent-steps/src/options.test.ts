@@ -29,6 +29,21 @@ const scraper = {
 };
 
 describe('readOptions', () => {
+  it('takes a key with a line end, and refuses one with two lines without showing it', () => {
+    const withKey = (LITELLM_API_KEY: string) =>
+      readOptions(synthesisOptions, {
+        ...scope,
+        ...s3,
+        OBJECTIVE: '"a"',
+        LITELLM_URL: 'http://127.0.0.1:1',
+        LITELLM_API_KEY,
+      });
+    expect(withKey('sk-new\r\n').LITELLM_API_KEY).toBe('sk-new');
+    expect(() => withKey('sk-old\nsk-new\n')).toThrow(
+      /^(?!.*sk-).*LITELLM_API_KEY: has a line break .* Secret agent-workloads-litellm$/s,
+    );
+  });
+
   it('reads what the template sets, with defaults and each URL once', () => {
     const options = readOptions(scraperOptions, {
       ...scraper,

@@ -37,6 +37,16 @@ const freeText = z.string().transform((value, context) => {
   return text;
 });
 
+/** A key that goes into a header. For one that a header can't have, the HTTP client would print the key. */
+const keyOf = (secret: string) =>
+  z
+    .string()
+    .trim()
+    .regex(
+      /^[\t -~\u00a0-\u00ff]*$/,
+      `has a line break or another character that no key has. Correct the Secret agent-workloads-${secret}`,
+    );
+
 const wholeNumber = (min: number, max: number) =>
   z.coerce.number().int().min(min).max(max);
 
@@ -107,9 +117,9 @@ const s3 = {
   BUCKET: checked(validateBucket),
   S3_ENDPOINT: httpUrl(['http:', 'https:']),
   S3_REGION: z.string().min(1).default('us-east-1'),
-  S3_ACCESS_KEY: z.string().min(1),
+  S3_ACCESS_KEY: keyOf('s3').min(1),
   S3_SECRET_KEY: z.string().min(1),
-  S3_SESSION_TOKEN: z.string().optional(),
+  S3_SESSION_TOKEN: keyOf('s3').optional(),
   /** How long each operation waits for an unavailable object store. */
   S3_PATIENCE_SECONDS: wholeNumber(0, 300).default(60),
 };
@@ -225,7 +235,7 @@ export const synthesisOptions = z.object({
   OBJECTIVE: freeText.pipe(z.string().min(1).max(32_768)),
   REVISION_FEEDBACK: freeText.default(''),
   LITELLM_URL: httpUrl(['http:', 'https:']),
-  LITELLM_API_KEY: z.string().min(1),
+  LITELLM_API_KEY: keyOf('litellm').min(1),
   MODEL: z.string().min(1).default('agent-vision'),
   MODEL_REQUESTS_PER_MINUTE: wholeNumber(1, 6000).default(20),
   /** The portal's files are in its folder `in`. */

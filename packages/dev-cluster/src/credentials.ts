@@ -7,7 +7,7 @@ import type { EnvironmentSecrets } from './environment';
 export function readOrMakeCredentials(dataDir: string): EnvironmentSecrets {
   const folder = join(dataDir, 'secrets');
   const file = join(folder, 'credentials.json');
-  if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8'));
+  if (existsSync(file)) return readCredentials(file);
   const key = () => randomBytes(18).toString('base64url');
   const made: EnvironmentSecrets = {
     s3: { accessKey: 'AGENTWORKLOADSDEV', secretKey: key() },
@@ -18,6 +18,20 @@ export function readOrMakeCredentials(dataDir: string): EnvironmentSecrets {
   writeFileSync(file, `${JSON.stringify(made, null, 2)}\n`, {
     mode: 0o600,
     flag: 'wx',
+    // The database gets its password next. After a power loss, it must not be the only one that knows it.
+    flush: true,
   });
   return made;
+}
+
+function readCredentials(file: string): EnvironmentSecrets {
+  const text = readFileSync(file, 'utf8');
+  try {
+    return JSON.parse(text);
+  } catch {
+    // The parser's message would quote the keys.
+    throw new Error(
+      `${file} is damaged. It has the keys of the embedded services. Restore it from a copy, or delete all data with \`npm run reset\`.`,
+    );
+  }
 }

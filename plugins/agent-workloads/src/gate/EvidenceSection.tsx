@@ -151,11 +151,14 @@ export const EvidenceSection = (props: {
           {t('gate.evidence.moreFiles', { count: hidden })}
         </Typography>
       )}
-      {images.length === 0 && (readsPages || evidence.length === 0) && (
-        <Typography color="textSecondary">
-          {t(readsPages ? 'gate.evidence.noScreenshots' : 'gate.evidence.none')}
-        </Typography>
-      )}
+      {images.length === 0 &&
+        (readsPages || evidence.length + texts.length === 0) && (
+          <Typography color="textSecondary">
+            {t(
+              readsPages ? 'gate.evidence.noScreenshots' : 'gate.evidence.none',
+            )}
+          </Typography>
+        )}
       {viewed && (
         <ArtifactViewer
           artifact={viewed}

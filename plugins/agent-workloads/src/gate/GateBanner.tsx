@@ -1,4 +1,3 @@
-import Button from '@material-ui/core/Button';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useNow } from '../shared/useNow';
@@ -7,11 +6,9 @@ import { timeLeft } from '../shared/time';
 import { ButtonLink } from '../shared/ButtonLink';
 import { toneColor, toneTint } from '../shared/toneColors';
 import { ToneIcon } from '../shared/ToneIcon';
-import { Failure } from '../shared/Failure';
 import { RefText } from '../shared/RefText';
 import { useLinks } from '../shared/useLinks';
-import { useMe } from '../shared/usePeople';
-import { useRemind } from './useRemind';
+import { needsOthers, RemindButton } from './RemindButton';
 import { useText } from '../shared/useText';
 
 const useStyles = makeStyles<Theme>(theme => ({
@@ -40,7 +37,6 @@ const useStyles = makeStyles<Theme>(theme => ({
     gap: theme.spacing(1.5),
     marginLeft: 'auto',
   },
-  failure: { flexBasis: '100%' },
 }));
 
 /** Says that a run waits at a gate, for whom, and how long. */
@@ -53,25 +49,20 @@ export const GateBanner = (props: {
   const classes = useStyles();
   const say = useTimeWords();
   const links = useLinks();
-  const me = useMe();
-  const remind = useRemind(workload, gate.nodeId);
   const left = timeLeft(gate.deadline, useNow());
-  const { missing = [], terms } =
-    workload.gateHistory.find(({ nodeId }) => nodeId === gate.nodeId) ?? {};
-  const needsOthers =
-    !gate.waitingForMe && terms?.mode !== 'Policy' && missing.length > 0;
-  const isMine =
-    me !== undefined && me.toLowerCase() === workload.requester?.toLowerCase();
+  const view = workload.gateHistory.find(
+    ({ nodeId }) => nodeId === gate.nodeId,
+  );
   return (
     <div className={classes.banner} role="status">
       <span className={classes.icon}>
         <ToneIcon tone="waiting" />
       </span>
       <span className={classes.text}>
-        {needsOthers ? (
+        {view && !gate.waitingForMe && needsOthers(view) ? (
           <RefText
             text={t('workload.banner.waitingFor', {
-              missing: missing.join(t('launch.terms.and')),
+              missing: view.missing.join(t('launch.terms.and')),
             })}
           />
         ) : (
@@ -90,18 +81,8 @@ export const GateBanner = (props: {
           ? t('workload.banner.late')
           : t('workload.banner.left', { left: say.duration(left) })}
       </span>
-      <span className={classes.actions}>
-        {remind.data && <span>{remind.data.message}.</span>}
-        {needsOthers && isMine && (
-          <Button
-            size="small"
-            variant="outlined"
-            color="primary"
-            onClick={() => remind.mutate()}
-          >
-            {t('workload.banner.remind')}
-          </Button>
-        )}
+      <div className={classes.actions}>
+        {view && <RemindButton workload={workload} gate={view} />}
         <ButtonLink
           to={links.gate(workload, gate)}
           size="small"
@@ -110,14 +91,7 @@ export const GateBanner = (props: {
         >
           {t('workload.banner.open')}
         </ButtonLink>
-      </span>
-      {remind.error && (
-        <Failure
-          title={t('workload.banner.remindFailed')}
-          error={remind.error}
-          className={classes.failure}
-        />
-      )}
+      </div>
     </div>
   );
 };

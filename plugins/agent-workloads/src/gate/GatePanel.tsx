@@ -36,6 +36,7 @@ import {
   selectedActions,
   selectionOf,
 } from './selection';
+import { RemindButton } from './RemindButton';
 import { SelectionEffect } from './SelectionEffect';
 import { ShareDecision } from './ShareDecision';
 import { SignedRecordButton } from './SignedRecordButton';
@@ -235,6 +236,7 @@ export const GatePanel = (props: {
                   />
                 </>
               )}
+              <RemindButton workload={workload} gate={gate} />
               {open && !(isDone && gate.viewer.mayDecide) && (
                 <ShareDecision workload={workload} gate={gate} share={share} />
               )}

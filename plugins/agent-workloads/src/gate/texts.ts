@@ -157,7 +157,7 @@ export const gateMessages = {
     digestHelp: 'Your decision counts only for the evidence with this digest.',
     facts: 'Facts',
     screenshots: 'Screenshots',
-    none: 'The steps stored no pictures.',
+    none: 'The steps stored no files for approvers.',
     noScreenshots: 'There are no screenshots.',
     files: 'What the steps found',
     moreFiles_one: '{{count}} more file is under All artifacts.',
