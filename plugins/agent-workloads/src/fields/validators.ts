@@ -2,7 +2,7 @@ import { translationApiRef } from '@backstage/core-plugin-api/alpha';
 import type { CustomFieldValidator } from '@backstage/plugin-scaffolder-react';
 import {
   type AgentWorkloadsApi,
-  ownParameters,
+  parameterFields,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
 import { urlProblems } from '../launch/launchProblems';
@@ -68,12 +68,14 @@ export const validateParameters = validator<ParameterValues>(
   async (values = {}, { api, t, place }) => {
     const { items } = await api.listPipelines();
     const pipeline = pipelineAt(items, place);
-    return (pipeline ? ownParameters(pipeline) : []).map(parameter => {
-      const { name } = parameter;
-      const value = parameterValue(values, name);
-      const problem = sayProblem(t, parameterProblem(parameter, value));
-      return problem && t('fields.parameters.problem', { name, problem });
-    });
+    return (pipeline ? parameterFields(pipeline) : []).map(
+      ({ parameter, field }) => {
+        const { title: name = parameter.name } = field;
+        const value = parameterValue(values, parameter.name);
+        const problem = sayProblem(t, parameterProblem(parameter, value));
+        return problem && t('fields.parameters.problem', { name, problem });
+      },
+    );
   },
 );
 

@@ -82,7 +82,7 @@ describe('GateTab', () => {
   });
 
   it('says what is asked, from whom, and what the policy says', async () => {
-    await renderPages(GATE);
+    await renderPages(GATE, { artifacts });
     expect(
       await screen.findByText('May this run continue?'),
     ).toBeInTheDocument();

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readOrMakeCredentials } from './credentials';
+import { readOrMakeCredentials } from '../../src/credentials';
 
 it('keeps its keys, and names their file if that is damaged', () => {
   const folder = mkdtempSync(join(tmpdir(), 'credentials-'));
