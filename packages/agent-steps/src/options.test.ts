@@ -17,7 +17,7 @@ const s3 = {
   BUCKET: 'agent-artifacts',
   S3_ENDPOINT: 'http://127.0.0.1:9000',
   S3_ACCESS_KEY: 'key',
-  S3_SECRET_KEY: 'topsecret',
+  S3_SECRET_KEY: 'topsecret\n',
 };
 const scraper = {
   ...scope,
@@ -51,6 +51,7 @@ describe('readOptions', () => {
       ALLOWED_HOSTS: ' Shop.internal:80, 127.0.0.1:21006 ',
     });
     expect(options).toMatchObject({
+      S3_SECRET_KEY: 'topsecret',
       TARGET_URLS: ['https://example.org/'],
       MAX_PAGES: 60,
       ALLOWED_HOSTS: ['shop.internal:80', '127.0.0.1:21006'],

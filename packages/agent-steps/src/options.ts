@@ -118,7 +118,7 @@ const s3 = {
   S3_ENDPOINT: httpUrl(['http:', 'https:']),
   S3_REGION: z.string().min(1).default('us-east-1'),
   S3_ACCESS_KEY: keyOf('s3').min(1),
-  S3_SECRET_KEY: z.string().min(1),
+  S3_SECRET_KEY: z.string().trim().min(1),
   S3_SESSION_TOKEN: keyOf('s3').optional(),
   /** How long each operation waits for an unavailable object store. */
   S3_PATIENCE_SECONDS: wholeNumber(0, 300).default(60),

@@ -65,6 +65,16 @@ describe('OpenAiLlm', () => {
     }
   });
 
+  it('keeps the query of its URL', async () => {
+    let asked;
+    site = await openSite((_, response, incoming) => {
+      asked = incoming.url;
+      json(response, 200, answer('fine'));
+    });
+    await llm(`${site.origin}/vision?api-version=2024-10-21`).complete(request);
+    expect(asked).toBe('/vision/chat/completions?api-version=2024-10-21');
+  });
+
   it.each(['retry-after', 'llm_provider-retry-after'])(
     'comes back when %s says',
     async header => {
@@ -271,6 +281,7 @@ describe('OpenAiLlm', () => {
   });
 
   it.each([
+    ['an error', { error: { message: 'No budget' } }, /says: No budget/],
     ['nothing', {}, /is no completion/],
     ['no choices', { choices: [] }, /is no completion/],
     ['no text', answer(null), /an empty answer/],

@@ -8,6 +8,11 @@ export function serveMetrics(): void {
   if (!port) return;
   // The exporter reads no variables, and on its own host nobody outside the pod would reach it.
   const host = process.env.OTEL_EXPORTER_PROMETHEUS_HOST || '0.0.0.0';
-  const readers = [new PrometheusExporter({ host, port: Number(port) })];
+  const warn = (error: Error | void) =>
+    error &&
+    process.emitWarning(
+      `The portal serves no metrics: ${error.message}. Correct OTEL_EXPORTER_PROMETHEUS_PORT`,
+    );
+  const readers = [new PrometheusExporter({ host, port: Number(port) }, warn)];
   metrics.setGlobalMeterProvider(new MeterProvider({ readers }));
 }

@@ -80,7 +80,7 @@ export class OpenAiLlm implements Llm {
     });
     this.bucket.content = BURST;
     this.client = new OpenAI({
-      baseURL: withVersion(options.url),
+      ...addressOf(options.url),
       apiKey: options.apiKey,
       // We retry ourselves: the SDK reads only one of the two retry-after headers.
       maxRetries: 0,
@@ -183,7 +183,15 @@ const EMPTY: Readonly<Record<string, string>> = {
   content_filter: "the model's provider held its answer back",
 };
 
+/** Some gateways send their errors with HTTP 200. */
+const errorSchema = z.object({ error: z.object({ message: z.string() }) });
+
 function readCompletion(completion: unknown): ModelAnswer {
+  const { error } = errorSchema.safeParse(completion).data ?? {};
+  if (error)
+    return unusable(
+      `the model's endpoint says: ${error.message.slice(0, 300)}`,
+    );
   const parsed = completionSchema.safeParse(completion);
   const [choice] = parsed.data?.choices ?? [];
   if (!choice)
@@ -217,9 +225,14 @@ function garbageReason(error: unknown): string | undefined {
     : undefined;
 }
 
-function withVersion(url: string): string {
-  const trimmed = url.replace(/\/+$/, '');
-  return /\/v\d+$/.test(trimmed) ? trimmed : `${trimmed}/v1`;
+/** An address with a query names its version there, as those of Azure do. */
+function addressOf(url: string) {
+  const { origin, pathname, search, searchParams } = new URL(url);
+  const base = origin + pathname.replace(/\/+$/, '');
+  return {
+    baseURL: search || /\/v\d+$/.test(base) ? base : `${base}/v1`,
+    defaultQuery: Object.fromEntries(searchParams),
+  };
 }
 
 function isPassing(error: unknown): boolean {
