@@ -4,8 +4,8 @@ const ref = { namespace: 'team-a', name: 'agent-workloads-s3' };
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 describe('objectStoreCredentials', () => {
-  it('are those of the Secret', () => {
-    const data = { accesskey: base64('key'), secretkey: base64('s3cret') };
+  it('are those of the Secret, without the line end of a file', () => {
+    const data = { accesskey: base64('key'), secretkey: base64('s3cret\n') };
     expect(objectStoreCredentials({ data }, ref)).toEqual({
       accessKeyId: 'key',
       secretAccessKey: 's3cret',

@@ -16,7 +16,8 @@ export function objectStoreCredentials(
 ): ObjectStoreCredentials {
   const valueOf = (key: string) => {
     const value = Buffer.from(secret?.data?.[key] ?? '', 'base64').toString();
-    if (value) return value;
+    // Keys from files end with a line break, which Argo removes too.
+    if (value.trim()) return value.trim();
     const missing = secret ? `has no value for ${key}` : 'does not exist';
     throw new NotFoundError(
       `Secret ${name} in namespace ${namespace} ${missing}. The portal needs it to read artifacts`,

@@ -96,8 +96,8 @@ export function accessOf(
       : fallback.endpoint,
     region: s3?.region ?? fallback.region,
     bucket: s3?.bucket ?? fallback.bucket,
-    accessKey: secret(s3?.accessKeySecret) ?? fallback.accessKey,
-    secretKey: secret(s3?.secretKeySecret) ?? fallback.secretKey,
+    accessKey: secret(s3?.accessKeySecret)?.trim() ?? fallback.accessKey,
+    secretKey: secret(s3?.secretKeySecret)?.trim() ?? fallback.secretKey,
   };
 }
 
