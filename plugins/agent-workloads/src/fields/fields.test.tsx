@@ -25,7 +25,7 @@ const DATA = {
   ],
   pipelines: [
     aPipeline({
-      parameters: [{ name: 'Depth', type: 'integer', required: false }],
+      parameters: [{ name: 'depth', type: 'integer', required: false }],
     }),
     aPipeline({ name: 'broken', title: 'Broken', problems: ['No gate.'] }),
   ],
