@@ -338,7 +338,7 @@ describe('WorkloadPage', () => {
     const { api } = await renderPages(`${RUN}/competitor-analysis`, {
       pipelines: [
         aPipeline({
-          parameters: [{ name: 'Depth', type: 'integer', required: false }],
+          parameters: [{ name: 'depth', type: 'integer', required: false }],
         }),
       ],
       workloads: [
