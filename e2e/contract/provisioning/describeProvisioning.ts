@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import {
   createProvisioning,
@@ -282,9 +282,21 @@ export function describeProvisioning(
       const path = core(`configmaps/${name}`);
       if (await exists(path))
         await cluster.admin.request({ method: 'DELETE', path });
+      // Both must have looked before one of them creates. Who looks later only changes what is there.
+      const waiting: Array<() => void> = [];
+      const { objects } = cluster;
+      const create = objects.create.bind(objects);
+      const held = vi
+        .spyOn(objects, 'create')
+        .mockImplementation(async (...input) => {
+          await new Promise<void>(goOn => {
+            if (waiting.push(goOn) === 2) waiting.forEach(each => each());
+          });
+          return create(...input);
+        });
       const both = await Promise.all(
         ['north', 'south'].map(bucket => apply(aConfigMap(name, { bucket }))),
-      );
+      ).finally(() => held.mockRestore());
       expect(both.filter(({ complete }) => complete)).toHaveLength(1);
     });
 
