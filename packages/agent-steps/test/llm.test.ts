@@ -65,6 +65,24 @@ describe('OpenAiLlm', () => {
     }
   });
 
+  it.each([200, 400, 401])(
+    'does not repeat its key from an answer with %i',
+    async status => {
+      const apiKey = 'sk-old-111111111111';
+      site = await openSite((_, response) =>
+        json(response, status, {
+          error: { message: `Incorrect key: ${apiKey}` },
+        }),
+      );
+      const options = { url: site.origin, model: 'm', requestsPerMinute: 60 };
+      const said = await new OpenAiLlm({ ...options, apiKey, log })
+        .complete(request)
+        .then(JSON.stringify, (error: Error) => error.message);
+      expect(said).toContain('Incorrect key: [the key]');
+      expect(said).not.toContain(apiKey);
+    },
+  );
+
   it('keeps the query of its URL', async () => {
     let asked;
     site = await openSite((_, response, incoming) => {
@@ -298,7 +316,12 @@ describe('OpenAiLlm', () => {
   });
 
   it.each([
-    ['HTML', 'text/html', '<html>Sign in</html>', /is no completion/],
+    [
+      'HTML',
+      'text/html',
+      '<html>Sign in</html>',
+      /\/v1 answered with a web page.*Check litellm_url/,
+    ],
     ['HTML called JSON', 'application/json', '<html></html>', /broken JSON/],
     ['half a JSON', 'application/json', '{"choices":[{"mes', /broken JSON/],
     [

@@ -84,15 +84,27 @@ export class OpenAiLlm implements Llm {
       apiKey: options.apiKey,
       // We retry ourselves: the SDK reads only one of the two retry-after headers.
       maxRetries: 0,
-      fetch: boundedFetch(
-        this.proxy
-          ? new ProxyAgent({ uri: this.proxy.url, ...NO_LIMITS })
-          : new Agent(NO_LIMITS),
+      fetch: withoutKey(
+        options.apiKey,
+        boundedFetch(
+          this.proxy
+            ? new ProxyAgent({ uri: this.proxy.url, ...NO_LIMITS })
+            : new Agent(NO_LIMITS),
+        ),
       ),
     });
   }
 
   async complete(request: ModelRequest): Promise<ModelAnswer> {
+    const answer = await this.completePatiently(request);
+    if (answer.kind === 'unusable')
+      this.options.log.warn('the answer of the model is of no use', {
+        reason: answer.reason,
+      });
+    return answer;
+  }
+
+  private async completePatiently(request: ModelRequest): Promise<ModelAnswer> {
     const { firstDelayMs = 1000, log } = this.options;
     const work = async () => {
       await this.bucket.removeTokens(1);
@@ -169,8 +181,21 @@ export class OpenAiLlm implements Llm {
       }
       throw error;
     }
-    return readCompletion(completion);
+    return readCompletion(completion, this.client.baseURL);
   }
+}
+
+type Fetch = ReturnType<typeof boundedFetch>;
+
+/** Gateways repeat a key that they refuse. Their words go to logs, pages and reports. */
+function withoutKey(key: string, fetch: Fetch): Fetch {
+  // A shorter one is a placeholder, and could be a word of the answer.
+  if (key.length < 8) return fetch;
+  return async (input, init) => {
+    const answer = await fetch(input, init);
+    const text = (await answer.text()).replaceAll(key, '[the key]');
+    return new Response(text || null, answer);
+  };
 }
 
 function unusable(reason: string): ModelAnswer {
@@ -186,7 +211,7 @@ const EMPTY: Readonly<Record<string, string>> = {
 /** Some gateways send their errors with HTTP 200. */
 const errorSchema = z.object({ error: z.object({ message: z.string() }) });
 
-function readCompletion(completion: unknown): ModelAnswer {
+function readCompletion(completion: unknown, address: string): ModelAnswer {
   const { error } = errorSchema.safeParse(completion).data ?? {};
   if (error)
     return unusable(
@@ -194,10 +219,14 @@ function readCompletion(completion: unknown): ModelAnswer {
     );
   const parsed = completionSchema.safeParse(completion);
   const [choice] = parsed.data?.choices ?? [];
-  if (!choice)
+  if (!choice) {
+    const isPage = typeof completion === 'string' && /^\s*</.test(completion);
     return unusable(
-      "the model's endpoint answered with something that is no completion",
+      `${address} answered with ${
+        isPage ? 'a web page' : 'something'
+      } that is no completion. Check litellm_url of the environment`,
     );
+  }
   const { message, finish_reason: end } = choice;
   const text = (message.content ?? '').replace(THOUGHTS, '');
   if (message.refusal)
@@ -237,7 +266,8 @@ function addressOf(url: string) {
 
 function isPassing(error: unknown): boolean {
   if (error instanceof OpenAI.APIConnectionError) {
-    return true;
+    // Waiting makes no certificate trusted.
+    return !/certificate/i.test(describeError(error));
   }
   if (error instanceof OpenAI.APIError && typeof error.status === 'number') {
     return [408, 409, 429].includes(error.status) || error.status >= 500;

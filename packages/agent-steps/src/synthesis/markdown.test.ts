@@ -64,7 +64,7 @@ describe('readSummary', () => {
   it.each([
     ['', /empty/],
     ['   \n ', /empty/],
-    ['ok', /empty/],
+    ['ok', /too short/],
     ['{}{}{}{}{}{}{}{}{}{}{}{}{}', /not prose/],
     ['\u0000\u0001\u0002'.repeat(30), /empty/],
   ])('falls back for %j', (answer, reason) => {

@@ -1,7 +1,7 @@
 import type { ModelAnswer } from '../ports';
 
 const MAX_CHARACTERS = 6000;
-const MIN_CHARACTERS = 20;
+const MIN_CHARACTERS = 10;
 
 export type Summary =
   | { kind: 'model'; text: string; cut: boolean }
@@ -18,7 +18,10 @@ export function readSummary(answer: ModelAnswer): Summary {
     .replace(/[\u0000-\u0008\u000b-\u001f\u007f]/g, '')
     .trim();
   if (text.length < MIN_CHARACTERS) {
-    return { kind: 'none', reason: 'the model gave an empty answer' };
+    const reason = text
+      ? 'the answer of the model is too short for a summary'
+      : 'the model gave an empty answer';
+    return { kind: 'none', reason };
   }
   const letters = text.match(/\p{L}/gu)?.length ?? 0;
   if (letters / text.length < 0.4) {
