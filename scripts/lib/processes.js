@@ -79,10 +79,15 @@ async function endRecorded(file, graceMs = 10_000) {
 
 const STARTER = 'starter.json';
 
+function otherStarter(settings) {
+  const found = aliveRecord(join(settings.pidsDir, STARTER));
+  return found?.pid === process.pid ? undefined : found;
+}
+
 /** Throws if another `npm start` or `npm test` uses the data folder. */
 function assertNoOtherStarter(settings) {
-  const other = aliveRecord(join(settings.pidsDir, STARTER));
-  if (!other || other.pid === process.pid) return;
+  const other = otherStarter(settings);
+  if (!other) return;
   throw new Error(
     `The product is running already (process ${other.pid}, data in ${settings.dataDir}). Stop it with Ctrl-C there, or start another one with AGENT_WORKLOADS_DATA_DIR, AGENT_WORKLOADS_PORT_BASE and AGENT_WORKLOADS_PORTAL_PORT.`,
   );
@@ -90,7 +95,11 @@ function assertNoOtherStarter(settings) {
 
 const recordStarter = settings =>
   writeRecord(join(settings.pidsDir, STARTER), process.pid, false);
-const removeStarter = settings => removeRecord(join(settings.pidsDir, STARTER));
+
+/** A start that was refused leaves the record of the one that runs. */
+function removeStarter(settings) {
+  if (!otherStarter(settings)) removeRecord(join(settings.pidsDir, STARTER));
+}
 
 /** Stops all processes of an earlier run. Returns their names. */
 async function endLeftovers(settings) {
@@ -116,6 +125,7 @@ async function endLeftovers(settings) {
  * @param {{ pidsDir: string }} settings
  */
 function killRecorded(settings) {
+  if (otherStarter(settings)) return;
   if (!fs.existsSync(settings.pidsDir)) return;
   for (const name of fs.readdirSync(settings.pidsDir)) {
     const record = aliveRecord(join(settings.pidsDir, name));

@@ -10,6 +10,7 @@ const {
   assertNoOtherStarter,
   endLeftovers,
   killRecorded,
+  removeStarter,
   writeRecord,
 } = require('../lib/processes');
 
@@ -62,6 +63,18 @@ const changeRecord = change =>
       child.kill('SIGKILL');
       await once(child, 'exit');
       assertNoOtherStarter({ pidsDir });
+    });
+
+    test('a second start leaves the first one and its parts alone', async () => {
+      const [first, portal] = [await start(), await start()];
+      writeRecord(join(pidsDir, 'starter.json'), first.pid, false);
+      writeRecord(file, portal.pid, true);
+      killRecorded({ pidsDir });
+      removeStarter({ pidsDir });
+      assert.deepEqual(fs.readdirSync(pidsDir).sort(), [
+        'portal.json',
+        'starter.json',
+      ]);
     });
 
     test('ends what was recorded, and forgets it', async () => {
