@@ -1,6 +1,7 @@
 import { IncomingMessage } from 'node:http';
 import { parse as parseYaml } from 'yaml';
 import { ApiError } from '../../store';
+import { readProtobuf } from './readProtobuf';
 
 const MAX_BODY_BYTES = 3 * 1024 * 1024;
 const MAX_DEPTH = 200;
@@ -11,7 +12,7 @@ const tooLarge = () =>
     `Request entity too large: limit is ${MAX_BODY_BYTES}`,
   );
 
-async function readText(request: IncomingMessage): Promise<string> {
+async function readBytes(request: IncomingMessage): Promise<Buffer> {
   if (Number(request.headers['content-length'] ?? 0) > MAX_BODY_BYTES) {
     throw tooLarge();
   }
@@ -22,7 +23,7 @@ async function readText(request: IncomingMessage): Promise<string> {
     if (bytes > MAX_BODY_BYTES) throw tooLarge();
     chunks.push(chunk as Buffer);
   }
-  return Buffer.concat(chunks).toString('utf8');
+  return Buffer.concat(chunks);
 }
 
 /** Deep nesting would overflow the stack of every recursive step that follows. */
@@ -48,13 +49,16 @@ export const mediaType = (request: IncomingMessage): string =>
 /** The request's body as data, undefined when there is none. */
 export async function readBody(request: IncomingMessage): Promise<unknown> {
   const type = mediaType(request);
+  const bytes = await readBytes(request);
   if (type.includes('protobuf') || type.includes('cbor')) {
+    const object = readProtobuf(bytes);
+    if (object) return object;
     throw new ApiError(
       'UnsupportedMediaType',
       `the body of the request was in an unsupported format (${type}): the embedded cluster speaks JSON and YAML. kubectl sends those with: kubectl create … --dry-run=client -o yaml | kubectl apply -f -`,
     );
   }
-  const text = await readText(request);
+  const text = bytes.toString('utf8');
   if (text.trim() === '') return undefined;
   try {
     const value: unknown = type.includes('yaml')
