@@ -83,6 +83,23 @@ describe('OpenAiLlm', () => {
     },
   );
 
+  it('takes the whole address of the completions', async () => {
+    let asked;
+    site = await openSite((_, response, incoming) => {
+      asked = incoming.url;
+      json(response, 400, {
+        error: { message: 'unknown variant `image_url`.' },
+      });
+    });
+    const said = await llm(`${site.origin}/a/chat/completions`).complete(
+      request,
+    );
+    expect(asked).toBe('/a/chat/completions');
+    expect(said).toMatchObject({
+      reason: expect.stringMatching(/`\. The request .* must read images$/),
+    });
+  });
+
   it('keeps the query of its URL', async () => {
     let asked;
     site = await openSite((_, response, incoming) => {
@@ -237,7 +254,7 @@ describe('OpenAiLlm', () => {
       'is a refusal',
       200,
       answer(null, 'stop', { refusal: 'I can not compare shops.' }),
-      { reason: 'the model refused: I can not compare shops.' },
+      { reason: 'the model refused: I can not compare shops' },
     ],
     [
       'says that the request is too long',

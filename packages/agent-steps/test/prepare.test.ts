@@ -211,6 +211,8 @@ describe('a new bucket', () => {
     [301, 'PermanentRedirect', /another region than us-east-1/],
     [403, 'AccessDenied', /then have it made/],
     [404, 'InvalidAccessKeyId', /Secret agent-workloads-s3/],
+    [400, 'AuthorizationHeaderMalformed', /another region than us-east-1/],
+    [413, 'EntityTooLarge', /raise its limit for uploads/],
     [500, 'InternalError', /Check that the object store runs/],
   ])('explains HTTP %i %s', async (status, code, advice) => {
     const store = await openStubbornStore(status, code);

@@ -176,9 +176,14 @@ export class OpenAiLlm implements Llm {
           `the model did not answer within ${timeoutMs / 1000} seconds`,
         );
       const reason = garbageReason(error);
-      if (reason) {
-        return unusable(reason);
-      }
+      const isAboutImages =
+        request.images.length > 0 && /image|vision|modal/i.test(reason ?? '');
+      if (reason)
+        return unusable(
+          isAboutImages
+            ? `${reason}. The request has screenshots: the model ${this.model} must read images`
+            : reason,
+        );
       throw error;
     }
     return readCompletion(completion, this.client.baseURL);
@@ -198,6 +203,11 @@ function withoutKey(key: string, fetch: Fetch): Fetch {
   };
 }
 
+/** For the middle of a sentence. */
+function quoted(words: string): string {
+  return words.slice(0, 300).replace(/\.$/, '');
+}
+
 function unusable(reason: string): ModelAnswer {
   return { kind: 'unusable', reason };
 }
@@ -214,9 +224,7 @@ const errorSchema = z.object({ error: z.object({ message: z.string() }) });
 function readCompletion(completion: unknown, address: string): ModelAnswer {
   const { error } = errorSchema.safeParse(completion).data ?? {};
   if (error)
-    return unusable(
-      `the model's endpoint says: ${error.message.slice(0, 300)}`,
-    );
+    return unusable(`the model's endpoint says: ${quoted(error.message)}`);
   const parsed = completionSchema.safeParse(completion);
   const [choice] = parsed.data?.choices ?? [];
   if (!choice) {
@@ -230,7 +238,7 @@ function readCompletion(completion: unknown, address: string): ModelAnswer {
   const { message, finish_reason: end } = choice;
   const text = (message.content ?? '').replace(THOUGHTS, '');
   if (message.refusal)
-    return unusable(`the model refused: ${message.refusal.slice(0, 300)}`);
+    return unusable(`the model refused: ${quoted(message.refusal)}`);
   if (text.trim() === '')
     return unusable(EMPTY[end ?? ''] ?? 'the model gave an empty answer');
   return end === 'length' || end === 'content_filter'
@@ -244,7 +252,7 @@ function garbageReason(error: unknown): string | undefined {
     error instanceof OpenAI.APIError &&
     REFUSED_REQUEST.includes(error.status ?? 0)
   )
-    return `the model did not take the request: ${error.message.slice(0, 300)}`;
+    return `the model did not take the request: ${quoted(error.message)}`;
   if (error instanceof SyntaxError) {
     return "the model's endpoint answered with broken JSON";
   }
@@ -257,9 +265,13 @@ function garbageReason(error: unknown): string | undefined {
 /** An address with a query names its version there, as those of Azure do. */
 function addressOf(url: string) {
   const { origin, pathname, search, searchParams } = new URL(url);
-  const base = origin + pathname.replace(/\/+$/, '');
+  const path = pathname.replace(/\/+$/, '');
+  // People paste the whole address that their provider shows.
+  const start = path.replace(/\/chat\/completions$/, '');
+  const base = origin + start;
   return {
-    baseURL: search || /\/v\d+$/.test(base) ? base : `${base}/v1`,
+    baseURL:
+      search || start !== path || /\/v\d+$/.test(base) ? base : `${base}/v1`,
     defaultQuery: Object.fromEntries(searchParams),
   };
 }

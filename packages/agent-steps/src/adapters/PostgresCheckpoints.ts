@@ -57,7 +57,7 @@ export async function retrySetup(
     throw new StepError(
       `${what} could not be prepared in PostgreSQL${effort}: ${describeError(
         cause,
-      )}. Check postgres_dsn of the environment and the Secret agent-workloads-postgres.`,
+      )}. ${adviceOn(cause)}`,
       { cause },
     );
   }
@@ -72,4 +72,13 @@ export async function openCheckpoints(
     saver.setup(),
   );
   return saver;
+}
+
+function adviceOn(cause: unknown): string {
+  // From PostgreSQL 15 on, only the owner of a database may create tables there.
+  if ((cause as { code?: string }).code === '42501')
+    return 'Let the user of the Secret agent-workloads-postgres create tables: make it the owner of the database, or GRANT CREATE on the database and its schema.';
+  return /no encryption|SSL off/.test(describeError(cause))
+    ? 'The server takes only TLS: add ?sslmode=require to postgres_dsn of the environment.'
+    : 'Check postgres_dsn of the environment and the Secret agent-workloads-postgres.';
 }

@@ -104,7 +104,7 @@ export class S3ObjectStore implements ObjectStore {
     return this.attempt(
       abortSignal => this.makeBucketOnce(abortSignal),
       (outcome, cause) =>
-        `The bucket ${bucket} could not be made at ${endpoint}${outcome}. ${adviceOn(
+        `The bucket ${bucket} could not be made at ${endpoint}${outcome}. ${adviceOnBucket(
           cause,
           region,
         )}`,
@@ -144,11 +144,14 @@ export class S3ObjectStore implements ObjectStore {
     key: string,
     work: (abortSignal: AbortSignal) => Promise<T>,
   ): Promise<T> {
-    const { bucket, endpoint } = this.options;
+    const { bucket, endpoint, region } = this.options;
     return this.attempt(
       work,
-      outcome =>
-        `The object ${key} could not be ${verb} in bucket ${bucket} at ${endpoint}${outcome}. Check that the object store runs and that the Secret agent-workloads-s3 fits it, then run again: what is stored is kept.`,
+      (outcome, cause) =>
+        `The object ${key} could not be ${verb} in bucket ${bucket} at ${endpoint}${outcome}. ${adviceOn(
+          cause,
+          region,
+        )} Then run again: what is stored is kept.`,
       { key },
     );
   }
@@ -193,29 +196,59 @@ export class S3ObjectStore implements ObjectStore {
     } catch (error) {
       if (!(error instanceof GaveUp)) throw error;
       const { cause, effort } = error;
-      const status = s3StatusOf(cause);
-      const reason = `${status ? `HTTP ${status}, ` : ''}${describeError(
-        cause,
-      )}`;
-      throw new StepError(explain(`${effort}: ${reason}`, cause), { cause });
+      const outcome = `${effort}: ${reasonOf(cause)}`;
+      throw new StepError(explain(outcome, cause), { cause });
     }
   }
 }
 
-function adviceOn(cause: unknown, region: string): string {
+function statusFor(cause: unknown): number | undefined {
   // Some stores answer with 404 if they do not know the account.
   const isUnknown = (cause as Error).name === 'InvalidAccessKeyId';
-  switch (isUnknown ? 403 : s3StatusOf(cause)) {
+  return isUnknown ? 403 : s3StatusOf(cause);
+}
+
+function adviceOn(cause: unknown, region: string): string {
+  const isOtherRegion =
+    (cause as Error).name === 'AuthorizationHeaderMalformed';
+  switch (isOtherRegion ? 301 : statusFor(cause)) {
     case 301:
       return `It lies in another region than ${region}: correct s3_region of the environment.`;
+    case 401:
+    case 403:
+      return 'Check that the Secret agent-workloads-s3 fits the store and has not expired, and that its user may read and write in this bucket.';
+    case 404:
+      return 'Check that the bucket exists, and that s3_endpoint of the environment leads to its store.';
+    case 413:
+      return 'The store, or a proxy before it, refuses a file of this size: raise its limit for uploads.';
+    case 507:
+      return 'The store is full: make room there.';
+    default:
+      return 'Check that the object store runs and that s3_endpoint of the environment leads to it.';
+  }
+}
+
+function adviceOnBucket(cause: unknown, region: string): string {
+  switch (statusFor(cause)) {
     case 401:
     case 403:
       return "Either the Secret agent-workloads-s3 does not fit the store, or the bucket is somebody else's, or its user may not make buckets: then have it made.";
     case 409:
       return 'Somebody else has a bucket of this name: choose another one for the environment.';
     default:
-      return 'Check that the object store runs and that s3_endpoint of the environment leads to it.';
+      return adviceOn(cause, region);
   }
+}
+
+/** The client's words for an answer without a body, or with a web page, say nothing. */
+function reasonOf(cause: unknown): string {
+  const status = s3StatusOf(cause);
+  const words = describeError(cause).replace(/\.$/, '');
+  if (!status) return words;
+  if (words === 'UnknownError') return `HTTP ${status}`;
+  return words.includes('Deserialization error')
+    ? `HTTP ${status}, with an answer that is not from an S3 store`
+    : `HTTP ${status}, ${words}`;
 }
 
 /** Limits the size and the time. The client ignores the signal after it has received the headers. */
