@@ -5,7 +5,7 @@ const NODE = '^plugins/agent-workloads-node/';
 const PAGES = '^plugins/agent-workloads/src';
 // The folders of the pages. Each may import those after it.
 const PAGE_FOLDERS =
-  'workloads approvals home entity search setup fields run launch schedules gate policies files list form shared'.split(
+  'workloads approvals home entity search setup tasks fields run launch schedules gate policies files list form shared'.split(
     ' ',
   );
 // tests reach further: they put parts together that the product keeps apart

@@ -34,6 +34,9 @@ backend:
       agent-workloads:
         window: 1 minute
         incomingRequestLimit: 1200
+  # AI tools get the actions of these plugins, and agents can propose them.
+  actions:
+    pluginSources: [agent-workloads, catalog, scaffolder]
   database:
     client: pg
     connection:
@@ -107,6 +110,18 @@ scaffolder:
   taskRecovery:
     enabled: true
 
+mcpActions:
+  servers:
+    # For AI tools: docs/how-to/connect-an-ai-tool.md.
+    gated:
+      name: Backstage with a gate
+      instructions: To run a software template or another action that changes something, ask with request-approval. People decide, and the portal runs what they approved.
+      filter:
+        include:
+          - attributes: { readOnly: true }
+          - id: agent-workloads:request-approval
+          - id: agent-workloads:launch-workload
+
 agentWorkloads:
   clusters:
     - name: embedded
@@ -153,7 +168,7 @@ agentWorkloads:
     allowSelfApproval: false
     # Nobody else approves, whomever a pipeline names:
     # approvers: [group:default/approvers]
-  # Where templates with the action agent-workload:approval ask people.
+  # Where programs and templates ask people.
   approvals:
     cluster: embedded
     namespace: agent-workloads-demo

@@ -8,6 +8,7 @@ export {
   aWorkflow,
   aWorkload,
   FakeClock,
+  IDLE_PORTAL,
   InMemoryClusterStore,
   InMemoryGateCases,
   TEST_SEALER,

@@ -10,6 +10,7 @@ import {
   aWorkload,
   createApi,
   FakeClock,
+  IDLE_PORTAL,
   InMemoryClusterStore,
   InMemoryHistory,
   TEST_SEALER,
@@ -67,6 +68,7 @@ export async function startList(count: number, decision: PolicyDecision) {
   const rules = createPermissionIntegrationRouter();
   const { store, change } = storeWithWaiting(count);
   const api = createApi({
+    ...IDLE_PORTAL,
     clusters: [{ store }],
     history: new InMemoryHistory(),
     sealer: TEST_SEALER,

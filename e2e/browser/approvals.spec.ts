@@ -27,6 +27,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
   await openTemplate(rita, 'approval-question');
   await rita.getByRole('textbox', { name: /^Name/ }).fill(name);
   await createFrom(rita, /This task waits for 1 approval of Platform/);
+  await expect(rita.getByText(/Error/)).toHaveCount(0);
   const task = new URL(rita.url()).pathname;
   const gate = rita.getByRole('link', { name: 'Open the gate' });
 
@@ -37,6 +38,9 @@ test('a template waits for a decision, and goes on with the answer of the approv
   await choose(petra, /Where should it run/, 'us-east');
   await petra.getByRole('button', { name: /^Approve/ }).click();
   await expect(petra.getByText('You approved.')).toBeVisible();
+  await expect(
+    petra.getByText('Approved. One click is left: Retry'),
+  ).toBeVisible();
 
   await rita.getByRole('button', { name: 'Retry', exact: true }).click();
   await expect(

@@ -97,6 +97,34 @@ export interface Config {
       /** Overrides the templates' ttlStrategy.secondsAfterCompletion. */
       ttlSecondsAfterCompletion?: number;
     };
+    /** Requests of programs and templates, and the actions that the portal runs. */
+    approvals?: {
+      /** Where people are asked, unless a request names another place. Name of the cluster in `agentWorkloads.clusters`. */
+      cluster?: string;
+      /** An environment. */
+      namespace?: string;
+      /** Its pipeline for approvals. Default: `approvals`. */
+      pipeline?: string;
+      /** Subjects of services that may ask without a person, e.g. `nightly-job` or `plugin:catalog`. Their requester is unknown. */
+      services?: string[];
+      /** The only servers to which the portal sends answers. */
+      webhooks?: Array<{
+        /** Scheme, host and port, e.g. `https://bot.example.com`. */
+        origin: string;
+        /**
+         * Signs the calls: `whsec_` and at least 24 bytes in Base64.
+         * @visibility secret
+         */
+        secret: string;
+      }>;
+      /** What the portal runs with its own account if the policy approves it alone. Backstage allows this account everything. */
+      withoutPeople?: {
+        /** Ids of actions, e.g. `scaffolder:execute-template`. */
+        actions?: string[];
+        /** The templates that `scaffolder:execute-template` may run, e.g. `template:default/database`. */
+        templates?: string[];
+      };
+    };
     /** What no workload may undercut. A pipeline can make it stricter in its annotation agent-workloads.io/approval-floor, never looser. */
     approvalFloor?: {
       mode?: 'Policy' | 'PolicyThenManual' | 'Manual';

@@ -253,14 +253,20 @@ async function startParts({ settings, onDeath, signal }, start) {
  *
  * @param {{ tools: object, settings: object, example?: boolean, onDeath: (failure: Error) => void, signal: AbortSignal }} options
  */
-const startProduct = ({ tools, settings, example = true, ...options }) =>
+const startProduct = ({
+  tools,
+  settings,
+  example = true,
+  configs = [],
+  ...options
+}) =>
   startParts({ settings, ...options }, async (supervisor, signal) => {
     const cluster = await startCluster(supervisor, tools, settings, signal);
     await runPortal(supervisor, {
       tools,
       settings,
       env: embeddedEnv(tools.env, settings, cluster),
-      configs: [inRoot('app-config.yaml')],
+      configs: [inRoot('app-config.yaml'), ...configs],
       signal,
     });
     const workload = example

@@ -93,6 +93,7 @@ async function browser(context) {
     tools: context.tools,
     settings,
     example: false,
+    configs: [inRoot('e2e/browser/app-config.yaml')],
     signal: context.signal,
     onDeath: failure => console.error(failure.message),
   });

@@ -1,5 +1,6 @@
 import { createApp } from '@backstage/frontend-defaults';
 import catalogPlugin from '@backstage/plugin-catalog/alpha';
+import { scaffolderModuleWaitingTasks } from '@agent-workloads/backstage-plugin-agent-workloads/alpha';
 import { apiModule } from './api';
 import { docsModule } from './docs';
 import { homeModule } from './home';
@@ -18,6 +19,7 @@ export const app = createApp({
     homeModule,
     navModule,
     notificationsModule,
+    scaffolderModuleWaitingTasks,
     settingsModule,
     signInModule,
     themeModule,

@@ -14,12 +14,14 @@ import type { SignalsService } from '@backstage/plugin-signals-node';
 import type { Router } from 'express';
 import type { Knex } from 'knex';
 import { registerActions } from './actions/registerActions';
+import { registerApprovalActions } from './actions/registerApprovalActions';
 import { AuthorizedApprovals } from './approvals';
 import type { Members } from './approvals/Members';
 import { PastGates } from './approvals/PastGates';
 import { AuthorizedArtifacts, type ArtifactStores } from './artifacts';
 import { AuthorizedAttestations } from './attestation/AuthorizedAttestations';
 import type { Signer } from './attestation/Signer';
+import type { ApprovalsConfig } from './config/approvalsConfig';
 import type { Clock } from './controller/Clock';
 import type { TermsSettings } from './domain/gate/terms';
 import { AuthorizedEvents } from './events/AuthorizedEvents';
@@ -37,7 +39,15 @@ import { rememberReads } from './permissions/rememberReads';
 import type { WorkloadRef } from './permissions/resource';
 import type { PolicyHealth } from './policy';
 import { AuthorizedPolicies } from './policy/AuthorizedPolicies';
+import { ActionRunner } from './portalActions/ActionRunner';
+import { Continuations } from './portalActions/Continuations';
+import { isOpenGate } from './portalActions/isOpenGate';
+import type { Portal } from './portalActions/Portal';
+import { SignIns } from './portalActions/SignIns';
 import { AuthorizedEnvironments, AuthorizedProvisioning } from './provisioning';
+import { ApprovalAnswers } from './requests/ApprovalAnswers';
+import { ApprovalRequests } from './requests/ApprovalRequests';
+import { Webhooks } from './requests/Webhooks';
 import { createRouter } from './rest/createRouter';
 import { AuthorizedSchedules } from './schedules/AuthorizedSchedules';
 import { ScheduleControl } from './schedules/ScheduleControl';
@@ -67,6 +77,10 @@ export interface ApiOptions {
   secrets: readonly string[];
   /** The plugin's database. */
   db: Knex;
+  portal: Portal;
+  approvalsConfig: ApprovalsConfig;
+  /** The address of the pages. */
+  portalUrl: string;
   policyHealth: Pick<PolicyHealth, 'read'>;
   policies: Pick<
     ConstructorParameters<typeof AuthorizedPolicies>[0],
@@ -92,11 +106,13 @@ export interface ApiOptions {
   validation?: Router;
 }
 
-/** The parts of the backend that serve people: the routes, and the notifications about changes. */
+/** The parts of the backend that serve people: the routes, the notifications about changes, and what follows decisions. */
 export interface Api {
   router: Router;
   signals: WorkloadSignals;
   inventory: InventoryEvents;
+  webhooks: Webhooks;
+  actionRunner: ActionRunner;
 }
 
 /** Puts the services behind the routes together. The type of each says what it needs of the rest. */
@@ -123,6 +139,7 @@ export function createApi(options: ApiOptions): Api {
     callers: new Callers({ ...options, ...remembered, permissions }),
     attempts: new Attempts(options),
     audience: new Audience(clock),
+    signIns: new SignIns(clock),
     storeOf({ cluster, namespace }: WorkloadRef) {
       const store = clusters.get(cluster);
       return store && artifactStores.of(store, namespace);
@@ -145,6 +162,8 @@ export function createApi(options: ApiOptions): Api {
     ...basis,
     workloads,
     artifacts,
+    requests: new ApprovalRequests(basis),
+    answers: new ApprovalAnswers({ ...basis, workloads, artifacts }),
     accounts: places.clusters,
     launcher: new Launcher({ ...basis, accounts: places.clusters }),
     provisioning: new AuthorizedProvisioning({
@@ -154,6 +173,7 @@ export function createApi(options: ApiOptions): Api {
     environments: new AuthorizedEnvironments(places),
   };
   registerActions(services);
+  registerApprovalActions(services);
   const router = createRouter({
     ...services,
     control: new WorkloadControl(basis),
@@ -165,6 +185,7 @@ export function createApi(options: ApiOptions): Api {
       signer: options.signer,
     }),
     approvals: new AuthorizedApprovals(services),
+    continuations: new Continuations(basis),
     reminders: new Reminders({ ...basis, log: new NoticeLog(options.db) }),
     pastGates: new PastGates(basis),
     policies: new AuthorizedPolicies({ ...basis, ...options.policies }),
@@ -176,5 +197,11 @@ export function createApi(options: ApiOptions): Api {
     router,
     signals: new WorkloadSignals(basis),
     inventory: new InventoryEvents(basis),
+    webhooks: new Webhooks(services),
+    actionRunner: new ActionRunner({
+      ...basis,
+      withoutPeople: options.approvalsConfig.withoutPeople,
+      isOpen: place => isOpenGate(live, place),
+    }),
   };
 }

@@ -2,7 +2,6 @@ import {
   coreServices,
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
-import { actionsRegistryServiceRef } from '@backstage/backend-plugin-api/alpha';
 import { PLUGIN_ID } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { policyEnginesExtensionPoint } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ServiceUnavailableError } from '@backstage/errors';
@@ -10,6 +9,7 @@ import type { Config } from '@backstage/config';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { notificationService } from '@backstage/plugin-notifications-node';
+import { scaffolderServiceRef } from '@backstage/plugin-scaffolder-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { Members } from './approvals/Members';
 import { ArtifactStores, S3ArtifactStore } from './artifacts';
@@ -33,7 +33,14 @@ import { GateCases } from './policy/GateCases';
 import { LeftOverPolicies } from './policy/LeftOverPolicies';
 import { PolicyChanges } from './policy/PolicyChanges';
 import { RegoEngine } from './policy/RegoEngine';
+import {
+  ACTION_SERVICES,
+  BackstageActions,
+} from './portalActions/BackstageActions';
+import { Templates } from './portalActions/Templates';
+import { WorkTable } from './portalActions/WorkTable';
 import { createOperator } from './reconciler';
+import { RequestTable } from './requests/RequestTable';
 import { AbsentApprovers } from './workloads/AbsentApprovers';
 
 const NOT_CONFIGURED = `Agent Workloads is not configured. Add the section "${ROOT}" to app-config.yaml; the README of the backend plugin shows an example.`;
@@ -52,7 +59,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
     reg.registerExtensionPoint(policyEnginesExtensionPoint, policyEngines);
     reg.registerInit({
       deps: {
-        actionsRegistry: actionsRegistryServiceRef,
+        ...ACTION_SERVICES,
         auditor: coreServices.auditor,
         auth: coreServices.auth,
         catalog: catalogServiceRef,
@@ -66,6 +73,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         notifications: notificationService,
         permissions: coreServices.permissions,
         permissionsRegistry: coreServices.permissionsRegistry,
+        scaffolder: scaffolderServiceRef,
         signals: signalsServiceRef,
         userInfo: coreServices.userInfo,
       },
@@ -137,6 +145,15 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           history,
           sealer,
           artifactStores,
+          portal: {
+            requests: new RequestTable(db),
+            work: new WorkTable(db, clock),
+            registry: new BackstageActions({
+              ...services,
+              pluginSources: config.pluginSources,
+              templates: new Templates(services),
+            }),
+          },
           members,
           absentApprovers: new AbsentApprovers({ members, logger }),
           settings: config.settings,
@@ -169,6 +186,8 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           signer,
           secrets: [integrityKey, ...secretsIn(config)],
           unknownKeys: unknown,
+          approvalsConfig: config.approvals,
+          portalUrl: config.portalUrl,
           db,
           policyHealth,
           policies: {
@@ -188,6 +207,8 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         lifecycle.addStartupHook(() => {
           api.signals.start();
           api.inventory.start();
+          api.webhooks.start();
+          api.actionRunner.start();
           operator.start();
           metrics.watch({
             clusters,
@@ -201,7 +222,9 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         lifecycle.addShutdownHook(async () => {
           api.signals.stop();
           api.inventory.stop();
-          await operator.stop();
+          await Promise.all(
+            [operator, api.webhooks, api.actionRunner].map(part => part.stop()),
+          );
           await Promise.all(
             [...clusters, policy, trialRego].map(part => part.stop()),
           );

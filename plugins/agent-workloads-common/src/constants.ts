@@ -38,6 +38,8 @@ export const ANNOTATIONS = {
   gateSeconds: `${GROUP}/gate-seconds`,
   /** On a WorkflowTemplate: `programs` if people don't start it themselves, so the launch page leaves it out. */
   launchedBy: `${GROUP}/launched-by`,
+  /** On a WorkflowTemplate: `"true"` if the portal or the program that asks does what is approved, so no step must wait for the gate. */
+  endsAtGate: `${GROUP}/ends-at-gate`,
   /** On a WorkflowTemplate: comma-separated names of more parameters that people may set. */
   userParameters: `${GROUP}/user-parameters`,
   /** On a WorkflowTemplate, JSON: types of parameters, e.g. `{"max_pages":"integer"}`. See `PipelineParameter.type`. */

@@ -12,6 +12,7 @@ export * from './failedTries';
 export * from './keys';
 export * from './launch';
 export * from './manifest';
+export * from './requestParameters';
 export * from './resources';
 export * from './api';
 export * from './client';

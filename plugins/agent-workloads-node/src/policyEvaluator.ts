@@ -11,7 +11,14 @@ export interface PolicyAction {
   amount?: { value: number; currency: string };
   /** From 0 to 1. */
   confidence?: number;
+  /** With `use`, the registry of Backstage says it. Otherwise the agent does. */
   destructive?: boolean;
+  /** The action of Backstage that the portal runs. The next three fields come with it, and not from the agent. */
+  use?: string;
+  readOnly?: boolean;
+  idempotent?: boolean;
+  /** Entity ref of the template that it runs, in lower case. */
+  template?: string;
   group?: string;
 }
 

@@ -35,6 +35,9 @@ const PAGES = {
   '/approvals': page(() =>
     import('./approvals/ApprovalsPage').then(m => m.ApprovalsPage),
   ),
+  '/retry/:task': page(() =>
+    import('./tasks/RetryPage').then(m => m.RetryPage),
+  ),
   '/setup': page(() => import('./setup/SetupPage').then(m => m.SetupPage)),
   '/schedules': page(() =>
     import('./schedules/SchedulesPage').then(m => m.SchedulesPage),

@@ -58,3 +58,4 @@ export default createFrontendPlugin({
 });
 
 export { agentWorkloadsTranslationRef } from './translation';
+export { scaffolderModuleWaitingTasks } from './tasks/module';

@@ -14,3 +14,4 @@ export {
 export * from './legacyEntity';
 export * from './legacyFields';
 export * from './legacyHome';
+export { ScaffolderClientWithApprovals } from './tasks/ScaffolderClientWithApprovals';

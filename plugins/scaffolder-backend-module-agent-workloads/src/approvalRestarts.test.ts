@@ -70,19 +70,6 @@ async function act(what: string, name: string, effect = () => {}) {
   await reach(`${what}-end`);
 }
 
-const gate = () => {
-  const state = world.approved ? 'Approved' : 'Waiting';
-  return {
-    state,
-    outcome: { state, by: ['user:default/petra'] },
-    policy: { verdict: 'review' },
-    terms: {},
-    given: [],
-    missing: ['1 approval'],
-    nodeId: 'gate',
-  };
-};
-
 /** Its workloads have the names of their tasks. */
 const portal = createBackendPlugin({
   pluginId: 'agent-workloads',
@@ -92,25 +79,23 @@ const portal = createBackendPlugin({
       async init({ http }) {
         http.use(async (req, res) => {
           if (req.method === 'POST') {
-            const { parameters } = JSON.parse((await req.toArray()).join(''));
-            const { name } = JSON.parse(parameters.request_01).parameters;
+            const { origin } = JSON.parse((await req.toArray()).join(''));
+            const { name } = origin.parameters;
             const key = req.get('Idempotency-Key') ?? '';
             await act('ask', name, () => world.requests.set(key, name));
-            res.json({ cluster: 'a', namespace: 'b', name, uid: name });
+            res.json({
+              workload: { cluster: 'a', namespace: 'b', name, uid: name },
+            });
             return;
           }
-          const [, , , , name = '', ...rest] = req.path.split('/');
-          await act(rest.length > 0 ? 'read' : 'look', name);
-          res.json(
-            rest.length > 0
-              ? {
-                  ...{ gate: gate(), confidence: 1, questions: [] },
-                  actions: ACTIONS.map(proposed => ({
-                    ...{ proposed, runs: proposed },
-                  })),
-                }
-              : { uid: name, gateHistory: [gate()] },
-          );
+          const [, , , , name = ''] = req.path.split('/');
+          await act(world.approved ? 'read' : 'look', name);
+          res.json({
+            state: world.approved ? 'Approved' : 'Waiting',
+            ...{ message: '1 approval', by: ['user:default/petra'] },
+            ...{ actions: ACTIONS, answers: {} },
+            proposal: { confidence: 1, actions: ACTIONS },
+          });
         });
       },
     }),

@@ -20,28 +20,19 @@ const read = (name: string) => {
 const question = read('question');
 const [approval] = question.spec.steps;
 
-/** The portal's answers. Only `gate` changes. */
-const gate: Record<string, unknown> = {
-  state: 'Waiting',
-  policy: { verdict: 'review' },
-  terms: {},
-  given: [],
-  missing: ['1 approval'],
-  nodeId: 'gate',
+const [action] = approval.input.actions;
+/** The portal's answer. Only `state` changes. */
+const answer = {
+  ...{ state: 'Waiting', message: '1 approval', by: ['user:default/petra'] },
+  proposal: {
+    confidence: 1,
+    actions: [{ ...action, parameters: { gigabytes: 100 } }],
+    questions: approval.input.questions,
+  },
+  actions: [{ ...action, parameters: { gigabytes: 40 } }],
+  answers: { region: 'us-east' },
+  workload: { cluster: 'a', namespace: 'b', name: 'c', uid: 'uid-1' },
 };
-const ASKED = {
-  confidence: 1,
-  actions: [{ ...approval.input.actions[0], parameters: { gigabytes: 100 } }],
-  questions: approval.input.questions,
-};
-const { actions: proposals, ...others } = ASKED;
-const RUNS = { ...proposals[0], parameters: { gigabytes: 40 } };
-const DOSSIER = {
-  ...others,
-  gate,
-  actions: proposals.map(proposed => ({ proposed, runs: RUNS })),
-};
-const REQUEST = { cluster: 'a', namespace: 'b', name: 'c', uid: 'uid-1' };
 const PREVIEW = { name: 'c', terms: {}, problems: [], warnings: [] };
 
 const portal = createBackendPlugin({
@@ -50,10 +41,8 @@ const portal = createBackendPlugin({
     reg.registerInit({
       deps: { http: coreServices.httpRouter },
       async init({ http }) {
-        http.use(({ path, query }, res) => {
-          const found = { ...REQUEST, gateHistory: [gate] };
-          const seen = path.includes('/gates/') ? DOSSIER : found;
-          res.json(query.dryRun ? PREVIEW : seen);
+        http.use(({ query }, res) => {
+          res.json(query.dryRun ? PREVIEW : answer);
         });
       },
     }),
@@ -103,12 +92,7 @@ it('continues the same task after the approval, with what is approved', async ()
   const { error } = await endOf(id);
   expect(error.message).toContain('This task waits for 1 approval');
 
-  gate.state = 'Approved';
-  gate.outcome = {
-    state: 'Approved',
-    by: ['user:default/petra'],
-    selection: { answers: { region: 'us-east' } },
-  };
+  answer.state = 'Approved';
   await scaffolder.call(`/tasks/${id}/retry`, {});
   const { output } = await endOf(id);
   expect(output.text[0].content.replace(/\s+/g, ' ')).toContain(

@@ -18,7 +18,7 @@ import {
   createShowManifestsAction,
   createWaitAction,
 } from './actions';
-import { keepsFiles, readPlace } from './approval';
+import { keepsFiles } from './approval';
 import { readSharedServices } from './environment/sharedServices';
 
 /**
@@ -48,7 +48,12 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
             ...portal,
             catalog,
             scaffolder,
-            place: readPlace(config),
+            place: Object.fromEntries(
+              ['cluster', 'namespace', 'pipeline'].map(key => [
+                key,
+                config.getOptionalString(`agentWorkloads.approvals.${key}`),
+              ]),
+            ),
             keepsFiles: keepsFiles(config),
           }),
           createDeleteEnvironmentAction(portal),

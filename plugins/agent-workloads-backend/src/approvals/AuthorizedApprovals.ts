@@ -19,6 +19,9 @@ import type { Clock } from '../controller/Clock';
 import { deniedOnce } from '../domain/gate/actionVerdicts';
 import { notBefore } from '../domain/gate/observedGates';
 import { selectionProblem } from '../domain/gate/selection';
+import { editProblem } from '../domain/portalActions/inputProblem';
+import type { SignIns } from '../portalActions/SignIns';
+import { keyOfGate } from '../portalActions/WorkTable';
 import { MAX_ROUNDS, nextRound } from '../domain/workload/sentBack';
 import type { WorkloadRef } from '../permissions/resource';
 import type { Attempts } from '../workloads/Attempts';
@@ -57,6 +60,7 @@ interface Options {
   members: Pick<Members, 'groupsOf'>;
   attempts: Pick<Attempts, 'ofLive'>;
   artifacts: Pick<AuthorizedArtifacts, 'filesOf'>;
+  signIns: Pick<SignIns, 'keep'>;
 }
 
 interface CallOptions {
@@ -105,7 +109,7 @@ export class AuthorizedApprovals {
     }: DecisionRequest & { idempotencyKey: string },
     options: CallOptions,
   ): Promise<GateDecision> {
-    const { live, callers, clock } = this.#options;
+    const { live, callers, clock, signIns } = this.#options;
     const caller = await callers.resolve(options.credentials, PERMISSIONS, {
       fresh: true,
     });
@@ -127,10 +131,13 @@ export class AuthorizedApprovals {
       const permitted = caller.decidable.includes(workload.resource);
       const viewer = { ...person, permitted };
       const place = { workload, gate, viewer, now: clock.now() };
-      await this.#check(place, request, { ...options, caller });
+      const lends = await this.#check(place, request, { ...options, caller });
       const decision = seal(place, id, request);
       try {
         await workload.store.appendDecision(workload.stored, gate, decision);
+        const { credentials } = options;
+        if (lends)
+          signIns.keep(keyOfGate(gate), { user: decision.by, credentials });
         return decision;
       } catch (error) {
         if (!ConflictError.is(error) || tries === MAX_TRIES) {
@@ -140,12 +147,12 @@ export class AuthorizedApprovals {
     }
   }
 
-  /** Throws unless everything about the decision is right. */
+  /** Throws unless everything about the decision is right. True if the portal may need the person's rights afterwards. */
   async #check(
     place: Place,
     request: DecisionRequest,
     options: CallOptions & { caller: CallerWith<'artifacts'> },
-  ): Promise<void> {
+  ): Promise<boolean> {
     const { workload, gate } = place;
     checkRoom(workload.stored, request);
     if (request.assignee) {
@@ -160,9 +167,10 @@ export class AuthorizedApprovals {
     }
     checkEvidence(gate, request);
     checkSelection(gate, request);
-    if (request.decision === 'approve') {
-      await this.#checkProposal(place, request, options);
-    }
+    return (
+      request.decision === 'approve' &&
+      this.#checkProposal(place, request, options)
+    );
   }
 
   /** People can only name somebody who can decide. */
@@ -185,30 +193,29 @@ export class AuthorizedApprovals {
     }
   }
 
-  /** The acting step gets only what fits the proposal, and every answer that the agent needs. */
+  /** The acting step gets only what fits the proposal, and every answer that the agent needs. True if the portal runs actions. */
   async #checkProposal(
     { workload, gate }: Place,
     { selection = {} }: DecisionRequest,
     options: CallOptions & { caller: CallerWith<'artifacts'> },
-  ): Promise<void> {
-    if (!gate.proposalDigest) return;
+  ): Promise<boolean> {
+    if (!gate.proposalDigest) return false;
     const { attempts, artifacts } = this.#options;
     assertArtifacts(options.caller.artifacts, workload.resource);
     const attempt = await attempts.ofLive(workload, gate.attempt);
     const files = attempt && artifacts.filesOf(attempt, options.signal);
-    const proposal = await files?.proposalOf(gate);
+    const { proposal, uses } = (await files?.dossierOf(gate)) ?? {};
     if (!proposal)
       throw new NotFoundError(
         `The proposal of attempt ${gate.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
       );
-    const problem = selectionProblem(
-      proposal,
-      gate.policy?.actionVerdicts,
-      selection,
-    );
+    const problem =
+      selectionProblem(proposal, gate.policy?.actionVerdicts, selection) ??
+      (uses && editProblem(proposal, uses, selection));
     if (problem) {
       throw new InputError(problem);
     }
+    return uses !== undefined;
   }
 }
 

@@ -84,6 +84,14 @@ function refuseEveryone(gate: WorkloadGate, now: Date): Refusal | undefined {
       };
 }
 
+/** Whoever could have approved may let approved actions run with their rights. Undefined if this person may. */
+export function whyNotContinue(
+  gate: WorkloadGate,
+  viewer: Viewer | undefined,
+): string | undefined {
+  return refusePerson({ ...gate, decisions: [] }, viewer)?.reason;
+}
+
 function refusePerson(
   gate: WorkloadGate,
   viewer: Viewer | undefined,

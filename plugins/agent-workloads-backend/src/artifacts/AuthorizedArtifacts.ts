@@ -18,6 +18,7 @@ import type {
   WorkloadPermissions,
 } from '../permissions/WorkloadPermissions';
 import type { Clock } from '../controller/Clock';
+import type { Portal } from '../portalActions/Portal';
 import { mapLimited } from '../runFiles/mapLimited';
 import { RunFiles } from '../runFiles/RunFiles';
 import { storedRunOf } from '../runFiles/storedRun';
@@ -67,6 +68,7 @@ interface Options {
   permissions: Pick<WorkloadPermissions, 'ask'>;
   /** The object store of an environment. Undefined if none is configured. */
   storeOf(ref: WorkloadRef): ArtifactStore | undefined;
+  portal: Pick<Portal, 'requests' | 'work'>;
   clock: Clock;
 }
 
@@ -103,7 +105,7 @@ export class AuthorizedArtifacts {
     if (!seen.files) {
       return [];
     }
-    const store = this.#store(ref);
+    const store = this.#store(seen, options.signal);
     const nodeIds = seen.files.artifacts.map(({ nodeId }) => nodeId);
     const perStep = await mapLimited([...new Set(nodeIds)], MAX_READS, nodeId =>
       this.#listStep(store, seen, nodeId),
@@ -117,7 +119,7 @@ export class AuthorizedArtifacts {
     options: ReadOptions & { range?: string },
   ): Promise<OpenFile> {
     const seen = await this.see(ref, options.credentials);
-    const store = this.#store(ref);
+    const store = this.#store(seen, options.signal);
     const found = await this.#listStep(store, seen, ref.nodeId);
     const file = found.find(
       entry => entry.artifact === ref.artifact && entry.file === ref.file,
@@ -173,9 +175,10 @@ export class AuthorizedArtifacts {
       workflowUid,
       artifacts: files?.artifacts ?? [],
       bucket: files?.bucket,
+      request: files?.request,
     });
     const options = {
-      ...{ signal, timeoutMs: TIMEOUT_MS },
+      ...{ signal, timeoutMs: TIMEOUT_MS, portal: this.#options.portal },
       ...(recent && {
         // Others may wait for the same answer when this caller gives up.
         signal: AbortSignal.timeout(TIMEOUT_MS),
@@ -233,8 +236,8 @@ export class AuthorizedArtifacts {
     return body.pipe(verified);
   }
 
-  #store(ref: WorkloadRef): ArtifactStore {
-    const store = this.#options.storeOf(ref);
+  #store(seen: SeenAttempt, signal: AbortSignal): ArtifactStore {
+    const { store } = this.filesOf(seen, signal);
     if (!store) {
       throw new ServiceUnavailableError(
         'The portal has no object store. Set agentWorkloads.artifacts.s3 in the config of the portal',

@@ -8,7 +8,6 @@ import type {
   SigningKey,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type {
   AttemptRef,
   AuthorizedArtifacts,
@@ -19,7 +18,6 @@ import { nodesBefore } from '../domain/gate/evidence';
 import { toSeconds } from '../domain/time';
 import { POLICY } from '../domain/gate/judgeGate';
 import type { RecordedResolution } from '../domain/gate/resolution';
-import type { WorkloadRef } from '../permissions/resource';
 import type { RunFiles } from '../runFiles/RunFiles';
 import type { SeenAttempt } from '../workloads/Attempts';
 import { gateStatement, type Subject } from './gateStatement';
@@ -31,7 +29,6 @@ interface Options {
   /** Undefined if the config has no key. */
   signer: Signer | undefined;
   artifacts: Pick<AuthorizedArtifacts, 'see' | 'filesOf'>;
-  storeOf(ref: WorkloadRef): ArtifactStore | undefined;
   clock: Clock;
 }
 
@@ -77,8 +74,10 @@ export class AuthorizedAttestations {
           at: toSeconds(clock.now()),
           runFinishedAt: seen.view.finishedAt,
           results: results
-            .filter(({ nodeId }) =>
-              nodesBefore({ nodes }, nodeId).has(gate.nodeId),
+            .filter(
+              ({ nodeId }) =>
+                nodeId === gate.nodeId ||
+                nodesBefore({ nodes }, nodeId).has(gate.nodeId),
             )
             .map(({ result, ...step }) => ({ ...step, ...result })),
         },
@@ -92,7 +91,7 @@ export class AuthorizedAttestations {
     gate: WorkloadGate,
     signal: AbortSignal,
   ): Promise<ProvenEvidence & { files: Subject[] }> {
-    const store = this.#options.storeOf(seen.resource);
+    const { store } = stored;
     const source = { files: stored, attempt: seen, gate };
     const proven = await proveEvidence(source);
     if (!proven.evidence) return { ...proven, files: [] };

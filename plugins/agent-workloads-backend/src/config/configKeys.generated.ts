@@ -44,6 +44,20 @@ export const CONFIG_KEYS = {
     "gateSeconds": {},
     "ttlSecondsAfterCompletion": {}
   },
+  "approvals": {
+    "cluster": {},
+    "namespace": {},
+    "pipeline": {},
+    "services": {},
+    "webhooks": {
+      "origin": {},
+      "secret": {}
+    },
+    "withoutPeople": {
+      "actions": {},
+      "templates": {}
+    }
+  },
   "approvalFloor": {
     "mode": {},
     "approvers": {},
@@ -99,10 +113,5 @@ export const CONFIG_KEYS = {
     "leaderElection": {},
     "leaseNamespace": {},
     "longestHoldSeconds": {}
-  },
-  "approvals": {
-    "cluster": {},
-    "namespace": {},
-    "pipeline": {}
   }
 };

@@ -4,6 +4,9 @@ import { z } from 'zod';
 /** The plugin's section in app-config. */
 export const ROOT = 'agentWorkloads';
 
+/** Backstage's own key for the plugins whose actions it lists. */
+export const PLUGIN_SOURCES = 'backend.actions.pluginSources';
+
 export const text = z
   .string({
     error: ({ input }) =>

@@ -10,6 +10,7 @@ import {
 } from '../domain/pipeline/gateSeconds';
 import type { DomainSettings } from '../domain/workload/settings';
 import { MIN_KEY_LENGTH } from '../integrity/HmacSealer';
+import { approvalsSchema } from './approvalsConfig';
 import { clusterSchema } from './clusterConfig';
 import {
   file,
@@ -17,6 +18,7 @@ import {
   httpUrl,
   isHttpUrl,
   numberFrom,
+  PLUGIN_SOURCES,
   ROOT,
   text,
 } from './configValues';
@@ -130,6 +132,7 @@ const sectionSchema = z
         z.object({ retiredKeys: z.array(text).default([]) }),
       )
       .optional(),
+    approvals: approvalsSchema.prefault({}),
     policy: policySchema.prefault({}),
     provisioning: provisioningSchema.prefault({}),
     artifacts: z
@@ -216,6 +219,7 @@ export function readConfig(root: Config) {
     longestHoldSeconds: reconciler.longestHoldSeconds,
     ttlSecondsAfterCompletion: defaults.ttlSecondsAfterCompletion,
     timeZone,
+    withoutPeople: section.approvals.withoutPeople,
   };
   return {
     ...section,
@@ -234,6 +238,8 @@ export function readConfig(root: Config) {
        */
       identity: `${hostname()}-${randomUUID()}`,
     },
+    /** The plugins whose actions Backstage lists. */
+    pluginSources: root.getOptionalStringArray(PLUGIN_SOURCES) ?? [],
     /** The address of this portal. */
     portalUrl: root.getOptionalString('app.baseUrl') ?? 'no known address',
     /** How long a gate waits for people, if somebody launches in the portal and names no other time. */

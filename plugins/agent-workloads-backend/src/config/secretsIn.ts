@@ -12,6 +12,7 @@ export function secretsIn(config: AgentWorkloadsConfig): string[] {
       provisioner?.kind === 'token' && provisioner.token,
     ]),
     policy.opa?.token,
+    ...config.approvals.webhooks.map(({ secret }) => secret),
     artifacts.s3?.credentials?.secretAccessKey,
     // Environments get these, e.g. the key of a model.
     ...Object.values(provisioning.secrets).flatMap(Object.values<string>),

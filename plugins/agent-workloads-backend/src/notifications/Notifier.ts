@@ -15,10 +15,13 @@ import { sealsOf } from '../domain/seals/WorkloadSeals';
 import type { AttemptKey, AttemptRecord, History } from '../history/History';
 import type { Sealer } from '../integrity/Sealer';
 import type { ClusterStore } from '../kube/ClusterStore';
+import type { Portal } from '../portalActions/Portal';
+import { continueNotice } from './continueNotice';
+import type { GateWork } from '../domain/portalActions/work';
 import { keyOf, refOf } from '../reconciler/keys';
 import { RunFiles } from '../runFiles/RunFiles';
-import { storedRunOf } from '../runFiles/storedRun';
-import { decidersAt, mayDecide } from './deciders';
+import { archivedRunOf } from '../runFiles/storedRun';
+import { continuersAt, decidersAt, mayDecide } from './deciders';
 import type { NoticeLog, SentNotice } from './NoticeLog';
 import {
   askNotice,
@@ -44,6 +47,7 @@ export interface NotifierOptions {
   timeZone: string;
   artifactTimeoutMs: number;
   artifactStores: Pick<ArtifactStores, 'of'>;
+  portal?: Pick<Portal, 'requests' | 'work'>;
 }
 
 /** The pages of the whole portal wait for its notifications, so few are sent at a time. */
@@ -156,9 +160,13 @@ export class Notifier {
         await this.#remember(run, { ...last, content: 'over', people: [] });
     }
     await this.#askPeople(run, sent, signal);
-    const { history, timeZone } = this.#options;
+    const { history, timeZone, portal } = this.#options;
+    const approved = gates.find(({ state }) => state === 'Approved');
+    const work =
+      (approved && (await portal?.work.ofRun(approved.workflowUid))) ?? [];
+    if (!run.ended) await this.#askToContinue(run, gates, work, sent, signal);
     const result = resultNotice(
-      run,
+      { ...run, hasWork: work.some(({ items }) => items.length > 0) },
       gates,
       timeZone,
       await seriesOf(run, history),
@@ -234,16 +242,35 @@ export class Notifier {
     }
   }
 
+  async #askToContinue(
+    run: AttemptRecord,
+    gates: readonly WorkloadGate[],
+    work: readonly GateWork[],
+    sent: readonly SentNotice[],
+    signal: AbortSignal,
+  ): Promise<void> {
+    for (const gate of gates) {
+      const { items = [] } = work.find(one => one.nodeId === gate.nodeId) ?? {};
+      const notice = continueNotice(run, gate, items);
+      const last = sent.find(({ scope }) => scope === notice?.scope);
+      if (!notice || last?.content === notice.content) continue;
+      const people = await continuersAt(gate, this.#options.members);
+      const all = [...people, ...(run.requester ? [run.requester] : [])];
+      if (all.length > 0) await this.#send(run, notice, all, [], signal);
+    }
+  }
+
   /** The text is also useful without its proposal. */
   async #dossierOf(
     run: AttemptRecord,
     gate: WorkloadGate,
     signal: AbortSignal,
   ): Promise<Dossier> {
-    const { artifactStores, artifactTimeoutMs: timeoutMs } = this.#options;
+    const { artifactStores, portal } = this.#options;
+    const { artifactTimeoutMs: timeoutMs } = this.#options;
     const store = artifactStores.of(this.#store, run.namespace);
-    const stored = storedRunOf({ ...run, workflowUid: gate.workflowUid });
-    const files = new RunFiles(store, stored, { timeoutMs, signal });
+    const stored = archivedRunOf(run, gate.workflowUid);
+    const files = new RunFiles(store, stored, { timeoutMs, signal, portal });
     return files.dossierOf(gate).catch(() => dossierOf(gate, undefined));
   }
 

@@ -12,12 +12,28 @@ export async function decidersAt(
   members: Pick<Members, 'usersBehind'>,
   now: Date,
 ): Promise<string[]> {
-  const approvers = approversNow(gate);
-  const behind = await members.usersBehind(approvers);
-  const people = approvers.flatMap(ref => [...(behind.get(ref) ?? [])]);
-  return [...new Set(people)]
+  return (await peopleAt(gate, members))
     .filter(person => mayDecide(gate, person, now))
     .slice(0, MAX_PEOPLE);
+}
+
+/** Everybody who could let approved actions go on, with room for the requester. */
+export async function continuersAt(
+  gate: WorkloadGate,
+  members: Pick<Members, 'usersBehind'>,
+): Promise<string[]> {
+  return (await peopleAt(gate, members))
+    .filter(person => person !== gate.terms.requester)
+    .slice(0, MAX_PEOPLE - 1);
+}
+
+async function peopleAt(
+  gate: WorkloadGate,
+  members: Pick<Members, 'usersBehind'>,
+): Promise<string[]> {
+  const approvers = approversNow(gate);
+  const behind = await members.usersBehind(approvers);
+  return [...new Set(approvers.flatMap(ref => [...(behind.get(ref) ?? [])]))];
 }
 
 /** Of somebody who is one of the approvers. */

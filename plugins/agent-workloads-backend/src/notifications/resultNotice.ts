@@ -1,6 +1,8 @@
 import {
   gateEndText,
+  taskPath,
   timeText,
+  waitingTaskOf,
   type ShownState,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -41,6 +43,9 @@ export interface Series {
   before?: AttemptRecord;
 }
 
+/** `hasWork` is true if the portal ran actions after a gate. */
+type EndingRun = AttemptRecord & { hasWork?: boolean };
+
 function shownOf({ status, phase }: AttemptRecord): ShownState {
   const { state, standing = state } = standingOf({ ...status, phase });
   return standing;
@@ -59,7 +64,7 @@ const isOfPeople = ({ resolution }: WorkloadGate) =>
 
 /** The news for the requester: how a gate ended, and then how the run did. Undefined if they need none. */
 export function resultNotice(
-  run: AttemptRecord,
+  run: EndingRun,
   gates: readonly WorkloadGate[],
   timeZone: string,
   series?: Series,
@@ -81,7 +86,7 @@ export function resultNotice(
   const saysEnd =
     gate &&
     (gate.state !== 'Approved' ||
-      (endsWith(run, gate) && shownOf(run) === 'Completed'));
+      (!run.hasWork && endsWith(run, gate) && shownOf(run) === 'Completed'));
   if (run.ended && !saysEnd)
     return isNews(run, gate, series)
       ? {
@@ -96,22 +101,29 @@ export function resultNotice(
   if (by.length === 1 && by[0] === run.requester) return undefined;
   if (series?.before && hasFailed(series.before) && !isOfPeople(gate))
     return undefined;
+  // The next steps of a template need the rights of its requester, so the portal never selects Retry.
+  const task =
+    gate.state === 'Approved' &&
+    waitingTaskOf(run.spec.orchestration.parameters);
   return {
     scope,
     content: digestOf([gate.nodeId, gate.state]).slice(-16),
     payload: nameOf => ({
-      link: linkTo(run, gate),
+      link: task ? taskPath(task) : linkTo(run, gate),
       topic: TOPICS.gateResult,
       severity: gate.state === 'Approved' ? 'normal' : 'high',
       title: titled(endWord(gate), run, gate),
-      description: endText(gate, timeZone, nameOf),
+      description: sentences([
+        task && 'Approved. One click is left: Retry',
+        endText(gate, timeZone, nameOf),
+      ]),
     }),
   };
 }
 
 /** Whether the requester hears of the end of a run. `approved` is the last gate at which people approved it. */
 function isNews(
-  run: AttemptRecord,
+  run: EndingRun,
   approved: WorkloadGate | undefined,
   series: Series | undefined,
 ): boolean {
@@ -131,7 +143,9 @@ function isNews(
   if (wentAgainstApproval(run)) return true;
   if (series) return isTurn(run, series);
   const isLong = Date.parse(finishedAt) - Date.parse(startedAt) > LONG_MS;
-  return shown !== 'Completed' || isLong || approved !== undefined;
+  return (
+    shown !== 'Completed' || isLong || approved !== undefined || !!run.hasWork
+  );
 }
 
 /** It replaces the notification about the approval, so it says that again. */

@@ -10,6 +10,7 @@ import type { Metrics } from '../metrics/Metrics';
 import type { Notifier } from '../notifications/Notifier';
 import type { Cluster } from '../openCluster';
 import type { GateCases } from '../policy/GateCases';
+import type { Portal } from '../portalActions/Portal';
 import type { AbsentApprovers } from '../workloads/AbsentApprovers';
 
 /** Options and dependencies of the reconcilers of all clusters. */
@@ -18,6 +19,7 @@ export interface OperatorOptions {
   /** Default: true. If false, this replica takes the lease from any holder. */
   leaderElection?: boolean;
   artifactStores: Pick<ArtifactStores, 'of'>;
+  portal?: Portal;
   /** Tells people about the gates of a cluster while this replica leads. */
   notifierFor?(store: ClusterStore): Pick<Notifier, 'start' | 'stop'>;
   history: History;

@@ -27,6 +27,7 @@ import {
 import { firstShipped } from '../domain/gate/shippedPolicy';
 import { readSelection, selectedActions } from '../domain/gate/selection';
 import { unclearAmounts } from '../domain/gate/unclearAmounts';
+import { runsWithoutPeople } from '../domain/portalActions/work';
 import { fit } from '../domain/text';
 import type { PipelineKey } from '../policy/findPolicy';
 import type { GateInPass } from './gateEvidence';
@@ -92,6 +93,9 @@ export async function askPolicy(
       isUpdated:
         said.platform.shipped !== undefined &&
         shipped !== said.platform.shipped,
+      needsPerson: input.actions.some(
+        action => !runsWithoutPeople(action, observed.settings.withoutPeople),
+      ),
     });
     const verdict = leftToPeople(said.verdict, input, reasons);
     const platform = leftToPeople(said.platform, input, reasons);

@@ -15,13 +15,14 @@ export async function checkResults(
   observed: Observed,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const { run, stage, gates, environment } = observed;
+  const { run, stage, gates } = observed;
   const proposed = gates.filter(({ record }) => record?.proposalDigest);
-  const hasReports = run?.artifacts.some(({ artifact }) => artifact === RESULT);
-  if (stage !== 'over' || !run || !hasReports || proposed.length === 0)
-    return [];
-  if (!ports.artifacts || environment?.bucket === undefined) return [];
+  if (stage !== 'over' || !run || proposed.length === 0) return [];
   const files = filesOf(ports, { observed, run, signal });
+  const hasReports =
+    run.artifacts.some(({ artifact }) => artifact === RESULT) ||
+    (await files.work()).some(({ items }) => items.length > 0);
+  if (!hasReports || !files.store || files.run.bucket === undefined) return [];
   try {
     const approved = new Set<string>();
     for (const { record, resolution } of proposed) {
@@ -32,7 +33,10 @@ export async function checkResults(
           `Somebody changed the proposal of the gate ${record.name} in the object store, so the portal can't compare it with the results. Check what the steps did`,
         ];
       if (resolution?.state === 'Approved')
-        runsIn(dossier).forEach(({ id }) => approved.add(id));
+        runsIn(dossier)
+          // The program that asked does the others, and reports nothing.
+          .filter(({ use }) => use !== undefined || !run.request)
+          .forEach(({ id }) => approved.add(id));
     }
     return resultProblems(approved, await files.results());
   } catch (error) {

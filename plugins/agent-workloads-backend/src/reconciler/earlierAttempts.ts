@@ -5,17 +5,18 @@ import {
   MAX_AGO,
   type DoneAction,
 } from '../domain/gate/doneBefore';
+import { dossierOf } from '../domain/gate/dossier';
 import { readSelection } from '../domain/gate/selection';
 import type { Observed } from '../domain/workload/observed';
 import type { StepReport } from '../domain/workload/resultProblems';
 import type { AttemptRecord } from '../history/History';
 import { RunFiles } from '../runFiles/RunFiles';
-import { storedRunOf } from '../runFiles/storedRun';
+import { archivedRunOf } from '../runFiles/storedRun';
 import type { ReconcilerPorts } from './ports';
 
 type Ports = Pick<
   ReconcilerPorts,
-  'artifacts' | 'artifactTimeoutMs' | 'history'
+  'artifacts' | 'artifactTimeoutMs' | 'history' | 'portal'
 >;
 type Current = Pick<Observed, 'attempt' | 'seals'>;
 
@@ -61,7 +62,8 @@ export async function readDoneActions(
     const ok = new Set(reported.filter(each => each.ok).map(({ id }) => id));
     const isPartial =
       hasDied(record) || reports.some(({ result }) => result.problem);
-    if (ok.size === 0 && !isPartial) continue;
+    const perhapsDone = reports.flatMap(report => report.perhapsDone ?? []);
+    if (ok.size + perhapsDone.length === 0 && !isPartial) continue;
     const { contents, approved, isLost } = await actionsOf(record, files);
     // What nobody can read may be the same as any action now.
     const add = (action: Omit<DoneAction, 'attempt'>) => {
@@ -70,7 +72,7 @@ export async function readDoneActions(
     };
     for (const id of ok)
       add({ id, contents: contents.get(id) ?? new Set(), isUnclear: false });
-    for (const id of isPartial ? approved : [])
+    for (const id of isPartial ? approved : perhapsDone)
       if (!known.has(id))
         add({ id, contents: contents.get(id) ?? new Set(), isUnclear: true });
     if (isLost) add({ contents: new Set(), isUnclear: true });
@@ -83,11 +85,11 @@ function hasDied({ nodes, status }: AttemptRecord): boolean {
 }
 
 async function earlierFiles(
-  { history, artifacts: store, artifactTimeoutMs: timeoutMs }: Ports,
+  { history, portal, artifacts: store, artifactTimeoutMs: timeoutMs }: Ports,
   { attempt, seals }: Current,
   signal: AbortSignal,
 ): Promise<Array<[AttemptRecord, RunFiles]>> {
-  if (attempt === 1 || !store) return [];
+  if (attempt === 1) return [];
   const records = await history.attemptsOf(seals.place);
   return records
     .filter(
@@ -95,14 +97,17 @@ async function earlierFiles(
         record.attempt < attempt &&
         record.attempt >= attempt - MAX_AGO &&
         (hasDied(record) ||
+          // The portal may have run actions there.
+          record.status.gates?.some(({ state }) => state === 'Approved') ||
           record.artifacts.some(({ artifact }) => artifact === RESULT)),
     )
     .flatMap(record => {
-      const { attempt: number, bucket, workflow } = record;
-      if (bucket === undefined || !workflow) return [];
-      const run = storedRunOf({ ...record, workflowUid: workflow.uid });
-      const files = new RunFiles(store, run, { timeoutMs, signal });
-      return number < attempt ? [[record, files]] : [];
+      if (!record.workflow) return [];
+      const run = archivedRunOf(record, record.workflow.uid);
+      const files = new RunFiles(store, run, { timeoutMs, signal, portal });
+      return files.store && files.run.bucket !== undefined
+        ? [[record, files]]
+        : [];
     });
 }
 
@@ -121,7 +126,8 @@ async function actionsOf(
   const approved = new Set<string>();
   let isLost = false;
   for (const gate of gates) {
-    const dossier = await files.dossierOf(gate);
+    // As the agent wrote it, because the next proposal is compared with it.
+    const dossier = dossierOf(gate, await files.proposalOf(gate));
     const isApproved = gate.state === 'Approved';
     isLost ||= isApproved && !!gate.proposalDigest && !dossier.proposal;
     const { edited = {} } = readSelection(gate.resolution ?? {});

@@ -53,6 +53,10 @@ export async function execute(
           resolver.resolveGate(action.gate, action.resolution, { signal }),
         ),
       );
+    case 'beginWork':
+      await assertCurrent(ports, observed);
+      await ports.portal?.work.begin(action.gate, action);
+      return undefined;
     case 'stopWorkflow':
       if (await stopWorkflow(store, action.workflow, action.strategy))
         ports.logger.info('stopped workflow', {

@@ -293,7 +293,10 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
     artifacts: { filesOf: unused },
     members: { groupsOf: async () => [RISK] },
   };
-  const approvals = new AuthorizedApprovals(parts);
+  const approvals = new AuthorizedApprovals({
+    ...parts,
+    signIns: { keep() {} },
+  });
   const control = new WorkloadControl({
     ...parts,
     absentApprovers: { check: async () => [] },

@@ -5,6 +5,9 @@ import {
   type EvidenceCheck,
   type EvidenceReading,
 } from '../domain/gate/evidence';
+import type { Proposal } from '../domain/contract/proposal';
+import { hasUses } from '../domain/portalActions/uses';
+import { readUses } from '../portalActions/readUses';
 import { digestOf } from '../domain/digest';
 import { doneBeforeOf, MAX_AGO } from '../domain/gate/doneBefore';
 import type { ObservedGate } from '../domain/gate/observedGates';
@@ -26,11 +29,11 @@ export interface GateInPass {
 
 /** The files of the run that a pass looks at. */
 export function filesOf(
-  { artifacts, artifactTimeoutMs: timeoutMs }: ReconcilerPorts,
+  { artifacts, portal, artifactTimeoutMs: timeoutMs }: ReconcilerPorts,
   { observed, run, signal }: Omit<GateInPass, 'gate'>,
 ): RunFiles {
   const stored = { ...run, bucket: observed.environment?.bucket };
-  return new RunFiles(artifacts, stored, { timeoutMs, signal });
+  return new RunFiles(artifacts, stored, { timeoutMs, signal, portal });
 }
 
 /** Reads the evidence for a gate that is about to open. */
@@ -45,6 +48,8 @@ export async function openingEvidence(
     const { proposal } = evidence;
     const digest = evidenceDigest(evidence);
     if (!proposal || 'problem' in proposal) return { digest };
+    if (hasUses(proposal.proposal))
+      await describeUses(ports, seen, proposal.proposal);
     const { attempt } = observed;
     const known = { digest, proposalDigest: digestOf(proposal.proposal) };
     if (attempt === 1 || attempt - 1 > MAX_AGO) return known;
@@ -65,6 +70,40 @@ export async function openingEvidence(
   }
 }
 
+/** Records what Backstage says about the actions that the portal would run, before anybody sees them. */
+async function describeUses(
+  { portal }: ReconcilerPorts,
+  { observed, run, gate }: GateInPass,
+  proposal: Proposal,
+): Promise<void> {
+  if (!portal) throw new Error('this portal runs no actions');
+  const { namespace, name, uid: workloadUid } = observed.workload.metadata;
+  const { cluster } = observed;
+  const { nodeId } = gate;
+  await portal.work.open(
+    { cluster, namespace, name, workloadUid, workflowUid: run.uid, nodeId },
+    await readUses(proposal, portal.registry),
+  );
+}
+
+/** Adds what the portal knows besides the evidence. */
+async function withPortalFacts(
+  files: RunFiles,
+  nodeId: string,
+  seen: Pick<Extract<EvidenceCheck, { kind: 'same' }>, 'evidence' | 'files'>,
+): Promise<EvidenceCheck> {
+  const { proposal } = seen.evidence;
+  if (proposal && 'problem' in proposal)
+    return { kind: 'invalid', problem: proposal.problem };
+  const asked = await files.asked();
+  const same = { kind: 'same', ...seen, ...(asked && { asked }) } as const;
+  if (!hasUses(proposal?.proposal)) return same;
+  const { reading } = await files.workAt(nodeId);
+  return 'problem' in reading
+    ? { kind: 'invalid', problem: reading.problem }
+    : { ...same, uses: reading.uses };
+}
+
 /** Compares the evidence with that at the gate's opening. */
 export async function compareEvidence(
   ports: ReconcilerPorts,
@@ -77,13 +116,9 @@ export async function compareEvidence(
     return { kind: 'changed', what: 'the steps that the run executes' };
   try {
     if (!record) return { kind: 'changed', what: 'its evidence' };
-    const { seen, hasProposal } = await filesOf(ports, place).seenAt(record);
-    if (seen) {
-      const { proposal } = seen.evidence;
-      return proposal && 'problem' in proposal
-        ? { kind: 'invalid', problem: proposal.problem }
-        : { kind: 'same', ...seen };
-    }
+    const files = filesOf(ports, place);
+    const { seen, hasProposal } = await files.seenAt(record);
+    if (seen) return await withPortalFacts(files, nodeId, seen);
     // An older version of the portal could not read some files that are readable now. Nobody changed them.
     if (hasProposal && record.proposalDigest === undefined)
       return {
@@ -91,7 +126,7 @@ export async function compareEvidence(
         problem:
           'The portal could not read proposal.json when the gate opened. Run the workload again',
       };
-    return ports.artifacts && o.environment?.bucket === undefined
+    return ports.artifacts && files.run.bucket === undefined
       ? { kind: 'unreadable', problem: 'the environment names no bucket' }
       : { kind: 'changed', what: 'its evidence' };
   } catch (error) {

@@ -1,9 +1,14 @@
 import { assessGate } from '../domain/gate/assessGate';
-import { isWaiting, type ObservedGate } from '../domain/gate/observedGates';
+import {
+  isAtWork,
+  isWaiting,
+  type ObservedGate,
+} from '../domain/gate/observedGates';
+import { currentItem } from '../domain/portalActions/work';
 import type { Observed } from '../domain/workload/observed';
 import type { Run } from '../domain/run/readWorkflow';
 import { askPolicy } from './askPolicy';
-import { compareEvidence, openingEvidence } from './gateEvidence';
+import { compareEvidence, filesOf, openingEvidence } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
 
 /** Reads what is outside the cluster: the evidence of gates, and the verdicts on waiting gates. Then judges each gate. */
@@ -31,12 +36,17 @@ async function gatherAt(
   if (gate.node && !gate.record)
     return { ...gate, opening: await openingEvidence(ports, seen) };
   if (!mayResolve(o, run, gate)) return gate;
+  const work = isAtWork(gate)
+    ? (await filesOf(ports, seen).workAt(gate.nodeId)).items
+    : undefined;
+  // The portal has its own copy of what is approved, so the evidence only matters again for the steps.
+  if (currentItem(work ?? [])) return { ...gate, work };
   const check = await compareEvidence(ports, seen);
   // Ask also if people have decided: what the policy denies never runs.
   const verdict = gate.resolution
     ? undefined
     : await askPolicy(ports, { ...seen, check });
-  return { ...gate, check, verdict };
+  return { ...gate, check, verdict, work };
 }
 
 /** Re-read the evidence before resolving a gate, for people and for the policy. */

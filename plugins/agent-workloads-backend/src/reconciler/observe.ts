@@ -10,6 +10,7 @@ import { pipelineApproval } from '../domain/gate/floor';
 import { readGates } from '../domain/gate/observedGates';
 import { effectiveTerms } from '../domain/gate/terms';
 import { preflight } from '../domain/pipeline/preflight';
+import { requestKeyOf } from '../domain/request/requestKey';
 import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
 import { currentAttempt } from '../domain/run/attempts';
 import { readWorkflow, type Run } from '../domain/run/readWorkflow';
@@ -170,8 +171,10 @@ function readRun(
   workload: AgentWorkload,
   template: WorkflowTemplate | undefined,
 ): Run {
+  const { name, uid: workloadUid } = workload.metadata;
   return readWorkflow(workflow, {
     template: template?.spec,
     prefix: runPrefix(scopeOf(workload), workflow.metadata.uid),
+    request: requestKeyOf({ name, workloadUid, spec: workload.spec }),
   });
 }

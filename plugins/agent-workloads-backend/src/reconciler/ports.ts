@@ -12,6 +12,7 @@ import type { ClusterStore } from '../kube/ClusterStore';
 import type { Metrics } from '../metrics/Metrics';
 import type { GateCases } from '../policy/GateCases';
 import type { PipelinePolicies } from '../policy/PipelinePolicies';
+import type { Portal } from '../portalActions/Portal';
 import type { PendingPods } from './PendingPods';
 
 /** Dependencies of the reconciler of one cluster. */
@@ -25,6 +26,8 @@ export interface ReconcilerPorts {
   gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved'>;
   /** For the file lists of steps. Without it, gates show artifact keys without checksums. */
   artifacts?: ArtifactStore;
+  /** Without it, no gate opens for a request, or for actions that the portal runs. */
+  portal?: Portal;
   pendingPods: Pick<PendingPods, 'explain'>;
   history: History;
   sealer: Sealer;

@@ -21,6 +21,9 @@ import type {
 import type { AuthorizedSchedules } from '../schedules/AuthorizedSchedules';
 import type { ScheduleControl } from '../schedules/ScheduleControl';
 import type { ScheduleRunner } from '../schedules/ScheduleRunner';
+import type { Continuations } from '../portalActions/Continuations';
+import type { ApprovalAnswers } from '../requests/ApprovalAnswers';
+import type { ApprovalRequests } from '../requests/ApprovalRequests';
 import type { Setup } from '../setup/Setup';
 import type { AuthorizedWorkloads } from '../workloads/AuthorizedWorkloads';
 import type { Clusters } from '../inventory/Clusters';
@@ -41,6 +44,9 @@ export interface RouterOptions {
   scheduleControl: Pick<ScheduleControl, 'create' | 'change' | 'delete'>;
   scheduleRunner: Pick<ScheduleRunner, 'run'>;
   approvals: AuthorizedApprovals;
+  requests: Pick<ApprovalRequests, 'ask' | 'preview'>;
+  answers: Pick<ApprovalAnswers, 'ofId' | 'ofWorkload'>;
+  continuations: Pick<Continuations, 'continue' | 'mayContinue'>;
   reminders: Pick<Reminders, 'send'>;
   artifacts: AuthorizedArtifacts;
   attestations: Pick<AuthorizedAttestations, 'keys' | 'sign'>;

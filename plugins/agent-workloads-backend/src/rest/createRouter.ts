@@ -1,5 +1,6 @@
 import type { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
+import { addApprovalRoutes } from './approvals';
 import { addArtifactRoutes } from './artifacts';
 import { addAttestationRoutes } from './attestations';
 import { addClusterRoutes } from './clusters';
@@ -34,6 +35,7 @@ export function createRouter(options: RouterOptions): Router {
   addLogRoutes(router, routes);
   addEventRoutes(router, routes);
   addGateRoutes(router, routes);
+  addApprovalRoutes(router, routes);
   addPolicyRoutes(router, routes);
   addPipelineFormRoutes(router, routes);
   addPastGateRoutes(router, routes);

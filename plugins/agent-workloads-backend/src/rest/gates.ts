@@ -1,20 +1,24 @@
 import { NotFoundError } from '@backstage/errors';
-import type {
-  DecisionRequest,
-  GateDossier,
+import {
+  isFinalPhase,
+  type DecisionRequest,
+  type GateDossier,
+  type PortalAction,
+  type ProposedAction,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Router } from 'express';
 import type { Dossier } from '../domain/gate/dossier';
+import { findUse } from '../domain/portalActions/uses';
+import { currentItem, resultOf } from '../domain/portalActions/work';
 import { decisionView } from '../workloads/gateView';
 import type { Routes } from './handlers';
 import { Readers } from './Readers';
 import { attemptRef, workloadRef } from './requests';
 
 /** Shows gates, and takes decisions of people. */
-export function addGateRoutes(
-  router: Router,
-  { approvals, artifacts, change, read, reminders, workloads }: Routes,
-): void {
+export function addGateRoutes(router: Router, routes: Routes): void {
+  const { approvals, artifacts, continuations, reminders, workloads } = routes;
+  const { change, read } = routes;
   const readers = new Readers();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
@@ -24,14 +28,23 @@ export function addGateRoutes(
       const ref = attemptRef(req);
       const { seen, files } = await artifacts.read(ref, caller);
       const found = seen.gates().find(({ gate }) => gate.nodeId === nodeId);
-      const { gateHistory } = await workloads.get(ref, caller);
+      const { gateHistory, phase } = await workloads.get(ref, caller);
       const gate = gateHistory.find(view => view.nodeId === nodeId);
       if (!found || !gate)
         throw new NotFoundError(
           `The attempt ${ref.attempt} of ${ref.name} has no gate ${nodeId}`,
         );
       const dossier = await files.dossierOf(found.trusted ?? found.gate);
-      return { gate, ...contentOf(dossier) } satisfies GateDossier;
+      const isEnded = isFinalPhase(phase);
+      const mayContinue =
+        !isEnded &&
+        currentItem(dossier.work ?? [])?.state === 'waiting' &&
+        (await continuations.mayContinue(seen.resource, found, caller));
+      return {
+        gate,
+        ...contentOf(dossier, { isEnded }),
+        ...(mayContinue && { mayContinue }),
+      } satisfies GateDossier;
     }),
   );
 
@@ -57,6 +70,18 @@ export function addGateRoutes(
   );
 
   router.post(
+    '/workloads/:cluster/:namespace/:name/gates/:nodeId/continuations',
+    change(req => {
+      const gate = { ...workloadRef(req), nodeId: req.params.nodeId ?? '' };
+      return {
+        eventId: 'gate-continue',
+        severityLevel: 'high',
+        act: caller => continuations.continue(gate, caller),
+      };
+    }),
+  );
+
+  router.post(
     '/workloads/:cluster/:namespace/:name/gates/:nodeId/reminders',
     change(req => {
       const { nodeId = '' } = req.params;
@@ -69,7 +94,11 @@ export function addGateRoutes(
   );
 }
 
-function contentOf({ proposal, actions }: Dossier): Omit<GateDossier, 'gate'> {
+function contentOf(
+  dossier: Dossier,
+  run: { isEnded: boolean },
+): Omit<GateDossier, 'gate'> {
+  const { proposal, actions } = dossier;
   const { summary, confidence, questions = [] } = proposal ?? {};
   return {
     isReadable: proposal !== undefined,
@@ -78,10 +107,28 @@ function contentOf({ proposal, actions }: Dossier): Omit<GateDossier, 'gate'> {
     questions,
     actions: actions.map(({ proposed, verdict, reason, before, runs }) => ({
       proposed,
+      ...portalPart(proposed, dossier, run),
       ...(verdict && { verdict }),
       ...(reason && { reason }),
       ...(before && { before }),
       ...(runs && { runs }),
     })),
+  };
+}
+
+function portalPart(
+  action: ProposedAction,
+  { uses = {}, work = [] }: Dossier,
+  run: { isEnded: boolean },
+): { portal?: PortalAction } {
+  const use = findUse(action, uses);
+  if (!use) return {};
+  const item = work.find(one => one.action.id === action.id);
+  return {
+    portal: {
+      title: use.title,
+      ...(use.template && { template: use.template }),
+      ...(item && { result: resultOf(item, run) }),
+    },
   };
 }

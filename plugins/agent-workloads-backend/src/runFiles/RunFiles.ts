@@ -22,6 +22,12 @@ import {
   type EvidenceSource,
   type StoredFile,
 } from '../domain/gate/evidence';
+import { describedProposal, hasUses } from '../domain/portalActions/uses';
+import { reportOf, type GateWork } from '../domain/portalActions/work';
+import type { RequestContent } from '../domain/request/requestContent';
+import type { RequestKey } from '../domain/request/requestKey';
+import type { Portal } from '../portalActions/Portal';
+import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
 import type { StepReport } from '../domain/workload/resultProblems';
 import { mapLimited } from './mapLimited';
 import { readFile, type NoText } from './readFile';
@@ -37,11 +43,14 @@ const PARALLEL = 8;
 export interface StoredRun extends EvidenceSource {
   /** Undefined if the namespace is not an environment. */
   bucket: string | undefined;
+  /** Set if the portal holds the files. */
+  request?: RequestKey;
 }
 
 interface RunFilesOptions {
   signal: AbortSignal;
   timeoutMs: number;
+  portal?: Pick<Portal, 'requests' | 'work'>;
   /** Answers with an earlier read of the same file, if a page asks again. */
   recall?<T>(key: string, read: () => Promise<T>): Promise<T>;
 }
@@ -52,7 +61,8 @@ interface RunFilesOptions {
  * file.
  */
 export class RunFiles {
-  readonly #store: ArtifactStore | undefined;
+  /** The object store, or the portal for the files of a request. */
+  readonly store: ArtifactStore | undefined;
   readonly run: StoredRun;
   readonly #options: RunFilesOptions;
 
@@ -61,8 +71,11 @@ export class RunFiles {
     run: StoredRun,
     options: RunFilesOptions,
   ) {
-    this.#store = store;
-    this.run = run;
+    const { request } = run;
+    this.store = request
+      ? new RequestFiles(request, options.portal?.requests)
+      : store;
+    this.run = request ? { ...run, bucket: REQUEST_BUCKET } : run;
     this.#options = options;
   }
 
@@ -97,7 +110,33 @@ export class RunFiles {
 
   /** A gate with its proposal. */
   async dossierOf(gate: WorkloadGate): Promise<Dossier> {
-    return dossierOf(gate, await this.proposalOf(gate));
+    const proposal = await this.proposalOf(gate);
+    if (!proposal || !hasUses(proposal)) return dossierOf(gate, proposal);
+    const { reading, items: work } = await this.workAt(gate.nodeId);
+    if ('problem' in reading) return dossierOf(gate, proposal);
+    const { uses } = reading;
+    const described = describedProposal(proposal, uses);
+    return { ...dossierOf(gate, described), uses, work };
+  }
+
+  /** What the portal does after the gates of the run. */
+  async work(): Promise<GateWork[]> {
+    return (await this.#options.portal?.work.ofRun(this.run.uid)) ?? [];
+  }
+
+  /** The same for one gate whose proposal has actions with `use`. */
+  async workAt(nodeId: string): Promise<GateWork> {
+    const problem =
+      'The database of the portal has lost what it knew about these actions. Run the workload again';
+    const found = (await this.work()).find(one => one.nodeId === nodeId);
+    return found ?? { nodeId, reading: { problem }, items: [] };
+  }
+
+  /** What a request says about the template that asks. Undefined for other runs. */
+  async asked(): Promise<RequestContent['outputs'] | undefined> {
+    return this.store instanceof RequestFiles
+      ? (await this.store.content())?.outputs
+      : undefined;
   }
 
   /** The proposal that people and the policy judged at a gate. Undefined if nobody can read it any more. */
@@ -117,12 +156,12 @@ export class RunFiles {
       : undefined;
   }
 
-  /** What the steps say that they have done. */
+  /** What the portal and the steps say that they have done. */
   async results(): Promise<StepReport[]> {
     const files = this.run.artifacts.filter(
       ({ artifact }) => artifact === RESULT,
     );
-    return mapLimited(
+    const ofSteps = await mapLimited(
       files.slice(0, MAX_REPORTS),
       PARALLEL,
       async ({ nodeId, step, key }) => {
@@ -134,6 +173,7 @@ export class RunFiles {
         return { nodeId, step, result };
       },
     );
+    return [...(await this.work()).flatMap(reportOf), ...ofSteps];
   }
 
   /** What people and the policy see at a gate. A gate of an older version has its own rules. */
@@ -147,8 +187,8 @@ export class RunFiles {
       version,
     );
     const files =
-      this.#store && bucket !== undefined
-        ? await readStepFiles(this.#store, {
+      this.store && bucket !== undefined
+        ? await readStepFiles(this.store, {
             ...this.#options,
             bucket,
             artifacts: artifactsBefore(run, nodeId),
@@ -182,7 +222,7 @@ export class RunFiles {
 
   /** Undefined without an object store. */
   async #read(key: string): Promise<string | NoText | undefined> {
-    const store = this.#store;
+    const store = this.store;
     const { bucket, uid } = this.run;
     if (!store || bucket === undefined) return undefined;
     const { recall = (_key, read) => read(), ...options } = this.#options;

@@ -1,5 +1,10 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunArtifact } from '../domain/run/RunArtifact';
+import {
+  archivedRequestOf,
+  type RequestKey,
+} from '../domain/request/requestKey';
+import type { AttemptRecord } from '../history/History';
 import type { StoredRun } from './RunFiles';
 
 /** A run as the archive and the pages know it. That is enough to read what people saw at its gates. */
@@ -9,12 +14,14 @@ export function storedRunOf({
   nodes,
   artifacts,
   bucket,
+  request,
 }: {
   workflowUid: string;
   attempt: number;
   nodes: readonly NodeView[];
   artifacts: RunArtifact[];
   bucket?: string;
+  request?: RequestKey;
 }): StoredRun {
   return {
     uid: workflowUid,
@@ -26,6 +33,7 @@ export function storedRunOf({
     gates: nodes.filter(({ type }) => type === 'Suspend'),
     artifacts,
     bucket,
+    request,
     outputs: Object.fromEntries(
       nodes
         .filter(({ outputs }) => outputs)
@@ -41,4 +49,13 @@ export function storedRunOf({
         ]),
     ),
   };
+}
+
+/** The same, of an attempt in the archive. */
+export function archivedRunOf(
+  record: AttemptRecord,
+  workflowUid: string,
+): StoredRun {
+  const request = archivedRequestOf(record);
+  return storedRunOf({ ...record, workflowUid, request });
 }

@@ -2411,6 +2411,220 @@ export const spec = {
         }
       }
     },
+    "/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/continuations": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        },
+        {
+          "name": "uid",
+          "in": "query",
+          "allowReserved": true,
+          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "schema": {
+            "type": "string",
+            "maxLength": 64
+          }
+        },
+        {
+          "name": "nodeId",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "post": {
+        "operationId": "continueActions",
+        "description": "An approver lets the portal run the approved actions that wait, with the rights of this approver.",
+        "responses": {
+          "200": {
+            "$ref": "#/components/responses/Requested"
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/approvals": {
+      "post": {
+        "operationId": "requestApproval",
+        "description": "Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the portal checks everything, and asks nobody.",
+        "parameters": [
+          {
+            "name": "dryRun",
+            "in": "query",
+            "schema": {
+              "type": "boolean",
+              "default": false
+            }
+          },
+          {
+            "name": "Idempotency-Key",
+            "in": "header",
+            "schema": {
+              "type": "string",
+              "minLength": 1,
+              "maxLength": 128
+            }
+          }
+        ],
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "$ref": "#/components/schemas/ApprovalRequest"
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "description": "A dry run",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/LaunchPreview"
+                }
+              }
+            }
+          },
+          "201": {
+            "description": "Asked",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/AskedApproval"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/approvals/{id}": {
+      "parameters": [
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "get": {
+        "operationId": "getApproval",
+        "description": "How a request stands.",
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Approval"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/workloads/{cluster}/{namespace}/{name}/approval": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        },
+        {
+          "name": "uid",
+          "in": "query",
+          "allowReserved": true,
+          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "schema": {
+            "type": "string",
+            "maxLength": 64
+          }
+        }
+      ],
+      "get": {
+        "operationId": "getWorkloadApproval",
+        "description": "The same for a request that somebody launched as a workload. It is about the first gate of the first attempt.",
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Approval"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/schedules": {
       "get": {
         "operationId": "listSchedules",
@@ -4443,6 +4657,10 @@ export const spec = {
               "$ref": "#/components/schemas/Question"
             }
           },
+          "mayContinue": {
+            "type": "boolean",
+            "description": "True if approved actions wait, and the caller can let them run."
+          },
           "actions": {
             "type": "array",
             "description": "In the order of the proposal.",
@@ -4454,6 +4672,9 @@ export const spec = {
               "properties": {
                 "proposed": {
                   "$ref": "#/components/schemas/ProposedAction"
+                },
+                "portal": {
+                  "$ref": "#/components/schemas/PortalAction"
                 },
                 "verdict": {
                   "type": "string",
@@ -4608,6 +4829,10 @@ export const spec = {
           "description": {
             "type": "string"
           },
+          "use": {
+            "type": "string",
+            "description": "An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input."
+          },
           "parameters": {
             "type": "object",
             "additionalProperties": true,
@@ -4630,6 +4855,379 @@ export const spec = {
             "type": "string"
           }
         }
+      },
+      "PortalAction": {
+        "type": "object",
+        "description": "What the portal runs for an action with `use`. The title is that of the registry or the template, not that of the agent.",
+        "required": [
+          "title"
+        ],
+        "properties": {
+          "title": {
+            "type": "string"
+          },
+          "template": {
+            "type": "string",
+            "description": "Entity ref."
+          },
+          "result": {
+            "$ref": "#/components/schemas/PortalResult"
+          }
+        }
+      },
+      "PortalResult": {
+        "type": "object",
+        "description": "How far the portal is with an approved action.",
+        "required": [
+          "state"
+        ],
+        "properties": {
+          "state": {
+            "type": "string",
+            "enum": [
+              "queued",
+              "running",
+              "waiting",
+              "done",
+              "failed",
+              "perhapsDone",
+              "notDone"
+            ],
+            "description": "`waiting`: until an approver selects Continue. `notDone`: the run ended before."
+          },
+          "by": {
+            "type": "string",
+            "description": "With whose rights it runs: a user, or `policy` for the portal itself."
+          },
+          "message": {
+            "type": "string"
+          },
+          "task": {
+            "type": "string",
+            "description": "Id of the task of a template."
+          },
+          "output": {
+            "description": "What the action answered, if that has at most 16 KiB. Templates have none here."
+          }
+        }
+      },
+      "ApprovalRequest": {
+        "type": "object",
+        "additionalProperties": false,
+        "required": [
+          "title",
+          "actions"
+        ],
+        "properties": {
+          "title": {
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 1024,
+            "description": "What people decide about."
+          },
+          "description": {
+            "type": "string",
+            "maxLength": 4096,
+            "nullable": true
+          },
+          "confidence": {
+            "type": "number",
+            "minimum": 0,
+            "maximum": 1,
+            "nullable": true,
+            "description": "For the policy."
+          },
+          "actions": {
+            "type": "array",
+            "description": "As in a proposal.",
+            "items": {
+              "type": "object",
+              "additionalProperties": true
+            }
+          },
+          "questions": {
+            "type": "array",
+            "nullable": true,
+            "description": "As in a proposal.",
+            "items": {
+              "type": "object",
+              "additionalProperties": true
+            }
+          },
+          "files": {
+            "type": "array",
+            "nullable": true,
+            "maxItems": 20,
+            "description": "Evidence. Proposal and files have at most 512 KiB together.",
+            "items": {
+              "type": "object",
+              "additionalProperties": false,
+              "required": [
+                "name"
+              ],
+              "properties": {
+                "name": {
+                  "type": "string",
+                  "minLength": 1,
+                  "maxLength": 128
+                },
+                "text": {
+                  "type": "string",
+                  "nullable": true
+                },
+                "base64": {
+                  "type": "string",
+                  "nullable": true
+                }
+              }
+            }
+          },
+          "approvers": {
+            "type": "array",
+            "nullable": true,
+            "maxItems": 40,
+            "items": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          "requiredApprovals": {
+            "type": "integer",
+            "nullable": true,
+            "minimum": 1,
+            "maximum": 10
+          },
+          "mustInclude": {
+            "type": "array",
+            "nullable": true,
+            "maxItems": 12,
+            "description": "Groups that must take part.",
+            "items": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          "mode": {
+            "type": "string",
+            "nullable": true,
+            "enum": [
+              "Manual",
+              "PolicyThenManual",
+              null
+            ],
+            "description": "Default: Manual, people always decide."
+          },
+          "timeout": {
+            "type": "integer",
+            "nullable": true,
+            "minimum": 30,
+            "maximum": 604800,
+            "description": "Seconds that people have. Default: those of the pipeline or the portal, three days."
+          },
+          "webhook": {
+            "type": "string",
+            "nullable": true,
+            "maxLength": 2048,
+            "description": "Gets the answer. The config of the portal must list its origin."
+          },
+          "cluster": {
+            "type": "string",
+            "nullable": true,
+            "maxLength": 63,
+            "description": "Default: agentWorkloads.approvals of the config."
+          },
+          "namespace": {
+            "type": "string",
+            "nullable": true,
+            "maxLength": 63
+          },
+          "pipeline": {
+            "type": "string",
+            "nullable": true,
+            "maxLength": 253
+          },
+          "origin": {
+            "type": "object",
+            "nullable": true,
+            "additionalProperties": false,
+            "description": "What the caller says about the template that asks. People and the policy see it.",
+            "properties": {
+              "template": {
+                "type": "string",
+                "maxLength": 512
+              },
+              "task": {
+                "type": "string",
+                "pattern": "^[-\\w]{1,64}$"
+              },
+              "parameters": {
+                "type": "object",
+                "additionalProperties": true
+              }
+            }
+          }
+        }
+      },
+      "AskedApproval": {
+        "type": "object",
+        "required": [
+          "id",
+          "url",
+          "workload"
+        ],
+        "properties": {
+          "id": {
+            "type": "string"
+          },
+          "url": {
+            "type": "string",
+            "description": "The page of the gate."
+          },
+          "workload": {
+            "type": "object",
+            "required": [
+              "cluster",
+              "namespace",
+              "name",
+              "uid"
+            ],
+            "properties": {
+              "cluster": {
+                "type": "string"
+              },
+              "namespace": {
+                "type": "string"
+              },
+              "name": {
+                "type": "string"
+              },
+              "uid": {
+                "type": "string"
+              }
+            }
+          }
+        }
+      },
+      "Approval": {
+        "allOf": [
+          {
+            "$ref": "#/components/schemas/AskedApproval"
+          },
+          {
+            "type": "object",
+            "required": [
+              "title",
+              "state",
+              "message",
+              "isEnded",
+              "by",
+              "comments",
+              "actions",
+              "answers"
+            ],
+            "properties": {
+              "title": {
+                "type": "string"
+              },
+              "state": {
+                "type": "string",
+                "enum": [
+                  "Pending",
+                  "Waiting",
+                  "Approved",
+                  "Rejected",
+                  "SentBack",
+                  "Expired",
+                  "Failed"
+                ],
+                "description": "`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision."
+              },
+              "message": {
+                "type": "string",
+                "description": "What it waits for, or how it ended."
+              },
+              "isEnded": {
+                "type": "boolean",
+                "description": "False while people decide, and while the portal runs approved actions."
+              },
+              "deadline": {
+                "type": "string",
+                "format": "date-time"
+              },
+              "proposal": {
+                "$ref": "#/components/schemas/Proposal"
+              },
+              "by": {
+                "type": "array",
+                "items": {
+                  "type": "string"
+                },
+                "description": "Who decided: users, or `policy`."
+              },
+              "comment": {
+                "type": "string",
+                "description": "That of the outcome: of the first approver who wrote one, of who rejected, or of the policy."
+              },
+              "comments": {
+                "type": "array",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "by",
+                    "text"
+                  ],
+                  "properties": {
+                    "by": {
+                      "type": "string"
+                    },
+                    "text": {
+                      "type": "string"
+                    }
+                  }
+                }
+              },
+              "actions": {
+                "type": "array",
+                "description": "Only what is approved, with the changes of approvers.",
+                "items": {
+                  "allOf": [
+                    {
+                      "$ref": "#/components/schemas/ProposedAction"
+                    },
+                    {
+                      "type": "object",
+                      "properties": {
+                        "result": {
+                          "$ref": "#/components/schemas/PortalResult"
+                        }
+                      }
+                    }
+                  ]
+                }
+              },
+              "answers": {
+                "type": "object",
+                "additionalProperties": {
+                  "oneOf": [
+                    {
+                      "type": "string"
+                    },
+                    {
+                      "type": "number"
+                    },
+                    {
+                      "type": "boolean"
+                    }
+                  ]
+                }
+              },
+              "webhookProblem": {
+                "type": "string",
+                "description": "Why the last call of the webhook failed."
+              }
+            }
+          }
+        ]
       },
       "SignedRecord": {
         "type": "object",
@@ -4763,6 +5361,13 @@ export const spec = {
           "problem": {
             "type": "string",
             "description": "Why the file is not readable."
+          },
+          "perhapsDone": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Only of the portal itself. Ids of actions that may have run."
           }
         }
       },

@@ -17,6 +17,7 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
     body: { status: { allowed: true, userInfo: { username: 'portal' } } },
   });
   const setup = new Setup({
+    portal: { registry: { pluginSources: ['agent-workloads', 'scaffolder'] } },
     clusters: [{ store, ask, provisioning: objects && { objects } }],
     artifactStores: { of: () => ({ list, read: jest.fn() }) },
     policyHealth: {

@@ -17,6 +17,7 @@ import { checkEnvironment } from '../provisioning/checkEnvironment';
 import { linesOf, notChecked } from '../provisioning/environmentChecks';
 import { judgedOrThrow } from '../provisioning/refusal';
 import type { AbsentApprovers } from '../workloads/AbsentApprovers';
+import { actionsLine } from './actionsLine';
 import { checkCluster } from './checkCluster';
 import { policyLines } from './policyLines';
 
@@ -31,6 +32,7 @@ interface Options {
   policyHealth: Pick<PolicyHealth, 'read'>;
   absentApprovers: Pick<AbsentApprovers, 'check'>;
   settings: { defaultApprovers: readonly string[] };
+  portal: { registry: { pluginSources: readonly string[] } };
   /** Keys in the config that the portal does not know. */
   unknownKeys: readonly string[];
 }
@@ -138,6 +140,7 @@ export class Setup {
               )}. Correct agentWorkloads.defaults.approvers or the catalog`,
             }),
           },
+      actionsLine(this.#options.portal.registry.pluginSources),
       ...this.#options.unknownKeys.map(key => ({
         what: `The config has agentWorkloads.${key}`,
         healthy: false,

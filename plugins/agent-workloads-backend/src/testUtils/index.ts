@@ -8,3 +8,4 @@ export * from './aSchedule';
 export * from './aScheduled';
 export * from './aWorkload';
 export * from './testSealer';
+export { IDLE_PORTAL } from './idlePortal';

@@ -4,6 +4,7 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Workflow } from '../domain/run/argo';
+import type { Portal } from '../portalActions/Portal';
 import { aTemplate, NODE_IDS } from './index';
 import { aCluster, launched, RUN } from './reconcilerHarness';
 
@@ -29,6 +30,7 @@ export async function proposing(
   text: string | Buffer,
   steps = DOM,
   requiredApprovals = 1,
+  portal: Portal | undefined = undefined,
 ) {
   const asked: PolicyInput[] = [];
   const says: Partial<PolicyVerdict> & {
@@ -53,6 +55,7 @@ export async function proposing(
       },
     },
   });
+  cluster.ports.portal = portal;
   const stored: Record<'proposal' | 'result', string | Buffer> & {
     reads: number;
     /** Proposals of earlier attempts, by the uid of their Workflow. */

@@ -10,6 +10,12 @@ import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
 import { planSteps } from '../domain/pipeline/plannedSteps';
 import { withBlockedStep } from '../domain/run/blockedStep';
 import { readWorkflow } from '../domain/run/readWorkflow';
+import {
+  archivedRequestOf,
+  requestKeyOf,
+  type RequestKey,
+} from '../domain/request/requestKey';
+import { REQUEST_BUCKET } from '../runFiles/RequestFiles';
 import { standingOf } from '../domain/workload/standing';
 import { stepGraph } from '../domain/run/stepGraph';
 import { sealsOf } from '../domain/seals/WorkloadSeals';
@@ -31,6 +37,8 @@ export interface RunFolder {
   /** All keys start with it. It ends with a slash. */
   prefix: string;
   artifacts: ArchivedArtifact[];
+  /** Set if the portal holds the files. */
+  request?: RequestKey;
 }
 
 /** One attempt with its graph. `files` is set once there is a run. */
@@ -140,7 +148,8 @@ function liveAttempt(
   };
   const prefix = runPrefix(scope, workflow.metadata.uid);
   const template = templateOf(store, workload)?.spec;
-  const run = readWorkflow(workflow, { template, prefix });
+  const request = requestKeyOf({ name, workloadUid: uid, spec });
+  const run = readWorkflow(workflow, { template, prefix, request });
   const environment = store.environments.get({
     namespace,
     name: ENVIRONMENT_CONFIGMAP,
@@ -162,9 +171,10 @@ function liveAttempt(
       nodes: withBlockedStep(run.graph, status ?? {}),
     },
     files: {
-      bucket: environment?.data?.bucket,
+      bucket: run.request ? REQUEST_BUCKET : environment?.data?.bucket,
       prefix,
       artifacts: run.artifacts,
+      request: run.request,
     },
     gates: () => live.gates(),
   };
@@ -172,6 +182,7 @@ function liveAttempt(
 
 function archivedAttempt(record: AttemptRecord, sealer: Sealer): SeenAttempt {
   const { workflow, clusterUid, namespace, workloadUid: uid } = record;
+  const request = archivedRequestOf(record);
   return {
     resource: archivedResourceOf(record),
     workloadUid: record.workloadUid,
@@ -186,7 +197,8 @@ function archivedAttempt(record: AttemptRecord, sealer: Sealer): SeenAttempt {
       nodes: record.nodes.map(node => withEnd(node, record)),
     },
     files: workflow && {
-      bucket: record.bucket,
+      bucket: request ? REQUEST_BUCKET : record.bucket,
+      request,
       prefix: runPrefix(record, workflow.uid),
       artifacts: record.artifacts,
     },

@@ -101,7 +101,7 @@ export class LiveWorkloads {
   /** Reads from the cluster, not from its cache: a write must go to the same version that was checked. */
   async readNow(
     ref: WorkloadRef,
-    { readable }: { readable: Allowed },
+    { readable }: { readable: Pick<Allowed, 'includes'> },
   ): Promise<LiveWorkload> {
     const store = clusterNamed(this.#clusters, ref.cluster);
     if (store.writeProblem)

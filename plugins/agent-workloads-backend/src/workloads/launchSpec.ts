@@ -46,7 +46,7 @@ function withTwoDecimals(confidence: string): string {
 /** Builds the spec from a request. The requester is not part of it. */
 export function launchSpec(
   request: LaunchRequest,
-  owner: string,
+  owner: string | undefined,
 ): AgentWorkloadSpec {
   const { threshold, opaPolicy, ...approval } = request.approval ?? {};
   const { name, kind } = request.pipeline;

@@ -41,7 +41,8 @@ export interface LaunchOptions {
 /** A workload that a person asked for, and the reasons why it would not run. */
 export interface PreparedLaunch extends StartCheck {
   store: ClusterStore;
-  by: string;
+  /** Undefined if a service asks alone. */
+  by: string | undefined;
   workload: NewWorkload;
 }
 
@@ -49,7 +50,7 @@ export interface PreparedLaunch extends StartCheck {
 export async function prepareLaunch(
   options: LaunchOptions,
   request: LaunchRequest & { name: string },
-  { userEntityRef: by, ownershipEntityRefs }: Person,
+  person: Person | undefined,
   credentials: BackstageCredentials,
 ): Promise<PreparedLaunch> {
   const { namespacePermissions, clusters } = options;
@@ -59,7 +60,8 @@ export async function prepareLaunch(
     agentWorkloadCreatePermission,
     [request],
   );
-  const owner = checkOwner(request.owner || by, [by, ...ownershipEntityRefs]);
+  const by = person?.userEntityRef;
+  const owner = person && checkOwner(request.owner, person);
   const { namespace, name } = request;
   assertListed(store, namespace);
   assertWatched(store, namespace);
@@ -86,7 +88,12 @@ function nameProblems(name: string): Problem[] {
   return message ? [{ code: 'InvalidName', field: 'name', message }] : [];
 }
 
-function checkOwner(owner: string, mine: readonly string[]): string {
+function checkOwner(
+  given: string | undefined,
+  { userEntityRef, ownershipEntityRefs }: Person,
+): string {
+  const owner = given || userEntityRef;
+  const mine = [userEntityRef, ...ownershipEntityRefs];
   const known = mine.some(ref => ref.toLowerCase() === owner.toLowerCase());
   if (!known) {
     throw new NotAllowedError(

@@ -140,3 +140,13 @@ export type WorkloadSignal = {
   /** `metadata.uid` of the workload. */
   uid: string;
 };
+/** What a program asks people or the policy. @public */
+export type ApprovalRequest = Schemas['ApprovalRequest'];
+/** Where a request waits. @public */
+export type AskedApproval = Schemas['AskedApproval'];
+/** How a request stands, with what is approved. @public */
+export type Approval = Schemas['Approval'];
+/** What the portal runs for an action with `use`. @public */
+export type PortalAction = Schemas['PortalAction'];
+/** How far the portal is with an approved action. @public */
+export type PortalResult = Schemas['PortalResult'];

@@ -709,6 +709,91 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/continuations": {
+        parameters: {
+            query?: {
+                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+                nodeId: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description An approver lets the portal run the approved actions that wait, with the rights of this approver. */
+        post: operations["continueActions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/approvals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the portal checks everything, and asks nobody. */
+        post: operations["requestApproval"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/approvals/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        /** @description How a request stands. */
+        get: operations["getApproval"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/workloads/{cluster}/{namespace}/{name}/approval": {
+        parameters: {
+            query?: {
+                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        /** @description The same for a request that somebody launched as a workload. It is about the first gate of the first attempt. */
+        get: operations["getWorkloadApproval"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/schedules": {
         parameters: {
             query?: never;
@@ -1319,9 +1404,12 @@ export interface components {
             summary?: string;
             confidence?: number;
             questions: components["schemas"]["Question"][];
+            /** @description True if approved actions wait, and the caller can let them run. */
+            mayContinue?: boolean;
             /** @description In the order of the proposal. */
             actions: {
                 proposed: components["schemas"]["ProposedAction"];
+                portal?: components["schemas"]["PortalAction"];
                 /** @enum {string} */
                 verdict?: "allow" | "review" | "deny";
                 reason?: {
@@ -1360,6 +1448,8 @@ export interface components {
             id: string;
             title: string;
             description?: string;
+            /** @description An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input. */
+            use?: string;
             /** @description What the acting step gets, unchanged. */
             parameters?: {
                 [key: string]: unknown;
@@ -1371,6 +1461,117 @@ export interface components {
             confidence?: number;
             destructive?: boolean;
             group?: string;
+        };
+        /** @description What the portal runs for an action with `use`. The title is that of the registry or the template, not that of the agent. */
+        PortalAction: {
+            title: string;
+            /** @description Entity ref. */
+            template?: string;
+            result?: components["schemas"]["PortalResult"];
+        };
+        /** @description How far the portal is with an approved action. */
+        PortalResult: {
+            /**
+             * @description `waiting`: until an approver selects Continue. `notDone`: the run ended before.
+             * @enum {string}
+             */
+            state: "queued" | "running" | "waiting" | "done" | "failed" | "perhapsDone" | "notDone";
+            /** @description With whose rights it runs: a user, or `policy` for the portal itself. */
+            by?: string;
+            message?: string;
+            /** @description Id of the task of a template. */
+            task?: string;
+            /** @description What the action answered, if that has at most 16 KiB. Templates have none here. */
+            output?: unknown;
+        };
+        ApprovalRequest: {
+            /** @description What people decide about. */
+            title: string;
+            description?: string | null;
+            /** @description For the policy. */
+            confidence?: number | null;
+            /** @description As in a proposal. */
+            actions: {
+                [key: string]: unknown;
+            }[];
+            /** @description As in a proposal. */
+            questions?: {
+                [key: string]: unknown;
+            }[] | null;
+            /** @description Evidence. Proposal and files have at most 512 KiB together. */
+            files?: {
+                name: string;
+                text?: string | null;
+                base64?: string | null;
+            }[] | null;
+            approvers?: string[] | null;
+            requiredApprovals?: number | null;
+            /** @description Groups that must take part. */
+            mustInclude?: string[] | null;
+            /**
+             * @description Default: Manual, people always decide.
+             * @enum {string|null}
+             */
+            mode?: "Manual" | "PolicyThenManual" | null;
+            /** @description Seconds that people have. Default: those of the pipeline or the portal, three days. */
+            timeout?: number | null;
+            /** @description Gets the answer. The config of the portal must list its origin. */
+            webhook?: string | null;
+            /** @description Default: agentWorkloads.approvals of the config. */
+            cluster?: string | null;
+            namespace?: string | null;
+            pipeline?: string | null;
+            /** @description What the caller says about the template that asks. People and the policy see it. */
+            origin?: {
+                template?: string;
+                task?: string;
+                parameters?: {
+                    [key: string]: unknown;
+                };
+            } | null;
+        };
+        AskedApproval: {
+            id: string;
+            /** @description The page of the gate. */
+            url: string;
+            workload: {
+                cluster: string;
+                namespace: string;
+                name: string;
+                uid: string;
+            };
+        };
+        Approval: components["schemas"]["AskedApproval"] & {
+            title: string;
+            /**
+             * @description `Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision.
+             * @enum {string}
+             */
+            state: "Pending" | "Waiting" | "Approved" | "Rejected" | "SentBack" | "Expired" | "Failed";
+            /** @description What it waits for, or how it ended. */
+            message: string;
+            /** @description False while people decide, and while the portal runs approved actions. */
+            isEnded: boolean;
+            /** Format: date-time */
+            deadline?: string;
+            proposal?: components["schemas"]["Proposal"];
+            /** @description Who decided: users, or `policy`. */
+            by: string[];
+            /** @description That of the outcome: of the first approver who wrote one, of who rejected, or of the policy. */
+            comment?: string;
+            comments: {
+                by: string;
+                text: string;
+            }[];
+            /** @description Only what is approved, with the changes of approvers. */
+            actions: (components["schemas"]["ProposedAction"] & {
+                result?: components["schemas"]["PortalResult"];
+            })[];
+            answers: {
+                [key: string]: string | number | boolean;
+            };
+            /** @description Why the last call of the webhook failed. */
+            webhookProblem?: string;
         };
         /** @description A Sigstore bundle. */
         SignedRecord: {
@@ -1413,6 +1614,8 @@ export interface components {
             }[];
             /** @description Why the file is not readable. */
             problem?: string;
+            /** @description Only of the portal itself. Ids of actions that may have run. */
+            perhapsDone?: string[];
         };
         Decision: {
             id: string;
@@ -2923,6 +3126,116 @@ export interface operations {
         requestBody?: never;
         responses: {
             200: components["responses"]["Requested"];
+            default: components["responses"]["Error"];
+        };
+    };
+    continueActions: {
+        parameters: {
+            query?: {
+                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+                nodeId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Requested"];
+            default: components["responses"]["Error"];
+        };
+    };
+    requestApproval: {
+        parameters: {
+            query?: {
+                dryRun?: boolean;
+            };
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ApprovalRequest"];
+            };
+        };
+        responses: {
+            /** @description A dry run */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LaunchPreview"];
+                };
+            };
+            /** @description Asked */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AskedApproval"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getApproval: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Approval"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getWorkloadApproval: {
+        parameters: {
+            query?: {
+                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Approval"];
+                };
+            };
             default: components["responses"]["Error"];
         };
     };

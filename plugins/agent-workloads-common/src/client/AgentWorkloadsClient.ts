@@ -1,4 +1,7 @@
 import type {
+  Approval,
+  ApprovalRequest,
+  AskedApproval,
   ArtifactView,
   AttemptView,
   ClusterView,
@@ -438,6 +441,48 @@ export class AgentWorkloadsClient {
     const route =
       '/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/decisions';
     return this.#json('post', route, input, options);
+  }
+
+  /** Lets the portal run the approved actions that wait, with the rights of the caller. */
+  continueActions(
+    workload: WorkloadRef,
+    nodeId: string,
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    const route =
+      '/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/continuations';
+    const path = { ...workload, nodeId };
+    return this.#json('post', route, { path }, options);
+  }
+
+  /** Asks people or the policy. */
+  async requestApproval(
+    body: ApprovalRequest,
+    options: OnceOptions,
+  ): Promise<AskedApproval> {
+    const answer = await this.#json('post', '/approvals', { body }, options);
+    return answer as AskedApproval;
+  }
+
+  /** A dry run: who would decide, and why the request would fail. */
+  async previewApproval(
+    body: ApprovalRequest,
+    options: OnceOptions,
+  ): Promise<LaunchPreview> {
+    const input = { query: { dryRun: true }, body };
+    const answer = await this.#json('post', '/approvals', input, options);
+    return answer as LaunchPreview;
+  }
+
+  /** How a request stands, by its id or by its workload. */
+  getApproval(
+    asked: string | WorkloadRef,
+    options?: RequestOptions,
+  ): Promise<Approval> {
+    const route = '/workloads/{cluster}/{namespace}/{name}/approval';
+    return typeof asked === 'string'
+      ? this.#json('get', '/approvals/{id}', { path: { id: asked } }, options)
+      : this.#json('get', route, { path: asked }, options);
   }
 
   /** Reminds those who can decide at a gate. Only the requester of the run may. */

@@ -7,6 +7,8 @@ type Reviver = (
 /**
  * Parses JSON. Throws if JavaScript would change a number, because people would approve another value. Agents that cut a
  * text can leave half an emoji. It becomes the sign � that people see, because no digest can have it.
+ *
+ * @public
  */
 export function exactNumbers(text: string): unknown {
   const check: Reviver = (_key, value, context) => {

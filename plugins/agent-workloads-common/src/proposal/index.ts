@@ -5,3 +5,4 @@ export { problemOf } from './problemOf';
 export * from './proposalNotes';
 export * from './proposalSchema';
 export { withoutNulls } from './withoutNulls';
+export { exactNumbers } from './exactNumbers';

@@ -21,6 +21,14 @@ export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
     .max(4096)
     .optional()
     .describe('What else people should know about it.'),
+  use: z
+    .string()
+    .min(1)
+    .max(256)
+    .optional()
+    .describe(
+      'An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input. No step gets such an action.',
+    ),
   parameters: z
     .record(z.string(), z.json())
     .optional()

@@ -66,6 +66,8 @@ export function needsPage({
   if (addAmounts(running).unreadable > 0) return 'amount';
   const isShown =
     running.length > 0 &&
+    // Only the page says what the portal would run with the user's rights.
+    running.every(({ use }) => use === undefined) &&
     fitsRow(running) &&
     actions.every(({ verdict }) => verdict !== 'deny');
   return isShown ? undefined : 'details';

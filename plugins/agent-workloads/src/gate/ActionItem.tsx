@@ -3,7 +3,8 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { OnSelect } from './useDraft';
-import { pairsOf, type Parameters } from './parameters';
+import { PortalLine } from './PortalLine';
+import { pairsOf, shownPart, type Parameters } from './parameters';
 import { isLeftOut, type JudgedAction } from './proposal';
 import { type Tone, VERDICT_TONES } from '../shared/tone';
 import { ActionCheckbox } from './ActionCheckbox';
@@ -77,6 +78,7 @@ export const ActionItem = memo(
     const { verdict, before, confidence } = action;
     const reason = ownReason(action, shared);
     const isDenied = verdict === 'deny';
+    const shown = shownPart(action);
     return (
       <li className={`${classes.item} ${isOneOfMany ? classes.oneOfMany : ''}`}>
         <div className={classes.row}>
@@ -147,6 +149,9 @@ export const ActionItem = memo(
           )}
         </div>
         <div className={classes.facts}>
+          {action.use && action.portal && (
+            <PortalLine use={action.use} portal={action.portal} />
+          )}
           {action.description && (
             <span
               dir="auto"
@@ -166,9 +171,12 @@ export const ActionItem = memo(
           )}
           <ParameterList
             id={shared.titles.has(action.title) ? action.id : undefined}
-            schema={action.schema}
-            pairs={pairsOf(action.parameters, edited ?? action.parameters)}
-            earlier={earlier?.parameters}
+            schema={shown.schema}
+            pairs={pairsOf(
+              shown.of(action.parameters),
+              shown.of(edited ?? action.parameters),
+            )}
+            earlier={shown.of(earlier?.parameters)}
           />
         </div>
         {reason && (

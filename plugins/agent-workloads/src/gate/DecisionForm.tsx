@@ -53,6 +53,8 @@ export const DecisionForm = (props: {
   unseen?: readonly string[];
   /** Why nobody can approve. A rejection is still possible. */
   problem?: string;
+  /** True if a program has asked, so no agent tries again. */
+  isRequest?: boolean;
   /** Actions that run after an approval. */
   actions: readonly ProposedAction[];
   /** Says what an approval does. */
@@ -168,7 +170,11 @@ export const DecisionForm = (props: {
           variant="outlined"
           className={classes.other}
           disabled={blocked}
-          title={t('gate.decide.sendBackHelp')}
+          title={t(
+            props.isRequest
+              ? 'gate.decide.sendRequestBackHelp'
+              : 'gate.decide.sendBackHelp',
+          )}
           onClick={() => send('sendBack')}
         >
           {t('gate.decide.sendBack')}

@@ -15,6 +15,7 @@ import { useTimeWords } from '../shared/useTimeWords';
 import { NO_FILTERS } from '../list/listFilters';
 import { useWorkloads } from '../list/useWorkloads';
 import { afterDecision, nextGate, type Vote } from './gates';
+import { isRequest } from './request';
 import { timeLeft } from '../shared/time';
 
 const useStyles = makeStyles(theme => ({
@@ -50,10 +51,14 @@ export const DecisionResult = (props: {
             })}
           />
         ) : (
-          t(`gate.result.${now}`)
+          t(
+            `gate.result.${
+              now === 'triesAgain' && isRequest(workload) ? 'mayAskAgain' : now
+            }`,
+          )
         )}
       </div>
-      {now === 'complete' && (
+      {now === 'complete' && !isRequest(workload) && (
         <Link to={links.workload(workload, 'artifacts')}>
           {t('workload.banner.results')}
         </Link>

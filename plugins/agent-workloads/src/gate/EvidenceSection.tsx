@@ -16,6 +16,7 @@ import {
   textsOf,
 } from '../files/artifacts';
 import { type Facts, factsFrom } from './gates';
+import { isRequest } from './request';
 import { percentOf } from './sharedFacts';
 import { EvidenceFiles } from './EvidenceFiles';
 import { ArtifactViewer } from '../files/ArtifactViewer';
@@ -118,6 +119,11 @@ export const EvidenceSection = (props: {
           files={evidence.slice(0, SHOWN_FILES)}
           artifacts={artifacts}
         />
+      )}
+      {isRequest(workload) && (
+        <Typography variant="body2" color="textSecondary" paragraph>
+          {t('gate.evidence.links')}
+        </Typography>
       )}
       {texts.length > 0 && (
         <div className={classes.texts}>

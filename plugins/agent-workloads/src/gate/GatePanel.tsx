@@ -37,6 +37,8 @@ import {
   selectionOf,
 } from './selection';
 import { RemindButton } from './RemindButton';
+import { isRequest } from './request';
+import { RetryNotice } from './RetryNotice';
 import { SelectionEffect } from './SelectionEffect';
 import { ShareDecision } from './ShareDecision';
 import { SignedRecordButton } from './SignedRecordButton';
@@ -127,7 +129,9 @@ export const GatePanel = (props: {
     <Grid container spacing={2}>
       <Grid item xs={12} md={8}>
         {mayDecide && <DecisionJump gate={gate} heading={heading} />}
+        <RetryNotice workload={workload} />
         <GateSummary gate={gate} workload={workload} />
+        {gate.state === 'Approved' && <OutcomeSection workload={workload} />}
         {open && (
           <GateNotices
             workload={workload}
@@ -159,7 +163,6 @@ export const GatePanel = (props: {
           policy={gate.policy}
           actions={gate.problem ? [] : judged}
         />
-        {gate.state === 'Approved' && <OutcomeSection workload={workload} />}
         <Await
           query={artifacts}
           failed={t('gate.evidence.failed')}
@@ -217,6 +220,7 @@ export const GatePanel = (props: {
                     viewer={gate.viewer}
                     unseen={loading ? undefined : [...unseen]}
                     problem={gate.problem}
+                    isRequest={isRequest(workload)}
                     actions={selected}
                     effect={
                       judged.length > 0 && (

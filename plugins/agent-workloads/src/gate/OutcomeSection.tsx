@@ -1,13 +1,17 @@
 import { useState } from 'react';
+import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import {
   errorCause,
+  taskPath,
   type WorkloadDetail,
   withoutTerminalCodes,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isChanged, pairsOf } from './parameters';
+import { ContinueNotice } from './ContinueNotice';
+import { isRequest } from './request';
+import { isChanged, pairsOf, shownPart } from './parameters';
 import { ParameterList } from './ParameterList';
 import { countedActions, type Outcome, outcomesOf } from './results';
 import { sayTotal } from './saySelection';
@@ -28,6 +32,12 @@ const TONES: Record<Outcome['state'], Tone> = {
   failed: 'failed',
   notReported: 'idle',
   notApproved: 'rejected',
+  perhapsDone: 'failed',
+  waiting: 'waiting',
+  running: 'running',
+  queued: 'idle',
+  handedOver: 'idle',
+  notDone: 'skipped',
 };
 
 const useStyles = makeStyles(theme => ({
@@ -74,7 +84,9 @@ export const OutcomeSection = (props: {
     );
   }
   const unreadable = results.data.filter(({ problem }) => problem);
-  const outcomes = outcomesOf(approved.data, results.data);
+  const outcomes = outcomesOf(approved.data, results.data, {
+    isRequest: isRequest(workload),
+  });
   if (unreadable.length === 0 && outcomes.length === 0) return null;
   const leftOut = outcomes.filter(({ state }) => state === 'leftOut').length;
   return (
@@ -93,6 +105,14 @@ export const OutcomeSection = (props: {
           {t('gate.outcome.unreadable', { step, problem: problem ?? '' })}
         </Alert>
       ))}
+      {approved.data?.map(dossier => (
+        <ContinueNotice
+          key={dossier.gate.nodeId}
+          workload={workload}
+          dossier={dossier}
+          onContinued={approved.refetch}
+        />
+      ))}
       <ul className={classes.list}>
         {outcomes.slice(0, all ? undefined : SHOWN).map(outcome => (
           <OutcomeItem key={outcome.id} outcome={outcome} />
@@ -108,13 +128,17 @@ export const OutcomeSection = (props: {
 };
 
 function OutcomeItem({ outcome }: { outcome: Outcome }) {
-  const { title, state, proposed, runs, because } = outcome;
-  const message = withoutTerminalCodes(outcome.message ?? '');
+  const { title, state, proposed, runs, because, result } = outcome;
+  // The notice above the list says why actions wait.
+  const message =
+    state === 'waiting' ? '' : withoutTerminalCodes(outcome.message ?? '');
   const t = useText();
   const classes = useStyles();
-  const changes = pairsOf(proposed?.parameters, runs?.parameters).filter(
-    isChanged,
-  );
+  const shown = shownPart(proposed ?? {});
+  const changes = pairsOf(
+    shown.of(proposed?.parameters),
+    shown.of(runs?.parameters),
+  ).filter(isChanged);
   return (
     <li className={classes.item}>
       <StatusLabel tone={TONES[state]}>
@@ -125,7 +149,7 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
         // The agent's title can name the values from before the change.
         <>
           <StatusLabel tone="running">{t('gate.proposal.edited')}</StatusLabel>
-          <ParameterList pairs={changes} schema={proposed?.schema} />
+          <ParameterList pairs={changes} schema={shown.schema} />
         </>
       )}
       {because && (
@@ -141,6 +165,22 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
         <span dir="auto" className={classes.quiet}>
           {errorCause(message) ?? message}
         </span>
+      )}
+      {result?.by && (
+        <span className={classes.quiet}>
+          <RefText
+            text={
+              result.by === 'policy'
+                ? t('gate.portal.ownRights')
+                : t('gate.portal.rightsOf', { person: result.by })
+            }
+          />
+        </span>
+      )}
+      {result?.task && (
+        <Link to={taskPath(result.task)} underline="always">
+          {t('gate.portal.task')}
+        </Link>
       )}
     </li>
   );

@@ -12,11 +12,13 @@ export const SelectionEffect = (props: {
   const { proposed, selected, changed } = props;
   const t = useText();
   const excluded = proposed.length - selected.length;
+  const own = selected.filter(({ use }) => use !== undefined).length;
   return (
     <>
       {t('gate.decide.run', { count: selected.length })} {sayTotal(t, selected)}{' '}
       {excluded > 0 && t('gate.decide.excluded', { count: excluded })}{' '}
-      {changed > 0 && t('gate.decide.changed', { count: changed })}
+      {changed > 0 && t('gate.decide.changed', { count: changed })}{' '}
+      {own > 0 && t('gate.portal.yourRights', { count: own })}
     </>
   );
 };

@@ -23,6 +23,21 @@ export function pairsOf(
   }));
 }
 
+/** The part of parameters that a list shows, with its schema. Of a template, people read the values of its form. */
+export function shownPart({
+  use,
+  schema,
+}: Pick<ProposedAction, 'use' | 'schema'>): {
+  of(parameters: Parameters | undefined): Parameters | undefined;
+  schema: ProposedAction['schema'];
+} {
+  if (use !== 'scaffolder:execute-template') return { of: all => all, schema };
+  return {
+    of: all => all && Object(all.values),
+    schema: Object(['properties', 'values'].reduce<unknown>(partOf, schema)),
+  };
+}
+
 export function isChanged({ before, after }: ParameterPair): boolean {
   return !isEqual(before, after);
 }

@@ -1,5 +1,6 @@
 import type {
   GateDossier,
+  PortalResult,
   ProposedAction,
   StepResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -9,9 +10,15 @@ const ORDER = [
   'notApproved',
   'repeated',
   'failed',
+  'perhapsDone',
+  'waiting',
+  'running',
+  'queued',
   'notReported',
   'done',
   'recorded',
+  'handedOver',
+  'notDone',
   'leftOut',
 ] as const;
 
@@ -21,6 +28,8 @@ export interface Outcome {
   title: string;
   state: (typeof ORDER)[number];
   message?: string;
+  /** Of an action that the portal runs. */
+  result?: PortalResult;
   /** The action as the agent proposed it, and as it was approved. */
   proposed?: ProposedAction;
   runs?: ProposedAction;
@@ -39,15 +48,22 @@ type ApprovedGate = Pick<GateDossier, 'actions'> & {
 export function outcomesOf(
   gates: readonly ApprovedGate[] | null,
   results: readonly StepResult[],
+  { isRequest = false } = {},
 ): Outcome[] {
   const approved = new Map(
     gates?.flatMap(({ actions }) =>
-      actions.flatMap(({ proposed, runs }) =>
+      actions.flatMap(({ proposed, runs, portal }) =>
         runs
           ? [
               [
                 runs.id,
-                { id: runs.id, title: runs.title, proposed, runs },
+                {
+                  id: runs.id,
+                  title: runs.title,
+                  proposed,
+                  runs,
+                  ...(portal?.result && { result: portal.result }),
+                },
               ] as const,
             ]
           : [],
@@ -68,7 +84,16 @@ export function outcomesOf(
   );
   const silent = [...approved.values()]
     .filter(({ id }) => !last.has(id))
-    .map((action): Outcome => ({ ...action, state: 'notReported' }));
+    .map(
+      (action): Outcome => ({
+        ...action,
+        // The program that asked does its own actions, and reports nothing.
+        state:
+          action.result?.state ??
+          (isRequest && !action.runs.use ? 'handedOver' : 'notReported'),
+        ...(action.result?.message && { message: action.result.message }),
+      }),
+    );
   // A later gate can approve what an earlier one left out.
   const leftOut = new Map(
     gates

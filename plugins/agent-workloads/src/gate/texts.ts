@@ -142,9 +142,38 @@ export const gateMessages = {
     failed: 'Failed',
     all: 'Show all {{number}}',
     notReported: 'Not reported',
+    perhapsDone: 'Perhaps done',
+    waiting: 'Waits',
+    running: 'Running',
+    queued: 'Next',
+    handedOver: 'Left to the program that asked',
+    notDone: 'Not done',
     notApproved: 'Done without approval',
     repeated: 'Done more than once',
     unreadable: 'The result of the step {{step}} is not readable: {{problem}}',
+  },
+  portal: {
+    template: 'The portal runs the template “{{title}}” ({{name}}).',
+    action: 'The portal runs the action “{{title}}” ({{name}}).',
+    yourRights_one:
+      'If yours is the last approval, the portal runs {{count}} action with your rights.',
+    yourRights_other:
+      'If yours is the last approval, the portal runs {{count}} actions with your rights.',
+    rightsOf: 'With the rights of {{person}}',
+    ownRights: 'With the account of the portal',
+    task: 'Open the task',
+    waits_one: '{{count}} approved action waits',
+    waits_other: '{{count}} approved actions wait',
+    youContinue:
+      'If you continue, the portal goes on with your rights. If nothing else should run, stop the run.',
+    othersContinue: 'An approver can continue: {{approvers}}.',
+    continue: 'Continue',
+    continueFailed: 'The portal did not continue',
+  },
+  retry: {
+    title: 'Approved. One click is left: Retry',
+    failed: 'The task did not go on',
+    text: 'The template goes on when {{person}} selects Retry in its task.',
   },
   actions: {
     title: 'What the agent proposes to do',
@@ -153,6 +182,8 @@ export const gateMessages = {
   },
   evidence: {
     title: 'Evidence',
+    links:
+      'Your decision counts for what this page shows. The portal opens no link, and what is behind one can change.',
     digest: 'Evidence digest',
     digestHelp: 'Your decision counts only for the evidence with this digest.',
     facts: 'Facts',
@@ -187,6 +218,8 @@ export const gateMessages = {
     approve: 'Approve',
     reject: 'Reject',
     sendBack: 'Send back',
+    sendRequestBackHelp:
+      'Nothing runs. Whoever asked gets your comment, and can ask again.',
     sendBackHelp: 'Nothing runs. The agent tries again with your comment.',
     sending: 'Sending…',
     loading: 'Loading the evidence…',
@@ -217,6 +250,7 @@ export const gateMessages = {
     goesOn: 'The run continues.',
     complete: 'The run is complete.',
     ended: 'The run has ended.',
+    mayAskAgain: 'Whoever asked gets your comment, and can ask again.',
     triesAgain: 'The agent tries again with your comment.',
     next: 'The next gate that waits for you has {{left}} left:',
     nextLate: 'The time is up at the next gate that waits for you:',

@@ -1,11 +1,15 @@
-import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useServerQuery } from '../shared/useServerQuery';
+import {
+  isFinalPhase,
+  type GateDossier,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useLiveQuery } from '../shared/useServerQuery';
 
 /** Loads the approved gates of an attempt with their actions. Null if no gate had a proposal. */
 export function useApproved(workload: WorkloadDetail) {
   const gates = workload.gateHistory.filter(gate => gate.proposalDigest);
   const key = gates.map(({ nodeId, state }) => [nodeId, state]);
-  return useServerQuery(
+  return useLiveQuery(
     ['approved', workload.uid, workload.attempt, key],
     async (api, options) =>
       gates.length === 0
@@ -15,5 +19,14 @@ export function useApproved(workload: WorkloadDetail) {
               .filter(({ state }) => state === 'Approved')
               .map(gate => api.getGate(workload, gate, options)),
           ),
+    {
+      // Only what the portal runs itself changes after an approval.
+      concerns: (uid, data) => uid === workload.uid && hasOwnActions(data),
+      isWaiting: data => !isFinalPhase(workload.phase) && hasOwnActions(data),
+    },
   );
+}
+
+function hasOwnActions(gates: readonly GateDossier[] | null | undefined) {
+  return (gates ?? []).some(({ actions }) => actions.some(one => one.portal));
 }

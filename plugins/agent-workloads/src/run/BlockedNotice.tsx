@@ -18,12 +18,13 @@ export const BlockedNotice = (props: {
   const t = useText();
   const view = useAttempt(workload, workload.attempt).data;
   const groups = view ? blockedSteps(view.nodes) : [];
+  const whole = workload.phase === 'Running' ? 'stands' : 'run';
   return (
     <Alert severity="warning" style={{ marginBottom: 16 }}>
       <AlertTitle>
         {t(
           view && groups.length === 0
-            ? 'workload.blocked.run'
+            ? `workload.blocked.${whole}`
             : 'workload.blocked.title',
         )}
       </AlertTitle>

@@ -22,13 +22,21 @@ export const OverviewTab = (props: {
   const t = useText();
   const query = useAttempt(workload, attempt);
   const record = useRecord(workload, attempt).data;
+  // Argo waits at an approved gate while the portal runs actions.
+  const isAtWork = record?.gateHistory.some(
+    ({ state, nodeId }) =>
+      state === 'Approved' &&
+      query.data?.nodes.some(
+        ({ id, phase }) => id === nodeId && phase === 'Running',
+      ),
+  );
   return (
     <>
       {record?.phase === 'Completed' &&
         shownState(record) !== 'NothingFound' && (
           <AnswerSection workload={workload} attempt={attempt} />
         )}
-      {record && isFinalPhase(record.phase) && (
+      {record && (isFinalPhase(record.phase) || isAtWork) && (
         <OutcomeSection workload={record} />
       )}
       <Await query={query} failed={t('workload.graph.failed')} skeleton={340}>

@@ -3,6 +3,7 @@ import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { GateBanner } from '../gate/GateBanner';
 import { sayGateEnd } from '../gate/gates';
+import { RetryNotice } from '../gate/RetryNotice';
 import { QuotingText } from '../shared/RefText';
 import { shownState } from '../shared/tone';
 import { useText } from '../shared/useText';
@@ -13,6 +14,7 @@ export const RunNotices = ({ workload }: { workload: WorkloadDetail }) => (
   <>
     <Notice workload={workload} />
     <ResultNotice workload={workload} />
+    <RetryNotice workload={workload} />
     {workload.blocked && (
       <BlockedNotice workload={workload} reason={workload.blocked} />
     )}

@@ -55,6 +55,7 @@ export const workloadMessages = {
   blocked: {
     title: 'A step can’t start',
     run: 'This workload can’t start',
+    stands: 'This run does not go on',
     others_one: 'and {{count}} other',
     others_other: 'and {{count}} others',
   },

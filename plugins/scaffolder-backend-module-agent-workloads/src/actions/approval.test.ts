@@ -1,6 +1,3 @@
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import {
   createMockDirectory,
   mockCredentials,
@@ -18,7 +15,6 @@ import { examples } from './approval.examples';
 const server = setupServer();
 registerMswTestHooks(server);
 const workspace = createMockDirectory();
-const agent = createMockDirectory();
 
 const named = (kind: string, name: string, displayName: string) => ({
   apiVersion: 'backstage.io/v1alpha1',
@@ -67,56 +63,25 @@ function anAction(options: object = {}) {
 type Context = Parameters<ReturnType<typeof anAction>['handler']>[0];
 
 const WAITING = {
-  ...{ state: 'Waiting', nodeId: 'gate' },
-  proposalDigest: 'sha256:1',
-  policy: { verdict: 'allow' },
-  terms: { mode: 'Manual' },
-  deadline: '2026-12-22T20:11:36Z',
-  given: [],
-  missing: ['1 approval of group:default/platform, user:default/left'],
+  state: 'Waiting',
+  message: '1 approval of group:default/platform, user:default/left',
 };
-const BY_ADAM = { by: ['user:default/adam'] };
-const APPROVED = {
-  ...WAITING,
-  state: 'Approved',
-  outcome: { state: 'Approved', ...BY_ADAM },
-};
+const APPROVED = { state: 'Approved', by: ['user:default/adam'] };
 
-interface AskedProposal {
-  actions: Array<{ id: string }>;
-  questions?: object[];
-}
-
-/** The gate as the portal's API tells it. */
-function aDossier(
-  gate: object | undefined,
-  { actions, ...others }: AskedProposal,
-  runs: object[] = actions,
-) {
-  return {
-    gate,
-    questions: [],
-    ...others,
-    actions: actions.map((proposed, place) => ({
-      ...{ proposed, runs: runs[place] },
-    })),
-  };
-}
-
-/** A portal that launches once for each key. `gate` is the gate of every request. */
-function aPortal(gate: object | undefined = WAITING) {
+/** A portal that asks once for each key. Every request stands as `approval` says. */
+function aPortal(approval: object = WAITING) {
   const found = {
-    gate,
-    uid: 'uid-1',
-    proposal: PROPOSAL as AskedProposal,
-    /** Default: what is proposed. */
-    runs: undefined as object[] | undefined,
-    phase: 'Suspended',
+    approval,
+    proposal: PROPOSAL as {
+      actions: object[];
+      confidence?: number;
+      questions?: object[];
+    },
     launches: new Map<string, JsonObject>(),
     previews: 0,
   };
   server.use(
-    rest.post(`${BASE}/workloads`, async (req, res, ctx) => {
+    rest.post(`${BASE}/approvals`, async (req, res, ctx) => {
       const body = await req.json();
       if (req.url.searchParams.get('dryRun') === 'true') {
         found.previews += 1;
@@ -128,17 +93,17 @@ function aPortal(gate: object | undefined = WAITING) {
       found.launches.set(req.headers.get('idempotency-key') ?? '', body);
       const { cluster, namespace } = body;
       const name = `approvals-${found.launches.size}`;
-      return res(ctx.json({ cluster, namespace, name, uid: found.uid }));
-    }),
-    rest.get(`${BASE}/workloads/:cluster/:ns/:name`, (req, res, ctx) => {
-      expect(req.url.searchParams.get('attempt')).toBe('1');
-      const gateHistory = [found.gate].filter(Boolean);
-      return res(ctx.json({ uid: found.uid, phase: found.phase, gateHistory }));
+      const workload = { cluster, namespace, name, uid: 'uid-1' };
+      return res(ctx.json({ workload }));
     }),
     rest.get(
-      `${BASE}/workloads/:cluster/:ns/:name/attempts/1/gates/gate`,
-      (_req, res, ctx) =>
-        res(ctx.json(aDossier(found.gate, found.proposal, found.runs))),
+      `${BASE}/workloads/:cluster/:ns/:name/approval`,
+      (req, res, ctx) => {
+        expect(req.url.searchParams.get('uid')).toBe('uid-1');
+        const { proposal } = found;
+        const all = { proposal, actions: proposal.actions, answers: {} };
+        return res(ctx.json({ message: '', ...all, ...found.approval }));
+      },
     ),
   );
   return found;
@@ -169,10 +134,7 @@ async function run(
 beforeEach(() => workspace.clear());
 
 it('goes on at once if the policy approves', async () => {
-  const { launches } = aPortal({
-    ...APPROVED,
-    outcome: { state: 'Approved', by: ['policy'] },
-  });
+  const { launches } = aPortal({ ...APPROVED, by: ['policy'] });
   const { error, outputs } = await run({ input: { mode: 'PolicyThenManual' } });
   expect(error).toBeUndefined();
   expect(outputs).toEqual({
@@ -185,11 +147,20 @@ it('goes on at once if the policy approves', async () => {
     url: '/agent-workloads/embedded/demo/approvals-1/gate?attempt=1',
   });
   expect([...launches.values()]).toEqual([
-    expect.objectContaining({
-      objective: 'New database',
-      pipeline: { name: 'approvals' },
-      approval: { mode: 'PolicyThenManual' },
-    }),
+    {
+      ...{
+        ...INPUT,
+        confidence: 1,
+        mode: 'PolicyThenManual',
+        timeout: 259_200,
+      },
+      ...{ cluster: 'embedded', namespace: 'demo' },
+      origin: {
+        task: 'task-1',
+        template: expect.any(String),
+        parameters: { size: 'large' },
+      },
+    },
   ]);
 });
 
@@ -201,16 +172,12 @@ it('ends while people decide, and gives what they approved after Retry', async (
   );
   const early = await run({ checkpoints: first.checkpoints });
   expect(early.error?.message).toBe(first.error?.message);
-  found.gate = {
+  found.approval = {
     ...APPROVED,
-    outcome: {
-      state: 'Approved',
-      by: ['user:default/adam'],
-      comment: 'Smaller, please',
-      selection: { answers: { region: 'eu' } },
-    },
+    comment: 'Smaller, please',
+    answers: { region: 'eu' },
+    actions: [{ id: 'create', parameters: { amount: 40 } }],
   };
-  found.runs = [{ id: 'create', parameters: { amount: 40 } }];
   const { error, outputs } = await run({ checkpoints: first.checkpoints });
   expect(error).toBeUndefined();
   expect(outputs).toMatchObject({
@@ -227,8 +194,8 @@ it('ends while people decide, and gives what they approved after Retry', async (
 it('waits a moment for a decision that has no effect yet', async () => {
   const found = aPortal();
   const { checkpoints } = await run();
-  const gates = [{ ...WAITING, missing: [] }, APPROVED];
-  Object.defineProperty(found, 'gate', {
+  const gates = [{ state: 'Pending' }, APPROVED];
+  Object.defineProperty(found, 'approval', {
     get: () => (gates.length > 1 ? gates.shift() : gates[0]),
   });
   const { error, outputs } = await run({ checkpoints });
@@ -238,44 +205,25 @@ it('waits a moment for a decision that has no effect yet', async () => {
 
 it.each([
   [
-    'rejected',
-    { state: 'Rejected', outcome: { ...BY_ADAM, comment: '[no](//x)\n- 2' } },
-    `Rejected by Adam Osei: \\[no]\\(//x)\\\n\\- 2. ${LINK}. To ask again, select Start Over`,
-    undefined,
-  ],
-  [
-    'sent back',
     {
       state: 'Rejected',
-      outcome: { ...BY_ADAM, comment: 'Smaller', sentBack: true },
+      message: 'Rejected by user:default/adam: [no](//x)\n- 2',
     },
-    'Sent back by Adam Osei: Smaller',
-    undefined,
+    `Rejected by Adam Osei: \\[no]\\(//x)\\\n\\- 2. ${LINK}. To ask again, select Start Over`,
   ],
   [
-    'expired',
-    { state: 'TimedOut' },
-    'Nobody decided until 22 Dec, 20:11 UTC. ',
-    undefined,
+    { state: 'SentBack', message: 'Sent back by user:default/adam' },
+    'Sent back by Adam Osei',
   ],
-  [
-    'approved, but not as the portal seals it',
-    { state: 'Approved' },
-    'did not record this approval',
-    undefined,
-  ],
-  ['approved without an action', APPROVED, 'leaves out all actions', []],
-])('fails and says why if it is %s', async (_, gate, message, runs) => {
-  aPortal({ ...WAITING, ...gate }).runs = runs;
+  [{ state: 'Expired', message: 'Nobody decided' }, 'Nobody decided. '],
+  [{ state: 'Failed', message: 'The request failed' }, 'The request failed'],
+  [{ ...APPROVED, actions: [] }, 'leaves out all actions'],
+])('fails and says why after %j', async (approval, message) => {
+  aPortal(approval);
   const { error, outputs } = await run();
   expect(error?.name).toBe('NotAllowedError');
   expect(error?.message).toContain(message);
   expect(outputs).toEqual({});
-});
-
-it('fails if the request ends before anybody can decide', async () => {
-  Object.assign(aPortal(), { gate: undefined, phase: 'Failed' });
-  expect((await run()).error?.message).toContain('The request failed');
 });
 
 it('asks once if the process is killed before it knows the answer', async () => {
@@ -289,15 +237,9 @@ it('asks once if the process is killed before it knows the answer', async () => 
 });
 
 it('refuses an approval of something else', async () => {
-  const found = aPortal(APPROVED);
+  aPortal(APPROVED);
   const { error } = await run({ input: { actions: [INPUT.actions[0]] } });
   expect(error?.message).toContain('is not what this step asks now');
-  const asked = await run();
-  expect(asked.error).toBeUndefined();
-  found.uid = 'uid-2';
-  expect(
-    (await run({ checkpoints: asked.checkpoints })).error?.message,
-  ).toContain('made another one');
 });
 
 describe('says at once that the task could not go on', () => {
@@ -325,16 +267,6 @@ describe('says at once that the task could not go on', () => {
         },
       },
       'Only the person who started this task',
-    ],
-    [
-      'without a place',
-      { action: anAction({ place: {} }) },
-      'agentWorkloads.approvals.cluster',
-    ],
-    [
-      'with a form that nobody could read',
-      { input: { parameters: { note: 'x'.repeat(10_000) } } },
-      'of JSON, and 9216 are possible',
     ],
   ])('%s', async (_, options, message) => {
     const { launches } = aPortal();
@@ -460,49 +392,6 @@ it('shows in a dry run who would decide, and asks nobody', async () => {
   expect(log.join()).toContain('approvers: Platform Team');
   expect(log).toContain('Nobody');
   expect(outputs).toMatchObject({ answers: { region: '' } });
-});
-
-describe('examples/approvals', () => {
-  const folder = join(__dirname, '../../../../examples/approvals');
-  const read = (file: string) =>
-    parse(readFileSync(join(folder, file), 'utf8'));
-
-  /** Runs the step before the gate, as Argo does. */
-  function ask(parameters: JsonValue | undefined, attempt = 1) {
-    agent.clear();
-    ['in', 'out'].forEach(name => mkdirSync(agent.resolve(name)));
-    writeFileSync(
-      agent.resolve('in/request.json'),
-      JSON.stringify({ attempt, parameters }),
-    );
-    const { source } = read('pipeline.yaml').spec.templates.find(
-      ({ name }: { name: string }) => name === 'ask',
-    ).script;
-    execFileSync(process.execPath, ['-e', source], {
-      env: { AGENT_DIR: agent.path },
-      stdio: 'pipe',
-    });
-    return (name: string) => readFileSync(agent.resolve(`out/${name}`), 'utf8');
-  }
-
-  it('shows people and the policy what the template asks', async () => {
-    const { launches } = aPortal(APPROVED);
-    const parameters = { note: `<b>${'🦊'.repeat(900)}</b>`, size: 'large' };
-    await run({
-      input: { parameters },
-      context: { templateInfo: { entityRef: 'template:default/database' } },
-    });
-    const [launch] = launches.values();
-    const file = ask(launch?.parameters);
-    expect(JSON.parse(file('proposal.json'))).toEqual(PROPOSAL);
-    expect(file('template')).toBe('template:default/database');
-    expect(JSON.parse(file('parameters'))).toEqual(parameters);
-    expect(file('evidence/request.md')).toContain('\\<b\\>🦊');
-    expect(file('evidence/request.md')).toContain('](/create/tasks/task-1)');
-    expect(() => ask(launch?.parameters, 2)).toThrow(
-      'Start the template again',
-    );
-  });
 });
 
 it.each(examples)('has an example that works: $description', async example => {

@@ -5,7 +5,7 @@ import {
   rehearse,
   type ApprovalOptions,
 } from '../approval';
-import { plainly } from '../support';
+import { namesOf, plainly } from '../support';
 import { examples } from './approval.examples';
 
 /**
@@ -86,19 +86,20 @@ export const createApprovalAction = (options: ApprovalOptions) =>
         ctx.signal,
         'If people were asked already, they can still decide.',
         async () => {
-          const { url, approval } = await (ctx.isDryRun ? rehearse : decide)(
-            options,
-            ctx,
-          );
-          ctx.logger.info(
-            `Approved by ${approval.names.join(', ') || 'nobody'}`,
-          );
+          const act = ctx.isDryRun ? rehearse : decide;
+          const { url, approved } = await act(options, ctx);
+          const { by, comment = '', actions, answers } = approved;
+          const names = by.map(await namesOf(options, ctx, by));
+          ctx.logger.info(`Approved by ${names.join(', ') || 'nobody'}`);
           ctx.output('decision', 'approve');
-          ctx.output('by', approval.by);
-          ctx.output('names', approval.names);
-          ctx.output('comment', approval.comment);
-          ctx.output('actions', approval.actions);
-          ctx.output('answers', approval.answers);
+          ctx.output('by', by);
+          ctx.output('names', names);
+          ctx.output('comment', comment);
+          ctx.output(
+            'actions',
+            Object.fromEntries(actions.map(action => [action.id, action])),
+          );
+          ctx.output('answers', answers);
           ctx.output('url', url);
         },
       ),

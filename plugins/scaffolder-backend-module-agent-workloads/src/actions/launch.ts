@@ -124,7 +124,9 @@ export const createLaunchAction = (portal: Portal) =>
           const launched = ctx.isDryRun
             ? refOf({
                 ...request,
-                name: (await preview(portal.api, request, call)).name,
+                name: withoutProblems(
+                  await portal.api.previewLaunch(request, call),
+                ).name,
               })
             : await ctx.checkpoint({
                 key: `launch.${idempotencyKey}`,
@@ -178,12 +180,7 @@ export function keyOf(
 }
 
 /** What a launch would create. Throws with all reasons why it would fail. */
-export async function preview(
-  api: AgentWorkloadsApi,
-  request: LaunchRequest,
-  call: OnceOptions,
-): Promise<LaunchPreview> {
-  const launchPreview = await api.previewLaunch(request, call);
+export function withoutProblems(launchPreview: LaunchPreview): LaunchPreview {
   const { problems } = launchPreview;
   if (problems.length > 0) {
     const reasons = problems.map(({ field, message }) =>

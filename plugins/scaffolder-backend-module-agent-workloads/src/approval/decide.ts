@@ -6,15 +6,14 @@ import type {
 } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject } from '@backstage/types';
 import type {
+  ApprovalRequest,
   LaunchPreview,
-  LaunchRequest,
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { keyOf, preview, workloadPath } from '../actions/launch';
+import { keyOf, withoutProblems, workloadPath } from '../actions/launch';
 import {
   asInitiator,
   DEFAULT_PACE,
-  namesOf,
   poll,
   readable,
   UndecidedError,
@@ -23,23 +22,15 @@ import {
   type Portal,
 } from '../support';
 import { assertContinues } from './assertContinues';
+import { exampleApproval, type Approved } from './decision';
 import { markdownText } from './markdownText';
-import {
-  approvalOf,
-  endText,
-  exampleApproval,
-  seenAt,
-  requestStateOf,
-  type Approval,
-} from './decision';
-import { placeOf, type Place } from './place';
-import { launchOf, notesOn, proposalOf, type ApprovalRequest } from './request';
+import { CONFIDENCE, notesOn, proposalOf } from './request';
 
 /** What the step needs of the portal. */
 export interface ApprovalOptions extends Portal, People {
   scaffolder: Pick<ScaffolderService, 'getTask'>;
-  /** The place in the portal's config. */
-  place: Partial<Place>;
+  /** The place in the scaffolder's config. */
+  place: Pick<ApprovalRequest, 'cluster' | 'namespace' | 'pipeline'>;
   /** Whether the files of a task are still there after Retry. */
   keepsFiles: boolean;
   pace?: Pace;
@@ -48,65 +39,47 @@ export interface ApprovalOptions extends Portal, People {
 }
 
 interface Context extends Omit<ActionContext<{}>, 'input'> {
-  input: ApprovalRequest & Partial<Place> & { parameters?: JsonObject };
+  input: ApprovalRequest & { parameters?: JsonObject };
 }
-type Decided = { url: string; approval: Approval };
+type Decided = { url: string; approved: Approved };
 
-/** Identifies the workload that asks. The uid tells it from another one with its name. */
-type RequestRef = WorkloadRef & { uid: string };
-
-/** Later attempts ask nobody, see examples/approvals/pipeline.yaml. */
-const FIRST = { attempt: 1 };
+const THREE_DAYS = 3 * 24 * 60 * 60;
 
 /** Throws if there is no approval, and says what people can do. */
 export async function decide(
   options: ApprovalOptions,
   ctx: Context,
 ): Promise<Decided> {
-  const requestRef = await ctx.checkpoint({
+  const workload = await ctx.checkpoint({
     key: 'asking',
     fn: () => ask(options, ctx),
   });
-  const url = `${workloadPath(requestRef)}/gate?attempt=1`;
+  const url = `${workloadPath(workload)}/gate?attempt=1`;
   const link = `[Open the gate](${url})`;
-  const state = await follow(options, ctx, requestRef);
-  const gate = state && 'gate' in state ? state.gate : undefined;
-  const people = [...(gate?.outcome?.by ?? []), ...(gate?.given ?? [])];
-  const nameOf = await namesOf(options, ctx, people);
-  if (state?.kind === 'refused' || state?.kind === 'ended') {
-    const reason =
-      'gate' in state
-        ? endText(state.gate, nameOf)
-        : await readable(options, ctx, state.reason);
-    // The log shows the error without Markdown, and so with its backslashes.
-    ctx.logger.info(reason);
-    throw new NotAllowedError(
-      `${withoutPoint(reason)}. ${link}. To ask again, select Start Over`,
-    );
-  }
-  if (state?.kind !== 'approved') {
-    const missing = state?.missing ?? 'a decision';
+  const approval = await follow(options, ctx, workload);
+  const said = await readable(options, ctx, approval?.message ?? 'a decision');
+  if (!approval || approval.state === 'Waiting')
     throw new UndecidedError(
       `This task waits for ${withoutPoint(
-        await readable(options, ctx, missing),
+        said,
       )}. ${link}. After the decision, select Retry here`,
     );
+  if (approval.state !== 'Approved') {
+    // The log shows the error without Markdown, and so with its backslashes.
+    ctx.logger.info(said);
+    throw new NotAllowedError(
+      `${withoutPoint(said)}. ${link}. To ask again, select Start Over`,
+    );
   }
-  const dossier = await options.api.getGate(
-    requestRef,
-    { ...FIRST, nodeId: state.gate.nodeId },
-    await asInitiator(options, ctx),
-  );
-  if (!isDeepStrictEqual(seenAt(dossier), proposalOf(ctx.input)))
+  if (!isDeepStrictEqual(approval.proposal, proposalOf(ctx.input)))
     throw new NotAllowedError(
       `What is approved is not what this step asks now. ${link}. To ask again, select Start Over. A step with "each" can't ask: use one step with several actions`,
     );
-  const approval = approvalOf(dossier, nameOf);
-  if (Object.keys(approval.actions).length === 0)
+  if (approval.actions.length === 0)
     throw new NotAllowedError(
       `The approval leaves out all actions, so nothing is left to do. ${link}`,
     );
-  return { url, approval };
+  return { url, approved: approval };
 }
 
 /** Says who would decide, and approves everything. Creates nothing. */
@@ -114,55 +87,41 @@ export async function rehearse(
   options: ApprovalOptions,
   ctx: Context,
 ): Promise<Decided> {
-  const launch = requestOf(options, ctx, {});
-  const call = await callOf(options, ctx);
-  const { name, terms, warnings } = await preview(options.api, launch, call);
+  const request = requestOf(options, ctx, {});
+  const { name, terms, warnings } = withoutProblems(
+    await options.api.previewApproval(request, await callOf(options, ctx)),
+  );
   const termsForPeople = await readable(options, ctx, termsText(terms));
   ctx.logger.info(`Nobody is asked in a dry run. ${termsForPeople}`);
   [...warnings, ...notesOn(ctx.input)].forEach(text => ctx.logger.warn(text));
+  const [cluster, namespace] = [request.cluster ?? '', request.namespace ?? ''];
   return {
-    url: workloadPath({ ...launch, name }),
-    approval: exampleApproval(proposalOf(ctx.input)),
+    url: workloadPath({ cluster, namespace, name }),
+    approved: exampleApproval(proposalOf(ctx.input)),
   };
 }
 
-/** A repeated call finds the workload of the first one. */
-async function ask(
-  options: ApprovalOptions,
-  ctx: Context,
-): Promise<RequestRef> {
+/** A repeated call finds the request of the first one. */
+async function ask(options: ApprovalOptions, ctx: Context) {
   const { spec } = await options.scaffolder.getTask(
     { taskId: ctx.task.id },
     { credentials: await ctx.getInitiatorCredentials() },
   );
   await assertContinues(ctx, spec, options);
-  const launch = requestOf(options, ctx, spec.parameters);
+  const request = requestOf(options, ctx, spec.parameters);
   const call = await callOf(options, ctx);
-  const { cluster, namespace, name, uid } = await options.api.launch(
-    launch,
-    call,
-  );
-  return { cluster, namespace, name, uid };
+  return (await options.api.requestApproval(request, call)).workload;
 }
 
 /** How the request stands as soon as only people can change it. Undefined if that takes too long. */
-function follow(
-  options: ApprovalOptions,
-  ctx: Context,
-  requestRef: RequestRef,
-) {
+function follow(options: ApprovalOptions, ctx: Context, workload: WorkloadRef) {
   return poll(
     async () => {
-      const workload = await options.api.getWorkload(requestRef, {
-        ...FIRST,
-        ...(await asInitiator(options, ctx)),
-      });
-      if (workload.uid !== requestRef.uid)
-        throw new NotAllowedError(
-          `Somebody deleted the request ${requestRef.name} and made another one. To ask again, select Start Over`,
-        );
-      const state = requestStateOf(workload);
-      return state.kind === 'deciding' ? { waiting: true } : { done: state };
+      const call = await asInitiator(options, ctx);
+      const approval = await options.api.getApproval(workload, call);
+      return approval.state === 'Pending'
+        ? { waiting: true }
+        : { done: approval };
     },
     {
       seconds: options.patience ?? 60,
@@ -177,12 +136,23 @@ function requestOf(
   { place }: ApprovalOptions,
   { input, task, templateInfo }: Context,
   answers: JsonObject,
-): LaunchRequest {
-  return launchOf(input, placeOf(input, place), {
-    task: task.id,
-    template: templateInfo?.entityRef ?? '',
-    parameters: input.parameters ?? answers,
-  });
+): ApprovalRequest {
+  proposalOf(input);
+  const { title, description, actions, questions, mode } = input;
+  const { approvers, requiredApprovals, mustInclude } = input;
+  return {
+    ...{ title, description, actions, questions, confidence: CONFIDENCE },
+    ...{ mode, approvers, requiredApprovals, mustInclude },
+    timeout: input.timeout ?? THREE_DAYS,
+    cluster: input.cluster ?? place.cluster,
+    namespace: input.namespace ?? place.namespace,
+    pipeline: input.pipeline ?? place.pipeline,
+    origin: {
+      task: task.id,
+      template: templateInfo?.entityRef ?? '',
+      parameters: input.parameters ?? answers,
+    },
+  };
 }
 
 async function callOf(options: ApprovalOptions, ctx: Context) {

@@ -1,4 +1,3 @@
 export * from './assertContinues';
 export * from './decide';
-export * from './place';
 export * from './proposalInput';

@@ -1,49 +1,21 @@
 import { InputError } from '@backstage/errors';
-import type { JsonObject } from '@backstage/types';
 import {
   parseProposal,
   proposalNotes,
-  type ApprovalRules,
-  type LaunchRequest,
+  type ApprovalRequest,
   type Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Place } from './place';
 
-/** What a template asks. */
-export interface ApprovalRequest
-  extends Pick<
-    ApprovalRules,
-    'mode' | 'approvers' | 'requiredApprovals' | 'mustInclude'
-  > {
-  title: string;
-  description?: string;
-  /** As in a proposal. `proposalOf` checks them. */
-  actions: object[];
-  questions?: object[];
-  /** Seconds that people have. */
-  timeout?: number;
-}
+type Asked = Pick<ApprovalRequest, 'description' | 'actions' | 'questions'>;
 
-/** Where a request comes from. */
-export interface Origin {
-  /** Id of the template's task. */
-  task: string;
-  /** Entity ref. */
-  template: string;
-  /** The answers of the form, without secrets. */
-  parameters: JsonObject;
-}
-
-const THREE_DAYS = 3 * 24 * 60 * 60;
-/** A parameter of a workload has at most this many characters, and the pipeline has this many parameters. */
-const PART_LENGTH = 768;
-const MAX_PARTS = 12;
+/** A template does exactly what it says, so it is sure. */
+export const CONFIDENCE = 1;
 
 /** Backstage ends a task with such a name in its outputs. */
 const RESERVED = ['__proto__', 'constructor', 'prototype'];
 
 /** What people and the policy decide about. Throws what the gate would say, before anybody is asked. */
-export function proposalOf(request: ApprovalRequest): Proposal {
+export function proposalOf(request: Asked): Proposal {
   const reading = parseProposal(textOf(request));
   if ('problem' in reading)
     throw new InputError(`Nobody could approve this: ${reading.problem}`);
@@ -58,7 +30,7 @@ export function proposalOf(request: ApprovalRequest): Proposal {
 }
 
 /** What the author of the template should know about a valid request. */
-export function notesOn(request: ApprovalRequest): string[] {
+export function notesOn(request: Asked): string[] {
   const inBrackets = outputsOf(proposalOf(request))
     .filter(([, id]) => !/^[a-z_]\w*$/i.test(id))
     .map(([output, id]) => `${output}[${JSON.stringify(id)}]`);
@@ -70,11 +42,10 @@ export function notesOn(request: ApprovalRequest): string[] {
   ];
 }
 
-function textOf({ description, actions, questions }: ApprovalRequest): string {
-  // A template does exactly what it says, so it is sure.
+function textOf({ description: summary, actions, questions }: Asked): string {
   return JSON.stringify({
-    summary: description,
-    confidence: 1,
+    summary,
+    confidence: CONFIDENCE,
     actions,
     questions,
   });
@@ -86,46 +57,4 @@ function outputsOf({ actions, questions = [] }: Proposal) {
     ...actions.map(({ id }) => ['actions', id] as const),
     ...questions.map(({ id }) => ['answers', id] as const),
   ];
-}
-
-/** The workload that asks. */
-export function launchOf(
-  request: ApprovalRequest,
-  { cluster, namespace, pipeline }: Place,
-  origin: Origin,
-): LaunchRequest {
-  const { mode = 'Manual', approvers, requiredApprovals } = request;
-  return {
-    cluster,
-    namespace,
-    pipeline: { name: pipeline },
-    objective: request.title,
-    parameters: inParts({ ...origin, proposal: proposalOf(request) }),
-    approval: {
-      mode,
-      approvers,
-      requiredApprovals,
-      mustInclude: request.mustInclude,
-    },
-    timeouts: { suspendGate: request.timeout ?? THREE_DAYS },
-  };
-}
-
-/** One JSON text in parts. */
-function inParts(content: object): Record<string, string> {
-  // Whole characters, because half of one is no valid text.
-  const letters = [...JSON.stringify(content)];
-  const count = Math.ceil(letters.length / PART_LENGTH);
-  if (count > MAX_PARTS)
-    throw new InputError(
-      `People would see ${letters.length} characters of JSON, and ${
-        MAX_PARTS * PART_LENGTH
-      } are possible. Shorten the actions, or set parameters to the answers of the form that matter`,
-    );
-  return Object.fromEntries(
-    Array.from({ length: count }, (_, at) => [
-      `request_${String(at + 1).padStart(2, '0')}`,
-      letters.slice(at * PART_LENGTH, (at + 1) * PART_LENGTH).join(''),
-    ]),
-  );
 }

@@ -23,6 +23,16 @@ const approvedSchema = z
       .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
       .optional()
       .describe('To the questions of the proposal, by id.'),
+    portal: z
+      .array(
+        z.strictObject({
+          id: z.string(),
+          state: z.string().describe('done, failed or perhapsDone.'),
+          task: z.string().optional().describe('Of a template.'),
+        }),
+      )
+      .optional()
+      .describe('How the actions with `use` ended. The portal has run them.'),
   })
   .describe('What the steps after a gate may do. The portal writes it.');
 

@@ -6,13 +6,21 @@ import { readSelection } from './selection';
 /** The text of `approved.json`. It is the same whenever it is built. */
 export function approvedText(dossier: Dossier): string {
   const { by = [], comment = '', selection } = dossier.gate.resolution ?? {};
+  const { work = [] } = dossier;
   const { answers } = readSelection({ selection });
   const approved: Approved = {
     decision: 'approve',
     by,
     comment,
-    actions: runsIn(dossier),
+    actions: runsIn(dossier).filter(({ use }) => use === undefined),
     ...(answers && { answers }),
+    ...(work.length > 0 && {
+      portal: work.map(({ action, state, task }) => ({
+        id: action.id,
+        state,
+        ...(task && { task }),
+      })),
+    }),
   };
   return JSON.stringify(approved);
 }

@@ -6,9 +6,16 @@ import type { Proposal } from '../contract/proposal';
 import { previousFile, type RunFile } from '../contract/runFiles';
 import { approvedFiles } from './approvedFiles';
 import { deadlineNow } from './deadlines';
-import { dossierOf } from './dossier';
+import { dossierOf, runsIn } from './dossier';
+import { POLICY, standingVotes } from './judgeGate';
+import { describedProposal } from '../portalActions/uses';
+import {
+  approvedActions,
+  currentItem,
+  type ApprovedAction,
+} from '../portalActions/work';
 import type { EvidenceCheck } from './evidence';
-import { deadlineOf, type ObservedGate } from './observedGates';
+import { deadlineOf, isAtWork, type ObservedGate } from './observedGates';
 import { toSeconds } from '../time';
 import type { Observed } from '../workload/observed';
 import { workflowName } from '../run/attempts';
@@ -23,15 +30,26 @@ export interface ResolveGate {
   files: RunFile[];
 }
 
+/** Hands approved actions to the replica that has the sign-in of `by`. */
+export interface BeginWork {
+  type: 'beginWork';
+  gate: Pick<GateAddress, 'workflowUid' | 'nodeId'>;
+  actions: ApprovedAction[];
+  /** The person who gave the last approval, or the policy. */
+  by: string;
+}
+
 /** What a waiting gate needs: its end, or another pass. */
 export interface Attention {
-  actions: ResolveGate[];
+  actions: Array<ResolveGate | BeginWork>;
   recheckAt?: Date;
 }
 
 /** Shortest and longest time before the portal asks again for evidence or a verdict. */
 const SOON_MS = 5_000;
 const SELDOM_MS = 5 * 60_000;
+/** No object changes when another replica has run an action. */
+const WORK_MS = 1_000;
 
 /**
  * Decides what a waiting gate needs.
@@ -43,6 +61,8 @@ const SELDOM_MS = 5 * 60_000;
  * and is told that it counts. The status has one version, and each writer must name it. So either the rejection comes first,
  * and the outcome conflicts and is judged again, or the outcome comes first, and the person learns that the gate is closed.
  * If the portal dies between the passes, the next one goes on from the record.
+ *
+ * If the portal runs approved actions itself, the node waits until they have ended. Steps after the gate may need them.
  *
  * Read `judgeGate.ts` first: it says how a gate ends.
  */
@@ -56,6 +76,8 @@ export function attendGate(
   if (!record) return { actions: [], recheckAt: after(o.now, SOON_MS) };
   if (!gate.trusted) return attendForged(o, run, gate);
   const isSame = check?.kind === 'same';
+  const work = resolution?.state === 'Approved' && attendWork(o, gate);
+  if (work) return work;
   if (resolution && (resolution.state !== 'Approved' || isSame))
     return { actions: [resolve(o, run, gate, resolution)] };
   if (judgement?.kind !== 'waiting' || resolution)
@@ -72,6 +94,30 @@ export function attendGate(
   return {
     actions: [],
     recheckAt: earliest([...(late ? [] : [deadline]), ...again]),
+  };
+}
+
+/** Undefined if the portal has nothing to run any more. */
+function attendWork(o: Observed, gate: ObservedGate): Attention | undefined {
+  const { record, resolution, check, decisions, work = [] } = gate;
+  const current = currentItem(work);
+  const later = (ms: number) => ({ actions: [], recheckAt: after(o.now, ms) });
+  if (current) return later(WORK_MS * (current.state === 'waiting' ? 3 : 1));
+  const proposal = proposalOf(check);
+  const uses = check?.kind === 'same' ? check.uses : undefined;
+  if (!record || !proposal || !uses || work.length > 0) return undefined;
+  // The status says it first, so no action runs whose approval a stop could take back.
+  if (!isAtWork(gate)) return later(WORK_MS);
+  const approved = { ...record, resolution, decisions };
+  const dossier = dossierOf(approved, describedProposal(proposal, uses));
+  const actions = approvedActions(runsIn(dossier), uses);
+  if (actions.length === 0) return undefined;
+  const by = resolution?.by.includes(POLICY)
+    ? POLICY
+    : standingVotes(approved).approvals.at(-1)?.by ?? resolution?.by.at(-1);
+  return {
+    actions: by ? [{ type: 'beginWork', gate: record, actions, by }] : [],
+    recheckAt: after(o.now, WORK_MS / 4),
   };
 }
 
@@ -153,7 +199,7 @@ function filesAfter(
   return approvedFiles({
     workflowName: run.name,
     mounted: run.mountedFiles,
-    dossier: dossierOf(record, proposal),
+    dossier: { ...dossierOf(record, proposal), work: gate.work },
     gates: run.plan.filter(({ kind }) => kind === 'gate').length,
   });
 }

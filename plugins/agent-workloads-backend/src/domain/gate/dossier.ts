@@ -1,6 +1,8 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Proposal, ProposedAction } from '../contract/proposal';
+import type { Uses } from '../portalActions/uses';
+import type { WorkItem } from '../portalActions/work';
 import { isDenied, verdictAt } from './actionVerdicts';
 import { beforeOf, type Before } from './doneBefore';
 import { standingVotes } from './judgeGate';
@@ -28,6 +30,9 @@ export interface Dossier {
   /** Undefined if the agent wrote none, or if nobody can read it any more. */
   proposal?: Proposal;
   actions: readonly DossierAction[];
+  /** Set if the portal runs actions of the proposal. */
+  uses?: Uses;
+  work?: readonly WorkItem[];
 }
 
 /** Joins a gate with its proposal. Before an outcome, the last approval says what would run. */

@@ -1,5 +1,7 @@
 import type { ProposalReading } from '../contract/proposal';
 import { digestOf } from '../digest';
+import type { Uses } from '../portalActions/uses';
+import type { RequestContent } from '../request/requestContent';
 import { reached } from '../reached';
 import type { ArgoNode } from '../run/argo';
 import type { RunArtifact } from '../run/RunArtifact';
@@ -77,7 +79,15 @@ export interface Evidence {
 
 /** Whether the evidence is the same as when the gate opened. */
 export type EvidenceCheck =
-  | { kind: 'same'; evidence: Evidence; files: readonly StoredFile[] }
+  | {
+      kind: 'same';
+      evidence: Evidence;
+      files: readonly StoredFile[];
+      /** Set if the portal runs actions of the proposal. */
+      uses?: Uses;
+      /** Set for a request. */
+      asked?: RequestContent['outputs'];
+    }
   | { kind: 'changed'; what: string }
   /** People and the policy can't see all that the agent proposes, so nobody can approve it. */
   | { kind: 'invalid'; problem: string }
@@ -110,7 +120,7 @@ export function artifactsBefore(
 ): RunArtifact[] {
   const before = nodesBefore(run, nodeId);
   return run.artifacts
-    .filter(artifact => before.has(artifact.nodeId) && !isLog(artifact))
+    .filter(one => one.inPortal || (before.has(one.nodeId) && !isLog(one)))
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
@@ -164,7 +174,7 @@ export function proposalsBefore(
   return run.artifacts.filter(
     artifact =>
       artifact.artifact === PROPOSAL &&
-      before.has(artifact.nodeId) &&
+      (artifact.inPortal || before.has(artifact.nodeId)) &&
       !decided.has(artifact.nodeId),
   );
 }

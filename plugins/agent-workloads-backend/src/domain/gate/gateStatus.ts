@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { canonicalJson } from '../digest';
 import type { EvidenceCheck } from './evidence';
-import { notBefore, type ObservedGate } from './observedGates';
+import { isAtWork, notBefore, type ObservedGate } from './observedGates';
 import { toSeconds } from '../time';
 import type { Judgement, VerdictOutcome } from './judgeGate';
 import { nothingFoundIn } from '../workload/nothingFound';
@@ -55,8 +55,13 @@ function updated(
       ...(resolution && end.state !== 'Cancelled' && { resolution }),
       state: end.state,
       reason: fit(withoutState(end.reason), 512),
+      ...(isAtWork(gate) &&
+        gate.check?.kind === 'changed' && { evidenceChanged: true }),
       resolvedAt:
-        gate.node?.finishedAt ?? record.resolvedAt ?? toSeconds(o.now),
+        (record.state === 'Approved' ? record.resolvedAt : undefined) ??
+        gate.node?.finishedAt ??
+        record.resolvedAt ??
+        toSeconds(o.now),
     };
   }
   const {
@@ -143,6 +148,11 @@ function endOf(
       : recordedEnd(gate);
     if (known) return known;
   }
+  // Before the portal runs an action, the record says for good that it is approved.
+  const { resolution, check } = gate;
+  const hasWork = check?.kind === 'same' && check.uses !== undefined;
+  if (resolution?.state === 'Approved' && (hasWork || isAtWork(gate)))
+    return { state: 'Approved', reason: resolutionText(resolution) };
   const cancelled = (reason: string) => ({
     state: 'Cancelled' as const,
     reason,

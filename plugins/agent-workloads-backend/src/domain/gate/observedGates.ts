@@ -3,6 +3,7 @@ import type {
   GateTerms,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkItem } from '../portalActions/work';
 import type { ArgoNode } from '../run/argo';
 import { toSeconds } from '../time';
 import type { Run } from '../run/readWorkflow';
@@ -36,6 +37,8 @@ export interface ObservedGate {
   opened?: WorkloadGate;
   /** Whether the evidence is still the same, if this pass may resolve the gate. */
   check?: EvidenceCheck;
+  /** The actions that the portal runs after the approval, while the node waits for them. Empty before it has begun. */
+  work?: readonly WorkItem[];
   /** What the policy answered in this pass. */
   verdict?: VerdictOutcome;
   /** Set if more people can decide from this pass on. */
@@ -121,6 +124,15 @@ function observeGate(
 /** True if Argo waits at the gate. */
 export function isWaiting(gate: ObservedGate): boolean {
   return gate.node?.phase === 'Running';
+}
+
+/** True if the approval is final, and Argo waits only until the portal has run its actions. */
+export function isAtWork(gate: ObservedGate): boolean {
+  return (
+    isWaiting(gate) &&
+    gate.record?.state === 'Approved' &&
+    gate.resolution?.state === 'Approved'
+  );
 }
 
 /** Approved gates of a run whose steps changed after the gate opened. */

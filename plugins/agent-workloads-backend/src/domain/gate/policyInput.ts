@@ -9,6 +9,13 @@ import type {
 import { isEmptyProposal } from '../contract/proposal';
 import type { Evidence, StoredFile } from './evidence';
 import { artifactsBefore, modelReadsInternet } from './evidence';
+import {
+  describedProposal,
+  markedActions,
+  type Uses,
+} from '../portalActions/uses';
+import type { RequestContent } from '../request/requestContent';
+import { ASK } from '../request/requestKey';
 import type { Observed } from '../workload/observed';
 import type { Run } from '../run/readWorkflow';
 
@@ -22,16 +29,18 @@ export function policyInput(options: {
   gate: WorkloadGate;
   evidence: Evidence;
   files: readonly StoredFile[];
+  uses?: Uses;
+  asked?: RequestContent['outputs'];
   /** Whether people have approved a run with the same steps. */
   approvedBefore: boolean;
 }): PolicyInput {
-  const { observed, run, gate, evidence } = options;
+  const { observed, run, gate, evidence, uses = {}, asked } = options;
   const { metadata } = observed.workload;
   const { spec } = observed;
   const bucket = observed.environment?.bucket ?? '';
   const proposal =
     evidence.proposal && 'proposal' in evidence.proposal
-      ? evidence.proposal.proposal
+      ? describedProposal(evidence.proposal.proposal, uses)
       : undefined;
   return {
     workload: {
@@ -47,7 +56,7 @@ export function policyInput(options: {
       approvedBefore: options.approvedBefore,
     },
     gate: { name: gate.name, attempt: gate.attempt, terms: gate.terms },
-    steps: evidence.outputs,
+    steps: { ...evidence.outputs, ...(asked && { [ASK]: { outputs: asked } }) },
     artifacts: artifactsBefore(run, gate.nodeId).map(artifact => {
       const files = options.files.filter(
         ({ nodeId, artifact: name }) =>
@@ -56,13 +65,15 @@ export function policyInput(options: {
       return {
         step: artifact.step,
         name: artifact.artifact,
-        uri: `s3://${bucket}/${artifact.key}`,
+        uri: `${artifact.inPortal ? 'portal:' : `s3://${bucket}`}/${
+          artifact.key
+        }`,
         ...(files.length > 0 && {
           bytes: files.reduce((sum, { bytes }) => sum + bytes, 0),
         }),
       };
     }),
-    actions: policyActions(proposal?.actions ?? []),
+    actions: policyActions(proposal ? markedActions(proposal, uses) : []),
     ...(proposal && isEmptyProposal(proposal) && { nothingProposed: true }),
     ...(proposal?.confidence !== undefined && {
       confidence: proposal.confidence,

@@ -8,12 +8,19 @@ import type { Proposal } from '../contract/proposal';
 import { doubtsAbout } from './doneBefore';
 
 /** Where people have no vote, the policy may decide in spite of these doubts. */
-const OPEN_TO_POLICY = ['earlier-unknown', 'done-differently'];
+const OPEN_TO_POLICY = ['earlier-unknown', 'done-differently', 'needs-person'];
 
 const UPDATED = {
   code: 'policy-updated',
   message:
     'The portal got a new version of its policy after this gate opened. An update approves nothing.',
+};
+
+const NEEDS_PERSON = {
+  code: 'needs-person',
+  message: 'The portal runs this only with the rights of a person.',
+  wouldPass:
+    'Actions and templates that the config lists in agentWorkloads.approvals.withoutPeople.',
 };
 
 /** Says why only people can approve what the policy would allow. Empty if the policy's verdict counts. */
@@ -22,6 +29,7 @@ export function reasonsForPeople({
   proposal,
   isSentBack,
   isUpdated,
+  needsPerson = false,
 }: {
   gate: Pick<WorkloadGate, 'attempt' | 'doneBefore' | 'terms'>;
   /** Undefined if the agent wrote none. */
@@ -30,6 +38,8 @@ export function reasonsForPeople({
   isSentBack: boolean;
   /** True if the shipped policy is another one than when it first judged this gate. */
   isUpdated: boolean;
+  /** True if the portal may not run one of the actions with its own account. */
+  needsPerson?: boolean;
 }): PolicyReason[] {
   const { actions = [], questions = [] } = proposal ?? {};
   const reasons = [
@@ -52,6 +62,7 @@ export function reasonsForPeople({
         ]
       : []),
     ...(actions.length > 0 ? doubtsAbout(gate) : []),
+    ...(needsPerson ? [NEEDS_PERSON] : []),
   ];
   // Where people have no vote, a gate with these reasons would wait for nobody.
   if (gate.terms.mode === 'Policy')

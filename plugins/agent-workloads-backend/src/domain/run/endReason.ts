@@ -47,6 +47,14 @@ export function endReason(
       'PipelineChanged',
       `The portal stopped the run, because somebody changed its steps after the approval at the gate ${replaced.record?.name}`,
     );
+  const changed = gates.find(
+    ({ state, evidenceChanged }) => state === 'Approved' && evidenceChanged,
+  );
+  if (changed)
+    return problem(
+      'EvidenceChanged',
+      `The portal stopped the run, because somebody changed its evidence after the approval at the gate ${changed.name}`,
+    );
   if (o.run?.shutdown && !o.stop && willRepeatGates(o.run))
     return problem(
       'GateRetried',

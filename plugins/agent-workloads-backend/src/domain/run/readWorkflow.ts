@@ -14,6 +14,7 @@ import {
   type PlannedStep,
   type TaskTemplate,
 } from '../pipeline/plannedSteps';
+import { requestArtifacts, type RequestKey } from '../request/requestKey';
 import { reachOf, type Reach } from './reach';
 import { progressOf, stepGraph } from './stepGraph';
 import type { RunArtifact } from './RunArtifact';
@@ -60,15 +61,21 @@ export interface Run {
   /** Output parameters by the step's display name. If two steps have the same name, the later one counts. */
   outputs: Record<string, { outputs: Record<string, string> }>;
   artifacts: RunArtifact[];
+  /** Set if the portal holds the files of the run. */
+  request?: RequestKey;
 }
 
 /**
  * Reads a Workflow. Uses `template` until Argo has stored the pipeline's spec in the run. `prefix` is where this run's
- * artifacts must be.
+ * artifacts must be. `request` counts only for a pipeline that is one gate: otherwise a step reads it.
  */
 export function readWorkflow(
   workflow: Workflow,
-  context: { template?: ArgoWorkflowSpec; prefix: string },
+  context: {
+    template?: ArgoWorkflowSpec;
+    prefix: string;
+    request?: RequestKey;
+  },
 ): Run {
   const { metadata, spec, status } = workflow;
   const reading = readNodes(status);
@@ -78,6 +85,11 @@ export function readWorkflow(
   const leaves = leavesOf(graph, nodes);
   const phase = status?.phase || 'Pending';
   const place = { prefix: context.prefix, logs: logNames(workflow) };
+  const gates = Object.values(nodes)
+    .filter(node => node.type === 'Suspend')
+    .sort((a, b) => (a.startedAt ?? '').localeCompare(b.startedAt ?? ''));
+  const isOnlyGate = plan.length === 1 && plan[0]?.kind === 'gate';
+  const request = isOnlyGate ? context.request : undefined;
   return {
     name: metadata.name,
     namespace: metadata.namespace,
@@ -98,9 +110,7 @@ export function readWorkflow(
     finishedAt: status?.finishedAt ?? undefined,
     nodes,
     ...('problem' in reading && { nodesProblem: reading.problem }),
-    gates: Object.values(nodes)
-      .filter(node => node.type === 'Suspend')
-      .sort((a, b) => (a.startedAt ?? '').localeCompare(b.startedAt ?? '')),
+    gates,
     repeats:
       (status?.storedWorkflowTemplateSpec?.retryStrategy ??
         status?.storedWorkflowTemplateSpec?.templateDefaults?.retryStrategy) !==
@@ -115,10 +125,13 @@ export function readWorkflow(
     progress: progressOf(graph, plan),
     counts: countPhases(nodes),
     outputs: outputsOf(leaves),
-    artifacts: [
-      ...leaves.flatMap(node => artifactsOf(node, place)),
-      ...logsOfTries(graph, nodes, place),
-    ],
+    artifacts: request
+      ? gates.flatMap(({ id }) => requestArtifacts(id, place.prefix))
+      : [
+          ...leaves.flatMap(node => artifactsOf(node, place)),
+          ...logsOfTries(graph, nodes, place),
+        ],
+    ...(request && { request }),
   };
 }
 

@@ -7,8 +7,17 @@ import { mountedFiles, requestFile, type RunFile } from '../contract/runFiles';
 import { workflowName } from '../run/attempts';
 import type { Workflow } from '../run/argo';
 import { buildWorkflow } from '../run/buildWorkflow';
-import { attendGate, earliest, type ResolveGate } from '../gate/attendGate';
-import { isWaiting, replacedAfterApproval } from '../gate/observedGates';
+import {
+  attendGate,
+  earliest,
+  type BeginWork,
+  type ResolveGate,
+} from '../gate/attendGate';
+import {
+  isAtWork,
+  isWaiting,
+  replacedAfterApproval,
+} from '../gate/observedGates';
 import { RUN_RETRIED, type Observed } from './observed';
 import { MAX_GATES, walkPipeline } from '../pipeline/walkPipeline';
 import type { Run } from '../run/readWorkflow';
@@ -29,6 +38,7 @@ export type Action =
       mounted: ReadonlySet<string>;
     }
   | ResolveGate
+  | BeginWork
   | { type: 'stopWorkflow'; workflow: Run; strategy: 'Stop' | 'Terminate' }
   /** Archives the status of this pass before the workload gets it. */
   | { type: 'archive' }
@@ -151,6 +161,7 @@ function steer(o: Observed, run: Run): Decision {
   // Terminate skips exit handlers. They can have been replaced too.
   if (run.shutdown !== 'Terminate' && replacedAfterApproval(o).length > 0)
     return stop(run, 'Terminate');
+  if (!stopped && o.gates.some(isChangedAtWork)) return stop(run, 'Terminate');
   if (!stopped && wasRejected(o)) return stop(run, 'Stop');
   if (!stopped && run.gates.length > MAX_GATES) return stop(run, 'Stop');
   if (!stopped && willRepeatGates(run)) return stop(run, 'Stop');
@@ -171,6 +182,11 @@ function steer(o: Observed, run: Run): Decision {
     actions: decisions.flatMap(({ actions }) => actions),
     recheckAt: earliest(times),
   };
+}
+
+/** The status says it first, because no pass reads the evidence of a stopped run. */
+function isChangedAtWork(gate: Observed['gates'][number]): boolean {
+  return isAtWork(gate) && gate.record?.evidenceChanged === true;
 }
 
 /** A failed gate alone does not end a run, and an earlier write to stop the run may have failed. */

@@ -15,6 +15,7 @@ import {
 import { NOTHING_FOUND, whyNothing } from './nothingFound';
 import type { Observed } from './observed';
 import type { Problem } from '../pipeline/problem';
+import { currentItem, workWords } from '../portalActions/work';
 import { isIgnored } from '../run/runTime';
 import { resultDiffers } from './resultProblems';
 import { endWords, resolutionText } from '../gate/resolution';
@@ -169,7 +170,8 @@ function succeeded(
       reason: 'NodesOutOfReach',
       message: run.nodesProblem,
     };
-  const blocked = closedGate(gates) ?? (run && blockedText(run.graph));
+  const blocked =
+    closedGate(gates) ?? waitingWork(gates) ?? (run && blockedText(run.graph));
   if (blocked)
     return { type, status: 'Unknown', reason: STEP_BLOCKED, message: blocked };
   const retried = run && retriedText(run.graph);
@@ -244,6 +246,13 @@ function messageOf(
   return blockedText(o.run.graph) ?? retriedText(o.run.graph) ?? 'Running';
 }
 
+/** Says which approved action waits for an approver. */
+function waitingWork(gates: readonly ObservedGate[]): string | undefined {
+  const { work = [] } =
+    gates.find(gate => currentItem(gate.work ?? [])?.state === 'waiting') ?? {};
+  return workWords(work);
+}
+
 /** Why a gate can't open. */
 function closedGate(gates: readonly ObservedGate[]): string | undefined {
   return gates
@@ -258,6 +267,8 @@ function waitingWords(
   records: readonly WorkloadGate[],
 ): string[] {
   const record = records.find(other => other.nodeId === gate.nodeId);
+  const working = workWords(gate.work ?? []);
+  if (working) return [working];
   if (record?.state !== 'Waiting' || !gate.node) return [];
   if (gate.record && !gate.trusted)
     return [

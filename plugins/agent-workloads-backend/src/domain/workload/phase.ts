@@ -1,11 +1,11 @@
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isWaiting } from '../gate/observedGates';
+import { isAtWork, isWaiting } from '../gate/observedGates';
 import type { Observed } from './observed';
 
 /** True if the run waits at a gate. If its nodes are not readable, the last known states count. */
 export function isSuspended({ run, gates }: Observed): boolean {
   return run?.nodesProblem === undefined
-    ? gates.some(isWaiting)
+    ? gates.some(gate => isWaiting(gate) && !isAtWork(gate))
     : gates.some(({ record }) => record?.state === 'Waiting');
 }
 

@@ -7,11 +7,14 @@ export interface StepReport {
   nodeId: string;
   step: string;
   result: ResultReading;
+  /** Only of the portal itself: ids of actions that may have run. */
+  perhapsDone?: string[];
 }
 
 const MAX_NAMED = 5;
 
 const FAILED = 'Approved actions failed';
+const PERHAPS_DONE = 'The portal does not know how these actions ended';
 
 /** The reason of the condition if the steps did nothing wrong, but could not do everything. */
 export const ACTIONS_FAILED = 'ActionsFailed';
@@ -24,6 +27,13 @@ export function resultProblems(
   return [
     ...forbiddenResults(approved, reports),
     ...failedActions(approved, reports),
+    ...reports.flatMap(({ perhapsDone }) =>
+      perhapsDone
+        ? `${PERHAPS_DONE}: ${named(
+            new Set(perhapsDone),
+          )}. Check whether they ran`
+        : [],
+    ),
   ];
 }
 
@@ -101,7 +111,9 @@ export function resultDiffers(
         {
           type: 'ResultDiffers',
           status: 'True',
-          reason: problems.every(problem => problem.startsWith(FAILED))
+          reason: problems.every(problem =>
+            [FAILED, PERHAPS_DONE].some(start => problem.startsWith(start)),
+          )
             ? ACTIONS_FAILED
             : 'ResultDiffers',
           message: problems.join('. '),

@@ -1,5 +1,6 @@
 import {
   isFinalPhase,
+  REQUEST_PARAMETERS,
   type AgentWorkload,
   type RunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -51,6 +52,10 @@ export function answerRunAgain(
   if (spec.shutdown)
     return refused(
       `spec.shutdown of the resource is ${spec.shutdown}, so nothing starts. Remove spec.shutdown there, with kubectl or in Git`,
+    );
+  if (spec.orchestration.parameters?.[REQUEST_PARAMETERS.digest])
+    return refused(
+      'A request has one answer, and its program waits for no other one. Let the program ask again',
     );
   const newest = Math.max(
     last,

@@ -1,9 +1,12 @@
 import type { ApprovalFloor } from '../gate/floor';
+import type { WithoutPeople } from '../portalActions/work';
 
 /** The part of app-config that the domain needs. */
 export interface DomainSettings {
   /** Name of the portal that reconciles. Every Workflow has it as a label. */
   instance: string;
+  /** Without it, the portal runs nothing with its own account. */
+  withoutPeople?: WithoutPeople;
   /** The least strict terms that a workload can have. */
   approvalFloor: ApprovalFloor;
   /** Approvers if neither the workload nor a floor names any. */

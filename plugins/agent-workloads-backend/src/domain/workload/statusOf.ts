@@ -124,7 +124,7 @@ function artifactAddresses(
   run: Run,
 ): Record<string, string> | undefined {
   const bucket = o.environment?.bucket;
-  if (bucket === undefined) return undefined;
+  if (bucket === undefined || run.request) return undefined;
   const prefix = runPrefix(scopeOf({ ...o.workload, spec: o.spec }), run.uid);
   const stored = run.artifacts.filter(artifact => !isLog(artifact));
   const addresses = stored.map(({ step, key }) => {

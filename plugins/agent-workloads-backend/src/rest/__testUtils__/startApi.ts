@@ -29,6 +29,7 @@ import {
   InMemoryClusterStore,
   TEST_SEALER,
 } from '../../testUtils';
+import { IDLE_PORTAL } from '../../testUtils/idlePortal';
 import { createApi, type ApiOptions } from '../../createApi';
 import type { ClusterProvisioning } from '../../provisioning';
 import { Members } from '../../approvals/Members';
@@ -131,6 +132,8 @@ export async function startApi(options: {
   policies?: ApiOptions['policies'];
   /** Only for the routes of past gates. */
   db?: ApiOptions['db'];
+  /** Only for requests, and actions that the portal runs. */
+  requests?: Pick<ApiOptions, 'portal' | 'approvalsConfig'>;
   /** Only for signed records. */
   signer?: ApiOptions['signer'];
 }) {
@@ -206,6 +209,8 @@ export async function startApi(options: {
             },
             secrets: ['portal-secret'],
             policyHealth,
+            ...IDLE_PORTAL,
+            ...options.requests,
             db: options.db ?? ({} as ApiOptions['db']),
             policies: options.policies ?? ({} as ApiOptions['policies']),
             absentApprovers: new AbsentApprovers({ ...deps, members }),

@@ -7,7 +7,7 @@ import { RESULT } from '../../contract/result';
 import { EVIDENCE, PROPOSAL } from '../../gate/evidence';
 import type { Walk } from '../walkPipeline';
 import { error, warning, type LintFinding } from './finding';
-import { templatesOf } from './parts';
+import { endsAtGate, templatesOf } from './parts';
 import { asWorkflowTemplate, type Pipeline } from './shape';
 
 /** Names of output artifacts that the portal reads itself. */
@@ -30,7 +30,7 @@ export function checkAgentFiles(
 ): LintFinding[] {
   const { spec } = asWorkflowTemplate(pipeline);
   const mounted = mountedFiles(spec, templates);
-  const isRead = readsApprovals(mounted);
+  const isRead = readsApprovals(mounted) || endsAtGate(pipeline);
   const wrongMount = wrongApprovalMount(mounted, gates);
   return templatesOf(pipeline).flatMap(({ template, path }) =>
     (template.outputs?.artifacts ?? []).flatMap((artifact, index) => {

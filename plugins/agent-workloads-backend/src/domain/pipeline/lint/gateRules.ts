@@ -1,7 +1,8 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { dependenciesOf, readDepends } from '../depends';
 import { tasksOf, type Walk } from '../walkPipeline';
 import { error, warning, type LintFinding } from './finding';
-import { allHooks, templatesOf, type Placed } from './parts';
+import { allHooks, endsAtGate, templatesOf, type Placed } from './parts';
 import type { CallTarget } from './references';
 import type { Pipeline, PipelineTask, PipelineTemplate } from './shape';
 
@@ -161,10 +162,12 @@ function checkFollowers(
 
 /** Finds gates at the end of the pipeline, because they guard nothing. */
 function checkGuards(
-  { spec }: Pipeline,
+  pipeline: Pipeline,
   templates: Placed[],
   holds: Holds,
 ): LintFinding[] {
+  const { spec } = pipeline;
+  if (endsAtGate(pipeline)) return [];
   const entry = templates.find(
     ({ template }) => template.name === spec.entrypoint,
   );
@@ -182,7 +185,7 @@ function checkGuards(
       warning(
         'gate-guards-nothing',
         entry.path,
-        `No step waits for the gate ${name}. Let the steps that need a decision depend on it`,
+        `No step waits for the gate ${name}. Let the steps that need a decision depend on it. If the portal runs the actions, add the annotation ${ANNOTATIONS.endsAtGate}: 'true'`,
       ),
     );
 }

@@ -1,3 +1,4 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { reached } from '../../reached';
 import { dependenciesOf } from '../depends';
 import { tasksOf } from '../walkPipeline';
@@ -96,4 +97,9 @@ export function tasksBefore(
   return new Map(
     tasks.map(({ name }) => [name, reached(waitsFor(name), waitsFor)]),
   );
+}
+
+/** True if the author says that no step does what is approved. */
+export function endsAtGate({ metadata }: Pipeline): boolean {
+  return metadata.annotations?.[ANNOTATIONS.endsAtGate] === 'true';
 }

@@ -1,0 +1,41 @@
+import { z } from 'zod';
+import { templateRefOf } from '../domain/portalActions/templateRef';
+import { httpUrl, strict, text } from './configValues';
+
+/** The shortest secret of the standard. */
+const MIN_SECRET_BYTES = 24;
+
+const webhookSchema = strict({
+  origin: httpUrl
+    .refine(
+      url =>
+        !URL.canParse(url) || new URL(url).href === `${new URL(url).origin}/`,
+      'must have no path and no password, e.g. https://bot.example.com',
+    )
+    .transform(url => new URL(url).origin),
+  secret: text.trim().refine(secret => {
+    const key = secret.replace(/^whsec_/, '');
+    const bytes = Buffer.from(key, 'base64');
+    return bytes.length >= MIN_SECRET_BYTES && bytes.toString('base64') === key;
+  }, `must have at least ${MIN_SECRET_BYTES} bytes in Base64, e.g. from \`echo whsec_$(openssl rand -base64 32)\``),
+});
+
+const templateRef = text
+  .transform(templateRefOf)
+  .pipe(z.string('must name a template, e.g. template:default/database'));
+
+/** The section `approvals`. */
+export const approvalsSchema = z.object({
+  cluster: text.optional(),
+  namespace: text.optional(),
+  pipeline: text.default('approvals'),
+  /** Subjects of services that may ask without a person. */
+  services: z.array(text).default([]),
+  webhooks: z.array(webhookSchema).default([]),
+  withoutPeople: strict({
+    actions: z.array(text).default([]),
+    templates: z.array(templateRef).default([]),
+  }).prefault({}),
+});
+
+export type ApprovalsConfig = z.infer<typeof approvalsSchema>;

@@ -1,0 +1,137 @@
+import {
+  exactNumbers,
+  isSafeKey,
+  MAX_PROPOSAL_BYTES,
+  parseProposal,
+  taskPath,
+  type ApprovalRequest,
+  type Proposal,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { InputError } from '@backstage/errors';
+import { isRecord } from '../run/nodeShape';
+
+/** What a program asks. The digests of gates cover these bytes, so the same request must always give the same ones. */
+export interface RequestContent {
+  /** The text of `proposal.json`. */
+  proposal: string;
+  /** Names of the files for people, with their content in Base64. */
+  evidence: Array<[name: string, base64: string]>;
+  /** What the policy sees as the outputs of the step `ask`. */
+  outputs: { template: string; parameters: string };
+}
+
+type Origin = { template?: unknown; task?: unknown; parameters?: unknown };
+type GivenFile = NonNullable<ApprovalRequest['files']>[number];
+
+const MAX_BYTES = 512 * 1024;
+const ORIGIN_FILE = 'request.md';
+
+/** Throws what the gate would say, before anybody is asked. */
+export function contentOfRequest(request: ApprovalRequest): {
+  content: RequestContent;
+  proposal: Proposal;
+} {
+  const { description: summary, confidence, actions, questions } = request;
+  const text = JSON.stringify({ summary, confidence, actions, questions });
+  const bytes = Buffer.byteLength(text);
+  if (bytes > MAX_PROPOSAL_BYTES)
+    throw tooLarge('The actions and questions', bytes, MAX_PROPOSAL_BYTES);
+  const reading = parseProposal(text);
+  if ('problem' in reading)
+    throw new InputError(`Nobody could approve this: ${reading.problem}`);
+  const { proposal } = reading;
+  if (proposal.actions.length + (proposal.questions?.length ?? 0) === 0)
+    throw new InputError(
+      'Nobody could approve this: it has no action and no question',
+    );
+  const { origin } = request;
+  const files = [
+    ...(origin ? [originFile(origin)] : []),
+    ...(request.files ?? []).map(readFile),
+  ];
+  const twice = files.find(
+    ([name], at) => files.findIndex(([other]) => other === name) < at,
+  );
+  if (twice) throw new InputError(`Two files have the name ${twice[0]}`);
+  const total = files.reduce((sum, [, file]) => sum + file.length, bytes);
+  if (total > MAX_BYTES) throw tooLarge('Proposal and files', total, MAX_BYTES);
+  return { proposal, content: contentOf(text, files, origin ?? {}) };
+}
+
+/** Reads what a program has cut into parameters. If that is no JSON, the gate says why. */
+export function contentOfParts(text: string): RequestContent {
+  let request: unknown;
+  try {
+    request = exactNumbers(text);
+  } catch {
+    return contentOf(text, [], {});
+  }
+  const { proposal = null, ...origin } = isRecord(request) ? request : {};
+  return contentOf(JSON.stringify(proposal), [originFile(origin)], origin);
+}
+
+function contentOf(
+  proposal: string,
+  files: ReadonlyArray<[string, Buffer]>,
+  { template = '', parameters = {} }: Origin,
+): RequestContent {
+  return {
+    proposal,
+    evidence: files.map(([name, file]) => [name, file.toString('base64')]),
+    outputs: {
+      template: String(template),
+      parameters: JSON.stringify(parameters),
+    },
+  };
+}
+
+function readFile({ name, text, base64 }: GivenFile): [string, Buffer] {
+  if (name.includes('/') || !isSafeKey(`files/${name}`, 'files'))
+    throw new InputError(
+      `The portal can't show a file with the name ${JSON.stringify(
+        name,
+      )}. Remove folders, invisible characters and percent signs from it`,
+    );
+  if ((typeof text === 'string') === (typeof base64 === 'string'))
+    throw new InputError(`The file ${name} needs either text or base64`);
+  if (typeof text === 'string') return [name, Buffer.from(text)];
+  // The program base64 breaks lines. Node would skip every other wrong character too, and people would see another file.
+  const packed = (base64 ?? '').replace(/\s/g, '');
+  if (!/^[-\w+/]*={0,2}$/.test(packed))
+    throw new InputError(
+      `The file ${name} is not in Base64. Send a text as text, and leave out a prefix such as "data:"`,
+    );
+  return [name, Buffer.from(packed, 'base64')];
+}
+
+/** People see the answers of a template's form as they are: Markdown in them has no effect. */
+function originFile({
+  template = '',
+  task,
+  parameters,
+}: Origin): [string, Buffer] {
+  const answers = Object.entries(isRecord(parameters) ? parameters : {}).map(
+    ([name, value]) => `- **${plain(name)}**: ${plain(value)}`,
+  );
+  const link =
+    typeof task === 'string' && /^[-\w]+$/.test(task)
+      ? `[Open the task of the template](${taskPath(task)})`
+      : '';
+  const lines = [plain(template), '', ...answers, '', link];
+  return [ORIGIN_FILE, Buffer.from(lines.join('\n'))];
+}
+
+function plain(value: unknown): string {
+  return (typeof value === 'string' ? value : JSON.stringify(value))
+    .trim()
+    .replace(/[!-/:-@[-`{-~]/g, '\\$&')
+    .replace(/\r?\n/g, '\\\n  ');
+}
+
+function tooLarge(what: string, bytes: number, most: number): InputError {
+  return new InputError(
+    `${what} have ${Math.ceil(bytes / 1024)} KiB, and ${
+      most / 1024
+    } KiB are possible. Send less, or a link`,
+  );
+}

@@ -1,0 +1,59 @@
+import {
+  REQUEST_PARAMETERS,
+  requestInParts,
+  type AgentWorkloadSpec,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RunArtifact } from '../run/RunArtifact';
+
+/** Says where the content of a request is: in the portal's database, or in the parameters of its workload. */
+export type RequestKey =
+  | { id: string; workloadUid: string; digest: string }
+  | { text: string };
+
+/** What people see as the step that stored the files of a request. */
+export const ASK = 'ask';
+
+/** Undefined if the workload is no request. */
+export function requestKeyOf({
+  name,
+  workloadUid,
+  spec,
+}: {
+  name: string;
+  workloadUid: string;
+  spec: Pick<AgentWorkloadSpec, 'orchestration'>;
+}): RequestKey | undefined {
+  const { parameters } = spec.orchestration;
+  const digest = parameters?.[REQUEST_PARAMETERS.digest];
+  if (digest) return { id: name, workloadUid, digest };
+  const text = requestInParts(parameters);
+  return text === undefined ? undefined : { text };
+}
+
+/** The request of an archived attempt, if the portal holds its files. */
+export function archivedRequestOf(
+  record: Parameters<typeof requestKeyOf>[0] & {
+    artifacts: readonly RunArtifact[];
+  },
+): RequestKey | undefined {
+  return record.artifacts.some(({ inPortal }) => inPortal)
+    ? requestKeyOf(record)
+    : undefined;
+}
+
+/** The files of a request count as artifacts of its gate. So digests, pages and signed records treat them like those of a step. */
+export function requestArtifacts(
+  nodeId: string,
+  prefix: string,
+): RunArtifact[] {
+  return Object.entries({
+    proposal: 'proposal.json',
+    evidence: 'evidence',
+  }).map(([artifact, path]) => ({
+    nodeId,
+    step: ASK,
+    artifact,
+    key: `${prefix}${ASK}/${path}`,
+    inPortal: true,
+  }));
+}

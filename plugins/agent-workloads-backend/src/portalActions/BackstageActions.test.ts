@@ -1,0 +1,62 @@
+import { mockCredentials } from '@backstage/backend-test-utils';
+import { ResponseError } from '@backstage/errors';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import { aBackstage } from './__testUtils__/aBackstage';
+
+const adam = mockCredentials.user('user:default/adam');
+
+it.each([
+  [403, 'No permission', 'refused'],
+  [500, 'Backend request failed, 403 Forbidden {}', 'refused'],
+  [400, 'Invalid input', 'failed'],
+  [500, 'Backend request failed, 400 Bad Request {}', 'failed'],
+  [400, 'Invalid output from action "shop:refund"', 'unknown'],
+  [500, 'It broke halfway', 'unknown'],
+  [504, 'Gateway timeout', 'unknown'],
+])('an answer with %i and %j is %s', async (status, message, kind) => {
+  const { registry, actions } = aBackstage();
+  const body = {
+    error: { name: 'Error', message },
+    response: { statusCode: status },
+  };
+  actions.invoke.mockRejectedValue(
+    await ResponseError.fromResponse(Response.json(body, { status })),
+  );
+  expect(await registry.invoke('shop:refund', {}, adam)).toEqual({
+    kind,
+    message,
+  });
+});
+
+describe('a person may run a template', () => {
+  const tag = (name: string, rule = 'HAS_TAG') => ({
+    ...{ resourceType: 'scaffolder-template', rule, params: { tag: name } },
+  });
+  it.each<[string, object, boolean]>([
+    ['if the policy hides none of its steps', { not: tag('other') }, true],
+    ['not if it hides one', { not: tag('secret') }, false],
+    [
+      'if one of several conditions holds',
+      { anyOf: [tag('x', 'OWN'), { not: tag('x') }] },
+      true,
+    ],
+    ['not if an unknown rule decides', { not: tag('x', 'OWN') }, false],
+  ])('%s', async (_, conditions, may) => {
+    const { registry, decisions } = aBackstage();
+    decisions.steps = {
+      result: AuthorizeResult.CONDITIONAL,
+      conditions,
+    } as never;
+    expect(
+      await registry.templates.mayRun('template:default/database', adam),
+    ).toBe(may);
+  });
+
+  it('not without the permission to create tasks', async () => {
+    const { registry, decisions } = aBackstage();
+    decisions.create = { result: AuthorizeResult.DENY };
+    expect(
+      await registry.templates.mayRun('template:default/database', adam),
+    ).toBe(false);
+  });
+});

@@ -1,0 +1,122 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { Webhook } from 'standardwebhooks';
+import { DatabaseHistory } from '../history';
+import { FakeClock } from '../testUtils';
+import { SILENT_LOGGER } from '../testUtils/reconcilerHarness';
+import { RequestTable } from './RequestTable';
+import { Webhooks } from './Webhooks';
+
+jest.setTimeout(60_000);
+
+const SECRET = `whsec_${'a'.repeat(32)}`;
+const [HOUR, DAY] = [3_600_000, 86_400_000];
+const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const servers: Array<{ close(): void }> = [];
+afterEach(() => servers.splice(0).forEach(server => server.close()));
+
+describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
+  async function aRequest() {
+    const knex = await databases.init(database);
+    await DatabaseHistory.create(mockServices.database({ knex }));
+    const clock = new FakeClock();
+    const world = {
+      status: 200,
+      approval: { state: 'Waiting', actions: [] } as Partial<Approval>,
+      calls: [] as Array<{ id: string; type: string; isSigned: boolean }>,
+    };
+    const server = createServer(async (req, res) => {
+      const body = Buffer.concat(await req.toArray()).toString();
+      const id = String(req.headers['webhook-id']);
+      const signature = new Webhook(SECRET).sign(id, clock.now(), body);
+      const isSigned = req.headers['webhook-signature'] === signature;
+      world.calls.push({ id, type: JSON.parse(body).type, isSigned });
+      res.writeHead(world.status, { location: '/elsewhere' }).end();
+    }).listen(0, '127.0.0.1');
+    servers.push(server);
+    await once(server, 'listening');
+    const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const requests = new RequestTable(knex);
+    await requests.add(
+      {
+        ...{ id: 'a', cluster: 'c', namespace: 'n', callDigest: 'd' },
+        ...{ createdAt: clock.now().toISOString(), webhook: `${origin}/token` },
+      },
+      { proposal: '', evidence: [], outputs: { template: '', parameters: '' } },
+    );
+    /** Each pass is one of a portal that has just started. */
+    const pass = () =>
+      new Webhooks({
+        ...{ clusters: new Map(), portal: { requests }, clock },
+        ...{ auth: mockServices.auth(), logger: SILENT_LOGGER },
+        answers: { ofId: async () => world.approval as Approval },
+        approvalsConfig: { webhooks: [{ origin, secret: SECRET }] },
+      }).pass('a', new AbortController().signal);
+    const wait = async (ms: number) => {
+      await clock.advance(ms);
+      if ((await requests.due(clock.now())).includes('a')) await pass();
+    };
+    const problem = async () => (await requests.get('a'))?.delivery.problem;
+    return Object.assign(world, { pass, wait, problem, origin });
+  }
+
+  it('answers once, after three days and three restarts, also with two replicas', async () => {
+    const request = await aRequest();
+    for (let day = 0; day < 3; day += 1) await request.wait(DAY);
+    expect(request.calls).toEqual([]);
+    request.approval.state = 'Rejected';
+    await Promise.all([request.pass(), request.pass()]);
+    await request.wait(DAY);
+    expect(request.calls).toEqual([
+      { id: 'a_decided', type: 'approval.decided', isSigned: true },
+    ]);
+  });
+
+  it('says later that the actions of the portal have ended', async () => {
+    const request = await aRequest();
+    const action = (state: 'running' | 'done') => [
+      { id: '1', title: '1', result: { state } },
+    ];
+    request.approval = { state: 'Approved', actions: action('running') };
+    await request.wait(0);
+    await request.wait(HOUR);
+    request.approval = {
+      state: 'Approved',
+      actions: action('done'),
+      isEnded: true,
+    };
+    await request.pass();
+    expect(request.calls.map(({ id }) => id)).toEqual(['a_decided', 'a_done']);
+  });
+
+  it('tries again until the receiver takes it', async () => {
+    const request = await aRequest();
+    Object.assign(request, { status: 503 }).approval.state = 'Approved';
+    await request.pass();
+    await request.pass();
+    expect(await request.problem()).toBe(
+      `${request.origin} answered with HTTP 503`,
+    );
+    request.status = 204;
+    await request.wait(5_000);
+    await request.wait(DAY);
+    expect(request.calls.map(({ id }) => id)).toEqual([
+      'a_decided',
+      'a_decided',
+    ]);
+    expect(await request.problem()).toBeUndefined();
+  });
+
+  it('follows no redirect, and gives up after a day', async () => {
+    const request = await aRequest();
+    Object.assign(request, { status: 307 }).approval.state = 'Expired';
+    for (let hour = 0; hour < 30; hour += 1) await request.wait(HOUR);
+    expect(request.calls).toHaveLength(26);
+    expect(await request.problem()).toMatch(
+      /no redirect. The portal gave up after a day$/,
+    );
+  });
+});

@@ -1,0 +1,41 @@
+import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Router } from 'express';
+import { audited } from './audited';
+import type { Routes } from './handlers';
+import { queryOf, workloadRef } from './requests';
+
+/** Lets programs ask, and tells them the answer. */
+export function addApprovalRoutes(
+  router: Router,
+  { answers, auditor, read, requests }: Routes,
+): void {
+  router.post(
+    '/approvals',
+    read((req, { credentials }, res) => {
+      const request: ApprovalRequest = req.body;
+      if (queryOf<{ dryRun: boolean }>(req).dryRun)
+        return requests.preview(request, credentials);
+      return audited(
+        auditor,
+        { eventId: 'approval-request', severityLevel: 'medium', request: req },
+        async () => {
+          const key = req.get('Idempotency-Key');
+          const asked = await requests.ask(request, credentials, key);
+          res.status(201);
+          return asked;
+        },
+        ({ workload }) => workload,
+      );
+    }),
+  );
+
+  router.get(
+    '/approvals/:id',
+    read((req, caller) => answers.ofId(req.params.id ?? '', caller)),
+  );
+
+  router.get(
+    '/workloads/:cluster/:namespace/:name/approval',
+    read((req, caller) => answers.ofWorkload(workloadRef(req), caller)),
+  );
+}

@@ -1,0 +1,32 @@
+import { useEffect, useRef } from 'react';
+import { Navigate, useParams } from 'react-router-dom';
+import { Link, Progress } from '@backstage/core-components';
+import { taskPath } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Failure } from '../shared/Failure';
+import { useSearchParam } from '../shared/useSearchParam';
+import { useText } from '../shared/useText';
+import { RETRY_KEY } from './retryKey';
+import { useRetry } from './useRetry';
+
+/** Where the link "Retry" of a waiting task leads. It retries the task, and goes back to it. */
+export const RetryPage = () => {
+  const t = useText();
+  const { task = '' } = useParams();
+  const [key] = useSearchParam('key');
+  const { mutate, data: isDone, error } = useRetry(task);
+  const isAsked = useRef(false);
+  useEffect(() => {
+    if (key === RETRY_KEY && !isAsked.current) mutate();
+    isAsked.current = true;
+  }, [key, mutate]);
+  if (key !== RETRY_KEY || isDone)
+    return <Navigate to={taskPath(task)} replace />;
+  return error ? (
+    <>
+      <Failure title={t('gate.retry.failed')} error={error} />
+      <Link to={taskPath(task)}>{t('gate.portal.task')}</Link>
+    </>
+  ) : (
+    <Progress />
+  );
+};

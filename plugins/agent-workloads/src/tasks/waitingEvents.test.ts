@@ -1,0 +1,28 @@
+import type { LogEvent } from '@backstage/plugin-scaffolder-common';
+import { waitingEvents } from './waitingEvents';
+
+const endingWith = (name: string) =>
+  [
+    { type: 'log', body: { message: `${name}: It waits`, status: 'failed' } },
+    {
+      type: 'log',
+      body: { message: 'Skipping', stepId: 'b', status: 'skipped' },
+    },
+    {
+      type: 'completion',
+      body: { message: '', error: { name, message: 'It waits' } },
+    },
+  ] as LogEvent[];
+
+it('shows no failure while people decide', () => {
+  const events = endingWith('UndecidedError').map(waitingEvents('/retry'));
+  expect(JSON.stringify(events)).not.toMatch(/error|failed|skip/i);
+  expect(events.at(-1)?.body).toMatchObject({
+    output: { text: [{ content: 'It waits.' }], links: [{ url: '/retry' }] },
+  });
+});
+
+it('leaves other failures as they are', () => {
+  const events = endingWith('NotAllowedError');
+  expect(events.map(waitingEvents('/retry'))).toEqual(events);
+});
