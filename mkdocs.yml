@@ -20,6 +20,9 @@ nav:
       - how-to/control-runs.md
       - how-to/schedules.md
       - how-to/template-approval.md
+      - how-to/ask-for-approval.md
+      - how-to/portal-actions.md
+      - how-to/connect-an-ai-tool.md
       - how-to/write-a-policy.md
       - how-to/audit-decisions.md
       - how-to/notifications.md
