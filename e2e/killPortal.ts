@@ -1,6 +1,7 @@
 /**
  * Kills the portal with `kill -9` at random moments while people launch and decide. Counts what was lost or done twice.
- *   npx tsx e2e/killPortal.ts [--runs 300] [--seed N]
+ * With --templates, programs ask for templates, and the portal runs them.
+ *   npx tsx e2e/killPortal.ts [--runs 300] [--seed N] [--templates]
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +11,7 @@ import {
   ApiError,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parse } from 'yaml';
 import {
   claimPlace,
   embeddedEnv,
@@ -139,10 +141,61 @@ async function play(
   return problems.length > 0 ? `${name}: ${problems.join(', ')}` : undefined;
 }
 
+/** Asks for two templates, approves, and continues after each kill. Then counts their tasks. Returns the problems. */
+async function playTemplates(number: number): Promise<string | undefined> {
+  const actions = ['a', 'b'].map(id => ({
+    ...{ id, title: id, use: 'scaffolder:execute-template' },
+    parameters: {
+      templateRef: 'template:default/database',
+      values: { name: `run-${number}-${id}` },
+    },
+  }));
+  const { id } = await insist('rita', rita =>
+    rita.client.requestApproval(
+      { title: `Run ${number}`, actions },
+      { idempotencyKey: `ask-${number}` },
+    ),
+  );
+  const { gateHistory } = await until(id, run => run.gateHistory.length > 0);
+  const { nodeId = '', evidenceDigest = '' } = gateHistory[0] ?? {};
+  const body = { decision: 'approve', evidenceDigest } as const;
+  await insist('adam', adam =>
+    adam.client.decide(refOf(id), nodeId, body, {
+      idempotencyKey: `decide-${number}`,
+    }),
+  );
+  while (!hasEnded(await until(id, run => hasEnded(run) || !!run.blocked)))
+    await insist('adam', async adam => {
+      // The run may have ended since.
+      await adam.client.continueActions(refOf(id), nodeId).catch(error => {
+        if (error.status !== 409) throw error;
+      });
+      await sleep(300);
+    });
+  const approval = await insist('rita', rita => rita.client.getApproval(id));
+  const started = await insist('adam', async adam => {
+    const { tasks } = await (await adam.ask('/scaffolder/v2/tasks')).json();
+    return JSON.stringify(
+      tasks.map(({ spec }: { spec: object }) => Object(spec).parameters),
+    );
+  });
+  const seen = approval.actions.map(action => {
+    const tasks = started.split(`"run-${number}-${action.id}"`).length - 1;
+    return `${action.result?.state} with ${tasks} tasks`;
+  });
+  console.log(`${id}: ${seen.join(', ')}`);
+  const isRight = (text: string) =>
+    /^(done with 1|perhapsDone with [01]) /.test(text);
+  return seen.length === 2 && seen.every(isRight)
+    ? undefined
+    : `${id}: ${seen}`;
+}
+
 async function main() {
   const { values } = parseArgs({
     options: {
       runs: { type: 'string', default: '300' },
+      templates: { type: 'boolean', default: false },
       seed: { type: 'string', default: String(Date.now() % 1_000_000) },
     },
   });
@@ -158,10 +211,13 @@ async function main() {
   await claimPlace(settings);
   const start = { tools, settings, example: false, signal };
   const product = await startProduct({ ...start, onDeath: () => {} });
+  const approvals = readFileSync(inRoot('examples/approvals/pipeline.yaml'));
   await new EmbeddedApi(settings.kubeconfig).create(
     `/apis/argoproj.io/v1alpha1/namespaces/${settings.namespace}/workflowtemplates`,
-    TEMPLATE,
+    values.templates ? parse(approvals.toString()) : TEMPLATE,
   );
+  if (values.templates)
+    await insist('rita', rita => rita.untilTemplate('database'));
 
   const failures: string[] = [];
   let begun = 0;
@@ -171,9 +227,10 @@ async function main() {
       begun += 1;
       const number = begun;
       const decision = random() < 0.5 ? 'approve' : 'reject';
-      const failure = await play(number, decision).catch(
-        (error: Error) => error.message,
-      );
+      const played = values.templates
+        ? playTemplates(number)
+        : play(number, decision);
+      const failure = await played.catch((error: Error) => error.message);
       if (failure) failures.push(failure);
       ended += 1;
     }

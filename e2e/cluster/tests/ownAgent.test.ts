@@ -39,9 +39,52 @@ afterAll(async () => {
   if (portal?.alive) await removeWorkloads(admin, [at, other]);
   await admin.delete(`${TEMPLATES}/${name}`);
   await admin.delete(`${TEMPLATES}/${other.name}`);
+  await admin.delete(`${TEMPLATES}/${name}-ask`);
   await stopController();
   await portal?.stop();
 }, 90_000);
+
+it(
+  'a request waits at its gate without a pod, and the portal runs its template',
+  async () => {
+    const pipeline = example('../approvals/pipeline.yaml');
+    pipeline.metadata.name = `${name}-ask`;
+    expect((await admin.post(TEMPLATES, pipeline)).status).toBe(201);
+    const rita = await PortalApi.signIn(portal.url, USERS.rita);
+    const action = {
+      ...{ id: 'db', title: 'A database', use: 'scaffolder:execute-template' },
+      parameters: { templateRef: 'database', values: { name: 'shop' } },
+    };
+    const asked = { namespace, name: '' };
+    await until('the portal knows the pipeline and the template', async () => {
+      const { status, body } = await rita.post('/approvals', {
+        ...{ cluster: CLUSTER, namespace, pipeline: pipeline.metadata.name },
+        ...{ title: 'A database', actions: [action] },
+      });
+      asked.name = body.id;
+      return status === 201;
+    });
+    const [gate] = (await untilPhase(admin, asked, 'Suspended', TIMEOUT_MS))
+      .status.gates;
+    const adam = await PortalApi.signIn(portal.url, USERS.adam);
+    await adam.post(
+      `/workloads/${CLUSTER}/${namespace}/${asked.name}/gates/${gate.nodeId}/decisions`,
+      { decision: 'approve', evidenceDigest: gate.evidenceDigest },
+      { 'Idempotency-Key': `approve-${asked.name}` },
+    );
+    await untilPhase(admin, asked, 'Completed', TIMEOUT_MS);
+    expect((await rita.get(`/approvals/${asked.name}`)).body).toMatchObject({
+      state: 'Approved',
+      actions: [{ result: { state: 'done' } }],
+    });
+    const pods = await admin.get(
+      `/api/v1/namespaces/${namespace}/pods?labelSelector=workflows.argoproj.io/workflow=${asked.name}-1`,
+    );
+    expect(pods.body.items).toEqual([]);
+    await removeWorkloads(admin, [asked]);
+  },
+  TIMEOUT_MS,
+);
 
 it(
   'an own agent proposes in a file, and its last step gets exactly what is approved',

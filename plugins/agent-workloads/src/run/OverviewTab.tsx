@@ -27,7 +27,7 @@ export const OverviewTab = (props: {
     ({ state, nodeId }) =>
       state === 'Approved' &&
       query.data?.nodes.some(
-        ({ id, phase }) => id === nodeId && phase === 'Running',
+        ({ id, finishedAt }) => id === nodeId && !finishedAt,
       ),
   );
   return (

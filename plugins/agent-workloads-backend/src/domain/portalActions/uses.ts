@@ -86,7 +86,9 @@ function filled(values: Schema, schema: Schema): Schema {
     const inner = filled({}, field);
     return Object.keys(inner).length > 0 ? [[name, inner]] : [];
   });
-  return { ...values, ...Object.fromEntries(defaults) };
+  // In the order of the form, and then what it does not have.
+  const known = Object.fromEntries(defaults);
+  return { ...known, ...values, ...known };
 }
 
 /** Nobody edits which template runs. */
