@@ -120,7 +120,6 @@ mcpActions:
         include:
           - attributes: { readOnly: true }
           - id: agent-workloads:request-approval
-          - id: agent-workloads:launch-workload
 
 agentWorkloads:
   clusters:

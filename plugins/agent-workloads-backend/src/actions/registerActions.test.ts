@@ -76,6 +76,18 @@ it('says of each action whether it changes or destroys something', async () => {
       destructive: true,
       idempotent: true,
     },
+    {
+      name: 'request-approval',
+      readOnly: false,
+      destructive: false,
+      idempotent: true,
+    },
+    {
+      name: 'get-approval',
+      readOnly: true,
+      destructive: false,
+      idempotent: true,
+    },
   ]);
 });
 

@@ -1,5 +1,6 @@
 import type { AuditorService } from '@backstage/backend-plugin-api';
 import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
+import { InputError } from '@backstage/errors';
 import type { ApprovalAnswers } from '../requests/ApprovalAnswers';
 import type { ApprovalRequests } from '../requests/ApprovalRequests';
 import { audited } from '../rest/audited';
@@ -117,6 +118,7 @@ function registerRequestApproval({
         }),
     },
     async action({ input: { idempotencyKey, ...request }, credentials }) {
+      assertSafeNumbers(request);
       const { id, url } = await audited(
         auditor,
         {
@@ -167,5 +169,18 @@ function registerGetApproval({
       const signal = AbortSignal.timeout(READ_MS);
       return { output: await answers.ofId(id, { credentials, signal }) };
     },
+  });
+}
+
+/** Backstage has parsed the call already, and JavaScript rounds long numbers. So nobody knows what the tool sent. */
+function assertSafeNumbers(request: object): void {
+  JSON.stringify(request, (name, value) => {
+    if (typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER)
+      throw new InputError(
+        `Nobody could approve this: the number in ${JSON.stringify(
+          name,
+        )} has too many digits. Write it as a string`,
+      );
+    return value;
   });
 }

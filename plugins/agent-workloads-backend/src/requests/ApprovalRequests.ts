@@ -11,6 +11,7 @@ import {
   type AskedApproval,
   type LaunchPreview,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import type { ApprovalsConfig } from '../config/approvalsConfig';
 import type { Clock } from '../controller/Clock';
@@ -21,6 +22,7 @@ import {
   type RequestContent,
 } from '../domain/request/requestContent';
 import { requestParameters } from '../domain/request/requestParameters';
+import type { Problem } from '../domain/pipeline/problem';
 import { askSame } from '../domain/workload/spec';
 import type { Sealer } from '../integrity/Sealer';
 import { assertListed, clusterNamed } from '../inventory/Clusters';
@@ -167,9 +169,9 @@ export class ApprovalRequests {
         parameters: requestParameters(pipeline, { request, proposal, digest }),
         approval: {
           mode: request.mode ?? 'Manual',
-          approvers: request.approvers ?? undefined,
+          approvers: request.approvers?.map(wholeRef),
           requiredApprovals: request.requiredApprovals ?? undefined,
-          mustInclude: request.mustInclude ?? undefined,
+          mustInclude: request.mustInclude?.map(wholeRef),
         },
         timeouts: {
           suspendGate:
@@ -179,7 +181,18 @@ export class ApprovalRequests {
       person,
       credentials,
     );
-    return { ...launch, content };
+    const problems = [...launch.problems, ...(await this.#tooFew(launch))];
+    return { ...launch, problems, content };
+  }
+
+  /** A person who launches gets a warning. A program would only learn it at the deadline. */
+  async #tooFew({ terms }: PreparedLaunch): Promise<Problem[]> {
+    const { absentApprovers } = this.#options;
+    let [check] = await absentApprovers.check([terms]);
+    if (check?.areTooFew) [check] = await absentApprovers.check([terms], true);
+    if (!check?.areTooFew) return [];
+    const message = `${check.problems.join('. ')}. Name more approvers`;
+    return [{ code: 'NoApprover', field: 'approvers', message }];
   }
 
   /** Asks for the permission first, so that nobody else learns what a namespace or a template has. */
@@ -224,4 +237,17 @@ function assertSame(known: StoredRequest | undefined, callDigest: string) {
     throw new ConflictError(
       `This key has already asked ${known.id} with other content. Use a new key for another request`,
     );
+}
+
+/** People write refs in any letter case, and without the namespace `default`. */
+function wholeRef(ref: string): string {
+  try {
+    return stringifyEntityRef(parseEntityRef(ref.trim()));
+  } catch {
+    throw new InputError(
+      `${JSON.stringify(
+        ref,
+      )} names no user or group. Write e.g. user:default/adam or group:default/platform`,
+    );
+  }
 }

@@ -205,6 +205,22 @@ it.each<[string, object, string]>([
     { webhook: 'https://bot.example.org/a' },
     'does not call https://bot.example.org',
   ],
+  [
+    'the requester as the only approver',
+    { approvers: ['User:Ada'] },
+    'Nobody could approve but',
+  ],
+  ['too few approvers', { requiredApprovals: 3 }, 'only 2 people can approve'],
+  [
+    'a name as an approver',
+    { approvers: ['grace'] },
+    'Write e.g. user:default/adam',
+  ],
+  [
+    'a misspelled value',
+    { actions: [aDatabase({ name: 'a', szie: 'x' })] },
+    'no field szie. It has: name, size',
+  ],
   ['an unknown pipeline', { pipeline: 'x' }, 'kubectl apply -n demo'],
   [
     'an unknown action',
@@ -253,4 +269,15 @@ it('refuses a number that JavaScript would change', async () => {
     400,
     expect.stringContaining('too many digits'),
   ]);
+});
+
+it('refuses a number of an AI tool that JavaScript may have changed', async () => {
+  const actions = [{ ...ACTION, parameters: { account: 2 ** 62 } }];
+  await expect(
+    api.actionsRegistry.invoke({
+      id: 'test:request-approval',
+      input: { idempotencyKey: 'one-call', title: 'Pay', actions },
+      credentials: mockCredentials.user('user:default/ada'),
+    }),
+  ).rejects.toThrow('the number in "account" has too many digits');
 });

@@ -25,6 +25,10 @@ const BODIES: Record<string, object> = {
   readManifestStatus: { objects: [] },
   deleteEnvironment: {},
   createWorkload: LAUNCH,
+  requestApproval: {
+    title: 'Old logs',
+    actions: [{ id: '1', title: 'Delete' }],
+  },
   deleteWorkload: {},
   runAgain: { attempt: 1, specDigest: 'sha256:1' },
   stopRun: { attempt: 1, strategy: 'Stop' },

@@ -56,7 +56,7 @@ it.each<[string[], string[], boolean]>([
   [['group:default/ours', 'user:default/grace'], [], true],
   [[], [], false],
 ])('%j: %j', async (approvers, problems, anybody) => {
-  await expect(absent.check([termsWith(...approvers)])).resolves.toEqual([
+  await expect(absent.check([termsWith(...approvers)])).resolves.toMatchObject([
     { problems, anybody },
   ]);
 });
@@ -103,6 +103,7 @@ it('warns if fewer people can approve than the gate needs', async () => {
   await expect(absent.check([terms])).resolves.toEqual([
     {
       problems: ['The gate needs 2 approvals, but only 1 person can approve'],
+      areTooFew: true,
       anybody: true,
     },
   ]);

@@ -19,6 +19,8 @@ export interface ApproverCheck {
   problems: string[];
   /** False when the gate could never get its approvals. */
   anybody: boolean;
+  /** True if too few people can approve today. A group can still get members. */
+  areTooFew?: true;
 }
 
 type Users = Awaited<ReturnType<Members['usersBehind']>>;
@@ -94,5 +96,9 @@ function judge(terms: Terms, users: Users): ApproverCheck {
         able === 1 ? 'person' : 'people'
       } can approve`,
     );
-  return { problems, anybody: people.size > 0 && absent.length === 0 };
+  return {
+    problems,
+    anybody: people.size > 0 && absent.length === 0,
+    ...(people.size > 0 && able < needed && { areTooFew: true }),
+  };
 }

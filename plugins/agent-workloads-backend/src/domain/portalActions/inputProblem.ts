@@ -1,5 +1,6 @@
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { validate, type Schema } from 'jsonschema';
+import { isRecord } from '../run/nodeShape';
 import { fit, messageOf } from '../text';
 import type { Proposal } from '../contract/proposal';
 import { findUse, type Use, type Uses } from './uses';
@@ -15,6 +16,7 @@ export function inputProblem(
     return 'it has secrets, and the portal stores none. Remove them';
   try {
     const errors = [
+      ...unknownValues(parameters.values, form),
       ...errorsOf(parameters, input, 'parameters'),
       ...form.flatMap(page =>
         errorsOf(parameters.values ?? {}, page, 'parameters.values'),
@@ -42,6 +44,24 @@ export function editProblem(
       return `The action ${action.id} can't run like this: ${problem}`;
   }
   return undefined;
+}
+
+/** The scaffolder ignores a misspelled value, and the default would run in its place. */
+function unknownValues(values: unknown, form: readonly object[]): string[] {
+  if (form.length === 0 || !isRecord(values)) return [];
+  const known = new Set<string>();
+  // Also those that a form shows only after another answer.
+  JSON.stringify(form, (name, part) => {
+    if (name === 'properties' && isRecord(part))
+      Object.keys(part).forEach(field => known.add(field));
+    return part;
+  });
+  const fields = fit([...known].join(', ') || 'none', 200);
+  return Object.keys(values)
+    .filter(name => !known.has(name))
+    .map(
+      name => `the template has no field ${fit(name, 64)}. It has: ${fields}`,
+    );
 }
 
 function errorsOf(value: unknown, schema: Schema, name: string): string[] {
