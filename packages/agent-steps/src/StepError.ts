@@ -18,6 +18,11 @@ const UNKNOWN_AUTHORITY = new Set([
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
 ]);
 
+const CERTIFICATE_ADVICE: Readonly<Record<string, string>> = {
+  CERT_HAS_EXPIRED: ': the owner of the server must renew it',
+  ERR_TLS_CERT_ALTNAME_INVALID: ': use a name that its certificate has',
+};
+
 /** A short text for any thrown value. */
 export function describeError(error: unknown): string {
   if (error instanceof AggregateError && error.errors.length > 0) {
@@ -27,7 +32,9 @@ export function describeError(error: unknown): string {
     const { code } = error as { code?: unknown };
     const text = UNKNOWN_AUTHORITY.has(String(code))
       ? `its certificate is not trusted (${error.message}): put its certificate authority into ca.crt of the ConfigMap agent-workloads-ca`
-      : error.message || error.name;
+      : `${error.message || error.name}${
+          CERTIFICATE_ADVICE[String(code)] ?? ''
+        }`;
     const inner =
       error.cause instanceof Error && !(error instanceof StepError)
         ? describeError(error.cause)

@@ -58,6 +58,7 @@ describe('OpenAiLlm', () => {
     expect(await llm().complete(request)).toEqual(fine);
     expect(await llm(`${site.origin}/v1/`).complete(request)).toEqual(fine);
     expect(bodies).toHaveLength(2);
+    expect(bodies[0]).toContain('"stream":false');
     for (const body of bodies) {
       expect(body).toMatch(
         /^\/v1\/chat\/completions .*"text":"\{\\"a\\":1\}".*data:image\/png;base64,cG5n/,

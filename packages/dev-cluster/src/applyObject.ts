@@ -38,23 +38,23 @@ export async function applyObject(
   );
 }
 
-/** A ConfigMap with the values that people gave its keys with kubectl. Other objects stay as they are. */
+/** A ConfigMap or Secret with the values that people gave its keys with kubectl. Other objects stay as they are. */
 export async function withEdits(
   server: string,
   object: KubeObject,
 ): Promise<KubeObject> {
-  if (object.kind !== 'ConfigMap') return object;
+  if (!['ConfigMap', 'Secret'].includes(object.kind)) return object;
   const response = await fetch(`${server}${pathOf(object)}`);
   if (response.status === 404) return object;
   if (!response.ok)
     throw new Error(
-      `The embedded API server did not give the ConfigMap ${object.metadata.name}: ${response.status}`,
+      `The embedded API server did not give the ${object.kind} ${object.metadata.name}: ${response.status}`,
     );
   const live = (await response.json()) as {
     metadata: {
       managedFields?: Array<{
         manager: string;
-        fieldsV1: { 'f:data'?: object };
+        fieldsV1: { 'f:data'?: object; 'f:stringData'?: object };
       }>;
     };
     data?: Record<string, string>;
@@ -63,7 +63,7 @@ export async function withEdits(
     live.metadata.managedFields?.some(
       ({ manager, fieldsV1 }) =>
         manager.startsWith('kubectl') &&
-        `f:${key}` in (fieldsV1['f:data'] ?? {}),
+        `f:${key}` in { ...fieldsV1['f:data'], ...fieldsV1['f:stringData'] },
     );
   const edits = Object.entries(live.data ?? {}).filter(([key]) =>
     isEdited(key),

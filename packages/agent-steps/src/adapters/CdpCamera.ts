@@ -116,7 +116,10 @@ export class CdpCamera implements PageCamera {
       return browser;
     } catch (error) {
       throw new BrowserFailure(
-        "The browser at browserless_url of the environment can't be reached",
+        /Protocol error \(Browser\.getVersion\)/.test(String(error)) &&
+        !/closed/.test(String(error))
+          ? "browserless_url of the environment answers, but not with Chrome's DevTools protocol. For Browserless, leave out /playwright"
+          : "The browser at browserless_url of the environment can't be reached",
         error,
       );
     }

@@ -151,6 +151,8 @@ export class OpenAiLlm implements Llm {
         {
           // Only what every model takes: many refuse a temperature or a limit of tokens.
           model: this.model,
+          // Some gateways stream unless they are told not to.
+          stream: false,
           messages: [
             { role: 'system', content: request.system },
             {

@@ -43,8 +43,13 @@ it('shows what waits, and counts what ended', async () => {
     ],
     now: () => new Date('2026-11-23T12:10:00Z'),
   });
-  read();
   const where = { cluster: 'embedded' };
+  expect(values.splice(0)).toContainEqual([
+    'runs.ended',
+    0,
+    { ...where, outcome: 'Failed' },
+  ]);
+  read();
   expect(values.splice(0)).toEqual([
     ['gates.waiting', 1, where],
     ['gates.oldest', 300, where],

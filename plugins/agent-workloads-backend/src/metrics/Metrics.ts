@@ -1,6 +1,7 @@
 import {
   isFinalPhase,
   type AgentWorkloadStatus,
+  type ShownState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { metrics, type Meter } from '@opentelemetry/api';
 import { standingOf } from '../domain/workload/standing';
@@ -9,6 +10,16 @@ import type { ClusterStore } from '../kube/ClusterStore';
 /** From the policy's second to a person's week. */
 const DECISION_BUCKETS = [
   1, 10, 60, 300, 900, 3_600, 14_400, 86_400, 259_200, 604_800,
+];
+
+const OUTCOMES: readonly ShownState[] = [
+  'Completed',
+  'Differs',
+  'NothingFound',
+  'Failed',
+  'Rejected',
+  'Expired',
+  'Stopped',
 ];
 
 interface Sources {
@@ -42,6 +53,10 @@ export class Metrics {
 
   /** Reads the current numbers whenever the SDK asks for them. */
   watch({ clusters, health, now }: Sources): void {
+    // Prometheus sees no increase in a counter that begins with 1.
+    for (const { store } of clusters)
+      for (const outcome of OUTCOMES)
+        this.#ended.add(0, { cluster: store.name, outcome });
     const gauge = (name: string, description: string, unit?: string) =>
       this.#meter.createObservableGauge(`agent_workloads.${name}`, {
         description,
