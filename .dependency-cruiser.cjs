@@ -172,7 +172,7 @@ module.exports = {
         pathNot: [
           TESTS,
           // what Backstage loads
-          '/(entity|fields|home|search)/',
+          '/(entity|fields|home|search|tasks)/',
           '[.]tsx$',
           '/use[A-Z]',
           '(Theme|Colors|Focus|Rows|Keys)[.]ts$',

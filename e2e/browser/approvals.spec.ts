@@ -42,6 +42,19 @@ test('a template waits for a decision, and goes on with the answer of the approv
     petra.getByText('Approved. One click is left: Retry'),
   ).toBeVisible();
 
+  const asker = await Person.signIn(new URL(rita.url()).origin, 'rita');
+  await expect
+    .poll(async () => {
+      const answer = await asker.ask(`/notifications?search=${name}`);
+      return (await answer.json()).notifications[0]?.payload;
+    })
+    .toMatchObject({
+      link: task,
+      description: expect.stringMatching(
+        /^Approved\. One click is left: Retry/,
+      ),
+    });
+
   await rita.getByRole('button', { name: 'Retry', exact: true }).click();
   await expect(
     rita.getByText(`The database ${name} is created in us-east with 100 GB.`),

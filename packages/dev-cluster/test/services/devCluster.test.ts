@@ -154,9 +154,17 @@ describe('startDevCluster', () => {
       headers: { 'content-type': 'application/merge-patch+json' },
       body: JSON.stringify({ data }),
     });
+    const secret = namespaced('/api/v1', 'secrets', 'agent-workloads-litellm');
+    const key = { api_key: btoa('own-key') };
+    await fetch(`${secret}?fieldManager=kubectl-patch`, {
+      method: 'PATCH',
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: JSON.stringify({ data: key }),
+    });
     await first.stop();
     await start();
     expect((await read(environment)).json.data).toMatchObject(data);
+    expect((await read(secret)).json.data).toEqual(key);
     expect((await read(`${workloads}/kept`)).json.metadata.uid).toBe(
       metadata.uid,
     );

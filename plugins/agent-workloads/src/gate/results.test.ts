@@ -82,3 +82,23 @@ it('has no total if something ran that nobody approved', () => {
     countedActions(outcomesOf(GATES, [{ nodeId: 'a', step: 'pay', done }])),
   ).toEqual([]);
 });
+
+it('says how far the portal is, and what is left to the program that asked', () => {
+  const own = (id: string, state: 'perhapsDone' | 'waiting') => ({
+    ...approved(id),
+    portal: { title: 'Pay', result: { state } },
+  });
+  const actions = [
+    approved('T-1'),
+    own('T-2', 'waiting'),
+    own('T-3', 'perhapsDone'),
+  ];
+  const outcomes = outcomesOf([{ gate: NOBODY, actions }], [], {
+    isRequest: true,
+  });
+  expect(outcomes.map(({ id, state }) => [id, state])).toEqual([
+    ['T-3', 'perhapsDone'],
+    ['T-2', 'waiting'],
+    ['T-1', 'handedOver'],
+  ]);
+});

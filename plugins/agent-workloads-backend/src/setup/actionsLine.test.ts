@@ -1,0 +1,11 @@
+import { actionsLine } from './actionsLine';
+
+it.each([
+  [[], 'Add agent-workloads and scaffolder to backend.actions.pluginSources'],
+  [['auth', 'catalog', 'scaffolder'], 'Add agent-workloads to'],
+])('says what is missing in %j', (sources, reason) => {
+  expect(actionsLine(sources)).toMatchObject({
+    healthy: false,
+    reason: expect.stringContaining(reason),
+  });
+});
