@@ -75,7 +75,8 @@ async function insist<T>(
     } catch (error) {
       const status = error instanceof ApiError ? error.status : 0;
       if (status === 401) delete people[user];
-      const isRefused = ![0, 401, 429].includes(status) && status < 500;
+      // Until a plugin has started, Backstage answers 404 for it.
+      const isRefused = ![0, 401, 404, 429].includes(status) && status < 500;
       if (isRefused || Date.now() > giveUpAt) throw error;
     }
     await sleep(200);

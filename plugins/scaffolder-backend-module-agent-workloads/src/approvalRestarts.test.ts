@@ -41,7 +41,7 @@ const TEMPLATES = [
 ];
 
 /** Everything that a task does outside the scaffolder, in its order. */
-const ACTS = ['before', 'ask', 'look', 'read', 'after'];
+const ACTS = ['before', 'ask', 'read', 'after'];
 /** A process can be killed before and after each of them. A task with such a name waits there for its death. */
 const POINTS = ACTS.flatMap(what => [`${what}-start`, `${what}-end`]);
 
@@ -89,7 +89,7 @@ const portal = createBackendPlugin({
             return;
           }
           const [, , , , name = ''] = req.path.split('/');
-          await act(world.approved ? 'read' : 'look', name);
+          await act('read', name);
           res.json({
             state: world.approved ? 'Approved' : 'Waiting',
             ...{ message: '1 approval', by: ['user:default/petra'] },

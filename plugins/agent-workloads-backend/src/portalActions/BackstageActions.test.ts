@@ -60,3 +60,21 @@ describe('a person may run a template', () => {
     ).toBe(false);
   });
 });
+
+it('takes a task for lost only if the scaffolder itself says so', async () => {
+  const { registry, scaffolder } = aBackstage();
+  const answer = async (response: Response) =>
+    scaffolder.getTask.mockRejectedValue(
+      await ResponseError.fromResponse(response),
+    );
+  await answer(new Response('', { status: 404 }));
+  await expect(registry.templates.endOf('task')).rejects.toThrow('404');
+  const body = {
+    error: { name: 'NotFoundError', message: 'No task' },
+    response: { statusCode: 404 },
+  };
+  await answer(Response.json(body, { status: 404 }));
+  expect(await registry.templates.endOf('task')).toMatchObject({
+    state: 'perhapsDone',
+  });
+});

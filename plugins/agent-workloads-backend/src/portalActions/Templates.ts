@@ -100,7 +100,8 @@ export class Templates {
     const { auth, scaffolder } = this.#options;
     const options = { credentials: await auth.getOwnServiceCredentials() };
     const task = await scaffolder.getTask({ taskId }, options).catch(error => {
-      if (error?.statusCode === 404) return undefined;
+      // Backstage also answers 404 for a plugin that has not started yet.
+      if (error?.cause?.name === 'NotFoundError') return undefined;
       throw error;
     });
     if (!task)
