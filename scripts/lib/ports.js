@@ -1,15 +1,13 @@
 'use strict';
 const net = require('node:net');
 
-function isFree(port) {
+function isFree(port, host = '127.0.0.1') {
   return new Promise((resolve, reject) => {
     const probe = net.createServer();
     probe.once('error', error =>
       error.code === 'EADDRINUSE' ? resolve(false) : reject(error),
     );
-    probe.listen({ port, host: '127.0.0.1' }, () =>
-      probe.close(() => resolve(true)),
-    );
+    probe.listen({ port, host }, () => probe.close(() => resolve(true)));
   });
 }
 
@@ -25,7 +23,10 @@ async function assertPortsFree({ ports, portalPort }) {
   ];
   const busy = [];
   for (const [what, port, variable] of wanted) {
-    if (!(await isFree(port))) {
+    // Browsers look for localhost at ::1 first. A machine without IPv6 has nothing there.
+    const isHidden =
+      port === portalPort && !(await isFree(port, '::1').catch(() => true));
+    if (isHidden || !(await isFree(port))) {
       busy.push(`  port ${port} for ${what} (move it with ${variable})`);
     }
   }
