@@ -235,7 +235,7 @@ describe('OpenAiLlm', () => {
       });
     });
     await llm().complete(request);
-    expect(fields.sort()).toEqual(['messages', 'model']);
+    expect(fields.sort()).toEqual(['messages', 'model', 'stream']);
   });
 
   it.each<[string, number, unknown, object]>([
