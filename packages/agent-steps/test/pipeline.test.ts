@@ -272,8 +272,16 @@ describe('the whole pipeline on the sample shops', () => {
   });
 
   it.each([
-    ['a sign-in page', '<html>Sign in</html>', 'that is no completion'],
-    ['half an answer', '{"choices":[', 'with broken JSON'],
+    [
+      'a sign-in page',
+      '<html>Sign in</html>',
+      'answered with a web page that is no completion',
+    ],
+    [
+      'half an answer',
+      '{"choices":[',
+      "the model's endpoint answered with broken JSON",
+    ],
   ])(
     'writes the report from the data when the model answers with %s',
     async (_, body, reason) => {
@@ -297,8 +305,9 @@ describe('the whole pipeline on the sample shops', () => {
         await site.close();
       }
       const report = await read('synthesis', 'report.md');
-      expect(report).toMatch(/\*\*Without a summary:\*\* the model's endpoint/);
-      expect(report).toContain(reason);
+      // The objective has the same words.
+      const [, why] = report.split('**Without a summary:**');
+      expect(why).toContain(reason);
       expect(report).toContain('Ridge 2 Tent');
     },
   );
