@@ -39,6 +39,9 @@ export function decisionId(
   );
 }
 
+/** Where somebody decided is no part of the decision. */
+type Chosen = Exclude<keyof DecisionRequest, 'onPage'>;
+
 /** The part of a decision's record that the person chose. */
 export function chosenPart({
   decision,
@@ -46,14 +49,14 @@ export function chosenPart({
   selection = {},
   assignee,
   evidenceDigest,
-}: DecisionRequest): Pick<GateDecision, keyof DecisionRequest> {
+}: DecisionRequest): Pick<GateDecision, Chosen> {
   return {
     decision,
     comment: comment?.trim() || undefined,
     selection: selectionText(selection),
     assignee,
     evidenceDigest,
-  } satisfies Record<keyof DecisionRequest, unknown>;
+  } satisfies Record<Chosen, unknown>;
 }
 
 /** Throws if the comment is too long, or if a rejection has none. */

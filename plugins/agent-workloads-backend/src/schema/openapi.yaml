@@ -78,6 +78,45 @@ paths:
           description: OK
           content: { application/json: { schema: { $ref: '#/components/schemas/TemplateForm' } } }
         default: { $ref: '#/components/responses/Error' }
+  /pipelines/{cluster}/{namespace}/{name}/rules:
+    parameters: *pipelinePath
+    get:
+      operationId: getRules
+      description: The rules that count at the gates of a pipeline, in words.
+      responses: &rules
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/PipelineRules' } } }
+        default: { $ref: '#/components/responses/Error' }
+    post:
+      operationId: takeOffer
+      description: Adds an offered rule to the policy. If the caller may not govern the pipeline, it asks those who may.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [workflowUid, nodeId, id], properties: { workflowUid: { type: string, maxLength: 64 }, nodeId: { type: string, maxLength: 253 }, id: { type: string, maxLength: 80, description: Of the offer that the caller saw. Another one than the portal would make now is a conflict. } } } } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, properties: { request: { allOf: [{ $ref: '#/components/schemas/AskedApproval' }], description: Absent if the rule is in the policy now. } } } } }
+        default: { $ref: '#/components/responses/Error' }
+  /pipelines/{cluster}/{namespace}/{name}/rules/changes:
+    parameters: *pipelinePath
+    post:
+      operationId: changeRule
+      description: Renews a team rule for 90 days from now, or removes it with its tests.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [rule, change], properties: { rule: { type: string, maxLength: 48 }, change: { type: string, enum: [renew, remove] } } } } } }
+      responses: *rules
+  /pipelines/{cluster}/{namespace}/{name}/rules/offer:
+    parameters: *pipelinePath
+    get:
+      operationId: getOffer
+      description: A rule that would have passed actions of this gate, and that agrees with what people decided. Only for who approved there.
+      parameters:
+        - { name: workflowUid, in: query, required: true, schema: { type: string, maxLength: 64 } }
+        - { name: nodeId, in: query, required: true, schema: { type: string, maxLength: 253 } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [isKnown], properties: { isKnown: { type: boolean, description: False until the portal has recorded the end of the gate. }, offer: { $ref: '#/components/schemas/RuleOffer' } } } } }
+        default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/policy/trials:
     parameters: *pipelinePath
     post:
@@ -1101,6 +1140,7 @@ components:
         title: { type: string }
         description: { type: string }
         use: { type: string, description: 'An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input.' }
+        independent: { type: boolean, description: 'True if it needs no other action. If the rules allow it, the portal then runs it before people decide about the others.' }
         parameters: { type: object, additionalProperties: true, description: 'What the acting step gets, unchanged.' }
         schema: { type: object, additionalProperties: true, description: A JSON Schema of the parameters. Approvers can edit those that it describes with simple keywords. }
         confidence: { type: number, minimum: 0, maximum: 1 }
@@ -1114,6 +1154,7 @@ components:
         title: { type: string }
         template: { type: string, description: Entity ref. }
         result: { $ref: '#/components/schemas/PortalResult' }
+        isEarly: { type: boolean, description: 'True if the rules allowed it, and the portal began it before people decided. Nobody can exclude or edit it.' }
     PortalResult:
       type: object
       description: How far the portal is with an approved action.
@@ -1242,6 +1283,7 @@ components:
         assignee: { type: string, maxLength: 191, pattern: '^user:[^/]+/[^/]+$', description: 'Only with claim: somebody else who should decide. They must be able to.' }
         comment: { type: string, maxLength: 1024, description: At most 1 KiB of UTF-8. }
         evidenceDigest: { type: string, pattern: '^sha256:[0-9a-f]{64}$', description: The evidence the caller has seen; another digest than the gate's is a conflict. }
+        onPage: { type: boolean, description: 'True if the person decides on the page of the gate, and not in a list. The portal offers rules only from such approvals.' }
     Selection:
       type: object
       additionalProperties: false
@@ -1327,6 +1369,75 @@ components:
             actionVerdicts: { type: string }
             reasons: { type: array, items: { type: object, required: [code, message], properties: { code: { type: string }, message: { type: string }, wouldPass: { type: string } } } }
             notes: { type: array, description: 'What the author of the proposal should correct, although people can approve it.', items: { type: string } }
+    GateLink:
+      type: object
+      description: A past gate of a pipeline.
+      required: [workload, attempt, nodeId, at]
+      properties: { workload: { type: string }, uid: { type: string, description: Of the workload. }, attempt: { type: integer }, nodeId: { type: string }, at: { type: string, format: date-time } }
+    DailyLimits:
+      type: object
+      required: [amountPerDay]
+      properties:
+        amountPerDay: &money { type: array, items: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } } }
+        actionsPerDay: { type: integer }
+    PipelineRules:
+      type: object
+      required: [rules, teamRules, mayEdit, problems]
+      properties:
+        mayEdit: { type: boolean }
+        server: { type: string, description: 'The OPA server, or the name of another engine, if the portal has no text of the platform''s policy.' }
+        problems: { type: array, description: What the portal could not read., items: { type: string } }
+        rules:
+          type: array
+          items:
+            type: object
+            required: [source, codes, mayOverrule]
+            properties:
+              source: { type: string, enum: [platform, pipeline] }
+              codes: { type: array, description: Of the reasons that the rule gives., items: { type: string } }
+              title: { type: string, description: From its METADATA. }
+              message: { type: string, description: 'Without a title: of its last reason, if it has given one.' }
+              wouldPass: { type: string }
+              mayOverrule: { type: boolean, description: True if the frame lets team rules overrule it. }
+        frame:
+          description: Up to which limits team rules may pass actions. Absent if they may pass none.
+          allOf:
+            - $ref: '#/components/schemas/DailyLimits'
+            - { type: object, required: [today], properties: { today: &passed { type: object, description: What team rules passed., required: [actions, sums], properties: { actions: { type: integer }, sums: *money } } } }
+        teamRules: { type: array, items: { $ref: '#/components/schemas/TeamRule' } }
+    TeamRule:
+      description: A rule in the policy of a pipeline that lets actions pass alone. The reasons that it gives have the code `rule:NAME`.
+      allOf:
+        - $ref: '#/components/schemas/DailyLimits'
+        - type: object
+          required: [name, state, people, week, examples, gates]
+          properties:
+            name: { type: string }
+            title: { type: string }
+            until: { type: string, description: 'Its last day, e.g. 2027-03-26.' }
+            state: { type: string, enum: [counts, ended, unknownAuthor, noFrame], description: '`unknownAuthor`: it counts when somebody saves the policy in the portal.' }
+            people: { type: array, description: 'Who proposed, accepted or changed it. It does not pass their runs.', items: { type: string } }
+            since: { type: string, format: date-time, description: It counts for gates that opened later. }
+            week: *passed
+            examples: { type: array, description: 'Some gates that it passed in the last seven days. Only for its people, and for who may govern.', items: { $ref: '#/components/schemas/GateLink' } }
+            gates: { type: array, description: 'The newest of the gates that it was made from. For the same people.', items: { $ref: '#/components/schemas/GateLink' } }
+    RuleOffer:
+      allOf:
+        - $ref: '#/components/schemas/DailyLimits'
+        - type: object
+          required: [id, kind, approved, people, days, gates, spared, until, text, mayTake]
+          properties:
+            id: { type: string }
+            kind: { type: string, description: 'What the actions are called, e.g. `Refund …`.' }
+            limit: { type: object, description: For each action. Absent if they have no amount., required: [value, currency], properties: { value: { type: string }, currency: { type: string } } }
+            approved: { type: integer, description: How many such actions people approved on the page of their gate. }
+            people: { type: integer, description: How many people did. }
+            days: { type: integer, description: In how many days. }
+            gates: { type: integer, description: How many gates people decided in these days. }
+            spared: { type: integer, description: How many of them would have passed alone. }
+            until: { type: string, description: 'Its last day, unless somebody renews it.' }
+            text: { type: string, description: The rule in Rego. }
+            mayTake: { type: boolean, description: 'True if the caller may govern the pipeline. Otherwise it becomes a request.' }
     PolicyReplay:
       type: object
       description: What a policy would have said at past gates, together with the platform's policy.
@@ -1335,6 +1446,10 @@ components:
         gates: { type: integer }
         automatic: { type: integer, description: How many of them passed without people. }
         verdicts: { type: object, required: [allow, review, deny], properties: { allow: &outcomes { type: object, description: Number of gates by how they ended., required: [Approved, Rejected, TimedOut], properties: { Approved: { type: integer }, Rejected: { type: integer }, TimedOut: { type: integer } } }, review: *outcomes, deny: *outcomes } }
+        waiting:
+          type: array
+          description: Why gates would still wait for people, the most frequent reason first. A gate can have several.
+          items: { type: object, required: [code, message, source, count, gates], properties: { code: { type: string }, message: { type: string, description: 'The title of the rule, or else its last reason.' }, source: { type: string, enum: [platform, pipeline, portal] }, count: { type: integer }, gates: { type: array, description: The newest of them., items: { $ref: '#/components/schemas/GateLink' } } } }
         changed:
           type: array
           description: Some gates that would end differently.

@@ -66,6 +66,14 @@ export type PipelinePolicy = Schemas['PipelinePolicy'];
 export type PolicyDraft = Schemas['PolicyDraft'];
 /** What a policy would do. @public */
 export type PolicyTrial = Schemas['PolicyTrial'];
+/** The rules that count at the gates of a pipeline, in words. @public */
+export type PipelineRules = Schemas['PipelineRules'];
+/** A rule of a pipeline that lets actions pass alone. @public */
+export type TeamRule = Schemas['TeamRule'];
+/** A rule that agrees with what people decided. @public */
+export type RuleOffer = Schemas['RuleOffer'];
+/** A past gate of a pipeline. @public */
+export type GateLink = Schemas['GateLink'];
 /** What an approver changes about a proposal. @public */
 export type Selection = Schemas['Selection'];
 /** A question of an agent to the approvers. @public */

@@ -112,6 +112,70 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/pipelines/{cluster}/{namespace}/{name}/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        /** @description The rules that count at the gates of a pipeline, in words. */
+        get: operations["getRules"];
+        put?: never;
+        /** @description Adds an offered rule to the policy. If the caller may not govern the pipeline, it asks those who may. */
+        post: operations["takeOffer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/pipelines/{cluster}/{namespace}/{name}/rules/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Renews a team rule for 90 days from now, or removes it with its tests. */
+        post: operations["changeRule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/pipelines/{cluster}/{namespace}/{name}/rules/offer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        /** @description A rule that would have passed actions of this gate, and that agrees with what people decided. Only for who approved there. */
+        get: operations["getOffer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/pipelines/{cluster}/{namespace}/{name}/policy/trials": {
         parameters: {
             query?: never;
@@ -1450,6 +1514,8 @@ export interface components {
             description?: string;
             /** @description An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input. */
             use?: string;
+            /** @description True if it needs no other action. If the rules allow it, the portal then runs it before people decide about the others. */
+            independent?: boolean;
             /** @description What the acting step gets, unchanged. */
             parameters?: {
                 [key: string]: unknown;
@@ -1468,6 +1534,8 @@ export interface components {
             /** @description Entity ref. */
             template?: string;
             result?: components["schemas"]["PortalResult"];
+            /** @description True if the rules allowed it, and the portal began it before people decided. Nobody can exclude or edit it. */
+            isEarly?: boolean;
         };
         /** @description How far the portal is with an approved action. */
         PortalResult: {
@@ -1645,6 +1713,8 @@ export interface components {
             comment?: string;
             /** @description The evidence the caller has seen; another digest than the gate's is a conflict. */
             evidenceDigest: string;
+            /** @description True if the person decides on the page of the gate, and not in a list. The portal offers rules only from such approvals. */
+            onPage?: boolean;
         };
         /** @description What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. */
         Selection: {
@@ -1756,6 +1826,112 @@ export interface components {
                 notes?: string[];
             };
         };
+        /** @description A past gate of a pipeline. */
+        GateLink: {
+            workload: string;
+            /** @description Of the workload. */
+            uid?: string;
+            attempt: number;
+            nodeId: string;
+            /** Format: date-time */
+            at: string;
+        };
+        DailyLimits: {
+            amountPerDay: {
+                value: string;
+                currency: string;
+            }[];
+            actionsPerDay?: number;
+        };
+        PipelineRules: {
+            mayEdit: boolean;
+            /** @description The OPA server, or the name of another engine, if the portal has no text of the platform's policy. */
+            server?: string;
+            /** @description What the portal could not read. */
+            problems: string[];
+            rules: {
+                /** @enum {string} */
+                source: "platform" | "pipeline";
+                /** @description Of the reasons that the rule gives. */
+                codes: string[];
+                /** @description From its METADATA. */
+                title?: string;
+                /** @description Without a title: of its last reason, if it has given one. */
+                message?: string;
+                wouldPass?: string;
+                /** @description True if the frame lets team rules overrule it. */
+                mayOverrule: boolean;
+            }[];
+            /** @description Up to which limits team rules may pass actions. Absent if they may pass none. */
+            frame?: components["schemas"]["DailyLimits"] & {
+                /** @description What team rules passed. */
+                today: {
+                    actions: number;
+                    sums: {
+                        value: string;
+                        currency: string;
+                    }[];
+                };
+            };
+            teamRules: components["schemas"]["TeamRule"][];
+        };
+        /** @description A rule in the policy of a pipeline that lets actions pass alone. The reasons that it gives have the code `rule:NAME`. */
+        TeamRule: components["schemas"]["DailyLimits"] & {
+            name: string;
+            title?: string;
+            /** @description Its last day, e.g. 2027-03-26. */
+            until?: string;
+            /**
+             * @description `unknownAuthor`: it counts when somebody saves the policy in the portal.
+             * @enum {string}
+             */
+            state: "counts" | "ended" | "unknownAuthor" | "noFrame";
+            /** @description Who proposed, accepted or changed it. It does not pass their runs. */
+            people: string[];
+            /**
+             * Format: date-time
+             * @description It counts for gates that opened later.
+             */
+            since?: string;
+            /** @description What team rules passed. */
+            week: {
+                actions: number;
+                sums: {
+                    value: string;
+                    currency: string;
+                }[];
+            };
+            /** @description Some gates that it passed in the last seven days. Only for its people, and for who may govern. */
+            examples: components["schemas"]["GateLink"][];
+            /** @description The newest of the gates that it was made from. For the same people. */
+            gates: components["schemas"]["GateLink"][];
+        };
+        RuleOffer: components["schemas"]["DailyLimits"] & {
+            id: string;
+            /** @description What the actions are called, e.g. `Refund …`. */
+            kind: string;
+            /** @description For each action. Absent if they have no amount. */
+            limit?: {
+                value: string;
+                currency: string;
+            };
+            /** @description How many such actions people approved on the page of their gate. */
+            approved: number;
+            /** @description How many people did. */
+            people: number;
+            /** @description In how many days. */
+            days: number;
+            /** @description How many gates people decided in these days. */
+            gates: number;
+            /** @description How many of them would have passed alone. */
+            spared: number;
+            /** @description Its last day, unless somebody renews it. */
+            until: string;
+            /** @description The rule in Rego. */
+            text: string;
+            /** @description True if the caller may govern the pipeline. Otherwise it becomes a request. */
+            mayTake: boolean;
+        };
         /** @description What a policy would have said at past gates, together with the platform's policy. */
         PolicyReplay: {
             gates: number;
@@ -1781,6 +1957,17 @@ export interface components {
                     TimedOut: number;
                 };
             };
+            /** @description Why gates would still wait for people, the most frequent reason first. A gate can have several. */
+            waiting?: {
+                code: string;
+                /** @description The title of the rule, or else its last reason. */
+                message: string;
+                /** @enum {string} */
+                source: "platform" | "pipeline" | "portal";
+                count: number;
+                /** @description The newest of them. */
+                gates: components["schemas"]["GateLink"][];
+            }[];
             /** @description Some gates that would end differently. */
             changed: {
                 workload: string;
@@ -2246,6 +2433,133 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TemplateForm"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PipelineRules"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    takeOffer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    workflowUid: string;
+                    nodeId: string;
+                    /** @description Of the offer that the caller saw. Another one than the portal would make now is a conflict. */
+                    id: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Absent if the rule is in the policy now. */
+                        request?: components["schemas"]["AskedApproval"];
+                    };
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    changeRule: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    rule: string;
+                    /** @enum {string} */
+                    change: "renew" | "remove";
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PipelineRules"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getOffer: {
+        parameters: {
+            query: {
+                workflowUid: string;
+                nodeId: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description False until the portal has recorded the end of the gate. */
+                        isKnown: boolean;
+                        offer?: components["schemas"]["RuleOffer"];
+                    };
                 };
             };
             default: components["responses"]["Error"];

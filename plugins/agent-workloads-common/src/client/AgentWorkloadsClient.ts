@@ -25,7 +25,9 @@ import type {
   ObjectReadiness,
   PipelinePolicy,
   PipelineView,
+  PipelineRules,
   PolicyDraft,
+  RuleOffer,
   PolicyTrial,
   Proposal,
   RequestResult,
@@ -268,6 +270,45 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<PolicyTrial> {
     const route = '/pipelines/{cluster}/{namespace}/{name}/policy/trials';
+    return this.#json('post', route, { path, body }, options);
+  }
+
+  /** The rules that count at the gates of a pipeline, in words. */
+  getRules(
+    path: PipelineRef,
+    options?: RequestOptions,
+  ): Promise<PipelineRules> {
+    const route = '/pipelines/{cluster}/{namespace}/{name}/rules';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** A rule that agrees with what people decided, for somebody who approved at this gate. */
+  getOffer(
+    path: PipelineRef,
+    query: { workflowUid: string; nodeId: string },
+    options?: RequestOptions,
+  ): Promise<{ isKnown: boolean; offer?: RuleOffer }> {
+    const route = '/pipelines/{cluster}/{namespace}/{name}/rules/offer';
+    return this.#json('get', route, { path, query }, options);
+  }
+
+  /** Adds an offered rule to the policy, or asks those who may. */
+  takeOffer(
+    path: PipelineRef,
+    body: { workflowUid: string; nodeId: string; id: string },
+    options?: RequestOptions,
+  ): Promise<{ request?: AskedApproval }> {
+    const route = '/pipelines/{cluster}/{namespace}/{name}/rules';
+    return this.#json('post', route, { path, body }, options);
+  }
+
+  /** Renews a team rule, or removes it. */
+  changeRule(
+    path: PipelineRef,
+    body: { rule: string; change: 'renew' | 'remove' },
+    options?: RequestOptions,
+  ): Promise<PipelineRules> {
+    const route = '/pipelines/{cluster}/{namespace}/{name}/rules/changes';
     return this.#json('post', route, { path, body }, options);
   }
 

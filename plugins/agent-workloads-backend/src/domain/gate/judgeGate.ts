@@ -8,6 +8,7 @@ import type {
   GateTerms,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Pass } from '../rules/teamRule';
 import type { EvidenceCheck } from './evidence';
 import { deniedOnce } from './actionVerdicts';
 import { approversNow, closesAt } from './deadlines';
@@ -19,8 +20,16 @@ export type VerdictOutcome =
       report: GatePolicyReport;
       /** Why the policy denies what approvers edited. */
       deniedEdit?: string;
-      /** What the platform's policy saw and said, to try other policies later. */
-      seen?: { input: PolicyInput; platform: PolicyVerdict };
+      /** What the policies saw and said, to try other policies later. */
+      seen?: {
+        input: PolicyInput;
+        platform: PolicyVerdict;
+        own?: PolicyVerdict;
+      };
+      /** Ids of the actions that the portal begins now, while people decide about the others. */
+      early?: readonly string[];
+      /** The actions that only team rules allow. */
+      passes?: readonly Pass[];
     }
   /** No valid answer. The report says `review` and why. */
   | { kind: 'failed'; report: GatePolicyReport };
