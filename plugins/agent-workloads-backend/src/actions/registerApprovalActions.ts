@@ -64,6 +64,12 @@ function registerRequestApproval({
                     .record(z.unknown())
                     .nullish()
                     .describe('The input of the action'),
+                  independent: z
+                    .boolean()
+                    .nullish()
+                    .describe(
+                      'True if it needs no other action. If it has "use" and the rules allow it, it runs before people decide about the others',
+                    ),
                 })
                 .passthrough(),
             ),
@@ -142,7 +148,7 @@ function registerGetApproval({
     name: 'get-approval',
     title: 'Get the answer to a request for approval',
     description:
-      'Tells how a request stands. Only the state Approved allows anything, and only the actions in the answer, with the parameters that they have there. The portal runs those with "use": do not run them again. Their "result" says how far it is.',
+      'Tells how a request stands. Only the state Approved allows anything, and only the actions in the answer, with the parameters that they have there. The portal runs those with "use": do not run them again. Their "result" says how far it is. The portal has begun those in "early" in any state, also after a rejection.',
     attributes: { readOnly: true, idempotent: true },
     schema: {
       input: z => z.object({ id: z.string().max(253) }),
@@ -161,6 +167,10 @@ function registerGetApproval({
           by: z.array(z.string()).describe('Who decided'),
           comments: z.array(z.object({ by: z.string(), text: z.string() })),
           actions: z.array(z.record(z.unknown())).describe('What is approved'),
+          early: z
+            .array(z.record(z.unknown()))
+            .optional()
+            .describe('What the portal began before people decided'),
           answers: z.record(z.unknown()),
           webhookProblem: z.string().optional(),
         }),

@@ -9,6 +9,7 @@ import {
   agentWorkloadArtifactReadPermission,
   type DecisionRequest,
   type GateDecision,
+  type Selection,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
@@ -20,6 +21,12 @@ import { deniedOnce } from '../domain/gate/actionVerdicts';
 import { notBefore } from '../domain/gate/observedGates';
 import { selectionProblem } from '../domain/gate/selection';
 import { editProblem } from '../domain/portalActions/inputProblem';
+import {
+  begunEarly,
+  isChangedBy,
+  type WorkItem,
+} from '../domain/portalActions/work';
+import { fit } from '../domain/text';
 import type { SignIns } from '../portalActions/SignIns';
 import { keyOfGate } from '../portalActions/WorkTable';
 import { MAX_ROUNDS, nextRound } from '../domain/workload/sentBack';
@@ -60,7 +67,7 @@ interface Options {
   members: Pick<Members, 'groupsOf'>;
   attempts: Pick<Attempts, 'ofLive'>;
   artifacts: Pick<AuthorizedArtifacts, 'filesOf'>;
-  signIns: Pick<SignIns, 'keep'>;
+  signIns: Pick<SignIns, 'keep' | 'forget'>;
 }
 
 interface CallOptions {
@@ -138,6 +145,8 @@ export class AuthorizedApprovals {
         const { credentials } = options;
         if (lends)
           signIns.keep(keyOfGate(gate), { user: decision.by, credentials });
+        if (['reject', 'sendBack'].includes(request.decision))
+          signIns.forget(keyOfGate(gate));
         return decision;
       } catch (error) {
         if (!ConflictError.is(error) || tries === MAX_TRIES) {
@@ -204,11 +213,12 @@ export class AuthorizedApprovals {
     assertArtifacts(options.caller.artifacts, workload.resource);
     const attempt = await attempts.ofLive(workload, gate.attempt);
     const files = attempt && artifacts.filesOf(attempt, options.signal);
-    const { proposal, uses } = (await files?.dossierOf(gate)) ?? {};
+    const { proposal, uses, work } = (await files?.dossierOf(gate)) ?? {};
     if (!proposal)
       throw new NotFoundError(
         `The proposal of attempt ${gate.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
       );
+    checkEarly(work, selection);
     const problem =
       selectionProblem(proposal, gate.policy?.actionVerdicts, selection) ??
       (uses && editProblem(proposal, uses, selection));
@@ -249,6 +259,22 @@ function checkRights(
     : viewerRights(gate, viewer, now);
   if (!rights.mayDecide) {
     throw refusal(rights);
+  }
+}
+
+/** A conflict, because the action may have begun after the person opened the page. */
+function checkEarly(
+  work: readonly WorkItem[] | undefined,
+  selection: Selection,
+): void {
+  const item = begunEarly(work).find(one => isChangedBy(selection, one));
+  if (item) {
+    throw new ConflictError(
+      `The rules allow “${fit(
+        item.action.title,
+        120,
+      )}”, and the portal has already begun it. So nobody can exclude or edit it. Reload the page, and decide about the other actions`,
+    );
   }
 }
 

@@ -15,6 +15,7 @@ import type {
 } from '../artifacts/AuthorizedArtifacts';
 import type { Clock } from '../controller/Clock';
 import { nodesBefore } from '../domain/gate/evidence';
+import { begunEarly } from '../domain/portalActions/work';
 import { toSeconds } from '../domain/time';
 import { POLICY } from '../domain/gate/judgeGate';
 import type { RecordedResolution } from '../domain/gate/resolution';
@@ -60,6 +61,8 @@ export class AuthorizedAttestations {
     const stored = artifacts.filesOf(seen, signal);
     const proven = await this.#prove(stored, seen, gate, signal);
     const results = await stored.results();
+    const { items } = await stored.workAt(gate.nodeId);
+    const early = begunEarly(items).map(({ action }) => action.id);
     const nodes = Object.fromEntries(
       seen.view.nodes.map(node => [node.id, node]),
     );
@@ -80,6 +83,7 @@ export class AuthorizedAttestations {
                 nodesBefore({ nodes }, nodeId).has(gate.nodeId),
             )
             .map(({ result, ...step }) => ({ ...step, ...result })),
+          ...(early.length > 0 && { early }),
         },
       }),
     );

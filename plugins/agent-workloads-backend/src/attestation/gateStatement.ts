@@ -38,6 +38,8 @@ export interface GateFacts {
     at: string;
     runFinishedAt?: string;
     results: readonly StepResult[];
+    /** Ids of the actions that the rules allowed, and that the portal began before the outcome. */
+    early?: readonly string[];
   };
 }
 

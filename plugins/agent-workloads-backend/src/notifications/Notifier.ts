@@ -161,12 +161,17 @@ export class Notifier {
     }
     await this.#askPeople(run, sent, signal);
     const { history, timeZone, portal } = this.#options;
-    const approved = gates.find(({ state }) => state === 'Approved');
-    const work =
-      (approved && (await portal?.work.ofRun(approved.workflowUid))) ?? [];
-    if (!run.ended) await this.#askToContinue(run, gates, work, sent, signal);
+    const approved = gates.filter(({ state }) => state === 'Approved');
+    // Early actions have run, however the gate ended.
+    const ended =
+      gates.find(
+        ({ state, proposalDigest }) => state !== 'Waiting' && proposalDigest,
+      ) ?? approved[0];
+    const work = (ended && (await portal?.work.ofRun(ended.workflowUid))) ?? [];
+    if (!run.ended)
+      await this.#askToContinue(run, approved, work, sent, signal);
     const result = resultNotice(
-      { ...run, hasWork: work.some(({ items }) => items.length > 0) },
+      { ...run, work },
       gates,
       timeZone,
       await seriesOf(run, history),

@@ -10,6 +10,7 @@ import { digestOf } from '../domain/digest';
 import { deadlineNow } from '../domain/gate/deadlines';
 import { POLICY, standingVotes } from '../domain/gate/judgeGate';
 import { readSelection } from '../domain/gate/selection';
+import { earlyWords, type GateWork } from '../domain/portalActions/work';
 import { standingOf } from '../domain/workload/standing';
 import type { AttemptRecord } from '../history/History';
 import {
@@ -43,8 +44,11 @@ export interface Series {
   before?: AttemptRecord;
 }
 
-/** `hasWork` is true if the portal ran actions after a gate. */
-type EndingRun = AttemptRecord & { hasWork?: boolean };
+/** `work` has the actions that the portal ran at the gates. */
+type EndingRun = AttemptRecord & { work?: readonly GateWork[] };
+
+const hasWork = ({ work = [] }: EndingRun) =>
+  work.some(({ items }) => items.length > 0);
 
 function shownOf({ status, phase }: AttemptRecord): ShownState {
   const { state, standing = state } = standingOf({ ...status, phase });
@@ -86,7 +90,7 @@ export function resultNotice(
   const saysEnd =
     gate &&
     (gate.state !== 'Approved' ||
-      (!run.hasWork && endsWith(run, gate) && shownOf(run) === 'Completed'));
+      (!hasWork(run) && endsWith(run, gate) && shownOf(run) === 'Completed'));
   if (run.ended && !saysEnd)
     return isNews(run, gate, series)
       ? {
@@ -105,6 +109,7 @@ export function resultNotice(
   const task =
     gate.state === 'Approved' &&
     waitingTaskOf(run.spec.orchestration.parameters);
+  const { items } = run.work?.find(one => one.nodeId === gate.nodeId) ?? {};
   return {
     scope,
     content: digestOf([gate.nodeId, gate.state]).slice(-16),
@@ -115,6 +120,7 @@ export function resultNotice(
       title: titled(endWord(gate), run, gate),
       description: sentences([
         task && 'Approved. One click is left: Retry',
+        gate.state !== 'Approved' && earlyWords(items),
         endText(gate, timeZone, nameOf),
       ]),
     }),
@@ -144,7 +150,7 @@ function isNews(
   if (series) return isTurn(run, series);
   const isLong = Date.parse(finishedAt) - Date.parse(startedAt) > LONG_MS;
   return (
-    shown !== 'Completed' || isLong || approved !== undefined || !!run.hasWork
+    shown !== 'Completed' || isLong || approved !== undefined || hasWork(run)
   );
 }
 

@@ -48,7 +48,10 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
       ...{ workflowUid: `run-${gates}`, nodeId: 'gate' },
     };
     await work.open(place, { uses: {} });
-    await work.begin(place, { actions, by });
+    await work.begin(place, {
+      actions: actions.map((action, index) => ({ action, place: index })),
+      by,
+    });
     const gate = keyOfGate(place);
     const world = {
       ran: [] as string[],

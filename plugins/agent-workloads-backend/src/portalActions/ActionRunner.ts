@@ -13,12 +13,15 @@ import { POLICY } from '../domain/gate/judgeGate';
 import { nextMove } from '../domain/portalActions/nextMove';
 import {
   currentItem,
+  hasApprovedWork,
+  restAfter,
   type WithoutPeople,
   type WorkItem,
 } from '../domain/portalActions/work';
 import { messageOf } from '../domain/text';
 import { audited } from '../rest/audited';
-import { endingOf, restAfter } from './endingOf';
+import { endingOf } from './endingOf';
+import type { Start } from './isOpenGate';
 import type { Portal } from './Portal';
 import type { SignIn, SignIns } from './SignIns';
 import { HOLD_MS, type Ending, type GatePlace } from './WorkTable';
@@ -26,8 +29,8 @@ import { HOLD_MS, type Ending, type GatePlace } from './WorkTable';
 export interface ActionRunnerOptions {
   portal: Pick<Portal, 'work' | 'registry'>;
   signIns: SignIns;
-  /** Asks the cluster whether the run still waits at the approved gate. */
-  isOpen(place: GatePlace): Promise<boolean>;
+  /** Asks the cluster whether the action may still start. */
+  isOpen(start: Start): Promise<boolean>;
   withoutPeople: WithoutPeople;
   auth: AuthService;
   auditor: AuditorService;
@@ -36,6 +39,8 @@ export interface ActionRunnerOptions {
 }
 
 const LOOK_MS = 1_000;
+/** Another replica may end the last action, and then nothing moves that would drop the sign-in here. */
+const SIGN_INS_MS = 30_000;
 const CONCURRENCY = 8;
 /** After a restart, other plugins need a moment. */
 const PATIENCE_MS = 60_000;
@@ -50,7 +55,7 @@ export class ActionRunner {
   readonly #controller: Controller;
   /** Since when Backstage does not answer, by gate. */
   readonly #troubles = new Map<string, number>();
-  #stopLooking = () => {};
+  #ends: Array<() => void> = [];
 
   constructor(options: ActionRunnerOptions) {
     this.#options = options;
@@ -68,19 +73,21 @@ export class ActionRunner {
   }
 
   start(): void {
-    const { portal, clock } = this.#options;
+    const { portal, signIns, clock } = this.#options;
+    const enqueue = (gates: string[]) =>
+      gates.forEach(gate => this.#controller.enqueue(gate));
     this.#controller.start();
-    this.#stopLooking = repeat(clock, LOOK_MS, () =>
-      portal.work.moving().then(
-        gates => gates.forEach(gate => this.#controller.enqueue(gate)),
-        error => this.#complain(error),
+    this.#ends = [
+      repeat(clock, LOOK_MS, () =>
+        portal.work.moving().then(enqueue, error => this.#complain(error)),
       ),
-    );
+      repeat(clock, SIGN_INS_MS, async () => enqueue(signIns.gates())),
+    ];
   }
 
   /** Waits for the answers of actions that run. */
   async stop(): Promise<void> {
-    this.#stopLooking();
+    this.#ends.forEach(end => end());
     await this.#controller.stop();
   }
 
@@ -91,7 +98,8 @@ export class ActionRunner {
     const work = await portal.work.ofGate(gate);
     const item = work && currentItem(work.items);
     if (!item || item.state === 'waiting') {
-      if (work?.items.length) signIns.forget(gate, signIn);
+      // After early actions, the approved ones still need the sign-in.
+      if (hasApprovedWork(work?.items ?? [])) signIns.forget(gate, signIn);
       this.#troubles.delete(gate);
       return false;
     }
@@ -113,7 +121,7 @@ export class ActionRunner {
         return true;
       }
       case 'wait':
-        await portal.work.park(gate, item.by, move.why);
+        await portal.work.park(gate, item, move.why);
         return true;
       default:
         return false;
@@ -135,11 +143,12 @@ export class ActionRunner {
     if (!credentials) return false;
     const refusal = await this.#whyNot(gate, item, credentials);
     if (refusal !== undefined) {
-      await portal.work.park(gate, item.by, refusal);
+      await portal.work.park(gate, item, refusal);
       return true;
     }
-    if (!(await isOpen(place))) {
-      await portal.work.close(gate);
+    const early = item.isEarly && item;
+    if (!(await isOpen({ ...place, early }))) {
+      await portal.work.close(gate, early?.place);
       return true;
     }
     const claim = randomUUID();

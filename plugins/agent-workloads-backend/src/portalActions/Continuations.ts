@@ -43,7 +43,7 @@ export class Continuations {
   ): Promise<boolean> {
     const caller = await this.#options.callers.resolve(credentials, VIEW);
     return (
-      trusted !== undefined &&
+      trusted?.resolution?.state === 'Approved' &&
       !caller.person?.actor &&
       whyNotContinue(trusted, viewerAt(caller, resource)) === undefined
     );

@@ -36,6 +36,10 @@ export class SignIns {
     return this.#byGate.get(gate);
   }
 
+  gates(): string[] {
+    return [...this.#byGate.keys()];
+  }
+
   /** With `which`, only if no newer sign-in has taken its place. */
   forget(gate: string, which = this.of(gate)): void {
     if (this.of(gate) !== which) return;

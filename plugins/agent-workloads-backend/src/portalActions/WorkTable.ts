@@ -4,8 +4,8 @@ import type { Clock } from '../controller/Clock';
 import { digestOf } from '../domain/digest';
 import type { UsesReading } from '../domain/portalActions/uses';
 import type {
-  ApprovedAction,
   GateWork,
+  PlacedAction,
   WorkItem,
 } from '../domain/portalActions/work';
 import { fit } from '../domain/text';
@@ -47,6 +47,8 @@ interface ActionRow {
   action: string;
   state: WorkItem['state'];
   by: string;
+  /** SQLite answers with a number. */
+  is_early: boolean | number;
   claim: string | null;
   task: string | null;
   message: string | null;
@@ -92,23 +94,40 @@ export class WorkTable {
       .ignore();
   }
 
-  /** Queues the approved actions of a gate, once. */
+  /** Queues actions of a gate, once. `waits` says why they need Continue first. */
   async begin(
     id: GateId,
-    { actions, by }: { actions: readonly ApprovedAction[]; by: string },
+    {
+      actions,
+      by,
+      isEarly = false,
+      waits,
+    }: {
+      actions: readonly PlacedAction[];
+      by: string;
+      isEarly?: boolean;
+      waits?: string;
+    },
   ): Promise<void> {
     const gate = keyOfGate(id);
     await this.hold(gate);
-    await this.#actions()
+    const known = this.#actions()
       .insert(
-        actions.map((action, place) => ({
-          ...{ gate, place, by },
+        actions.map(({ action, place }) => ({
+          ...{ gate, place, by, is_early: isEarly },
           action: JSON.stringify(action),
-          state: 'queued',
+          state: waits === undefined ? 'queued' : 'waiting',
+          message: storedText(waits),
         })),
       )
-      .onConflict(['gate', 'place'])
-      .ignore();
+      .onConflict(['gate', 'place']);
+    if (isEarly) await known.ignore();
+    // People can approve what the portal gave up as an early action, e.g. with their changes.
+    else
+      await known
+        .merge()
+        .where('portal_actions.is_early', true)
+        .where('portal_actions.state', 'notDone');
   }
 
   async ofRun(workflowUid: string): Promise<GateWork[]> {
@@ -185,7 +204,7 @@ export class WorkTable {
   }
 
   /**
-   * Records what became of a try. `rest` says why the actions after it must wait. A replica that was only slow can still
+   * Records what became of a try. `rest` says why the actions after it must wait, except for early ones. A replica that was only slow can still
    * correct "perhaps done", but nothing takes the place of what it has recorded.
    */
   async record(
@@ -206,15 +225,20 @@ export class WorkTable {
         });
       if (changed > 0 && rest !== undefined)
         await this.#actions(transaction)
-          .where({ gate, state: 'queued' })
+          .where({ gate, state: 'queued', is_early: false })
           .update({ state: 'waiting', message: storedText(rest) });
     });
   }
 
-  /** What is queued for these rights waits for an approver from now on. */
-  async park(gate: string, by: string, why: string): Promise<void> {
+  /** What is queued for these rights waits for an approver from now on. Other early actions go on. */
+  async park(
+    gate: string,
+    { place, by }: WorkItem,
+    why: string,
+  ): Promise<void> {
     await this.#actions()
       .where({ gate, by, state: 'queued' })
+      .where(rows => rows.where({ place }).orWhere({ is_early: false }))
       .update({ state: 'waiting', message: storedText(why) });
   }
 
@@ -227,10 +251,10 @@ export class WorkTable {
     return changed > 0;
   }
 
-  /** The run has ended, so nothing else starts. */
-  async close(gate: string): Promise<void> {
+  /** Nothing else starts at this gate. With `place`, only that action does not. */
+  async close(gate: string, place?: number): Promise<void> {
     await this.#actions()
-      .where({ gate })
+      .where({ gate, ...(place !== undefined && { place }) })
       .whereIn('state', ['queued', 'waiting'])
       .update({ state: 'notDone', message: null });
   }
@@ -250,10 +274,14 @@ export class WorkTable {
   }
 
   async #itemsOf(gate: string): Promise<WorkItem[]> {
-    const rows = await this.#actions().where({ gate }).orderBy('place');
+    const rows = await this.#actions()
+      .where({ gate })
+      .orderBy('is_early', 'desc')
+      .orderBy('place');
     return rows.map(
-      ({ place, state, by, action, claim, task, message, output }) => ({
+      ({ place, state, by, action, claim, task, message, output, ...row }) => ({
         ...{ place, state, by, action: JSON.parse(action) },
+        ...(Boolean(row.is_early) && { isEarly: true }),
         ...(claim !== null && { claim }),
         ...(task !== null && { task }),
         ...(message !== null && { message }),

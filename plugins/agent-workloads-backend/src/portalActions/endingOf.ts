@@ -1,6 +1,5 @@
 import type { WorkItem } from '../domain/portalActions/work';
 import { isRecord } from '../domain/run/nodeShape';
-import { fit } from '../domain/text';
 import type { Invoked } from './BackstageActions';
 import type { Ending } from './WorkTable';
 
@@ -25,15 +24,4 @@ export function endingOf({ action, by }: WorkItem, invoked: Invoked): Ending {
   return action.idempotent
     ? { state: 'waiting', message: `It gave no clear answer: ${message}` }
     : { state: 'perhapsDone', message };
-}
-
-/** Why the actions after this one must wait. They may need what it should have made, and only a person knows. */
-export function restAfter(
-  { action }: WorkItem,
-  { state, message }: Ending,
-): string | undefined {
-  const title = `“${fit(action.title, 120)}”`;
-  if (state === 'failed') return `${title} failed before it`;
-  if (state === 'perhapsDone') return `Nobody knows whether ${title} ran`;
-  return state === 'waiting' ? message : undefined;
 }

@@ -1,6 +1,7 @@
 import { stringifyError } from '@backstage/errors';
 import { RESULT } from '../domain/contract/result';
 import { runsIn } from '../domain/gate/dossier';
+import { begunEarly } from '../domain/portalActions/work';
 import type { Observed } from '../domain/workload/observed';
 import { resultProblems } from '../domain/workload/resultProblems';
 import { filesOf } from './gateEvidence';
@@ -32,6 +33,8 @@ export async function checkResults(
         return [
           `Somebody changed the proposal of the gate ${record.name} in the object store, so the portal can't compare it with the results. Check what the steps did`,
         ];
+      // The rules allowed them, however the gate ended.
+      begunEarly(dossier.work).forEach(({ action }) => approved.add(action.id));
       if (resolution?.state === 'Approved')
         runsIn(dossier)
           // The program that asked does the others, and reports nothing.

@@ -72,7 +72,7 @@ export async function readDoneActions(
     };
     for (const id of ok)
       add({ id, contents: contents.get(id) ?? new Set(), isUnclear: false });
-    for (const id of isPartial ? approved : perhapsDone)
+    for (const id of [...perhapsDone, ...(isPartial ? approved : [])])
       if (!known.has(id))
         add({ id, contents: contents.get(id) ?? new Set(), isUnclear: true });
     if (isLost) add({ contents: new Set(), isUnclear: true });
@@ -97,8 +97,11 @@ async function earlierFiles(
         record.attempt < attempt &&
         record.attempt >= attempt - MAX_AGO &&
         (hasDied(record) ||
-          // The portal may have run actions there.
-          record.status.gates?.some(({ state }) => state === 'Approved') ||
+          // The portal may have run actions there, also early ones without an approval.
+          record.status.gates?.some(
+            ({ state, proposalDigest }) =>
+              state === 'Approved' || proposalDigest,
+          ) ||
           record.artifacts.some(({ artifact }) => artifact === RESULT)),
     )
     .flatMap(record => {

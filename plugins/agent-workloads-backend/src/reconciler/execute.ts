@@ -22,6 +22,7 @@ import type { Observed } from '../domain/workload/observed';
 import type { Problem } from '../domain/pipeline/problem';
 import type { History } from '../history/History';
 import { stopWorkflow } from '../kube/stopWorkflow';
+import { keyOfGate } from '../portalActions/WorkTable';
 import { attemptRecord } from './attemptRecord';
 import { readEarlierReports, type EarlierAttempt } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
@@ -56,6 +57,9 @@ export async function execute(
     case 'beginWork':
       await assertCurrent(ports, observed);
       await ports.portal?.work.begin(action.gate, action);
+      return undefined;
+    case 'closeWork':
+      await ports.portal?.work.close(keyOfGate(action.gate));
       return undefined;
     case 'stopWorkflow':
       if (await stopWorkflow(store, action.workflow, action.strategy))

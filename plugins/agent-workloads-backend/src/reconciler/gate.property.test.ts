@@ -295,7 +295,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   };
   const approvals = new AuthorizedApprovals({
     ...parts,
-    signIns: { keep() {} },
+    signIns: { keep() {}, forget() {} },
   });
   const control = new WorkloadControl({
     ...parts,

@@ -98,10 +98,10 @@ async function withPortalFacts(
   const asked = await files.asked();
   const same = { kind: 'same', ...seen, ...(asked && { asked }) } as const;
   if (!hasUses(proposal?.proposal)) return same;
-  const { reading } = await files.workAt(nodeId);
+  const { reading, items } = await files.workAt(nodeId);
   return 'problem' in reading
     ? { kind: 'invalid', problem: reading.problem }
-    : { ...same, uses: reading.uses };
+    : { ...same, uses: reading.uses, work: items };
 }
 
 /** Compares the evidence with that at the gate's opening. */

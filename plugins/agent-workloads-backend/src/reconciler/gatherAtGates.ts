@@ -4,7 +4,11 @@ import {
   isWaiting,
   type ObservedGate,
 } from '../domain/gate/observedGates';
-import { currentItem } from '../domain/portalActions/work';
+import {
+  currentItem,
+  hasApprovedWork,
+  isMoving,
+} from '../domain/portalActions/work';
 import type { Observed } from '../domain/workload/observed';
 import type { Run } from '../domain/run/readWorkflow';
 import { askPolicy } from './askPolicy';
@@ -40,13 +44,16 @@ async function gatherAt(
     ? (await filesOf(ports, seen).workAt(gate.nodeId)).items
     : undefined;
   // The portal has its own copy of what is approved, so the evidence only matters again for the steps.
-  if (currentItem(work ?? [])) return { ...gate, work };
+  const current = work && currentItem(work);
+  if (current && (isMoving(current) || hasApprovedWork(work)))
+    return { ...gate, work };
   const check = await compareEvidence(ports, seen);
   // Ask also if people have decided: what the policy denies never runs.
   const verdict = gate.resolution
     ? undefined
     : await askPolicy(ports, { ...seen, check });
-  return { ...gate, check, verdict, work };
+  const early = check.kind === 'same' ? check.work : undefined;
+  return { ...gate, check, verdict, work: work ?? early };
 }
 
 /** Re-read the evidence before resolving a gate, for people and for the policy. */

@@ -125,8 +125,7 @@ export class Webhooks {
     const body = JSON.stringify({ type: event, timestamp: since, data });
     const messageId = `${id}_${event.replace('approval.', '')}`;
     const problem = await this.#send(webhook, messageId, body, signal);
-    const hasMore =
-      event === 'approval.decided' && data.actions.some(one => one.result);
+    const hasMore = event === 'approval.decided' && resultsIn(data).length > 0;
     let next: Delivery = { tries: 0 };
     if (problem === undefined && hasMore)
       next = { event: 'approval.done', tries: 0, due: this.#after(0) };
@@ -189,11 +188,14 @@ export class Webhooks {
   }
 }
 
-function hasHappened(
-  event: WebhookEvent,
-  { state, isEnded, actions }: Approval,
-): boolean {
+function hasHappened(event: WebhookEvent, approval: Approval): boolean {
+  const { state, isEnded } = approval;
   return event === 'approval.decided'
     ? state !== 'Pending' && state !== 'Waiting'
-    : isEnded && actions.every(({ result }) => result?.state !== 'running');
+    : isEnded &&
+        resultsIn(approval).every(result => result.state !== 'running');
+}
+
+function resultsIn({ actions, early = [] }: Approval) {
+  return [...actions, ...early].flatMap(({ result }) => result ?? []);
 }

@@ -9,7 +9,7 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Dossier } from '../domain/gate/dossier';
-import { resultOf } from '../domain/portalActions/work';
+import { begunEarly, earlyWords, resultOf } from '../domain/portalActions/work';
 
 type Standing = Pick<Approval, 'state' | 'message'>;
 
@@ -26,7 +26,7 @@ export function askedApproval(
   };
 }
 
-/** A request for the program that asked. It names actions only after an approval that the portal sealed. */
+/** A request for the program that asked. `actions` has something only after an approval that the portal sealed. */
 export function approvalView({
   workload,
   gate,
@@ -46,10 +46,15 @@ export function approvalView({
   const isApproved = standing.state === 'Approved';
   const { by = [], comment, selection } = gate?.outcome ?? {};
   const approved = isApproved && dossier ? dossier.actions : [];
+  const early = earlyActions(dossier, { isEnded });
+  // Whoever reads only the message must not think that nothing happened.
+  const ran =
+    !isApproved && gate?.state !== 'Waiting' && earlyWords(dossier?.work);
   return {
     ...askedApproval(workload, portalUrl),
     title: workload.objective,
     ...standing,
+    ...(ran && { message: `${standing.message.replace(/\.$/, '')}. ${ran}` }),
     isEnded,
     ...(gate && { deadline: gate.deadline }),
     ...(proposal && { proposal }),
@@ -65,8 +70,21 @@ export function approvalView({
       const before = { state: isEnded ? 'notDone' : 'queued' } as const;
       return { ...action, result: item ? resultOf(item, { isEnded }) : before };
     }),
+    ...(early.length > 0 && { early }),
     answers: (isApproved && selection?.answers) || {},
   };
+}
+
+function earlyActions(
+  dossier: Dossier | undefined,
+  run: { isEnded: boolean },
+): Approval['actions'] {
+  return begunEarly(dossier?.work).flatMap(item => {
+    const proposed = dossier?.actions[item.place]?.proposed;
+    if (!proposed) return [];
+    const { schema: _schema, ...action } = proposed;
+    return { ...action, result: resultOf(item, run) };
+  });
 }
 
 function beforeGate({ phase, message }: WorkloadDetail): Standing {

@@ -116,7 +116,7 @@ export class RunFiles {
     if ('problem' in reading) return dossierOf(gate, proposal);
     const { uses } = reading;
     const described = describedProposal(proposal, uses);
-    return { ...dossierOf(gate, described), uses, work };
+    return { ...dossierOf(gate, described, work), uses };
   }
 
   /** What the portal does after the gates of the run. */

@@ -5483,6 +5483,25 @@ export const spec = {
                   ]
                 }
               },
+              "early": {
+                "type": "array",
+                "description": "What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done.",
+                "items": {
+                  "allOf": [
+                    {
+                      "$ref": "#/components/schemas/ProposedAction"
+                    },
+                    {
+                      "type": "object",
+                      "properties": {
+                        "result": {
+                          "$ref": "#/components/schemas/PortalResult"
+                        }
+                      }
+                    }
+                  ]
+                }
+              },
               "answers": {
                 "type": "object",
                 "additionalProperties": {

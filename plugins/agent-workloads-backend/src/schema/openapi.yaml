@@ -1229,6 +1229,10 @@ components:
               type: array
               description: Only what is approved, with the changes of approvers.
               items: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }, { type: object, properties: { result: { $ref: '#/components/schemas/PortalResult' } } }] }
+            early:
+              type: array
+              description: What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done.
+              items: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }, { type: object, properties: { result: { $ref: '#/components/schemas/PortalResult' } } }] }
             answers: { type: object, additionalProperties: { oneOf: [{ type: string }, { type: number }, { type: boolean }] } }
             webhookProblem: { type: string, description: Why the last call of the webhook failed. }
     SignedRecord:

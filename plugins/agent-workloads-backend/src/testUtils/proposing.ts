@@ -4,6 +4,7 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Workflow } from '../domain/run/argo';
+import type { DomainSettings } from '../domain/workload/settings';
 import type { Portal } from '../portalActions/Portal';
 import { aTemplate, NODE_IDS } from './index';
 import { aCluster, launched, RUN } from './reconcilerHarness';
@@ -31,6 +32,10 @@ export async function proposing(
   steps = DOM,
   requiredApprovals = 1,
   portal: Portal | undefined = undefined,
+  options: {
+    mode?: 'Manual' | 'PolicyThenManual';
+    settings?: Partial<DomainSettings>;
+  } = {},
 ) {
   const asked: PolicyInput[] = [];
   const says: Partial<PolicyVerdict> & {
@@ -38,6 +43,7 @@ export async function proposing(
     denies?: (action: PolicyInput['actions'][number]) => boolean;
   } = {};
   const cluster = aCluster({
+    settings: options.settings,
     policy: {
       engine: 'test',
       async evaluate(input) {
@@ -76,7 +82,8 @@ export async function proposing(
   };
   const template = cluster.store.put(aTemplate({ spec: { volumes } }));
   const approvers = ['group:default/risk'];
-  const approval = { mode: 'Manual' as const, approvers, requiredApprovals };
+  const { mode = 'Manual' } = options;
+  const approval = { mode, approvers, requiredApprovals };
   cluster.store.put(launched({ spec: { approval } }));
   await cluster.settle();
   /** Argo's status, with the files that steps have stored. */

@@ -1635,6 +1635,10 @@ export interface components {
             actions: (components["schemas"]["ProposedAction"] & {
                 result?: components["schemas"]["PortalResult"];
             })[];
+            /** @description What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done. */
+            early?: (components["schemas"]["ProposedAction"] & {
+                result?: components["schemas"]["PortalResult"];
+            })[];
             answers: {
                 [key: string]: string | number | boolean;
             };

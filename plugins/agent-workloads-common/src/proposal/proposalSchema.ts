@@ -45,6 +45,12 @@ export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
     .boolean()
     .optional()
     .describe('True if nobody can undo it, false if somebody can.'),
+  independent: z
+    .boolean()
+    .optional()
+    .describe(
+      'True if it needs no other action. If it has `use` and the rules allow it, the portal runs it while people decide about the others.',
+    ),
   group: z
     .string()
     .max(128)

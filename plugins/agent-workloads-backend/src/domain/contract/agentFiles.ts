@@ -13,6 +13,16 @@ const requestSchema = z
   })
   .describe('What the workload asks for. The portal writes it.');
 
+const portalSchema = z
+  .array(
+    z.strictObject({
+      id: z.string(),
+      state: z.string().describe('done, failed, perhapsDone or notDone.'),
+      task: z.string().optional().describe('Of a template.'),
+    }),
+  )
+  .optional();
+
 const approvedSchema = z
   .strictObject({
     decision: z.literal('approve'),
@@ -23,16 +33,9 @@ const approvedSchema = z
       .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
       .optional()
       .describe('To the questions of the proposal, by id.'),
-    portal: z
-      .array(
-        z.strictObject({
-          id: z.string(),
-          state: z.string().describe('done, failed or perhapsDone.'),
-          task: z.string().optional().describe('Of a template.'),
-        }),
-      )
-      .optional()
-      .describe('How the actions with `use` ended. The portal has run them.'),
+    portal: portalSchema.describe(
+      'How the actions with `use` ended. The portal has run them.',
+    ),
   })
   .describe('What the steps after a gate may do. The portal writes it.');
 
@@ -41,6 +44,9 @@ const previousSchema = z
     by: z.array(z.string()),
     comment: z.string().describe('What to do better.'),
     proposal: proposalSchema.optional(),
+    portal: portalSchema.describe(
+      'How the actions ended that the portal began before people decided.',
+    ),
   })
   .describe(
     'What the last attempt proposed, and why people sent it back. The portal writes it.',

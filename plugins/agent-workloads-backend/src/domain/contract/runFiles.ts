@@ -3,6 +3,7 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RecordedResolution } from '../gate/resolution';
+import { portalPart, type WorkItem } from '../portalActions/work';
 import type { ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
 import { fit } from '../text';
 import type { StepReport } from '../workload/resultProblems';
@@ -108,11 +109,17 @@ export function previousFile(options: {
   mounted: ReadonlySet<string>;
   resolution: Pick<RecordedResolution, 'by' | 'comment'>;
   proposal: Proposal | undefined;
+  work?: readonly WorkItem[];
 }): RunFile[] {
   const { workflowName, mounted, resolution, proposal } = options;
   if (!mounted.has(PREVIOUS)) return [];
   const { by, comment = '' } = resolution;
-  const previous: Previous = { by, comment, ...(proposal && { proposal }) };
+  const previous: Previous = {
+    by,
+    comment,
+    ...(proposal && { proposal }),
+    ...portalPart(options.work),
+  };
   const text = JSON.stringify(previous);
   const configMap = `${workflowName}-${PREVIOUS}`;
   return [{ configMap, name: 'previous.json', text }];

@@ -1,12 +1,12 @@
 import type { Approved } from '../contract/agentFiles';
 import { APPROVED, type RunFile } from '../contract/runFiles';
+import { portalPart } from '../portalActions/work';
 import { runsIn, type Dossier } from './dossier';
 import { readSelection } from './selection';
 
 /** The text of `approved.json`. It is the same whenever it is built. */
 export function approvedText(dossier: Dossier): string {
   const { by = [], comment = '', selection } = dossier.gate.resolution ?? {};
-  const { work = [] } = dossier;
   const { answers } = readSelection({ selection });
   const approved: Approved = {
     decision: 'approve',
@@ -14,13 +14,7 @@ export function approvedText(dossier: Dossier): string {
     comment,
     actions: runsIn(dossier).filter(({ use }) => use === undefined),
     ...(answers && { answers }),
-    ...(work.length > 0 && {
-      portal: work.map(({ action, state, task }) => ({
-        id: action.id,
-        state,
-        ...(task && { task }),
-      })),
-    }),
+    ...portalPart(dossier.work),
   };
   return JSON.stringify(approved);
 }

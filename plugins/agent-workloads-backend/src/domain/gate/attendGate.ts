@@ -6,13 +6,17 @@ import type { Proposal } from '../contract/proposal';
 import { previousFile, type RunFile } from '../contract/runFiles';
 import { approvedFiles } from './approvedFiles';
 import { deadlineNow } from './deadlines';
-import { dossierOf, runsIn } from './dossier';
+import { dossierOf } from './dossier';
 import { POLICY, standingVotes } from './judgeGate';
 import { describedProposal } from '../portalActions/uses';
 import {
   approvedActions,
+  begunEarly,
   currentItem,
-  type ApprovedAction,
+  hasApprovedWork,
+  isMoving,
+  restAfter,
+  type PlacedAction,
 } from '../portalActions/work';
 import type { EvidenceCheck } from './evidence';
 import { deadlineOf, isAtWork, type ObservedGate } from './observedGates';
@@ -34,14 +38,24 @@ export interface ResolveGate {
 export interface BeginWork {
   type: 'beginWork';
   gate: Pick<GateAddress, 'workflowUid' | 'nodeId'>;
-  actions: ApprovedAction[];
+  actions: PlacedAction[];
   /** The person who gave the last approval, or the policy. */
   by: string;
+  /** True if people still decide about the other actions. */
+  isEarly?: true;
+  /** Why the actions wait for Continue. */
+  waits?: string;
+}
+
+/** Gives up the early actions that have not started. */
+export interface CloseWork {
+  type: 'closeWork';
+  gate: BeginWork['gate'];
 }
 
 /** What a waiting gate needs: its end, or another pass. */
 export interface Attention {
-  actions: Array<ResolveGate | BeginWork>;
+  actions: Array<ResolveGate | BeginWork | CloseWork>;
   recheckAt?: Date;
 }
 
@@ -63,6 +77,7 @@ const WORK_MS = 1_000;
  * If the portal dies between the passes, the next one goes on from the record.
  *
  * If the portal runs approved actions itself, the node waits until they have ended. Steps after the gate may need them.
+ * It also waits for an early action after a rejection, so that the answer and the next attempt know how it ended.
  *
  * Read `judgeGate.ts` first: it says how a gate ends.
  */
@@ -76,7 +91,11 @@ export function attendGate(
   if (!record) return { actions: [], recheckAt: after(o.now, SOON_MS) };
   if (!gate.trusted) return attendForged(o, run, gate);
   const isSame = check?.kind === 'same';
-  const work = resolution?.state === 'Approved' && attendWork(o, gate);
+  const work =
+    resolution &&
+    (resolution.state === 'Approved'
+      ? attendWork(o, gate)
+      : closeEarly(o, gate));
   if (work) return work;
   if (resolution && (resolution.state !== 'Approved' || isSame))
     return { actions: [resolve(o, run, gate, resolution)] };
@@ -92,8 +111,51 @@ export function attendGate(
       ? [after(o.now, patience(o.now, record.openedAt))]
       : [];
   return {
-    actions: [],
+    actions: beginEarly(gate),
     recheckAt: earliest([...(late ? [] : [deadline]), ...again]),
+  };
+}
+
+/** Begins what the rules allow while people decide about the rest. */
+function beginEarly({
+  record,
+  check,
+  verdict,
+  work = [],
+}: ObservedGate): BeginWork[] {
+  const proposal = proposalOf(check);
+  const uses = check?.kind === 'same' ? check.uses : undefined;
+  if (!record || !proposal || !uses || verdict?.kind !== 'verdict') return [];
+  const { early = [], report } = verdict;
+  // The status says it first, so people can see why an action ran.
+  const isShown =
+    record.policy?.verdict === report.verdict &&
+    record.policy.actionVerdicts === report.actionVerdicts;
+  if (!isShown || early.length === 0) return [];
+  const known = new Set(work.map(({ place }) => place));
+  const actions = approvedActions(
+    describedProposal(proposal, uses).actions.map(runs => ({ runs })),
+    uses,
+  ).filter(
+    ({ place, action }) => early.includes(action.id) && !known.has(place),
+  );
+  return actions.length > 0
+    ? [{ type: 'beginWork', gate: record, actions, by: POLICY, isEarly: true }]
+    : [];
+}
+
+/** Undefined if all early actions of a gate without an approval have ended. */
+function closeEarly(
+  o: Observed,
+  { record, work = [] }: ObservedGate,
+): Attention | undefined {
+  if (!record || !currentItem(work)) return undefined;
+  const isLeft = work.some(({ state }) =>
+    ['queued', 'waiting'].includes(state),
+  );
+  return {
+    actions: isLeft ? [{ type: 'closeWork', gate: record }] : [],
+    recheckAt: after(o.now, WORK_MS),
   };
 }
 
@@ -102,21 +164,29 @@ function attendWork(o: Observed, gate: ObservedGate): Attention | undefined {
   const { record, resolution, check, decisions, work = [] } = gate;
   const current = currentItem(work);
   const later = (ms: number) => ({ actions: [], recheckAt: after(o.now, ms) });
-  if (current) return later(WORK_MS * (current.state === 'waiting' ? 3 : 1));
+  const busy = current && later(WORK_MS * (isMoving(current) ? 1 : 3));
+  // Early actions end first, because their end says whether the others may start.
+  if (hasApprovedWork(work) || work.some(isMoving)) return busy;
   const proposal = proposalOf(check);
   const uses = check?.kind === 'same' ? check.uses : undefined;
-  if (!record || !proposal || !uses || work.length > 0) return undefined;
+  if (!record || !proposal || !uses) return busy;
   // The status says it first, so no action runs whose approval a stop could take back.
   if (!isAtWork(gate)) return later(WORK_MS);
   const approved = { ...record, resolution, decisions };
   const dossier = dossierOf(approved, describedProposal(proposal, uses));
-  const actions = approvedActions(runsIn(dossier), uses);
-  if (actions.length === 0) return undefined;
+  const early = begunEarly(work);
+  const actions = approvedActions(dossier.actions, uses).filter(({ place }) =>
+    early.every(item => item.place !== place),
+  );
+  if (actions.length === 0) return busy;
   const by = resolution?.by.includes(POLICY)
     ? POLICY
     : standingVotes(approved).approvals.at(-1)?.by ?? resolution?.by.at(-1);
+  const waits = early.map(item => restAfter(item, item)).find(Boolean);
   return {
-    actions: by ? [{ type: 'beginWork', gate: record, actions, by }] : [],
+    actions: by
+      ? [{ type: 'beginWork', gate: record, actions, by, waits }]
+      : [],
     recheckAt: after(o.now, WORK_MS / 4),
   };
 }
@@ -187,6 +257,7 @@ function filesAfter(
     if (gate.record?.proposalDigest && !proposal) return [];
     return previousFile({
       ...files,
+      work: gate.work,
       workflowName: workflowName(o.workload, o.attempt + 1),
     });
   }
@@ -199,7 +270,7 @@ function filesAfter(
   return approvedFiles({
     workflowName: run.name,
     mounted: run.mountedFiles,
-    dossier: { ...dossierOf(record, proposal), work: gate.work },
+    dossier: dossierOf(record, proposal, gate.work),
     gates: run.plan.filter(({ kind }) => kind === 'gate').length,
   });
 }

@@ -2,7 +2,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Proposal, ProposedAction } from '../contract/proposal';
 import type { Uses } from '../portalActions/uses';
-import type { WorkItem } from '../portalActions/work';
+import { begunEarly, type WorkItem } from '../portalActions/work';
 import { isDenied, verdictAt } from './actionVerdicts';
 import { beforeOf, type Before } from './doneBefore';
 import { standingVotes } from './judgeGate';
@@ -16,7 +16,7 @@ export interface DossierAction {
   reason?: PolicyReason;
   /** What an earlier attempt has to do with it. */
   before?: Before;
-  /** As it runs after an approval, with the changes of approvers. Undefined if it does not run. */
+  /** As it runs after an approval, with the changes of approvers. Undefined if it does not run. An early action runs as proposed. */
   runs?: ProposedAction;
 }
 
@@ -39,6 +39,7 @@ export interface Dossier {
 export function dossierOf(
   gate: WorkloadGate,
   proposal: Proposal | undefined,
+  work?: readonly WorkItem[],
 ): Dossier {
   const { policy, resolution, doneBefore } = gate;
   const { actions = [] } = proposal ?? {};
@@ -52,8 +53,10 @@ export function dossierOf(
       .filter(({ place }) => !isDenied(denied, place))
       .map(({ action, place }) => [place, action]),
   );
+  const early = new Set(begunEarly(work).map(({ place }) => place));
   return {
     gate,
+    ...(work && { work }),
     ...(proposal && { proposal }),
     actions: actions.map((proposed, place) => ({
       proposed,
@@ -61,7 +64,7 @@ export function dossierOf(
       reason:
         policy?.reasons?.[Number(policy.actionReasons?.charAt(place) || '-')],
       before: beforeOf(gate, place),
-      runs: running.get(place),
+      runs: early.has(place) ? proposed : running.get(place),
     })),
   };
 }

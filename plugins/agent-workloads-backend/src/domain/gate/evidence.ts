@@ -1,6 +1,7 @@
 import type { ProposalReading } from '../contract/proposal';
 import { digestOf } from '../digest';
 import type { Uses } from '../portalActions/uses';
+import type { WorkItem } from '../portalActions/work';
 import type { RequestContent } from '../request/requestContent';
 import { reached } from '../reached';
 import type { ArgoNode } from '../run/argo';
@@ -85,6 +86,8 @@ export type EvidenceCheck =
       files: readonly StoredFile[];
       /** Set if the portal runs actions of the proposal. */
       uses?: Uses;
+      /** How far the portal is with those actions. */
+      work?: readonly WorkItem[];
       /** Set for a request. */
       asked?: RequestContent['outputs'];
     }

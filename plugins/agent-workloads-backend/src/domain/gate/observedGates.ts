@@ -37,7 +37,7 @@ export interface ObservedGate {
   opened?: WorkloadGate;
   /** Whether the evidence is still the same, if this pass may resolve the gate. */
   check?: EvidenceCheck;
-  /** The actions that the portal runs after the approval, while the node waits for them. Empty before it has begun. */
+  /** The actions that the portal runs, early or after the approval. The node waits for them. Empty before it has begun. */
   work?: readonly WorkItem[];
   /** What the policy answered in this pass. */
   verdict?: VerdictOutcome;

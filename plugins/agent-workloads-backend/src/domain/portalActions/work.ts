@@ -1,5 +1,8 @@
-import type { PortalResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ProposedAction } from '../contract/proposal';
+import type {
+  PortalResult,
+  Selection,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { DossierAction } from '../gate/dossier';
 import { fit } from '../text';
 import type { StepReport } from '../workload/resultProblems';
 import { findUse, type Uses, type UsesReading } from './uses';
@@ -14,11 +17,17 @@ export interface ApprovedAction {
   template?: string;
 }
 
-/** An approved action, and how far the portal is with it. */
-export interface WorkItem extends PortalResult {
+/** An approved action with its index in the proposal. */
+export interface PlacedAction {
   place: number;
   action: ApprovedAction;
+}
+
+/** An approved action, and how far the portal is with it. */
+export interface WorkItem extends PortalResult, PlacedAction {
   by: string;
+  /** True if the rules allowed it, and the portal queued it before people decided. */
+  isEarly?: true;
   /** Identifies the try that runs it. Only this try may say how it ended. */
   claim?: string;
 }
@@ -27,7 +36,7 @@ export interface WorkItem extends PortalResult {
 export interface GateWork {
   nodeId: string;
   reading: UsesReading;
-  /** In the order in which they run. Empty until the gate is approved. */
+  /** In the order in which they run. Until the gate is approved, it has only early actions. */
   items: WorkItem[];
 }
 
@@ -41,17 +50,49 @@ export interface WithoutPeople {
 /** What results name as their step. */
 const PORTAL = 'portal';
 
+/** Those of all actions of a proposal that the portal runs. */
 export function approvedActions(
-  runs: readonly ProposedAction[],
+  actions: readonly Pick<DossierAction, 'runs'>[],
   uses: Uses,
-): ApprovedAction[] {
-  return runs.flatMap(action => {
-    const { id, title, use, parameters: input = {} } = action;
-    const found = findUse(action, uses);
-    if (use === undefined || !found) return [];
+): PlacedAction[] {
+  return actions.flatMap(({ runs }, place) => {
+    const found = runs && findUse(runs, uses);
+    if (runs?.use === undefined || !found) return [];
+    const { id, title, use, parameters: input = {} } = runs;
     const { idempotent, template } = found;
-    return { id, title, use, input, idempotent, ...(template && { template }) };
+    const action = { id, title, use, input, idempotent };
+    return { place, action: { ...action, ...(template && { template }) } };
   });
+}
+
+/** The early actions that ran, or still may. Nobody can take them back. */
+export function begunEarly(items: readonly WorkItem[] = []): WorkItem[] {
+  return items.filter(({ isEarly, state }) => isEarly && state !== 'notDone');
+}
+
+/** True if the portal has queued what the outcome of the gate approves. */
+export function hasApprovedWork(items: readonly WorkItem[]): boolean {
+  return items.some(({ isEarly }) => !isEarly);
+}
+
+/** True if an approver has excluded or edited the action. */
+export function isChangedBy(
+  { excluded = [], edited = {} }: Selection,
+  { action: { id } }: PlacedAction,
+): boolean {
+  return excluded.includes(id) || Object.hasOwn(edited, id);
+}
+
+/** Says what a gate without an approval has not prevented. Undefined if no action began. */
+export function earlyWords(
+  items: readonly WorkItem[] = [],
+): string | undefined {
+  const { length } = begunEarly(items).filter(
+    ({ state }) => state !== 'queued' && state !== 'waiting',
+  );
+  if (length === 0) return undefined;
+  const what = length === 1 ? '1 action' : `${length} actions`;
+  return `The portal had already started ${what} that the rules allow`;
 }
 
 /** Backstage allows the portal's account everything, so the config names what it may do. */
@@ -64,11 +105,31 @@ export function runsWithoutPeople(
   return template === undefined || listed.templates.includes(template);
 }
 
-/** The first action that has not ended. Actions run one after the other, because one may need what the last one made. */
+/**
+ * The first action that has not ended. Actions run one after the other, because one may need what the last one made.
+ * An early action needs no other one, so it passes one that waits.
+ */
 export function currentItem(items: readonly WorkItem[]): WorkItem | undefined {
-  return items.find(({ state }) =>
-    ['queued', 'running', 'waiting'].includes(state),
+  return (
+    items.find(item => item.isEarly && isMoving(item)) ??
+    items.find(item => isMoving(item) || item.state === 'waiting')
   );
+}
+
+/** True if the action goes on without people. */
+export function isMoving({ state }: WorkItem): boolean {
+  return state === 'queued' || state === 'running';
+}
+
+/** Why the actions after this one must wait. They may need what it should have made, and only a person knows. */
+export function restAfter(
+  { action }: PlacedAction,
+  { state, message }: Pick<PortalResult, 'state' | 'message'>,
+): string | undefined {
+  const title = `“${fit(action.title, 120)}”`;
+  if (state === 'failed') return `${title} failed before it`;
+  if (state === 'perhapsDone') return `Nobody knows whether ${title} ran`;
+  return state === 'waiting' ? message : undefined;
 }
 
 /** What the status says while the portal is at work. */
@@ -76,7 +137,7 @@ export function workWords(items: readonly WorkItem[]): string | undefined {
   const item = currentItem(items);
   if (!item) return undefined;
   const which =
-    items.length > 1 ? ` (${item.place + 1} of ${items.length})` : '';
+    items.length > 1 ? ` (${items.indexOf(item) + 1} of ${items.length})` : '';
   const what = `“${fit(item.action.title, 120)}”${which}`;
   if (item.state === 'waiting')
     return `${what} is approved, and waits until an approver selects Continue at the gate. ${item.message}`;
@@ -99,6 +160,16 @@ export function resultOf(
     ...(task !== undefined && { task }),
     ...(output !== undefined && { output }),
   };
+}
+
+/** How the actions ended, for the files that steps read. */
+export function portalPart(items: readonly WorkItem[] = []) {
+  const portal = items.map(({ action, state, task }) => ({
+    id: action.id,
+    state,
+    ...(task && { task }),
+  }));
+  return portal.length > 0 ? { portal } : {};
 }
 
 /** What the portal did, in the words of a step. Nothing before it has begun. */

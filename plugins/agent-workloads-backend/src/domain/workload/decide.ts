@@ -11,6 +11,7 @@ import {
   attendGate,
   earliest,
   type BeginWork,
+  type CloseWork,
   type ResolveGate,
 } from '../gate/attendGate';
 import {
@@ -39,6 +40,7 @@ export type Action =
     }
   | ResolveGate
   | BeginWork
+  | CloseWork
   | { type: 'stopWorkflow'; workflow: Run; strategy: 'Stop' | 'Terminate' }
   /** Archives the status of this pass before the workload gets it. */
   | { type: 'archive' }

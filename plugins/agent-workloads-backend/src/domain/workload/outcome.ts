@@ -9,6 +9,7 @@ import { blockedText, STEP_BLOCKED } from '../run/blockedStep';
 import { endReason } from '../run/endReason';
 import { retriedText, STEP_RETRIED } from '../run/retriedStep';
 import {
+  isAtWork,
   replacedAfterApproval,
   type ObservedGate,
 } from '../gate/observedGates';
@@ -249,7 +250,9 @@ function messageOf(
 /** Says which approved action waits for an approver. */
 function waitingWork(gates: readonly ObservedGate[]): string | undefined {
   const { work = [] } =
-    gates.find(gate => currentItem(gate.work ?? [])?.state === 'waiting') ?? {};
+    gates
+      .filter(isAtWork)
+      .find(gate => currentItem(gate.work ?? [])?.state === 'waiting') ?? {};
   return workWords(work);
 }
 
@@ -267,7 +270,10 @@ function waitingWords(
   records: readonly WorkloadGate[],
 ): string[] {
   const record = records.find(other => other.nodeId === gate.nodeId);
-  const working = workWords(gate.work ?? []);
+  const { work = [] } = gate;
+  // While people decide, the status says what they must do. A rejection waits only for an action that runs.
+  const isHeld = gate.resolution && currentItem(work)?.state === 'running';
+  const working = (isAtWork(gate) || isHeld) && workWords(work);
   if (working) return [working];
   if (record?.state !== 'Waiting' || !gate.node) return [];
   if (gate.record && !gate.trusted)
