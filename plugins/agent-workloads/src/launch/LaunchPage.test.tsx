@@ -31,6 +31,16 @@ describe('LaunchPage', () => {
     await expectNoA11yProblems(container);
   });
 
+  it('says that a floor has replaced a value', async () => {
+    await renderPages(
+      `${VISUAL}&objective=Look&url=https://a.example/&threshold=0.10`,
+    );
+    await press('Review');
+    expect(
+      await screen.findByText(/you entered 0.10, but 0.\d\d counts/),
+    ).toBeVisible();
+  });
+
   it('takes typed pages apart, but only after the user has left the field', async () => {
     await renderPages(VISUAL);
     const first = await field(/^Page 1/);

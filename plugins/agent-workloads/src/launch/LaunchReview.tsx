@@ -20,6 +20,7 @@ import { useNow } from '../shared/useNow';
 import { useText } from '../shared/useText';
 import { useTimeWords } from '../shared/useTimeWords';
 import { YamlSnippet } from '../shared/YamlSnippet';
+import { type OverruledValue, overruledValues } from './overruledValues';
 import { useLaunch } from './useLaunch';
 
 const useStyles = makeStyles(theme => ({
@@ -65,6 +66,9 @@ export const LaunchReview = (props: {
         {({ problems, terms, manifest, warnings }) => (
           <>
             <Verdict problems={problems} warnings={warnings} />
+            {hasGates && (
+              <Overruled values={overruledValues(props.request, terms)} />
+            )}
             {hasGates && (
               <Section title={t('launch.review.terms')}>
                 <TermsList
@@ -113,6 +117,34 @@ function RepeatSummary({ repeat }: { repeat: TimingForm }) {
       {sayWhen(t, say, schedule)},{' '}
       <NextTimes times={nextTimes(repeat, now)} timeZone={repeat.timeZone} />
     </Section>
+  );
+}
+
+/** Says which values of the form do not count, so that nobody waits for their effect. */
+function Overruled({ values }: { values: readonly OverruledValue[] }) {
+  const t = useText();
+  const classes = useStyles();
+  if (values.length === 0) return null;
+  return (
+    <Alert severity="warning" className={classes.alert}>
+      <AlertTitle>{t('launch.review.overruled.title')}</AlertTitle>
+      <ul className={classes.list}>
+        {values.map(value => {
+          const label = t(`launch.field.${value.field}.title`);
+          return (
+            <li key={value.field}>
+              {'given' in value
+                ? t('launch.review.overruled.number', {
+                    label,
+                    given: value.given,
+                    counts: value.counts,
+                  })
+                : t('launch.review.overruled.choice', { label })}
+            </li>
+          );
+        })}
+      </ul>
+    </Alert>
   );
 }
 

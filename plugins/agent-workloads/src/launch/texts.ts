@@ -79,6 +79,12 @@ export const launchMessages = {
     ok: 'The cluster accepts this workload. Nothing has been created yet.',
     problems: 'You can’t launch this workload yet',
     warnings: 'Look at this first',
+    overruled: {
+      title: 'The pipeline or the portal demands more than you entered',
+      number: '“{{label}}”: you entered {{given}}, but {{counts}} counts.',
+      choice:
+        '“{{label}}”: your choice does not count. What counts is said below.',
+    },
     terms: 'Who must approve',
     manifest: 'What the launch creates',
     edit: 'Change details',
