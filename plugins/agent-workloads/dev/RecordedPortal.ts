@@ -11,9 +11,11 @@ import {
   type ManifestRequest,
   type ManifestResult,
   type PipelinePolicy,
+  type PipelineRules,
   type PipelineView,
   type PolicyTrial,
   type Proposal,
+  type RuleOffer,
   type ScheduleChange,
   type ScheduleRequest,
   type ScheduleView,
@@ -51,6 +53,9 @@ export type Changes = {
   /** What the portal knows of each proposed action. */
   judged?: ReadonlyArray<Partial<GateDossier['actions'][number]>>;
   policy?: Partial<PipelinePolicy>;
+  rules?: Partial<PipelineRules>;
+  /** What the portal offers after an approval. */
+  offer?: RuleOffer;
   trial?: PolicyTrial;
   setup?: SetupReport;
   /** What the review of a launch warns of. */
@@ -75,6 +80,12 @@ type File = { type: string; text: string };
 
 const CHANGED = { changed: true, message: 'It happens in a moment' };
 const PAGE = 25;
+const PLATFORM_RULE: PipelineRules['rules'][number] = {
+  source: 'platform',
+  codes: ['confidence-low'],
+  title: 'People decide if the agent is not sure enough.',
+  mayOverrule: false,
+};
 
 const notFound = (path: string) => new ApiError(404, `There is no ${path}.`);
 
@@ -93,6 +104,7 @@ class Answers {
   #workloads: WorkloadDetail[];
   #schedules: ScheduleView[];
   #policy: PipelinePolicy;
+  #rules: PipelineRules;
 
   constructor(changes: Changes) {
     this.#changes = changes;
@@ -103,6 +115,11 @@ class Answers {
         'GET /pipelines/embedded/agent-workloads-demo/visual-analysis-template/policy',
       ),
       ...changes.policy,
+    };
+    this.#rules = {
+      ...{ rules: [PLATFORM_RULE], teamRules: [], problems: [] },
+      mayEdit: this.#policy.mayEdit,
+      ...changes.rules,
     };
   }
 
@@ -152,6 +169,9 @@ class Answers {
       return { items: [{ keyId: 'id', publicKey: 'PEM', retired: false }] };
     if (path === '/setup') return this.#changes.setup ?? { sections: [] };
     if (path.endsWith('/policy')) return this.#policy;
+    if (path.endsWith('/rules')) return this.#rules;
+    if (path.endsWith('/rules/offer'))
+      return { isKnown: true, offer: this.#changes.offer };
     if (path === '/workloads') return this.#list(query);
     if (path === '/schedules') return pageOf(this.#schedules, query);
     if (subject === 'schedules') return named(this.#schedules, path);
@@ -233,6 +253,9 @@ class Answers {
     if (last === 'trials')
       return this.#changes.trial ?? answerOf(`POST ${path}`);
     if (last === 'policy') return this.#savePolicy(body as PipelinePolicy);
+    if (last === 'rules') return this.#takeOffer();
+    if (path.endsWith('/rules/changes'))
+      return this.#changeRule(body as { rule: string; change: string });
     if (last === 'plan') {
       const request = body as ManifestRequest;
       const objects = request.manifests.map(({ apiVersion, kind }) => ({
@@ -300,7 +323,7 @@ class Answers {
   #decide(path: string, request: DecisionRequest, id: string): unknown {
     const [run = '', rest = ''] = path.split('/gates/');
     const workload = named(this.#workloads, run);
-    const { evidenceDigest: _evidenceDigest, ...chosen } = request;
+    const { evidenceDigest: _digest, onPage: _onPage, ...chosen } = request;
     const { decision, assignee } = chosen;
     const made = { id, by: RITA, ...chosen, at: new Date().toISOString() };
     const states = new Map([
@@ -330,10 +353,35 @@ class Answers {
     return made;
   }
 
+  #takeOffer(): unknown {
+    if (this.#changes.offer?.mayTake) return {};
+    const { cluster, namespace } = aWorkload(Date.now());
+    const workload = { cluster, namespace, name: 'new-rule', uid: 'new-rule' };
+    return { request: { id: 'new-rule', url: 'http://portal.test', workload } };
+  }
+
+  /** The text only gets a comment, because nothing here reads Rego. */
+  #changeRule({ rule, change }: { rule: string; change: string }): unknown {
+    const text = `${this.#policy.text}# ${change} ${rule}\n`;
+    this.#savePolicy({ ...this.#policy, text });
+    const teamRules = this.#rules.teamRules.flatMap(each => {
+      if (each.name !== rule) return [each];
+      return change === 'renew' ? [{ ...each, state: 'counts' as const }] : [];
+    });
+    this.#rules = { ...this.#rules, teamRules };
+    return this.#rules;
+  }
+
   #savePolicy({ text, tests, version }: PipelinePolicy): PipelinePolicy {
     const { changes } = this.#policy;
     if (version !== this.#policy.version)
       throw new ApiError(409, 'Somebody changed this policy.');
+    const teamRules = this.#rules.teamRules.map(each =>
+      each.state === 'unknownAuthor'
+        ? { ...each, state: 'counts' as const }
+        : each,
+    );
+    this.#rules = { ...this.#rules, teamRules };
     const revision = `sha256:${changes.length + 1}`;
     const at = new Date().toISOString();
     this.#policy = {

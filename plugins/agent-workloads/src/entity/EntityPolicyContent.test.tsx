@@ -3,7 +3,8 @@ import { EntityProvider } from '@backstage/plugin-catalog-react';
 import { EditorView } from '@codemirror/view';
 import { act, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { aTrial } from '../../dev/examples';
+import type { TeamRule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ADAM, aTrial } from '../../dev/examples';
 import type { Changes, RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 import { EntityPolicyContent } from './EntityPolicyContent';
@@ -22,6 +23,25 @@ const PIPELINE: Entity = {
   spec: { type: 'agent-pipeline' },
 };
 const SAVED = { text: 'package own\n\nlimit := 1\n', tests: 'package t\n' };
+
+const euros = (value: string) => [{ value, currency: 'EUR' }];
+const PAST_GATE = {
+  workload: 'refunds-7',
+  attempt: 1,
+  nodeId: 'gate-1',
+  at: '2026-12-01T12:00:00Z',
+};
+const TEAM_RULE: TeamRule = {
+  name: 'small',
+  title: 'Small refunds pass alone.',
+  state: 'counts',
+  until: '2027-03-26',
+  amountPerDay: euros('300'),
+  people: [ADAM],
+  week: { actions: 4, sums: euros('137.5') },
+  examples: [PAST_GATE],
+  gates: [],
+};
 
 const open = (options: Changes = {}) =>
   renderPages('', {
@@ -231,9 +251,126 @@ describe('the policy of a pipeline', () => {
   it('says why the portal refuses a text', async () => {
     const { api } = await open({ policy: SAVED });
     await write('package');
-    api.failNext = new Error('refunds.rego, line 1, column 8: expecting name');
+    jest
+      .spyOn(api, 'putPolicy')
+      .mockRejectedValue(
+        new Error('refunds.rego, line 1, column 8: expecting name'),
+      );
     await click('Save');
     expect(await screen.findByText(/expecting name/)).toBeVisible();
+  });
+
+  it('says the rules in words, also to people who only read', async () => {
+    const { container } = await open({
+      policy: { mayEdit: false },
+      rules: {
+        rules: [
+          {
+            source: 'platform',
+            codes: ['a'],
+            title: 'Be sure.',
+            mayOverrule: true,
+          },
+          {
+            source: 'pipeline',
+            codes: ['b'],
+            message: 'Too much.',
+            wouldPass: '5 EUR',
+            mayOverrule: false,
+          },
+        ],
+        frame: {
+          amountPerDay: euros('500'),
+          today: { actions: 1, sums: euros('12') },
+        },
+        teamRules: [TEAM_RULE],
+      },
+    });
+    expect(
+      (await screen.findByText('Be sure.')).closest('li'),
+    ).toHaveTextContent('Team rules may overrule it');
+    const rules = screen.getByRole('region', { name: 'Rules that count here' });
+    expect(rules).toHaveTextContent('Too much. The policy would allow: 5 EUR');
+    expect(rules).toHaveTextContent(
+      'at most 500.00 EUR a day, and today they passed 1 action, 12.00 EUR.',
+    );
+    expect(rules).toHaveTextContent(
+      'At most 300.00 EUR a day. Last day: March 26, 2027.',
+    );
+    expect(rules).toHaveTextContent('it passed 4 actions, 137.50 EUR.');
+    expect(screen.queryByRole('button', { name: 'Remove' })).toBeNull();
+    await expectNoA11yProblems(container);
+  });
+
+  it('removes a team rule, but not over a draft', async () => {
+    const { api } = await open({
+      policy: SAVED,
+      rules: { teamRules: [TEAM_RULE] },
+    });
+    await write('package mine\n');
+    expect(
+      await screen.findByRole('button', { name: 'Remove' }),
+    ).toBeDisabled();
+    await click('Discard my changes');
+    await click('Remove');
+    await screen.findByText('You removed the rule “small”.');
+    expect(api.sent('/changes')).toEqual([{ rule: 'small', change: 'remove' }]);
+    const text = await editor();
+    await waitFor(() => expect(text).toHaveTextContent('# remove small'));
+    expect(screen.queryByText('Small refunds pass alone.')).toBeNull();
+    // It has the new version, so this is no conflict.
+    await write('package mine\n');
+    await click('Save');
+    await screen.findByText('Saved. The next gate uses this policy.');
+  });
+
+  it('saves the same text, so that a rule of an unknown author counts', async () => {
+    await open({
+      policy: SAVED,
+      rules: { teamRules: [{ ...TEAM_RULE, state: 'unknownAuthor' }] },
+    });
+    await screen.findByText('Does not count yet');
+    await click('Save');
+    expect(await screen.findByText('Counts')).toBeVisible();
+    expect(screen.getByRole('button', { name: 'Save' })).toBeDisabled();
+  });
+
+  it('says once and without a click which gates would still wait', async () => {
+    const none = { Approved: 0, Rejected: 0, TimedOut: 0 };
+    const verdicts = {
+      allow: { ...none, Approved: 1 },
+      review: { ...none, Approved: 3 },
+      deny: none,
+    };
+    const waiting = [
+      {
+        code: 'a',
+        message: 'Be sure.',
+        source: 'platform' as const,
+        count: 3,
+        gates: [PAST_GATE],
+      },
+    ];
+    const { api } = await open({
+      policy: SAVED,
+      trial: aTrial({
+        past: { gates: 4, automatic: 0, verdicts, changed: [], waiting },
+      }),
+    });
+    await write('package first\n');
+    await write('package second\n');
+    const name = /^3 of the last 4 gates would still wait for people/;
+    expect(
+      await screen.findByRole('list', { name }, { timeout: 5_000 }),
+    ).toHaveTextContent(
+      'Be sure.A rule of the platform. It stops 3 gates.refunds-7',
+    );
+    expect(api.sent('/trials').at(-1)).toMatchObject({
+      text: 'package second\n',
+    });
+    await click('Try');
+    await screen.findByText('Past gates');
+    expect(screen.getAllByText('Be sure.')).toHaveLength(1);
   });
 
   it('is only text for people who may not change it', async () => {

@@ -19,6 +19,8 @@ import { Section } from '../shared/Section';
 import { useText } from '../shared/useText';
 import { POLICY_EXAMPLES } from './policyExamples.generated';
 import type { TextPlace } from './policyProblem';
+import { RulesSection } from './RulesSection';
+import { useRules } from './useRules';
 
 // The editor is large, and few people need it.
 const RegoEditor = lazy(() =>
@@ -46,6 +48,13 @@ const useStyles = makeStyles(theme => ({
   note: { marginBottom: theme.spacing(2) },
 }));
 
+const draftOf = ({ text, tests }: PolicyDraft): PolicyDraft => ({
+  text,
+  tests,
+});
+const isSame = (one: PolicyDraft, other: PolicyDraft) =>
+  one.text === other.text && one.tests === other.tests;
+
 /** Shows the policy of a pipeline. Permitted people try and change it. */
 export const PolicyEditor = (props: {
   pipeline: PipelineRef;
@@ -55,10 +64,9 @@ export const PolicyEditor = (props: {
   const t = useText();
   const classes = useStyles();
   const [saved, setSaved] = useState(props.policy);
-  const [draft, setDraft] = useState<PolicyDraft>(() => {
-    const { text, tests } = saved;
-    return { text, tests };
-  });
+  const [draft, setDraft] = useState(() => draftOf(saved));
+  const rules = useRules(pipeline);
+  const isChanged = !isSame(draft, saved);
   // The editor stays open while somebody replaces a whole text.
   const [isOpen, setOpen] = useState(Boolean(saved.text || saved.tests));
   const [cursor, setCursor] = useState<TextPlace>();
@@ -78,12 +86,23 @@ export const PolicyEditor = (props: {
       }
     />
   );
-  const show = (next: PipelinePolicy) => {
+  const onSaved = (next: PipelinePolicy) => {
     setSaved(next);
-    setDraft({ text: next.text, tests: next.tests });
     setOpen(Boolean(next.text || next.tests));
+    rules.refetch();
   };
-  const notices = (
+  const show = (next: PipelinePolicy) => {
+    onSaved(next);
+    setDraft(draftOf(next));
+  };
+  const onRuleChanged = (next?: PipelinePolicy) => {
+    rules.refetch();
+    if (!next) return;
+    setSaved(next);
+    // Somebody can have typed since the click.
+    setDraft(now => (isSame(now, saved) ? draftOf(next) : now));
+  };
+  const top = (
     <>
       {saved.problem && (
         <Alert severity="error" className={classes.note}>
@@ -92,12 +111,19 @@ export const PolicyEditor = (props: {
         </Alert>
       )}
       <LeftOverPolicies pipeline={pipeline} policy={saved} onSaved={show} />
+      <RulesSection
+        pipeline={pipeline}
+        rules={rules}
+        hasDraft={isChanged}
+        onDiscard={() => setDraft(draftOf(saved))}
+        onChanged={onRuleChanged}
+      />
     </>
   );
   if (!isOpen) {
     return (
       <>
-        {notices}
+        {top}
         <Section title={t('policy.title')}>
           <Nothing
             {...(saved.problem
@@ -150,7 +176,7 @@ export const PolicyEditor = (props: {
   return (
     <Grid container spacing={2}>
       <Grid item xs={12} md={8}>
-        {notices}
+        {top}
         <Section title={t('policy.text')}>
           <Typography
             variant="body2"
@@ -170,10 +196,11 @@ export const PolicyEditor = (props: {
               pipeline={pipeline}
               saved={saved}
               draft={draft}
-              onSaved={next => {
-                setSaved(next);
-                setOpen(Boolean(next.text || next.tests));
-              }}
+              isChanged={isChanged}
+              needsAuthor={(rules.data?.teamRules ?? []).some(
+                ({ state }) => state === 'unknownAuthor',
+              )}
+              onSaved={onSaved}
               onDraft={setDraft}
               onShow={setCursor}
             />

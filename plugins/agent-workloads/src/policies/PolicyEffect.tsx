@@ -12,8 +12,10 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Section } from '../shared/Section';
 import { useText } from '../shared/useText';
+import { DraftForecast } from './DraftForecast';
 import type { TextPlace } from './policyProblem';
 import { PolicyProblem, PolicyTrialView } from './PolicyTrialView';
+import { StillWaiting } from './StillWaiting';
 import { useSavePolicy, useTrial } from './usePolicy';
 
 const useStyles = makeStyles(theme => ({
@@ -31,17 +33,22 @@ export const PolicyEffect = (props: {
   pipeline: PipelineRef;
   saved: PipelinePolicy;
   draft: PolicyDraft;
+  isChanged: boolean;
+  /** True if a team rule counts only after somebody saves the policy here. */
+  needsAuthor: boolean;
   onSaved(policy: PipelinePolicy): void;
   onDraft(draft: PolicyDraft): void;
   onShow(place: TextPlace): void;
 }) => {
   const { pipeline, saved, draft, onSaved, onDraft, onShow } = props;
+  const { isChanged, needsAuthor } = props;
   const t = useText();
   const classes = useStyles();
   const [proposal, setProposal] = useState('');
   const trial = useTrial(pipeline);
   const saving = useSavePolicy(pipeline, saved.version, onSaved);
-  const isChanged = draft.text !== saved.text || draft.tests !== saved.tests;
+  // The portal can't try an empty text.
+  const isRemoval = !draft.text.trim();
   const isBusy = trial.isPending || saving.isPending;
   const theirs = saving.data?.theirs;
   const tried = trial.data;
@@ -63,7 +70,7 @@ export const PolicyEffect = (props: {
         <Button
           variant="outlined"
           color="primary"
-          disabled={isBusy || !draft.text.trim()}
+          disabled={isBusy || isRemoval}
           onClick={() => trial.mutate({ draft, proposal })}
         >
           {t('policy.try')}
@@ -71,7 +78,7 @@ export const PolicyEffect = (props: {
         <Button
           variant="contained"
           color="primary"
-          disabled={isBusy || !isChanged}
+          disabled={isBusy || !(isChanged || needsAuthor)}
           onClick={() => saving.mutate(draft)}
         >
           {t('policy.save')}
@@ -94,6 +101,12 @@ export const PolicyEffect = (props: {
       )}
       {saving.error && (
         <PolicyProblem message={saving.error.message} onShow={onShow} />
+      )}
+      {tried?.of === draft ? (
+        <StillWaiting environment={pipeline} past={tried.result.past} />
+      ) : (
+        isChanged &&
+        !isRemoval && <DraftForecast pipeline={pipeline} text={draft.text} />
       )}
       {trial.isPending && (
         <Skeleton height={80} aria-label={t('common.loading')} />
@@ -119,10 +132,10 @@ export const PolicyEffect = (props: {
   );
 
   function effectOfSaving() {
-    const isRemoval = !draft.text.trim();
     if (isChanged) {
       return isRemoval ? 'policy.effects.remove' : 'policy.effects.save';
     }
+    if (needsAuthor) return 'policy.effects.adopt';
     if (!saving.isSuccess || theirs) return 'policy.effects.same';
     return isRemoval ? 'policy.effects.removed' : 'policy.effects.saved';
   }

@@ -4,7 +4,7 @@ export const policyMessages = {
   tests: 'Tests',
   failed: 'The page could not load the policy',
   platform:
-    'The platform’s policy always counts too. The stricter verdict wins.',
+    'The platform’s policy counts too. This policy can always be stricter. Its team rules overrule the platform only inside the platform’s frame, and only at gates that open later.',
   readOnly:
     'You can only read this policy. To change it, you need the permission agentworkload.pipeline.govern.',
   problem: 'Nothing passes the gates of this pipeline',
@@ -37,6 +37,81 @@ export const policyMessages = {
     domains: 'Known domains',
     'first-run': 'First run',
   },
+  rules: {
+    title: 'Rules that count here',
+    failed: 'The page could not load the rules',
+    server:
+      'The platform’s rules are in {{server}}. The portal does not have their text.',
+    parts: {
+      stopped: 'What stopped something at this gate',
+      platform: 'Rules of the platform',
+      pipeline: 'Rules of this pipeline',
+    },
+    source: {
+      platform: 'A rule of the platform.',
+      pipeline: 'A rule of this pipeline.',
+      portal: 'A rule of the portal.',
+    },
+    mayOverrule: 'Team rules may overrule it',
+    noWords: 'A rule without a title',
+    actions_one: '{{count}} action',
+    actions_other: '{{count}} actions',
+    and: ' and ',
+  },
+  frame: {
+    limited:
+      'Team rules may overrule the marked rules for at most {{limits}} a day, and today they passed {{passed}}.',
+    open: 'Team rules may overrule the marked rules, and today they passed {{passed}}.',
+    none: 'The platform lets teams overrule none of its rules.',
+    unknown:
+      'The portal found nothing that teams may overrule, but it could not read everything.',
+  },
+  team: {
+    title: 'Team rules',
+    state: {
+      counts: 'Counts',
+      ended: 'Ended',
+      unknownAuthor: 'Does not count yet',
+      noFrame: 'Does not count',
+    },
+    advice: {
+      ended: 'It passes nothing until somebody renews it.',
+      unknownAuthor:
+        'The portal does not know who wrote it. It counts when somebody saves the policy in the portal.',
+      noFrame:
+        'The platform’s policy has no frame for it. Ask the platform’s team for one.',
+    },
+    limits: 'At most {{limits}} a day.',
+    until: 'Last day: {{day}}.',
+    people: 'Made or changed by',
+    notTheirs: 'It does not pass their runs.',
+    week: 'In the last seven days, it passed {{passed}}.',
+    quietWeek: 'In the last seven days, it passed nothing.',
+    examples: 'Examples:',
+    gates: 'Gates that it was made from',
+    renew: 'Renew for 90 days',
+    remove: 'Remove',
+    hasDraft: 'To renew or remove a rule, first save or discard your changes.',
+    discard: 'Discard my changes',
+    failed: 'The portal did not change the rule',
+    done: {
+      renew: 'You renewed the rule “{{name}}” for 90 days.',
+      remove: 'You removed the rule “{{name}}”.',
+    },
+    textIsOld:
+      'The page could not load the new text of the policy. Load the page again.',
+  },
+  waiting: {
+    trying: 'Trying your text on past gates…',
+    failed: 'The page could not try your text on past gates: {{why}}',
+    unreadable: 'Your text does not run yet. Select Try to see why.',
+    none: 'No past gate would still wait for people.',
+    some_one: 'The last gate would still wait for people, because of:',
+    some_other:
+      '{{number}} of the last {{count}} gates would still wait for people, because of:',
+    gates_one: 'It stops {{count}} gate.',
+    gates_other: 'It stops {{count}} gates.',
+  },
   effect: 'Effect',
   proposal: 'A proposal to try (optional)',
   proposalHelp: 'Paste the text of a proposal.json.',
@@ -44,6 +119,8 @@ export const policyMessages = {
   save: 'Save',
   effects: {
     same: 'You have not changed anything yet.',
+    adopt:
+      'Save, and the team rules without a known author count for gates that open later. They will not pass your runs.',
     save: 'When you save, the next gate uses your text.',
     remove: 'When you save, the platform’s policy decides alone.',
     saved: 'Saved. The next gate uses this policy.',

@@ -4,7 +4,11 @@ import {
   type PipelineRef,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useSettled } from '../shared/useSettled';
 import { useServerMutation, useServerQuery } from '../shared/useServerQuery';
+
+/** A trial judges many gates, so it waits until people pause. */
+const TYPING_MS = 1_000;
 
 /** The own policy of a pipeline, as it was when the page opened. */
 export function usePolicy(pipeline: PipelineRef) {
@@ -24,6 +28,18 @@ export function useTrial(pipeline: PipelineRef) {
       const body = { ...draft, ...(proposal.trim() && { proposal }) };
       return { of: draft, result: await api.tryPolicy(pipeline, body) };
     },
+  );
+}
+
+/** Judges past gates with a text while people write it. Another text aborts the request. */
+export function useForecast(pipeline: PipelineRef, text: string) {
+  const { cluster, namespace, name } = pipeline;
+  const settled = useSettled(text, TYPING_MS);
+  return useServerQuery(
+    ['policy forecast', cluster, namespace, name, text],
+    // Tests change no verdict, and an error in them would hide the answer.
+    (api, options) => api.tryPolicy(pipeline, { text, tests: '' }, options),
+    { enabled: settled === text },
   );
 }
 

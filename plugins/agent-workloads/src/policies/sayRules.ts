@@ -1,0 +1,56 @@
+import type {
+  PipelineRules,
+  TeamRule,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { saySum } from '../gate/saySelection';
+import { localeFor } from '../shared/time';
+import type { Text } from '../shared/useText';
+
+export type Rule = PipelineRules['rules'][number];
+
+/** The rule in its own words. One that has no title and has never given a reason has only its codes. */
+export function sayRule(t: Text, rule: Rule): string {
+  const { title, message, wouldPass, codes } = rule;
+  if (title) return title;
+  if (!message) return codes.join(', ') || t('policy.rules.noWords');
+  return wouldPass
+    ? `${message} ${t('gate.verdict.wouldPass', { text: wouldPass })}`
+    : message;
+}
+
+/** E.g. "500.00 EUR and 20 actions". Empty if there is no limit. */
+export function sayLimits(
+  t: Text,
+  {
+    amountPerDay,
+    actionsPerDay,
+  }: Pick<TeamRule, 'amountPerDay' | 'actionsPerDay'>,
+): string {
+  const amounts = amountPerDay.map(money => saySum(t, [money]));
+  const actions =
+    actionsPerDay === undefined
+      ? []
+      : [t('policy.rules.actions', { count: actionsPerDay })];
+  return [...amounts, ...actions].join(t('policy.rules.and'));
+}
+
+/** E.g. "4 actions, 137.50 EUR". */
+export function sayPassed(
+  t: Text,
+  { actions, sums }: TeamRule['week'],
+): string {
+  return [t('policy.rules.actions', { count: actions }), saySum(t, sums)]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** E.g. "26 March 2027". It is a day of the portal, so the time zone of the browser must not move it. */
+export function sayDay(t: Text, day: string): string {
+  const date = new Date(`${day}T00:00:00Z`);
+  if (Number.isNaN(date.getTime())) return day;
+  const locale = localeFor(t('common.locale'), navigator.languages);
+  return date.toLocaleDateString(locale, {
+    dateStyle: 'long',
+    timeZone: 'UTC',
+  });
+}
