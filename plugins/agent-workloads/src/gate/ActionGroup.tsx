@@ -1,5 +1,10 @@
 import { makeStyles } from '@material-ui/core/styles';
-import type { JudgedAction, ProposalChanges } from './proposal';
+import {
+  isEarly,
+  isSelectable,
+  type JudgedAction,
+  type ProposalChanges,
+} from './proposal';
 import type { Draft } from './selection';
 import type { SharedFacts } from './sharedFacts';
 import { ActionCheckbox } from './ActionCheckbox';
@@ -62,9 +67,7 @@ function Heading({ name, actions, draft, select }: Props & { name: string }) {
     name,
     size: String(actions.length),
   });
-  const ids = actions
-    .filter(({ verdict }) => verdict !== 'deny')
-    .map(({ id }) => id);
+  const ids = actions.filter(isSelectable).map(({ id }) => id);
   const left = ids.filter(id => draft.excluded.has(id)).length;
   return (
     <h3 className={classes.heading}>
@@ -72,7 +75,7 @@ function Heading({ name, actions, draft, select }: Props & { name: string }) {
         <ActionCheckbox
           label={title}
           disabled={ids.length === 0}
-          checked={ids.length > 0 && left === 0}
+          checked={ids.length > 0 ? left === 0 : actions.some(isEarly)}
           indeterminate={left > 0 && left < ids.length}
           onChange={() => select.toggle(ids)}
         />

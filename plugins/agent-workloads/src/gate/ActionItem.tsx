@@ -5,7 +5,13 @@ import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-wor
 import type { OnSelect } from './useDraft';
 import { PortalLine } from './PortalLine';
 import { pairsOf, shownPart, type Parameters } from './parameters';
-import { isLeftOut, type JudgedAction } from './proposal';
+import { EarlyState } from './EarlyState';
+import {
+  isEarly,
+  isLeftOut,
+  isSelectable,
+  type JudgedAction,
+} from './proposal';
 import { type Tone, VERDICT_TONES } from '../shared/tone';
 import { ActionCheckbox } from './ActionCheckbox';
 import { ParameterList } from './ParameterList';
@@ -86,7 +92,7 @@ export const ActionItem = memo(
             <ActionCheckbox
               label={action.title}
               checked={!isExcluded && !isDenied}
-              disabled={isDenied}
+              disabled={!isSelectable(action)}
               onChange={() => select.toggle([action.id])}
             />
           ) : (
@@ -97,6 +103,7 @@ export const ActionItem = memo(
               {t(`gate.proposal.${verdict}`)}
             </StatusLabel>
           )}
+          {isEarly(action) && <EarlyState action={action} />}
           {before && (
             <StatusLabel tone={BEFORE_TONES[before.kind]}>
               {t(`gate.proposal.before.${before.kind}`, {
@@ -122,7 +129,7 @@ export const ActionItem = memo(
               {t('gate.actions.destructive')}
             </StatusLabel>
           )}
-          {select && action.schema && !isExcluded && !isDenied && (
+          {select && action.schema && !isExcluded && isSelectable(action) && (
             <>
               <Button
                 size="small"

@@ -59,6 +59,8 @@ export const DecisionForm = (props: {
   actions: readonly ProposedAction[];
   /** Says what an approval does. */
   effect: ReactNode;
+  /** Says what the portal has begun already. Empty if it has begun nothing. */
+  early: string;
   questions: readonly AgentQuestion[];
   draft: Draft;
   onAnswer(id: string, text: string): void;
@@ -104,6 +106,12 @@ export const DecisionForm = (props: {
     return viewer.mayDecide && !unseen
       ? t('gate.decide.loading')
       : sayApprove(t, actions);
+  };
+  const sendBackHelp = () => {
+    if (props.early) return 'gate.early.sendBackHelp';
+    return props.isRequest
+      ? 'gate.decide.sendRequestBackHelp'
+      : 'gate.decide.sendBackHelp';
   };
   return (
     <form onSubmit={(event: FormEvent) => event.preventDefault()}>
@@ -170,16 +178,17 @@ export const DecisionForm = (props: {
           variant="outlined"
           className={classes.other}
           disabled={blocked}
-          title={t(
-            props.isRequest
-              ? 'gate.decide.sendRequestBackHelp'
-              : 'gate.decide.sendBackHelp',
-          )}
+          title={t(sendBackHelp())}
           onClick={() => send('sendBack')}
         >
           {t('gate.decide.sendBack')}
         </Button>
       </div>
+      {props.early && (
+        <Typography variant="body2" className={classes.effect}>
+          {t('gate.early.notUndone')} {props.early}
+        </Typography>
+      )}
     </form>
   );
 };

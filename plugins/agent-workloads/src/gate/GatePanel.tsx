@@ -19,6 +19,8 @@ import { DecisionJump } from './DecisionJump';
 import { DecisionList } from './DecisionList';
 import { DecisionResult } from './DecisionResult';
 import { DraftNotice } from './DraftNotice';
+import { sayEarly } from './early';
+import { EarlyActions } from './EarlyActions';
 import { EvidenceSection } from './EvidenceSection';
 import { GateNotices } from './GateNotices';
 import { GateRules } from './GateRules';
@@ -27,11 +29,18 @@ import { jumpTo } from './jumpTo';
 import { draftName, dropDraft } from './keptDrafts';
 import { NotSaved } from './NotSaved';
 import { LastApproval } from './LastApproval';
+import { OfferedRule } from './OfferedRule';
 import { OutcomeSection } from './OutcomeSection';
-import { compareProposals, judgedActions } from './proposal';
+import {
+  compareProposals,
+  isEarly,
+  isSelectable,
+  judgedActions,
+} from './proposal';
 import { ProposalSection } from './ProposalSection';
 import {
   draftOf,
+  hasApproved,
   lastApproval,
   selectedActions,
   selectionOf,
@@ -108,9 +117,14 @@ export const GatePanel = (props: {
   const isDone = decided && !(isRecorded && gate.viewer.mayDecide);
   const mayDecide = open && gate.viewer.mayDecide && !isDone;
   const allowed = {
-    actions: judged.filter(({ verdict }) => verdict !== 'deny'),
+    actions: judged.filter(isSelectable),
     questions: facts?.questions,
   };
+  const undecided = judged.filter(action => !isEarly(action));
+  const mayGetOffer =
+    gate.state === 'Approved' &&
+    me !== undefined &&
+    hasApproved(gate.decisions, me);
   const selected = selectedActions(allowed.actions, draft);
   const selection = selectionOf(draft, allowed);
   const loading = [attempt, artifacts, dossier].some(
@@ -129,6 +143,7 @@ export const GatePanel = (props: {
     <Grid container spacing={2}>
       <Grid item xs={12} md={8}>
         {mayDecide && <DecisionJump gate={gate} heading={heading} />}
+        <EarlyActions gate={gate} actions={judged} />
         <RetryNotice workload={workload} />
         <GateSummary gate={gate} workload={workload} />
         {gate.state === 'Approved' && <OutcomeSection workload={workload} />}
@@ -151,6 +166,7 @@ export const GatePanel = (props: {
                 summary={loaded.summary}
                 actions={judged}
                 draft={draft}
+                isDraftKnown={me !== undefined}
                 changes={changes}
                 onSelect={mayDecide ? onSelect : undefined}
                 onEvidence={() => evidence.current && jumpTo(evidence.current)}
@@ -223,14 +239,15 @@ export const GatePanel = (props: {
                     isRequest={isRequest(workload)}
                     actions={selected}
                     effect={
-                      judged.length > 0 && (
+                      undecided.length > 0 && (
                         <SelectionEffect
-                          proposed={judged}
+                          proposed={undecided}
                           selected={selected}
                           changed={Object.keys(selection.edited ?? {}).length}
                         />
                       )
                     }
+                    early={sayEarly(t, judged)}
                     questions={facts?.questions ?? []}
                     draft={draft}
                     onAnswer={onAnswer}
@@ -240,11 +257,15 @@ export const GatePanel = (props: {
                   />
                 </>
               )}
+              {mayGetOffer && <OfferedRule workload={workload} gate={gate} />}
               <RemindButton workload={workload} gate={gate} />
               {open && !(isDone && gate.viewer.mayDecide) && (
                 <ShareDecision workload={workload} gate={gate} share={share} />
               )}
             </Section>
+          )}
+          {mayGetOffer && !isDone && (
+            <OfferedRule workload={workload} gate={gate} needsCard />
           )}
           <Section title={t('gate.decisions.title')}>
             <GateTally gate={gate} />

@@ -253,6 +253,7 @@ describe('GateTab', () => {
         decision: 'approve',
         comment: 'Go on.',
         evidenceDigest: aGate(NOW).evidenceDigest,
+        onPage: true,
       },
     ]);
     expect(await screen.findByText('This gate is closed.')).toBeInTheDocument();
@@ -338,6 +339,7 @@ describe('GateTab', () => {
         decision: 'reject',
         comment: 'One shop is missing.',
         evidenceDigest: aGate(NOW).evidenceDigest,
+        onPage: true,
       },
       { idempotencyKey: 'of-somebody-else' },
     );

@@ -17,28 +17,12 @@ import { countedActions, type Outcome, outcomesOf } from './results';
 import { sayTotal } from './saySelection';
 import { Failure } from '../shared/Failure';
 import { RefText } from '../shared/RefText';
-import type { Tone } from '../shared/tone';
+import { OUTCOME_TONES } from './outcomeTones';
 import { useResults } from '../shared/useWorkload';
 import { Section } from '../shared/Section';
 import { StatusLabel } from '../shared/StatusLabel';
 import { useText } from '../shared/useText';
 import { useApproved } from './useApproved';
-
-const TONES: Record<Outcome['state'], Tone> = {
-  done: 'ok',
-  recorded: 'skipped',
-  leftOut: 'skipped',
-  repeated: 'rejected',
-  failed: 'failed',
-  notReported: 'idle',
-  notApproved: 'rejected',
-  perhapsDone: 'failed',
-  waiting: 'waiting',
-  running: 'running',
-  queued: 'idle',
-  handedOver: 'idle',
-  notDone: 'skipped',
-};
 
 const useStyles = makeStyles(theme => ({
   list: { listStyle: 'none', margin: 0, padding: 0 },
@@ -141,7 +125,7 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
   ).filter(isChanged);
   return (
     <li className={classes.item}>
-      <StatusLabel tone={TONES[state]}>
+      <StatusLabel tone={OUTCOME_TONES[state]}>
         {t(`gate.outcome.${state}`)}
       </StatusLabel>
       <span dir="auto">{title}</span>

@@ -9,6 +9,7 @@ import {
   findActions,
   groupActions,
   type JudgedAction,
+  needsPerson,
   type Order,
   ordersOf,
   type ProposalChanges,
@@ -18,6 +19,9 @@ import { type Draft, selectedActions } from './selection';
 import { ActionDialog } from './ActionDialog';
 import { ActionGroup } from './ActionGroup';
 import type { SelectActions } from './ActionItem';
+import { foldActions, sayFold } from './folds';
+import { useNoteworthy } from './useNoteworthy';
+import { LazyDetails } from '../shared/LazyDetails';
 import { Choice } from '../shared/Choice';
 import { SearchField } from '../shared/SearchField';
 import { sayTotal } from './saySelection';
@@ -47,6 +51,7 @@ const useStyles = makeStyles(theme => ({
     whiteSpace: 'pre-wrap',
     overflowWrap: 'anywhere',
   },
+  fold: { borderTop: `1px solid ${theme.palette.divider}` },
   gone: { marginTop: theme.spacing(1.5), overflowWrap: 'anywhere' },
 }));
 
@@ -57,6 +62,8 @@ export const ProposalSection = (props: {
   confidence?: number;
   actions: readonly JudgedAction[];
   draft: Draft;
+  /** False while the page can't know the draft that the browser has kept. */
+  isDraftKnown: boolean;
   /** What is different from the attempt before. */
   changes?: ProposalChanges;
   /** Undefined if the user can't select actions. */
@@ -78,10 +85,14 @@ export const ProposalSection = (props: {
     [actions, confidence],
   );
   const order = orders[place];
-  const groups = useMemo(
-    () => groupActions(order ? sortActions(matches, order) : matches),
-    [matches, order],
-  );
+  const noteworthy = useNoteworthy(actions, draft, props.isDraftKnown);
+  const isFolded = actions.length > MANY && !text.trim() && place === 0;
+  const { shown, folds } = useMemo(() => {
+    const sorted = order ? sortActions(matches, order) : matches;
+    return isFolded
+      ? foldActions(sorted, noteworthy)
+      : { shown: sorted, folds: [] };
+  }, [matches, order, isFolded, noteworthy]);
   const select = useMemo(
     (): SelectActions | undefined =>
       onSelect && { ...onSelect, startEdit: setEditing },
@@ -89,15 +100,60 @@ export const ProposalSection = (props: {
   );
   // What the policy denies never runs.
   const allowed = matches.filter(({ verdict }) => verdict !== 'deny');
+  const forPeople = actions.filter(needsPerson).map(({ id }) => id);
+  const toExclude = forPeople.filter(id => !draft.excluded.has(id));
+  const list = (part: readonly JudgedAction[]) => (
+    <>
+      {[...shared.reasons]
+        .filter(([verdict]) => part.some(one => one.verdict === verdict))
+        .map(([verdict = 'review', { reason, count, hasExceptions }]) => (
+          <Typography key={verdict} variant="body2" className={classes.reason}>
+            <strong>
+              {count === actions.length
+                ? t('gate.proposal.shared.all', { number: String(count) })
+                : t(`gate.proposal.shared.${hasExceptions ? 'most' : 'some'}`, {
+                    number: String(count),
+                    verdict: t(`gate.proposal.shared.${verdict}`),
+                  })}
+            </strong>{' '}
+            <bdi>{reason.message}</bdi> {sayWouldPass(t, reason)}
+          </Typography>
+        ))}
+      {groupActions(part).map(({ name, actions: members }) => (
+        <ActionGroup
+          key={name ?? ''}
+          name={name}
+          actions={members}
+          shared={shared}
+          draft={draft}
+          changes={changes}
+          select={select}
+          isOneOfMany={part.length > MANY}
+        />
+      ))}
+    </>
+  );
   return (
     <Section
       title={t('gate.proposal.title', { count: actions.length })}
       aside={
-        actions.length > FEW && (
-          <Button size="small" color="primary" onClick={onEvidence}>
-            {t('gate.proposal.evidence')}
-          </Button>
-        )
+        <>
+          {onSelect && folds.length > 0 && forPeople.length > 0 && (
+            <Button
+              size="small"
+              color="primary"
+              disabled={toExclude.length === 0}
+              onClick={() => onSelect.toggle(toExclude)}
+            >
+              {t('gate.fold.exclude')}
+            </Button>
+          )}
+          {actions.length > FEW && (
+            <Button size="small" color="primary" onClick={onEvidence}>
+              {t('gate.proposal.evidence')}
+            </Button>
+          )}
+        </>
       }
     >
       <div className={classes.tools}>
@@ -136,32 +192,15 @@ export const ProposalSection = (props: {
           {t('gate.proposal.unclear')}
         </Alert>
       )}
-      {[...shared.reasons].map(
-        ([verdict = 'review', { reason, count, hasExceptions }]) => (
-          <Typography key={verdict} variant="body2" className={classes.reason}>
-            <strong>
-              {count === actions.length
-                ? t('gate.proposal.shared.all', { number: String(count) })
-                : t(`gate.proposal.shared.${hasExceptions ? 'most' : 'some'}`, {
-                    number: String(count),
-                    verdict: t(`gate.proposal.shared.${verdict}`),
-                  })}
-            </strong>{' '}
-            <bdi>{reason.message}</bdi> {sayWouldPass(t, reason)}
-          </Typography>
-        ),
-      )}
-      {groups.map(({ name, actions: members }) => (
-        <ActionGroup
-          key={name ?? ''}
-          name={name}
-          actions={members}
-          shared={shared}
-          draft={draft}
-          changes={changes}
-          select={select}
-          isOneOfMany={matches.length > MANY}
-        />
+      {list(shown)}
+      {folds.map(fold => (
+        <LazyDetails
+          key={fold.verdict}
+          className={classes.fold}
+          summary={<strong>{sayFold(t, fold, draft)}</strong>}
+        >
+          {list(fold.actions)}
+        </LazyDetails>
       ))}
       {changes && changes.gone.length > 0 && (
         <details className={classes.gone}>

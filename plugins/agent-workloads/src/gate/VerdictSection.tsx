@@ -6,6 +6,8 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { JudgedAction } from './proposal';
+import { RulesAtGate } from './RulesAtGate';
+import { LazyDetails } from '../shared/LazyDetails';
 import { sayWouldPass } from './sayWouldPass';
 import { VERDICT_TONES } from '../shared/tone';
 import { Section } from '../shared/Section';
@@ -29,6 +31,7 @@ const useStyles = makeStyles(theme => ({
     borderLeft: `3px solid ${theme.palette.divider}`,
     overflowWrap: 'anywhere',
   },
+  rules: { marginTop: theme.spacing(1) },
   pass: { color: theme.palette.text.secondary },
 }));
 
@@ -70,6 +73,9 @@ export const VerdictSection = (props: {
       ) : (
         <Typography color="textSecondary">{t('gate.verdict.none')}</Typography>
       )}
+      <LazyDetails summary={t('policy.rules.title')} className={classes.rules}>
+        <RulesAtGate workload={workload} policy={policy} actions={actions} />
+      </LazyDetails>
     </Section>
   );
 };

@@ -22,6 +22,18 @@ export const judgedActions = ({
 export const isLeftOut = ({ before }: JudgedFacts): boolean =>
   before !== undefined && before.kind !== 'changed';
 
+/** True if the portal began the action before people decided. Nobody can exclude or edit it. */
+export const isEarly = ({ portal }: JudgedFacts): boolean =>
+  portal?.isEarly === true;
+
+/** True if an approver decides whether the action runs. */
+export const isSelectable = (action: JudgedFacts): boolean =>
+  action.verdict !== 'deny' && !isEarly(action);
+
+/** True if the policy has left the action to people. */
+export const needsPerson = (action: JudgedFacts): boolean =>
+  isSelectable(action) && action.verdict !== 'allow';
+
 const VERDICTS: readonly JudgedFacts['verdict'][] = ['review', 'deny', 'allow'];
 
 /** An order of the actions. `most` and `least` sort by a parameter. */

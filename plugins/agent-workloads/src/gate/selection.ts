@@ -9,7 +9,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { bytesOf } from './gates';
 import { isChanged, pairsOf, type Parameters } from './parameters';
-import { isLeftOut, type JudgedAction } from './proposal';
+import { isEarly, isLeftOut, type JudgedAction } from './proposal';
 import { parameterProblem } from '../form/parameterProblem';
 import type { FieldProblem } from '../form/fieldProblem';
 import { numberProblem, typedNumber } from '../form/typedNumber';
@@ -34,6 +34,19 @@ export function lastApproval(
   return decisions.filter(({ decision }) => decision === 'approve').at(-1);
 }
 
+/** True if the approval of this person still stands. */
+export function hasApproved(
+  decisions: readonly DecisionView[],
+  person: string,
+): boolean {
+  const own = decisions.filter(
+    ({ by, decision }) =>
+      by.toLowerCase() === person.toLowerCase() &&
+      ['approve', 'withdraw'].includes(decision),
+  );
+  return own.at(-1)?.decision === 'approve';
+}
+
 /** What earlier attempts did is excluded, unless an approver includes it. */
 export function draftOf(
   selection: Selection = {},
@@ -50,6 +63,20 @@ export function draftOf(
       Object.entries(answers).map(([id, answer]) => [id, String(answer)]),
     ),
     comment: '',
+  };
+}
+
+/** The portal can begin an action after somebody has changed it in a draft. It runs as it was proposed. */
+export function withoutEarly(
+  draft: Draft,
+  actions: readonly JudgedAction[],
+): Draft {
+  const early = new Set(actions.filter(isEarly).map(({ id }) => id));
+  if (early.size === 0) return draft;
+  return {
+    ...draft,
+    excluded: new Set([...draft.excluded].filter(id => !early.has(id))),
+    edited: new Map([...draft.edited].filter(([id]) => !early.has(id))),
   };
 }
 

@@ -17,7 +17,7 @@ type Word = DecisionRequest['decision'];
 /** What the user decides, without the evidence. */
 export type DecisionInput<W extends Word = Vote> = Omit<
   DecisionRequest,
-  'evidenceDigest' | 'decision'
+  'evidenceDigest' | 'decision' | 'onPage'
 > & { decision: W };
 
 /** The user's decision, with its id once the portal has saved it. */
@@ -28,7 +28,7 @@ export type Decide<W extends Word = Vote> = ServerMutation<
 
 /**
  * Sends the user's decision at a gate. A retry of the same decision uses the same idempotency key. So it counts once,
- * even if only the response was lost.
+ * even if only the response was lost. Only for the gate's own page: the portal makes rules from these decisions.
  */
 export function useDecide<W extends Word = Vote>(
   ref: WorkloadRef,
@@ -44,7 +44,7 @@ export function useDecide<W extends Word = Vote>(
     const idempotencyKey = keys.current.get(same) ?? newIdempotencyKey();
     keys.current.set(same, idempotencyKey);
     try {
-      const body = { ...input, evidenceDigest };
+      const body = { ...input, evidenceDigest, onPage: true };
       const { id } = await api.decide(ref, nodeId, body, { idempotencyKey });
       keys.current.delete(same);
       onSaved?.();

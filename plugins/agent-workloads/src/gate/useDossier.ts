@@ -4,6 +4,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery, useServerQuery } from '../shared/useServerQuery';
+import { isOnItsWay } from './early';
 
 /** Everything about a gate, live. */
 export function useDossier(
@@ -15,7 +16,8 @@ export function useDossier(
     (api, options) => api.getGate(workload, { attempt, nodeId }, options),
     {
       concerns: changed => changed === workload.uid,
-      isWaiting: ({ gate }) => gate.state === 'Waiting',
+      isWaiting: ({ gate, actions }) =>
+        gate.state === 'Waiting' || actions.some(isOnItsWay),
     },
   );
 }

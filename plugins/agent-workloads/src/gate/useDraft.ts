@@ -9,6 +9,7 @@ import {
   draftOf,
   withAnswer,
   withEdit,
+  withoutEarly,
   withToggled,
 } from './selection';
 
@@ -47,5 +48,9 @@ export function useDraft(
       onComment: (comment: string) => change(draft => ({ ...draft, comment })),
     };
   }, [name, start]);
-  return { draft: own ?? start, ...actions };
+  const draft = useMemo(
+    () => withoutEarly(own ?? start, proposed),
+    [own, start, proposed],
+  );
+  return { draft, ...actions };
 }

@@ -1,0 +1,69 @@
+import { addAmounts } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Text } from '../shared/useText';
+import type { JudgedAction } from './proposal';
+import { saySum } from './saySelection';
+import { type Draft, selectedActions } from './selection';
+
+/** Actions about which the policy has decided, behind one line. */
+export type Fold = {
+  verdict: 'allow' | 'deny';
+  actions: readonly JudgedAction[];
+};
+
+/** Ids of actions that people should see whatever their verdict: changed and excluded ones, and those of earlier attempts. */
+export function noteworthyIds(
+  actions: readonly JudgedAction[],
+  draft: Draft,
+): ReadonlySet<string> {
+  return new Set(
+    actions
+      .filter(
+        ({ id, before }) =>
+          before || draft.excluded.has(id) || draft.edited.has(id),
+      )
+      .map(({ id }) => id),
+  );
+}
+
+/** Folds what needs no person. If all actions have the same verdict, there is nothing to make room for. */
+export function foldActions(
+  actions: readonly JudgedAction[],
+  noteworthy: ReadonlySet<string>,
+): { shown: readonly JudgedAction[]; folds: readonly Fold[] } {
+  if (new Set(actions.map(({ verdict }) => verdict)).size < 2)
+    return { shown: actions, folds: [] };
+  const folds = (['allow', 'deny'] as const)
+    .map(verdict => ({
+      verdict,
+      actions: actions.filter(
+        one => one.verdict === verdict && !noteworthy.has(one.id),
+      ),
+    }))
+    .filter(fold => fold.actions.length > 0);
+  const folded = new Set(folds.flatMap(fold => fold.actions));
+  return { shown: actions.filter(action => !folded.has(action)), folds };
+}
+
+/** E.g. "55 that the policy allows · 2,300.00 EUR". It also tells what people changed behind the line. */
+export function sayFold(
+  t: Text,
+  { verdict, actions }: Fold,
+  draft: Draft,
+): string {
+  const selected = selectedActions(actions, draft);
+  const { sums, unreadable } = addAmounts(selected);
+  const counts = {
+    excluded: actions.length - selected.length,
+    changed: selected.filter(({ id }) => draft.edited.has(id)).length,
+    destructive: selected.filter(({ destructive }) => destructive).length,
+  };
+  return [
+    t(`gate.fold.${verdict}`, { number: String(actions.length) }),
+    unreadable > 0 ? t('gate.noTotal', { count: unreadable }) : saySum(t, sums),
+    ...(['excluded', 'changed', 'destructive'] as const)
+      .filter(what => counts[what] > 0)
+      .map(what => t(`gate.fold.${what}`, { number: String(counts[what]) })),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
