@@ -2,7 +2,7 @@ import {
   addAmounts,
   type ProposedAction,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { saySum } from '../gate/saySelection';
+import { saySum } from '../shared/saySum';
 import type { Text } from '../shared/useText';
 
 /** What actions pay together, e.g. "1,037.50 EUR". Empty if they have no amounts. */

@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../shared/useText';
 import { isEarly, type JudgedAction } from './proposal';
-import { saySum } from './saySelection';
+import { saySum } from '../shared/saySum';
 
 const TROUBLES = ['failed', 'perhapsDone', 'waiting', 'notDone'] as const;
 

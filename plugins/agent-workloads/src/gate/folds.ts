@@ -1,7 +1,7 @@
 import { addAmounts } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../shared/useText';
 import type { JudgedAction } from './proposal';
-import { saySum } from './saySelection';
+import { saySum } from '../shared/saySum';
 import { type Draft, selectedActions } from './selection';
 
 /** Actions about which the policy has decided, behind one line. */

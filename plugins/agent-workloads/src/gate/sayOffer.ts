@@ -1,7 +1,7 @@
 import type { RuleOffer } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { sayDay, sayLimits } from '../policies/sayRules';
 import type { Text } from '../shared/useText';
-import { saySum } from './saySelection';
+import { saySum } from '../shared/saySum';
 
 /** What people approved, and the question. */
 export function sayQuestion(t: Text, offer: RuleOffer): string {

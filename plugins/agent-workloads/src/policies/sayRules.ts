@@ -2,7 +2,7 @@ import type {
   PipelineRules,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { saySum } from '../gate/saySelection';
+import { saySum } from '../shared/saySum';
 import { localeFor } from '../shared/time';
 import type { Text } from '../shared/useText';
 
