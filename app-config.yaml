@@ -75,6 +75,7 @@ notifications:
               - { id: run-result, enabled: true }
               - { id: environment-given, enabled: true }
               - { id: environment-removed, enabled: true }
+              - { id: rules-weekly, enabled: true }
 
 catalog:
   rules:
@@ -171,6 +172,8 @@ agentWorkloads:
   approvals:
     cluster: embedded
     namespace: agent-workloads-demo
+    # They have the permission agentworkload.pipeline.govern, so they are asked for new rules.
+    governors: [group:default/platform]
   defaults:
     # Who approves where neither the pipeline nor the workload says it.
     approvers: [group:default/approvers]

@@ -2,6 +2,8 @@
 # The portal's config names the time zone.
 package agent_workloads.gate
 
+# METADATA
+# title: People decide outside the time for changes
 default decision := {"verdict": "review", "reasons": [{
 	"code": "change-window",
 	"message": "It is not the time for changes.",

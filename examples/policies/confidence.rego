@@ -1,6 +1,7 @@
-# People decide about actions that the agent is not sure about.
 package agent_workloads.gate
 
+# METADATA
+# title: People decide about actions that the agent is not sure about
 decision := {"verdict": "allow", "actions": [verdict |
 	some action in input.actions
 	not action.confidence >= 0.9

@@ -1,6 +1,7 @@
-# Destructive actions never run, and people decide about actions that do not say what they are.
 package agent_workloads.gate
 
+# METADATA
+# title: Destructive actions never run, and people decide about actions that do not say what they are
 decision := {"verdict": "allow", "actions": [verdict |
 	some action in input.actions
 	not action.destructive == false

@@ -1,8 +1,9 @@
-# The agent may write only to people at these domains.
 package agent_workloads.gate
 
 domains := {"shop.example", "partner.example"}
 
+# METADATA
+# title: The agent may write only to people at known domains
 decision := {"verdict": "allow", "actions": [verdict |
 	some action in input.actions
 	not is_known(action.parameters.to)

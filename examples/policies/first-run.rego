@@ -1,6 +1,7 @@
-# People look at the first run of a pipeline, and at the first run after a change of its steps.
 package agent_workloads.gate
 
+# METADATA
+# title: People look at the first run, and at the first one after a change of the steps
 default decision := {"verdict": "review", "reasons": [{
 	"code": "first-run",
 	"message": "Nobody has approved a run with these steps yet.",

@@ -107,6 +107,8 @@ export interface Config {
       pipeline?: string;
       /** Subjects of services that may ask without a person, e.g. `nightly-job` or `plugin:catalog`. Their requester is unknown. */
       services?: string[];
+      /** Who is asked if an approver wants an offered rule, and may not govern the pipeline. Name those who may. Default: the approvers of other requests. */
+      governors?: string[];
       /** The only servers to which the portal sends answers. */
       webhooks?: Array<{
         /** Scheme, host and port, e.g. `https://bot.example.com`. */
@@ -202,6 +204,15 @@ export interface Config {
       settings?: {
         /** Hosts that workloads may look at, e.g. `shop.example` or `*.shop.example`. Default: all. */
         allowed_domains?: string[];
+        /** Lets the rules of teams overrule reasons of this policy, up to limits for each pipeline. Default: they can only be stricter. */
+        teams_may_overrule?: {
+          /** Codes, e.g. `confidence-low`. */
+          reasons: string[];
+          /** By currency, e.g. `EUR: 500`. */
+          amountPerDay?: { [currency: string]: number };
+          /** Needed for actions without an amount. At most 10000. */
+          actionsPerDay?: number;
+        };
         [setting: string]: unknown;
       };
     };

@@ -266,7 +266,11 @@ const startProduct = ({
       tools,
       settings,
       env: embeddedEnv(tools.env, settings, cluster),
-      configs: [inRoot('app-config.yaml'), ...configs],
+      configs: [
+        inRoot('app-config.yaml'),
+        inRoot('app-config.embedded.yaml'),
+        ...configs,
+      ],
       signal,
     });
     const workload = example

@@ -30,7 +30,7 @@ exports.up = async function up(knex) {
   });
   await knex.schema.createTable('rule_digests', table => {
     table.comment('The last week that people were told about');
-    table.string('rule', 80).primary().comment('Digest');
+    table.string('pipeline', 80).primary();
     table.string('week', 10).notNullable();
   });
   await knex.schema.createTable('rule_requests', table => {

@@ -38,7 +38,10 @@ import { createPermissions } from './permissions';
 import { rememberReads } from './permissions/rememberReads';
 import type { WorkloadRef } from './permissions/resource';
 import type { PolicyHealth } from './policy';
-import { AuthorizedPolicies } from './policy/AuthorizedPolicies';
+import {
+  AuthorizedPolicies,
+  type PolicyOptions,
+} from './policy/AuthorizedPolicies';
 import { ActionRunner } from './portalActions/ActionRunner';
 import { Continuations } from './portalActions/Continuations';
 import { isOpenGate } from './portalActions/isOpenGate';
@@ -49,6 +52,11 @@ import { ApprovalAnswers } from './requests/ApprovalAnswers';
 import { ApprovalRequests } from './requests/ApprovalRequests';
 import { Webhooks } from './requests/Webhooks';
 import { createRouter } from './rest/createRouter';
+import { AuthorizedRules } from './rules/AuthorizedRules';
+import { RuleDigests } from './rules/RuleDigests';
+import { RuleOffers } from './rules/RuleOffers';
+import { RulePasses } from './rules/RulePasses';
+import { RuleRequests } from './rules/RuleRequests';
 import { AuthorizedSchedules } from './schedules/AuthorizedSchedules';
 import { ScheduleControl } from './schedules/ScheduleControl';
 import { ScheduleRunner } from './schedules/ScheduleRunner';
@@ -83,7 +91,7 @@ export interface ApiOptions {
   portalUrl: string;
   policyHealth: Pick<PolicyHealth, 'read'>;
   policies: Pick<
-    ConstructorParameters<typeof AuthorizedPolicies>[0],
+    PolicyOptions,
     'cases' | 'changes' | 'leftOvers' | 'rego' | 'platform'
   >;
   members: Pick<Members, 'groupsOf' | 'usersBehind' | 'namesOf'>;
@@ -113,6 +121,7 @@ export interface Api {
   inventory: InventoryEvents;
   webhooks: Webhooks;
   actionRunner: ActionRunner;
+  digests: RuleDigests;
 }
 
 /** Puts the services behind the routes together. The type of each says what it needs of the rest. */
@@ -174,6 +183,15 @@ export function createApi(options: ApiOptions): Api {
   };
   registerActions(services);
   registerApprovalActions(services);
+  const forPolicies = { ...services, ...options.policies };
+  const forRules = {
+    ...forPolicies,
+    policies: new AuthorizedPolicies(forPolicies),
+    passes: new RulePasses(options.db),
+    governors: options.approvalsConfig.governors,
+  };
+  const ruleRequests = new RuleRequests(forRules);
+  ruleRequests.register();
   const router = createRouter({
     ...services,
     control: new WorkloadControl(basis),
@@ -188,7 +206,10 @@ export function createApi(options: ApiOptions): Api {
     continuations: new Continuations(basis),
     reminders: new Reminders({ ...basis, log: new NoticeLog(options.db) }),
     pastGates: new PastGates(basis),
-    policies: new AuthorizedPolicies({ ...basis, ...options.policies }),
+    policies: forRules.policies,
+    cases: forRules.cases,
+    rules: new AuthorizedRules(forRules),
+    offers: new RuleOffers({ ...forRules, ruleRequests }),
     setup: new Setup({ unknownKeys: [], ...options }),
     logs: new AuthorizedLogs(services),
     runEvents: new AuthorizedEvents(services),
@@ -198,6 +219,7 @@ export function createApi(options: ApiOptions): Api {
     signals: new WorkloadSignals(basis),
     inventory: new InventoryEvents(basis),
     webhooks: new Webhooks(services),
+    digests: new RuleDigests(forRules),
     actionRunner: new ActionRunner({
       ...basis,
       withoutPeople: options.approvalsConfig.withoutPeople,

@@ -6,6 +6,7 @@ import type { LeasePort } from './controller/LeaderLease';
 import { connectCluster, connectProvisioner, type ClusterStore } from './kube';
 import type { LeftOverPolicies } from './policy/LeftOverPolicies';
 import { PipelinePolicies } from './policy/PipelinePolicies';
+import type { PolicyChanges } from './policy/PolicyChanges';
 import { RegoEngine } from './policy/RegoEngine';
 import type { Ask } from './setup/Ask';
 import { createProvisioning, type ClusterProvisioning } from './provisioning';
@@ -40,6 +41,7 @@ export function openCluster(
   options: {
     keyFingerprint: string;
     leftOvers: LeftOverPolicies;
+    changes: PolicyChanges;
     clock: Clock;
     logger: LoggerService;
   },
@@ -63,6 +65,7 @@ export function openCluster(
   const pipelinePolicies = new PipelinePolicies({
     store,
     leftOvers: options.leftOvers,
+    changes: options.changes,
     openEngine: () =>
       new RegoEngine({ settings, timeoutMs: PIPELINE_POLICY_MS }),
     clock,

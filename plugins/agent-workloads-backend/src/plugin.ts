@@ -41,6 +41,7 @@ import { Templates } from './portalActions/Templates';
 import { WorkTable } from './portalActions/WorkTable';
 import { createOperator } from './reconciler';
 import { RequestTable } from './requests/RequestTable';
+import { RulePasses } from './rules/RulePasses';
 import { AbsentApprovers } from './workloads/AbsentApprovers';
 
 const NOT_CONFIGURED = `Agent Workloads is not configured. Add the section "${ROOT}" to app-config.yaml; the README of the backend plugin shows an example.`;
@@ -135,6 +136,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           openCluster(cluster, config, {
             keyFingerprint: sealer.fingerprint,
             leftOvers,
+            changes: policyChanges,
             clock,
             logger,
           }),
@@ -177,6 +179,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           policyTimeoutMs: config.policy.timeoutMs,
           artifactTimeoutMs: timeoutMs,
           gateCases,
+          rulePasses: new RulePasses(db),
           retentionMs: config.history.retentionMs,
           notifierFor: store => new Notifier(store, notices),
         });
@@ -209,6 +212,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           api.inventory.start();
           api.webhooks.start();
           api.actionRunner.start();
+          api.digests.start();
           operator.start();
           metrics.watch({
             clusters,
@@ -222,6 +226,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         lifecycle.addShutdownHook(async () => {
           api.signals.stop();
           api.inventory.stop();
+          api.digests.stop();
           await Promise.all(
             [operator, api.webhooks, api.actionRunner].map(part => part.stop()),
           );

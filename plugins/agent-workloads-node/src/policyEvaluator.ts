@@ -76,12 +76,24 @@ export interface ActionVerdict {
   reasons: PolicyReason[];
 }
 
+/** Which reasons of the platform's policy the rules of a team may overrule, and how much for each pipeline. @public */
+export interface TeamFrame {
+  /** Codes. */
+  reasons: string[];
+  /** By currency. No team rule passes an amount in another one. */
+  amountPerDay?: Record<string, number>;
+  /** Without it, no team rule passes an action that has no amount. */
+  actionsPerDay?: number;
+}
+
 /** The answer of the policy. @public */
 export interface PolicyVerdict {
   verdict: 'allow' | 'deny' | 'review';
   reasons: PolicyReason[];
   /** Verdicts on single actions. The others get the verdict of the run. */
   actions?: ActionVerdict[];
+  /** Counts only in the platform's policy. */
+  teamsMayOverrule?: TeamFrame;
   /** Version of the policy's text. */
   revision?: string;
   /** Version of the text without its settings, if it came with the portal. An update can change such a policy. */
@@ -101,4 +113,6 @@ export interface PolicyEvaluator {
     input: PolicyInput,
     options: { signal: AbortSignal },
   ): Promise<PolicyVerdict>;
+  /** Where people can read the rules: their Rego text, or the server that has them. */
+  source?(): Promise<{ text: string } | { server: string }>;
 }

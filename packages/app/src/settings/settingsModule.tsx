@@ -13,6 +13,7 @@ const TOPICS = {
   'run-result': 'Your run has failed or completed',
   'environment-given': 'A new environment for your team',
   'environment-removed': 'The removal of an environment with your runs',
+  'rules-weekly': 'What your rules passed last week',
 };
 
 const notificationsPage = SubPageBlueprint.make({

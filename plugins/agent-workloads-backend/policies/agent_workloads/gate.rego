@@ -7,6 +7,7 @@
 #
 #   Settings stand in data.agent_workloads.settings:
 #     allowed_domains: hosts that workloads may look at, `shop.example` or `*.shop.example`; absent or empty = all
+#     teams_may_overrule: the reasons that rules of teams may overrule, and the limits for a day; absent = none
 package agent_workloads.gate
 
 # What a destructive action needs, whatever threshold the workload asks for.
@@ -34,15 +35,21 @@ reasons := array.concat(sort(denials), sort(reviews))
 
 # METADATA
 # entrypoint: true
-decision := {"verdict": verdict, "reasons": reasons, "actions": actions} if {
+decision := object.union(frame, {"verdict": verdict, "reasons": reasons, "actions": actions}) if {
 	verdict != "allow"
-} else := {"verdict": verdict, "reasons": sort(approvals), "actions": actions}
+} else := object.union(frame, {"verdict": verdict, "reasons": sort(approvals), "actions": actions})
+
+default frame := {}
+
+frame := {"teamsMayOverrule": data.agent_workloads.settings.teams_may_overrule}
 
 # --- Nothing to decide ------------------------------------------------------------------------------------------
 
 # The agent wrote a proposal without actions and questions. Then its confidence says nothing about what will happen.
 nothing_proposed if input.nothingProposed == true
 
+# METADATA
+# title: A run goes on alone if the agent proposes nothing
 approvals contains {"code": "nothing-proposed", "message": "The agent proposed nothing."} if nothing_proposed
 
 # --- Confidence -------------------------------------------------------------------------------------------------
@@ -51,12 +58,16 @@ threshold := share(input.gate.terms.threshold)
 
 confidence := input.confidence if is_share(input.confidence)
 
+# METADATA
+# title: A run goes on alone if the agent is as sure as the gate asks, and no other rule objects
 approvals contains {"code": "confidence", "message": message} if {
 	not nothing_proposed
 	confidence >= threshold
 	message := concat("", ["The agent is ", percent(confidence), " sure. From ", percent(threshold), " on, the policy decides alone."])
 }
 
+# METADATA
+# title: People decide if the agent is less sure of its proposal than the gate asks
 reviews contains {
 	"code": "confidence-low",
 	"message": concat("", [how_sure(confidence), " Below ", percent(threshold), ", people decide."]),
@@ -65,6 +76,8 @@ reviews contains {
 	confidence < threshold
 }
 
+# METADATA
+# title: People decide if the agent does not say how sure it is
 reviews contains {
 	"code": "confidence-unknown",
 	"message": "The agent reported no confidence between 0 and 1.",
@@ -73,6 +86,8 @@ reviews contains {
 	not confidence
 }
 
+# METADATA
+# title: People decide if the gate does not say how sure the agent must be
 reviews contains {
 	"code": "threshold-unknown",
 	"message": "The gate's terms name no threshold between 0 and 1.",
@@ -84,6 +99,8 @@ reviews contains {
 # --- Manipulated models -----------------------------------------------------------------------------------------
 
 # Such a model can also lie about its confidence, and about what is destructive.
+# METADATA
+# title: People decide if a page from the internet can have told the model what to propose
 reviews contains {
 	"code": "model-reads-internet",
 	"message": "A page from the internet can have told the model what to propose.",
@@ -100,6 +117,8 @@ actions := [{"id": action.id, "verdict": "review", "reasons": [reason]} |
 	reason := objection(action)
 ]
 
+# METADATA
+# title: People decide about what can't be undone, unless the agent is 99 % sure
 objection(action) := {
 	"code": "destructive-action",
 	"message": concat("", [compared(action), " Below ", percent(destructive_threshold), ", people decide about what can't be undone."]),
@@ -110,6 +129,8 @@ objection(action) := {
 }
 
 # An action that does not say what it is needs as much for the strict policy.
+# METADATA
+# title: At strict gates, people decide about an action that does not say whether it can be undone, unless the agent is 99 % sure
 objection(action) := {
 	"code": "destructive-unknown",
 	"message": concat("", [
@@ -123,6 +144,8 @@ objection(action) := {
 }
 
 # Only the strict policy looks at every action for itself.
+# METADATA
+# title: At strict gates, people decide about each action that the agent is less sure of than the gate asks
 objection(action) := {
 	"code": "action-confidence-low",
 	"message": concat("", [compared(action), " Below ", percent(threshold), ", people decide."]),
@@ -171,6 +194,8 @@ default allowed_domains := []
 
 allowed_domains := data.agent_workloads.settings.allowed_domains
 
+# METADATA
+# title: If there is a list of allowed domains, a run for another site is rejected
 denials contains {
 	"code": "domain-not-allowed",
 	"message": concat("", ["The host \"", substring(host, 0, 120), "\" is not on the list of allowed domains."]),
@@ -240,6 +265,8 @@ reports_pages contains step if {
 	object.outputs.pages_failed != null
 }
 
+# METADATA
+# title: People decide if a step reports no usable number of pages
 reviews contains {
 	"code": "pages-unknown",
 	"message": concat("", ["The step \"", step, "\" reported no usable number of pages, or none at all."]),
@@ -253,6 +280,8 @@ worst_failed_percent := max([failed_percent(step) | some step, _ in pages])
 
 hopeless_steps := {step | some step, _ in pages; more_failed_than(step, hopeless_failed_percent)}
 
+# METADATA
+# title: A run is rejected if more than 80 % of its pages failed
 denials contains {
 	"code": "pages-hopeless",
 	"message": concat("", [text(worst_failed_percent), " % of the pages failed: too little evidence to go on."]),
@@ -261,6 +290,8 @@ denials contains {
 	count(hopeless_steps) > 0
 }
 
+# METADATA
+# title: People decide if more than 20 % of the pages failed, at permissive gates 50 %
 reviews contains {
 	"code": "pages-failed",
 	"message": concat("", [

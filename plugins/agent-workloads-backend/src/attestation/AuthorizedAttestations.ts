@@ -73,6 +73,7 @@ export class AuthorizedAttestations {
         gate,
         resolution,
         ...proven,
+        work: items,
         reported: {
           at: toSeconds(clock.now()),
           runFinishedAt: seen.view.finishedAt,

@@ -8,6 +8,7 @@ import { canonicalJson, sha256Hex } from '../domain/digest';
 import { dossierOf } from '../domain/gate/dossier';
 import type { Evidence } from '../domain/gate/evidence';
 import type { RecordedResolution } from '../domain/gate/resolution';
+import type { WorkItem } from '../domain/portalActions/work';
 import { decisionView } from '../workloads/gateView';
 
 /** A change that old readers would misunderstand needs a new version. */
@@ -29,6 +30,8 @@ export interface GateFacts {
   gate: WorkloadGate;
   resolution: RecordedResolution;
   proposal?: Proposal;
+  /** What the portal ran itself. `approved.json` says how that ended. */
+  work?: readonly WorkItem[];
   /** Missing if the archive has not all of it. Its digest is always known. */
   evidence?: Evidence;
   /** The files of the evidence. */
@@ -48,9 +51,13 @@ export function gateStatement(facts: GateFacts) {
   const { workload, gate, resolution, evidence, files, reported } = facts;
   const { mac: _mac, ...outcome } = resolution;
   const { selection: _selection, actionVerdicts: _verdicts, ...said } = outcome;
+  const { proposal, work } = facts;
   const text =
     resolution.state === 'Approved'
-      ? approvedText(dossierOf({ ...gate, resolution }, facts.proposal))
+      ? approvedText({
+          ...dossierOf({ ...gate, resolution }, proposal),
+          work,
+        })
       : undefined;
   return {
     _type: 'https://in-toto.io/Statement/v1',

@@ -31,6 +31,8 @@ export const approvalsSchema = z.object({
   pipeline: text.default('approvals'),
   /** Subjects of services that may ask without a person. */
   services: z.array(text).default([]),
+  /** Who is asked for a rule that an approver may not add. */
+  governors: z.array(text).default([]),
   webhooks: z.array(webhookSchema).default([]),
   withoutPeople: strict({
     actions: z.array(text).default([]),

@@ -49,6 +49,7 @@ export const CONFIG_KEYS = {
     "namespace": {},
     "pipeline": {},
     "services": {},
+    "governors": {},
     "webhooks": {
       "origin": {},
       "secret": {}

@@ -9,6 +9,7 @@ import { digestOf } from '../domain/digest';
 import { lastClaim } from '../domain/gate/claim';
 import { deadlineNow } from '../domain/gate/deadlines';
 import { runsIn, type Dossier } from '../domain/gate/dossier';
+import { begunEarly } from '../domain/portalActions/work';
 import { fit } from '../domain/text';
 import type { AttemptRecord } from '../history/History';
 
@@ -39,6 +40,7 @@ export const TOPICS = {
   runResult: 'run-result',
   environment: 'environment-given',
   removal: 'environment-removed',
+  rules: 'rules-weekly',
 };
 
 const MAX_TITLE = 120;
@@ -205,7 +207,8 @@ export function peopleOf({ requester, status }: AttemptRecord): string[] {
 
 /** Agents write titles and summaries. A mail from the portal must not carry their links, so it has only numbers. */
 function proposalText(dossier: Dossier): string {
-  const actions = runsIn(dossier);
+  const begun = begunEarly(dossier.work ?? []).map(({ action }) => action.id);
+  const actions = runsIn(dossier).filter(({ id }) => !begun.includes(id));
   const { sums, unreadable } = addAmounts(actions);
   const total =
     unreadable > 0

@@ -1,7 +1,5 @@
-import type { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { ConflictError, InputError, NotFoundError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import {
-  agentWorkloadEnvironmentReadPermission,
   agentWorkloadPipelineGovernPermission,
   proposalNotes,
   type PipelinePolicy,
@@ -12,32 +10,37 @@ import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-wo
 import type { Clock } from '../controller/Clock';
 import { digestOf } from '../domain/digest';
 import { parseProposal } from '../domain/contract/proposal';
-import { reportOn } from '../domain/gate/actionVerdicts';
-import { joinVerdicts } from '../domain/gate/joinVerdicts';
 import { policyActions } from '../domain/gate/policyInput';
-import { clusterNamed, type Clusters } from '../inventory/Clusters';
-import type { ClusterStore } from '../kube/ClusterStore';
-import {
-  assertIn,
-  type AllowedNamespaces,
-  type NamespacePermissions,
-} from '../permissions';
+import type { TermsSettings } from '../domain/gate/terms';
+import { nextOrigins, type Edit } from '../domain/rules/origins';
+import { assertIn } from '../permissions';
 import type { Callers } from '../workloads/Callers';
+import { frameOf, platformRules } from './askPlatform';
 import type { GateCases } from './GateCases';
-import { policyKeys, readPolicy, type PipelineKey } from './findPolicy';
+import { policyKeys, readPolicy } from './findPolicy';
+import { judgeAgain, type TeamFacts } from './judgeAgain';
 import { pipelinesGone, type LeftOverPolicies } from './LeftOverPolicies';
 import type { PolicyChanges } from './PolicyChanges';
 import type { PolicyText, RegoEngine } from './RegoEngine';
 import { replay } from './replay';
 import { runTests } from './runTests';
+import {
+  draftIn,
+  keyOf,
+  seePipeline,
+  type Asked,
+  type PipelineRef,
+  type SeeOptions,
+  type SeenPipeline,
+} from './seePipeline';
 
 /** Past gates that a trial judges if the caller asks for no number. */
 const USUAL_GATES = 200;
 
-interface Options {
-  clusters: Clusters;
-  callers: Pick<Callers, 'assertPerson'>;
-  namespacePermissions: Pick<NamespacePermissions, 'ask'>;
+/** What everything about the policies of pipelines needs. */
+export interface PolicyOptions extends SeeOptions {
+  callers: Pick<Callers, 'assertPerson' | 'resolve'>;
+  settings: Pick<TermsSettings, 'unknownRequester'> & { timeZone?: string };
   cases: GateCases;
   changes: PolicyChanges;
   leftOvers: Pick<LeftOverPolicies, 'perhapsFor'>;
@@ -47,29 +50,11 @@ interface Options {
   clock: Clock;
 }
 
-/** A pipeline of a cluster. */
-export interface PipelineRef {
-  cluster: string;
-  namespace: string;
-  name: string;
-}
-
-/** The cluster of a pipeline, and where the caller may change policies. */
-interface SeenPipeline {
-  store: ClusterStore;
-  editable: AllowedNamespaces;
-}
-
-interface Asked {
-  credentials: BackstageCredentials;
-  signal: AbortSignal;
-}
-
 /** Shows, tries and changes the policies of pipelines. */
 export class AuthorizedPolicies {
-  readonly #options: Options;
+  readonly #options: PolicyOptions;
 
-  constructor(options: Options) {
+  constructor(options: PolicyOptions) {
     this.#options = options;
   }
 
@@ -77,7 +62,7 @@ export class AuthorizedPolicies {
     ref: PipelineRef,
     { credentials }: Pick<Asked, 'credentials'>,
   ): Promise<PipelinePolicy> {
-    return this.#read(ref, await this.#see(ref, credentials));
+    return this.#read(ref, await seePipeline(this.#options, ref, credentials));
   }
 
   async #read(
@@ -124,6 +109,10 @@ export class AuthorizedPolicies {
       replaces,
     }: PolicyDraft & { version: string; replaces?: string },
     asked: Asked,
+    {
+      only,
+      proposedBy = [],
+    }: Pick<Edit, 'only'> & { proposedBy?: string[] } = {},
   ): Promise<PipelinePolicy> {
     const { callers, rego, clock, changes } = this.#options;
     const { credentials, signal } = asked;
@@ -131,17 +120,15 @@ export class AuthorizedPolicies {
       credentials,
       'Only people may change policies',
     );
-    const seen = await this.#see(ref, credentials);
+    const seen = await seePipeline(this.#options, ref, credentials);
     const { store } = seen;
     assertIn([ref], seen.editable, agentWorkloadPipelineGovernPermission);
     const keys = policyKeys(ref.name);
-    if (text.trim() !== '') {
-      await rego
-        .check({ name: keys.text, text }, signal)
-        .catch((error: Error) => {
-          throw new InputError(error.message);
-        });
-    }
+    const names = await this.#check({ name: keys.text, text }, signal).catch(
+      (error: Error) => {
+        throw new InputError(error.message);
+      },
+    );
     if (text.trim() !== '' && tests.trim() !== '') {
       await this.#assertTested(keys, { text, tests }, signal);
     }
@@ -165,15 +152,80 @@ export class AuthorizedPolicies {
       [keys.text]: text.trim() === '' ? null : text,
       [keys.tests]: tests.trim() === '' ? null : tests,
     };
+    const at = clock.now().toISOString();
+    const origins = nextOrigins(
+      await changes.newest(store.clusterUid, keyOf(ref)),
+      {
+        ...{ names, at, only, after: text },
+        before: draftIn(policies.files, ref).text,
+        people: [
+          userEntityRef,
+          ...proposedBy,
+          ...(await this.#peopleOf(seen, ref, replaces)),
+        ],
+      },
+    );
     await store.changePolicies(ref.namespace, changed, policies.version);
-    await changes.add(store.clusterUid, keyOf(ref), {
-      at: clock.now().toISOString(),
-      author: userEntityRef,
-      revision:
-        text.trim() === '' ? '' : rego.revisionOf({ name: keys.text, text }),
-      policy: text,
-    });
+    const revision =
+      text.trim() === '' ? '' : rego.revisionOf({ name: keys.text, text });
+    await changes.add(
+      store.clusterUid,
+      keyOf(ref),
+      { at, author: userEntityRef, revision, policy: text },
+      origins,
+    );
     return this.#read(ref, seen);
+  }
+
+  /** Who is behind the rules of a pipeline that is gone. They stay behind them in the new one. */
+  async #peopleOf(
+    { store }: SeenPipeline,
+    { namespace }: PipelineRef,
+    pipeline: string | undefined,
+  ): Promise<string[]> {
+    if (pipeline === undefined) return [];
+    const { changes } = this.#options;
+    const last = await changes.newest(store.clusterUid, {
+      namespace,
+      pipeline,
+    });
+    return Object.values(last?.origins ?? {}).flatMap(({ people }) => people);
+  }
+
+  /** Rejects if the text is not valid. Returns the names of its team rules. */
+  async #check(policy: PolicyText, signal: AbortSignal): Promise<string[]> {
+    const { rego } = this.#options;
+    if (policy.text.trim() === '') return [];
+    await rego.check(policy, signal);
+    return (await rego.teamRules(policy, {}, signal)).map(({ name }) => name);
+  }
+
+  /** What the team rules of a draft would need if the caller saved it. Undefined if none would count. */
+  async teamFacts(
+    ref: PipelineRef,
+    { text, only }: Pick<PolicyDraft, 'text'> & Pick<Edit, 'only'>,
+    { store, credentials, signal }: Asked & Pick<SeenPipeline, 'store'>,
+  ): Promise<TeamFacts | undefined> {
+    const { platform, changes, callers, clock, settings } = this.#options;
+    const { timeZone = 'UTC', unknownRequester } = settings;
+    const policy = { name: policyKeys(ref.name).text, text };
+    const names = await this.#check(policy, signal);
+    if (names.length === 0) return undefined;
+    const now = clock.now();
+    const frame = await frameOf(platform, ref, { now, timeZone, signal });
+    // What a program tries comes from Git, and such rules never count.
+    const { person } = await callers.resolve(credentials, {});
+    if (!frame || !person) return undefined;
+    const { files } = await store.readPolicies(ref.namespace);
+    const origins = nextOrigins(
+      await changes.newest(store.clusterUid, keyOf(ref)),
+      {
+        ...{ names, only, before: draftIn(files, ref).text, after: text },
+        people: [person.userEntityRef],
+        at: now.toISOString(),
+      },
+    );
+    return { frame, origins, trustsUnknown: unknownRequester === 'allow' };
   }
 
   async #assertTested(
@@ -202,10 +254,15 @@ export class AuthorizedPolicies {
   async try(
     ref: PipelineRef,
     draft: PolicyDraft & { proposal?: string; gates?: number },
-    { credentials, signal }: Asked,
+    asked: Asked,
   ): Promise<PolicyTrial> {
-    const { rego, cases } = this.#options;
-    const { store, editable } = await this.#see(ref, credentials);
+    const { credentials, signal } = asked;
+    const { rego, cases, platform } = this.#options;
+    const { store, editable } = await seePipeline(
+      this.#options,
+      ref,
+      credentials,
+    );
     assertIn([ref], editable, agentWorkloadPipelineGovernPermission);
     const keys = policyKeys(ref.name);
     const policy = { name: keys.text, text: draft.text };
@@ -214,6 +271,7 @@ export class AuthorizedPolicies {
       cases.newest(store.clusterUid, keyOf(ref), limit);
     try {
       await rego.check(policy, signal);
+      const team = await this.teamFacts(ref, draft, { ...asked, store });
       return {
         tests: draft.tests.trim()
           ? await runTests(rego, policy, tests, signal)
@@ -223,14 +281,13 @@ export class AuthorizedPolicies {
           policy,
           latest(draft.gates ?? USUAL_GATES),
           signal,
+          { team, platform: (await platformRules(platform)).rules },
         ),
         ...(draft.proposal?.trim() && {
-          proposed: await this.#judge(
-            policy,
-            draft.proposal,
-            latest(1),
+          proposed: await this.#judge(policy, draft.proposal, latest(1), {
             signal,
-          ),
+            team,
+          }),
         }),
       };
     } catch (error) {
@@ -245,7 +302,7 @@ export class AuthorizedPolicies {
     policy: PolicyText,
     text: string,
     last: ReturnType<GateCases['newest']>,
-    signal: AbortSignal,
+    { signal, team }: { signal: AbortSignal; team?: TeamFacts },
   ): Promise<PolicyTrial['proposed']> {
     const reading = parseProposal(text);
     if ('problem' in reading) {
@@ -264,49 +321,12 @@ export class AuthorizedPolicies {
       confidence,
     };
     const { rego, platform } = this.#options;
-    const verdicts = await Promise.all([
-      platform.evaluate(input, { signal }),
-      rego.decide(policy, input, signal),
-    ]);
-    const {
-      verdict,
-      actionVerdicts = '',
-      reasons,
-    } = reportOn(actions, joinVerdicts(actions, verdicts));
+    const said = await platform.evaluate(input, { signal });
+    const cases = [{ ...known, input, platform: said, forPeople: [] }];
+    const again = judgeAgain(rego, policy, [cases], { signal, team });
+    const { value: judged } = await again.next();
+    if (!judged) return undefined;
+    const { verdict, actionVerdicts = '', reasons } = judged.joined;
     return { verdict, actionVerdicts, reasons, notes: proposalNotes(text) };
   }
-
-  async #see(
-    { cluster, namespace, name }: PipelineRef,
-    credentials: BackstageCredentials,
-  ): Promise<SeenPipeline> {
-    const { clusters, namespacePermissions } = this.#options;
-    const store = clusterNamed(clusters, cluster);
-    const { visible, editable } = await namespacePermissions.ask(credentials, {
-      visible: agentWorkloadEnvironmentReadPermission,
-      editable: agentWorkloadPipelineGovernPermission,
-    });
-    const exists =
-      store.templates.get({ namespace, name }) ??
-      store.clusterTemplates?.get({ namespace: '', name });
-    if (!visible.includes({ cluster, namespace }) || !exists) {
-      throw new NotFoundError(
-        `There is no pipeline ${name} in the namespace ${namespace}`,
-      );
-    }
-    return { store, editable };
-  }
-}
-
-/** The policy of a pipeline, as the environment has it. */
-function draftIn(
-  files: Readonly<Record<string, string>>,
-  { name }: Pick<PipelineRef, 'name'>,
-): PolicyDraft {
-  const keys = policyKeys(name);
-  return { text: files[keys.text] ?? '', tests: files[keys.tests] ?? '' };
-}
-
-function keyOf({ namespace, name }: PipelineRef): PipelineKey {
-  return { namespace, pipeline: name };
 }

@@ -1,7 +1,9 @@
 import type {
   PolicyInput,
+  PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import { storableTexts } from '../history/storable';
 import type { PipelineKey } from './findPolicy';
@@ -26,6 +28,24 @@ export interface GateCase {
   input: PolicyInput;
   /** The verdict of the platform's policy at that time. */
   platform: PolicyVerdict;
+  /** The rest is absent in old rows. The reasons of the pipeline's policy, one for each code. */
+  ownReasons?: PolicyReason[];
+  /** Why people had to look, whatever the policies said. */
+  forPeople?: readonly PolicyReason[];
+  /** Of all policies together. */
+  actionVerdicts?: string;
+  /** The approvals that counted. */
+  approvals?: Array<{ id: string; by: string }>;
+  /** Ids of the actions that any approver excluded or edited. */
+  objected?: string[];
+}
+
+export function linkOf({ input, workloadUid, nodeId, at }: GateCase): GateLink {
+  const { workload, gate } = input;
+  return {
+    ...{ workload: workload.name, uid: workloadUid },
+    ...{ attempt: gate.attempt, nodeId, at },
+  };
 }
 
 /** A row of the table. */
@@ -125,6 +145,39 @@ export class GateCases {
       .merge();
   }
 
+  /** Undefined until the gate has ended. */
+  async get(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    gate: Pick<GateCase, 'workflowUid' | 'nodeId'>,
+  ): Promise<GateCase | undefined> {
+    const row = await this.#db<GateRow>('gate_cases')
+      .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .first('record');
+    return row && JSON.parse(row.record);
+  }
+
+  /** Remembers that somebody gave an approval on the page of its gate. */
+  async markOnPage({ id, at }: { id: string; at: string }): Promise<void> {
+    await this.#db('page_approvals')
+      .insert({ decision_id: id, at })
+      .onConflict('decision_id')
+      .ignore();
+  }
+
+  /** The ids of those approvals that people gave on the page of their gate. */
+  async onPage(cases: readonly GateCase[]): Promise<Set<string>> {
+    const ids = cases.flatMap(({ approvals = [] }) =>
+      approvals.map(one => one.id),
+    );
+    return new Set(
+      await this.#db('page_approvals')
+        .whereIn('decision_id', ids)
+        .pluck('decision_id'),
+    );
+  }
+
   /** True if people have approved a run of the pipeline with the same steps. */
   async hasApproved(
     clusterUid: string,
@@ -177,8 +230,7 @@ export class GateCases {
   }
 
   async prune(before: Date): Promise<void> {
-    await this.#db<GateRow>('gate_cases')
-      .where('at', '<', before.toISOString())
-      .delete();
+    for (const table of ['gate_cases', 'page_approvals'])
+      await this.#db(table).where('at', '<', before.toISOString()).delete();
   }
 }

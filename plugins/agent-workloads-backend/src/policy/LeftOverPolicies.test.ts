@@ -25,6 +25,7 @@ async function verdictOn(options: {
   await store.changePolicies('demo', { 'pay.rego': 'package x' }, '');
   const change = { at: decidedAt } as PolicyChange;
   const policies = new PipelinePolicies({
+    changes: { newest: async () => undefined },
     store,
     leftOvers: new LeftOverPolicies({
       cases: { lastOpened: async () => new Map([['pay', lastGate]]) },

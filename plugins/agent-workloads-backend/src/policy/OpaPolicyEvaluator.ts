@@ -67,6 +67,10 @@ export class OpaPolicyEvaluator implements PolicyEngine {
     await this.#ask('health?bundles=true', { signal });
   }
 
+  async source(): Promise<{ server: string }> {
+    return { server: this.#options.url };
+  }
+
   async stop(): Promise<void> {
     // Open requests end at their own timeout.
   }

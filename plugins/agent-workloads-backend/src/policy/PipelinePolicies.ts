@@ -1,11 +1,11 @@
-import type {
-  PolicyInput,
-  PolicyVerdict,
-} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Clock } from '../controller/Clock';
+import { originOf } from '../domain/rules/origins';
+import type { OwnVerdict } from '../domain/rules/overrule';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { readPolicy, type PipelineKey } from './findPolicy';
 import { leftOverReason, type LeftOverPolicies } from './LeftOverPolicies';
+import type { PolicyChanges } from './PolicyChanges';
 import type { RegoEngine } from './RegoEngine';
 
 /** An unused thread ends after this time. */
@@ -21,6 +21,7 @@ interface Options {
     | 'clusterTemplates'
   >;
   leftOvers: Pick<LeftOverPolicies, 'perhapsFor'>;
+  changes: Pick<PolicyChanges, 'newest'>;
   openEngine(): RegoEngine;
   clock: Clock;
 }
@@ -45,8 +46,8 @@ export class PipelinePolicies {
     key: PipelineKey,
     input: PolicyInput,
     { signal }: { signal: AbortSignal },
-  ): Promise<PolicyVerdict | undefined> {
-    const { leftOvers, store } = this.#options;
+  ): Promise<OwnVerdict | undefined> {
+    const { leftOvers, store, changes } = this.#options;
     const { policies, found } = await readPolicy(store, key);
     if (!found) {
       const leftOver = await leftOvers.perhapsFor(store, key, policies);
@@ -55,7 +56,18 @@ export class PipelinePolicies {
         : undefined;
     }
     if ('problem' in found) throw new Error(found.problem);
-    return this.#engineOf(key.namespace).decide(found, input, signal);
+    const rego = this.#engineOf(key.namespace);
+    const verdict = await rego.decide(found, input, signal);
+    const rules = await rego.teamRules(found, input, signal);
+    if (rules.length === 0) return verdict;
+    const last = await changes.newest(store.clusterUid, key);
+    return {
+      ...verdict,
+      rules: rules.map(rule => ({
+        ...rule,
+        origin: originOf(last, found.text, rule.name),
+      })),
+    };
   }
 
   async stop(): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Knex } from 'knex';
+import type { LastChange, Origins } from '../domain/rules/origins';
 import { storableTexts } from '../history/storable';
 import type { PipelineKey } from './findPolicy';
 
@@ -26,12 +27,36 @@ export class PolicyChanges {
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
     { at, author, revision, policy }: PolicyChange,
+    origins: Origins = {},
   ): Promise<void> {
     const where = { cluster_uid: clusterUid, namespace, pipeline };
-    const change = { at, author, revision, policy };
+    const rules =
+      Object.keys(origins).length > 0 ? JSON.stringify(origins) : null;
+    const change = { at, author, revision, policy, rules };
     await this.#db('policy_changes').insert(
       storableTexts({ ...where, ...change }),
     );
+  }
+
+  async newest(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+  ): Promise<LastChange | undefined> {
+    const row = await this.#db('policy_changes')
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .orderBy('id', 'desc')
+      .first('policy', 'rules');
+    return (
+      row && { policy: row.policy, origins: JSON.parse(row.rules ?? '{}') }
+    );
+  }
+
+  /** The pipelines of a cluster that have had team rules. */
+  async withTeamRules(clusterUid: string): Promise<PipelineKey[]> {
+    return this.#db('policy_changes')
+      .where({ cluster_uid: clusterUid })
+      .whereNotNull('rules')
+      .distinct('namespace', 'pipeline');
   }
 
   /** The last changes, newest first. */

@@ -3,8 +3,10 @@ import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { regoRules } from '../domain/rules/regoRules';
+import { TEAM_RULES, type TeamRule } from '../domain/rules/teamRule';
 import { PolicyWorker, type RegoRequest } from './PolicyWorker';
-import { DECISION, readAnswer } from './readAnswer';
+import { DECISION, readAnswer, readTeamRules } from './readAnswer';
 import { withDeadline } from './withDeadline';
 
 const DECISION_RULE = `data.${DECISION.replaceAll('/', '.')}`;
@@ -12,7 +14,7 @@ const DECISION_RULE = `data.${DECISION.replaceAll('/', '.')}`;
 /** Asks for the decision as a policy would. Only so does the engine join rules like `decision.verdict := "allow"`. */
 const ASKING = {
   name: 'portal.rego',
-  text: `package agent_workloads.portal\n\nanswer := ${DECISION_RULE}`,
+  text: `package agent_workloads.portal\n\nanswer := ${DECISION_RULE}\n\nteam_rules := data.agent_workloads.gate.${TEAM_RULES}`,
 };
 
 /** A Rego text. Messages contain its name. */
@@ -53,6 +55,22 @@ export class RegoEngine {
       ...readAnswer(answer),
       revision: this.revisionOf(policy),
     };
+  }
+
+  /** The team rules of a pipeline's policy, with the actions that they pass. */
+  async teamRules(
+    policy: PolicyText,
+    input: PolicyInput | Record<string, never>,
+    signal: AbortSignal,
+  ): Promise<TeamRule[]> {
+    if (!policy.text.includes(TEAM_RULES)) return [];
+    const rule = 'data.agent_workloads.portal.team_rules';
+    const answer = await this.query([policy, ASKING], rule, input, signal);
+    const written = regoRules(policy.text);
+    return readTeamRules(answer).map(one => ({
+      ...one,
+      title: written.find(({ teamRule }) => teamRule === one.name)?.title,
+    }));
   }
 
   /** Identifies the policy together with its settings, because both affect the verdict. */

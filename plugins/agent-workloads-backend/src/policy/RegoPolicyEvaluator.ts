@@ -60,6 +60,11 @@ export class RegoPolicyEvaluator implements PolicyEngine {
     ]);
   }
 
+  async source(): Promise<{ text: string }> {
+    const { text } = await this.#read();
+    return { text };
+  }
+
   stop(): Promise<void> {
     return this.#rego.stop();
   }

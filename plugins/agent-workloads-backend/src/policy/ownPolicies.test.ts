@@ -71,6 +71,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   const { text } = limit(100);
   await store.changePolicies('good', { 'refunds.rego': text }, '');
   const policies = new PipelinePolicies({
+    changes: { newest: async () => undefined },
     store,
     leftOvers: { perhapsFor: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs: 10_000 }),
@@ -91,6 +92,7 @@ it('gives no verdict while the portal can not read the policy', async () => {
   const unreadable = { 'refunds.rego': 'it is not UTF-8' };
   store.policies.set('demo', { files: {}, unreadable, version: '1' });
   const policies = new PipelinePolicies({
+    changes: { newest: async () => undefined },
     store,
     leftOvers: { perhapsFor: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs: 10_000 }),

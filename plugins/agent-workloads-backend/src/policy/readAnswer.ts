@@ -3,6 +3,8 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { z } from 'zod';
+import { MOST_PER_DAY } from '../domain/rules/dailyLimits';
+import { TEAM_RULES, type TeamRule } from '../domain/rules/teamRule';
 import { fit } from '../domain/text';
 
 /** The Rego rule that every engine evaluates. */
@@ -30,11 +32,33 @@ const actionSchema = z.object({
   verdict: verdictSchema.catch('review'),
   reasons: reasonsSchema,
 });
+const limits = {
+  amountPerDay: z
+    .record(
+      z.string().regex(/^[^\p{Ll}]{1,10}$/u, 'must be a currency in capitals'),
+      z.number().min(0).max(1e15),
+    )
+    .optional(),
+  actionsPerDay: z.number().int().min(0).max(MOST_PER_DAY).optional(),
+};
 const answerSchema = z.object({
   verdict: verdictSchema,
   reasons: reasonsSchema,
   actions: z.array(actionSchema).optional(),
+  teamsMayOverrule: z
+    .strictObject({ reasons: z.array(z.string()), ...limits })
+    .optional(),
 });
+const teamRulesSchema = z.record(
+  z
+    .string()
+    .regex(/^[a-z0-9-]{1,48}$/, 'must have at most 48 of a-z, 0-9 and -'),
+  z.strictObject({
+    actions: z.array(z.string()),
+    until: z.iso.date().optional(),
+    ...limits,
+  }),
+);
 /** A misspelled field would limit nothing. */
 const exactSchema = answerSchema
   .extend({ actions: z.array(actionSchema.strict()).optional() })
@@ -47,7 +71,7 @@ const exactSchema = answerSchema
 export function readAnswer(
   answer: unknown,
   { mayHaveMore = false }: { mayHaveMore?: boolean } = {},
-): Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions'> {
+): Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions' | 'teamsMayOverrule'> {
   if (answer === undefined) {
     throw new Error('The policy has no decision for this input');
   }
@@ -57,9 +81,10 @@ export function readAnswer(
       `The policy's decision is invalid: ${z.prettifyError(parsed.error)}`,
     );
   }
-  const { verdict, reasons, actions } = parsed.data;
+  const { verdict, reasons, actions, teamsMayOverrule } = parsed.data;
   return {
     verdict,
+    ...(teamsMayOverrule && { teamsMayOverrule }),
     reasons: shorten(reasons),
     ...(actions && {
       actions: actions.map(action => ({
@@ -68,6 +93,17 @@ export function readAnswer(
       })),
     }),
   };
+}
+
+/** Checks the value of `pass_alone`. Throws if it is not valid. */
+export function readTeamRules(answer: unknown = {}): TeamRule[] {
+  const parsed = teamRulesSchema.safeParse(answer);
+  if (!parsed.success) {
+    throw new Error(
+      `The policy's ${TEAM_RULES} is invalid: ${z.prettifyError(parsed.error)}`,
+    );
+  }
+  return Object.entries(parsed.data).map(([name, rule]) => ({ name, ...rule }));
 }
 
 function shorten(reasons: PolicyReason[]): PolicyReason[] {

@@ -1,42 +1,38 @@
 import type { PolicyTrial } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { reportOn } from '../domain/gate/actionVerdicts';
-import { joinVerdicts } from '../domain/gate/joinVerdicts';
-import type { GateCase } from './GateCases';
+import type {
+  PolicyReason,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { reasonsIn } from '../domain/gate/actionVerdicts';
+import { regoRules, type RegoRule } from '../domain/rules/regoRules';
+import { PASSED_BY } from '../domain/rules/teamRule';
+import { linkOf, type GateCase } from './GateCases';
+import { judgeAgain, type JudgedCase, type TeamFacts } from './judgeAgain';
 import type { PolicyText, RegoEngine } from './RegoEngine';
-import { readAnswer } from './readAnswer';
 
 type Verdict = PolicyVerdict['verdict'];
-
-type Judged = Pick<ReturnType<typeof reportOn>, 'verdict' | 'reasons'>;
-
-/** People decide, and no policy says why. */
-const PEOPLE: Judged = { verdict: 'review', reasons: [] };
-
-type Replay = NonNullable<PolicyTrial['past']>;
+type Replay = Required<NonNullable<PolicyTrial['past']>>;
+type Waiting = Replay['waiting'][number];
+type Cause = Pick<Waiting, 'source' | 'code' | 'message'>;
 
 /** People look at a few examples. */
 const MAX_CHANGED = 20;
-/** Actions in one call of the engine. */
-const MAX_ACTIONS = 2_000;
+const MAX_WAITING = 12;
+const MAX_EXAMPLES = 3;
 
-/** One call of the engine judges many inputs, because each call starts a new program. */
-const RUNNER: PolicyText = {
-  name: 'replay.rego',
-  text: `package agent_workloads.replay
-
-answers := [found |
-	some one in input
-	found := [decision | decision := data.agent_workloads.gate.decision with input as one]
-]`,
+const ONLY_PEOPLE: Cause = {
+  source: 'portal',
+  code: 'manual',
+  message: 'The terms of the gate leave every decision to people.',
 };
 
-/** Judges past gates with another policy of the pipeline. The platform's verdicts stay as they were. */
+/** Says what another policy of the pipeline would have done at past gates. */
 export async function replay(
   rego: RegoEngine,
   policy: PolicyText,
   pages: AsyncIterable<readonly GateCase[]>,
   signal: AbortSignal,
+  { team, platform = [] }: { team?: TeamFacts; platform?: RegoRule[] } = {},
 ): Promise<Replay> {
   const none = () => ({ Approved: 0, Rejected: 0, TimedOut: 0 });
   const total: Replay = {
@@ -44,65 +40,83 @@ export async function replay(
     automatic: 0,
     verdicts: { allow: none(), review: none(), deny: none() },
     changed: [],
+    waiting: [],
   };
-  for await (const page of pages)
-    for (const cases of smallParts(page)) {
-      const verdicts = await judge(rego, policy, cases, signal);
-      for (const [place, one] of cases.entries()) {
-        const { verdict, reasons } = verdicts[place] ?? PEOPLE;
-        total.gates += 1;
-        if (one.byPolicy && one.outcome === 'Approved') total.automatic += 1;
-        total.verdicts[verdict][one.outcome] += 1;
-        if (endsDifferently(one, verdict) && total.changed.length < MAX_CHANGED)
-          total.changed.push({
-            workload: one.input.workload.name,
-            uid: one.workloadUid,
-            attempt: one.input.gate.attempt,
-            nodeId: one.nodeId,
-            at: one.at,
-            outcome: one.outcome,
-            verdict,
-            reasons: reasons.map(({ message }) => message),
-          });
-      }
+  const written = { platform, pipeline: regoRules(policy.text), portal: [] };
+  const waiting = new Map<string, Waiting>();
+  for await (const judged of judgeAgain(rego, policy, pages, {
+    signal,
+    team,
+  })) {
+    const { one, joined } = judged;
+    const isManual = one.input.gate.terms.mode === 'Manual';
+    // Where people decide in any case, a policy approves nothing.
+    const { verdict, reasons } =
+      isManual && joined.verdict === 'allow'
+        ? { verdict: 'review' as const, reasons: [] }
+        : joined;
+    total.gates += 1;
+    if (one.byPolicy && one.outcome === 'Approved') total.automatic += 1;
+    total.verdicts[verdict][one.outcome] += 1;
+    if (endsDifferently(one, verdict) && total.changed.length < MAX_CHANGED)
+      total.changed.push({
+        ...linkOf(one),
+        outcome: one.outcome,
+        verdict,
+        reasons: reasons.map(({ message }) => message),
+      });
+    if (verdict !== 'review') continue;
+    for (const cause of isManual ? [ONLY_PEOPLE] : causesOf(judged)) {
+      const { source, code, message } = cause;
+      const rules: RegoRule[] = written[source];
+      const title = rules.find(
+        rule => rule.title && rule.codes.includes(code),
+      )?.title;
+      const key = `${source} ${code}`;
+      const { count = 0, gates = [], ...first } = waiting.get(key) ?? {};
+      waiting.set(key, {
+        ...{ ...cause, message: title ?? message, ...first },
+        count: count + 1,
+        gates: [...gates, linkOf(one)].slice(0, MAX_EXAMPLES),
+      });
     }
+  }
+  total.waiting = [...waiting.values()]
+    .sort((a, b) => b.count - a.count)
+    .slice(0, MAX_WAITING);
   return total;
 }
 
-async function judge(
-  rego: RegoEngine,
-  policy: PolicyText,
-  cases: readonly GateCase[],
-  signal: AbortSignal,
-): Promise<Judged[]> {
-  const inputs = cases.map(({ input }) => input);
-  const query = 'data.agent_workloads.replay.answers';
-  const answers = await rego.query([policy, RUNNER], query, inputs, signal);
-  return cases.map(({ input: { actions, gate }, platform }, place) => {
-    const answer = Array.isArray(answers) ? answers[place] : undefined;
-    const own = readAnswer(Array.isArray(answer) ? answer[0] : undefined);
-    const report = reportOn(actions, joinVerdicts(actions, [platform, own]));
-    // Where people decide in any case, a policy approves nothing.
-    return gate.terms.mode === 'Manual' && report.verdict === 'allow'
-      ? PEOPLE
-      : report;
+/** Why a gate waits. An action that a policy denies needs a look, too. */
+function causesOf({ one, own, joined }: JudgedCase): Cause[] {
+  const against = (verdict: PolicyVerdict) =>
+    reasonsIn({
+      reasons: verdict.verdict === 'allow' ? [] : verdict.reasons,
+      actions: verdict.actions?.filter(each => each.verdict !== 'allow'),
+    });
+  const has = (reasons: readonly PolicyReason[], { code }: PolicyReason) =>
+    reasons.some(reason => reason.code === code);
+  const { forPeople = [] } = one;
+  const [ofPipeline, ofPlatform] = [against(own), against(one.platform)];
+  const sourceOf = (reason: PolicyReason): Cause['source'] => {
+    if (has(ofPipeline, reason)) return 'pipeline';
+    const isPlatforms = has(ofPlatform, reason) && !has(forPeople, reason);
+    return isPlatforms ? 'platform' : 'portal';
+  };
+  const reasons = reasonsIn({
+    reasons: [...against(joined), ...forPeople],
+  }).filter(({ code }) => !code.startsWith(PASSED_BY));
+  const causes = reasons.map(reason => {
+    const { code, message } = reason;
+    return { source: sourceOf(reason), code, message };
   });
-}
-
-/** The engine limits the size of its answer, and that depends on the number of actions. */
-function smallParts(cases: readonly GateCase[]): GateCase[][] {
-  const parts: GateCase[][] = [];
-  let room = 0;
-  for (const gateCase of cases) {
-    const size = 1 + gateCase.input.actions.length;
-    if (room < size) {
-      parts.push([]);
-      room = MAX_ACTIONS;
-    }
-    parts.at(-1)?.push(gateCase);
-    room -= size;
-  }
-  return parts;
+  const message = 'The policy leaves it to people, and gives no reason.';
+  const isOwn = [own, ...(own.actions ?? [])].some(
+    each => each.verdict !== 'allow',
+  );
+  return causes.length > 0
+    ? causes
+    : [{ source: isOwn ? 'pipeline' : 'platform', code: '', message }];
 }
 
 /** True if the policy would decide instead of people or the other way round, or if it would decide something else. */

@@ -3,6 +3,9 @@ import type { PolicyText, RegoEngine } from './RegoEngine';
 
 const RUNNER = 'agent_workloads.tests_runner';
 
+/** Defines the result also for a text without tests. */
+const NONE = 'passed contains "" if false';
+
 /** Runs the rules `test_…` of a Rego text, as `opa test` does. */
 export async function runTests(
   rego: RegoEngine,
@@ -16,16 +19,12 @@ export async function runTests(
       [...tests.text.matchAll(/^(test_\w+)/gm)].map(([, name]) => name ?? ''),
     ),
   ];
-  if (!home || names.length === 0) {
-    await rego.query([policy, tests], 'data', {}, signal);
-    return [];
-  }
   const rules = names.map(
     name => `passed contains "${name}" if data.${home}.${name}`,
   );
   const runner = {
     name: 'tests_runner.rego',
-    text: [`package ${RUNNER}`, ...rules].join('\n\n'),
+    text: [`package ${RUNNER}`, NONE, ...rules].join('\n\n'),
   };
   const passed = await rego.query(
     [policy, tests, runner],

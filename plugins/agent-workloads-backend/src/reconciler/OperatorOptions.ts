@@ -11,6 +11,7 @@ import type { Notifier } from '../notifications/Notifier';
 import type { Cluster } from '../openCluster';
 import type { GateCases } from '../policy/GateCases';
 import type { Portal } from '../portalActions/Portal';
+import type { RulePasses } from '../rules/RulePasses';
 import type { AbsentApprovers } from '../workloads/AbsentApprovers';
 
 /** Options and dependencies of the reconcilers of all clusters. */
@@ -26,6 +27,7 @@ export interface OperatorOptions {
   sealer: Sealer;
   policy: PolicyEvaluator;
   gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved' | 'prune'>;
+  rulePasses?: RulePasses;
   settings: DomainSettings;
   /** For the workloads that schedules launch. */
   absentApprovers: Pick<AbsentApprovers, 'check'>;

@@ -18,7 +18,7 @@ import {
   type VerdictOutcome,
   type VotedGate,
 } from '../domain/gate/judgeGate';
-import { joinVerdicts } from '../domain/gate/joinVerdicts';
+import { jointVerdict } from '../domain/gate/joinVerdicts';
 import { policyActions, policyInput } from '../domain/gate/policyInput';
 import {
   leftToPeople,
@@ -26,10 +26,10 @@ import {
 } from '../domain/gate/reasonsForPeople';
 import { firstShipped } from '../domain/gate/shippedPolicy';
 import { readSelection, selectedActions } from '../domain/gate/selection';
-import { unclearAmounts } from '../domain/gate/unclearAmounts';
 import { runsWithoutPeople } from '../domain/portalActions/work';
 import { fit } from '../domain/text';
 import type { PipelineKey } from '../policy/findPolicy';
+import { applyTeamRules } from './applyTeamRules';
 import type { GateInPass } from './gateEvidence';
 import { messageOf } from '../domain/text';
 import type { ReconcilerPorts } from './ports';
@@ -71,25 +71,17 @@ export async function askPolicy(
       policy.evaluate(question, { signal }),
       pipelinePolicies?.evaluate(place, question, { signal }),
     ]);
-    const unclear = unclearAmounts(question.actions);
-    const all = [
-      platform,
-      ...(own ? [own] : []),
-      ...(unclear.length > 0 ? [exceptFor(unclear)] : []),
-    ] as const;
-    return { platform, verdict: joinVerdicts(question.actions, all) };
+    return { platform, own };
   };
   try {
     const said = await ask(input);
     const shipped = firstShipped(gate.record.policy, said.platform);
     const { proposal } = check.evidence;
-    const reasons = reasonsForPeople({
+    const forPeople = reasonsForPeople({
       gate: gate.record,
       proposal:
         proposal && 'proposal' in proposal ? proposal.proposal : undefined,
-      isSentBack:
-        said.platform.verdict === 'allow' &&
-        (await wasSentBack(ports, observed)),
+      isSentBack: await wasSentBack(ports, observed),
       isUpdated:
         said.platform.shipped !== undefined &&
         shipped !== said.platform.shipped,
@@ -97,19 +89,26 @@ export async function askPolicy(
         action => !runsWithoutPeople(action, observed.settings.withoutPeople),
       ),
     });
-    const verdict = leftToPeople(said.verdict, input, reasons);
-    const platform = leftToPeople(said.platform, input, reasons);
-    const joined = { ...verdict, ...reportOn(input.actions, verdict) };
+    const voted = { ...gate.record, decisions: gate.decisions };
+    // No team rule changes a denial.
     const deniedEdit = await askAboutSelection(
-      ask,
+      async question => jointVerdict(question, await ask(question)),
       input,
-      { ...gate.record, decisions: gate.decisions },
-      joined.actionVerdicts,
+      voted,
+      reportOn(input.actions, jointVerdict(input, said)).actionVerdicts,
     );
+    const { joined, early, passes } = await applyTeamRules(ports, observed, {
+      ...{ ...said, input, forPeople },
+      gate: voted,
+      isDenied: deniedEdit !== undefined,
+    });
+    const platform = leftToPeople(said.platform, input, forPeople);
     return {
       kind: 'verdict',
       ...(deniedEdit !== undefined && { deniedEdit }),
-      seen: { input, platform },
+      ...(early.length > 0 && { early }),
+      ...(passes.length > 0 && { passes }),
+      seen: { input, platform, own: said.own, forPeople },
       report: {
         ...asked,
         ...reported(joined, deniedEdit),
@@ -134,10 +133,6 @@ function shippedIn(
 ): Pick<GatePolicyReport, 'shipped'> {
   const shipped = firstShipped(before);
   return shipped === undefined ? {} : { shipped };
-}
-
-function exceptFor(actions: PolicyVerdict['actions']): PolicyVerdict {
-  return { verdict: 'allow', reasons: [], actions };
 }
 
 /** True if people have approved a run with these steps before. */
@@ -181,7 +176,7 @@ async function wasSentBack(
 
 /** The policy also judges what runs after approvers changed the proposal. Returns why it denies that. */
 async function askAboutSelection(
-  ask: (input: PolicyInput) => Promise<{ verdict: PolicyVerdict }>,
+  ask: (input: PolicyInput) => Promise<PolicyVerdict>,
   input: PolicyInput,
   gate: VotedGate & Pick<WorkloadGate, 'doneBefore'>,
   actionVerdicts: string | undefined,
@@ -194,7 +189,7 @@ async function askAboutSelection(
     .filter(({ place }) => !isDenied(actionVerdicts, place))
     .map(({ action }) => action);
   if (actions.length === 0) return undefined;
-  const { verdict } = await ask({
+  const verdict = await ask({
     ...input,
     actions: policyActions(actions),
   });

@@ -1,7 +1,17 @@
-import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  AgentWorkloadStatus,
+  GateDecision,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { stringifyError } from '@backstage/errors';
-import { POLICY } from '../domain/gate/judgeGate';
+import { reasonsIn } from '../domain/gate/actionVerdicts';
+import { isDoneBefore } from '../domain/gate/doneBefore';
+import { POLICY, standingVotes } from '../domain/gate/judgeGate';
+import { readSelection } from '../domain/gate/selection';
+import type { Pass } from '../domain/rules/teamRule';
 import type { Observed } from '../domain/workload/observed';
+import { passPlaceOf } from './applyTeamRules';
 import type { ReconcilerPorts } from './ports';
 
 /**
@@ -9,21 +19,28 @@ import type { ReconcilerPorts } from './ports';
  * that they judge a gate at all: if its pipeline disappears, its policy may belong to another one.
  */
 export async function keepCases(
-  { gateCases, logger }: ReconcilerPorts,
-  { gates, seals: { place }, spec }: Observed,
+  ports: ReconcilerPorts,
+  observed: Observed,
   status: AgentWorkloadStatus,
 ): Promise<void> {
+  const { gateCases, logger } = ports;
+  const {
+    gates,
+    seals: { place },
+    spec,
+  } = observed;
   const pipeline = {
     namespace: place.namespace,
     pipeline: spec.orchestration.workflowTemplateRef.name,
   };
-  for (const { nodeId, resolution, verdict, record: before } of gates) {
-    const record = status.gates?.find(gate => gate.nodeId === nodeId);
+  for (const gate of gates) {
+    const { nodeId, resolution, verdict, decisions, record: before } = gate;
+    const record = status.gates?.find(one => one.nodeId === nodeId);
     if (resolution || !record || verdict?.kind !== 'verdict' || !verdict.seen)
       continue;
     const outcome = record.resolution;
     const { workflowUid, openedAt } = record;
-    const { input, platform } = verdict.seen;
+    const { input, platform, own, forPeople } = verdict.seen;
     try {
       if (!outcome) {
         // A report that says the same as before is the same object.
@@ -35,6 +52,8 @@ export async function keepCases(
           });
         continue;
       }
+      await settlePasses(ports, observed, { record, input, ...verdict });
+      const { approvals } = standingVotes({ ...record, decisions });
       await gateCases.add(place.clusterUid, pipeline, {
         workloadUid: place.workloadUid,
         workflowUid,
@@ -48,6 +67,11 @@ export async function keepCases(
         pipelineDigest: record.pipelineDigest,
         input,
         platform,
+        ownReasons: own && reasonsIn(own),
+        forPeople,
+        actionVerdicts: verdict.report.actionVerdicts,
+        approvals: approvals.map(({ id, by }) => ({ id, by })),
+        objected: [...new Set(decisions.flatMap(objectedIn))],
       });
     } catch (error) {
       // A gate must not wait for this.
@@ -57,4 +81,33 @@ export async function keepCases(
       });
     }
   }
+}
+
+function objectedIn(decision: Pick<GateDecision, 'selection'>): string[] {
+  const { excluded = [], edited = {} } = readSelection(decision);
+  return [...excluded, ...Object.keys(edited)];
+}
+
+/** People don't look at what the rules allow. So that counts against the limits, also if they approve the gate. */
+async function settlePasses(
+  { rulePasses }: ReconcilerPorts,
+  observed: Observed,
+  gate: { record: WorkloadGate; input: PolicyInput; passes?: readonly Pass[] },
+): Promise<void> {
+  const { record, input } = gate;
+  const { resolution } = record;
+  if (!gate.passes || !resolution) return;
+  if (resolution.state !== 'Approved') {
+    await rulePasses?.giveBack(record);
+    return;
+  }
+  if (resolution.by.includes(POLICY)) return;
+  const objected = objectedIn(resolution);
+  const passes = gate.passes.filter(
+    pass =>
+      !isDoneBefore(record.doneBefore, pass.place) &&
+      !objected.includes(input.actions[pass.place]?.id ?? ''),
+  );
+  const { place, link } = passPlaceOf(observed, record);
+  await rulePasses?.count(place, { passes, link });
 }

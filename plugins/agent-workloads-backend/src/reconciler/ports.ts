@@ -13,6 +13,7 @@ import type { Metrics } from '../metrics/Metrics';
 import type { GateCases } from '../policy/GateCases';
 import type { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { Portal } from '../portalActions/Portal';
+import type { RulePasses } from '../rules/RulePasses';
 import type { PendingPods } from './PendingPods';
 
 /** Dependencies of the reconciler of one cluster. */
@@ -24,6 +25,8 @@ export interface ReconcilerPorts {
   /** Without it, only the platform's policy counts. */
   pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
   gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved'>;
+  /** Without it, no gate passes at which team rules could count. */
+  rulePasses?: Pick<RulePasses, 'accountAt' | 'count' | 'giveBack'>;
   /** For the file lists of steps. Without it, gates show artifact keys without checksums. */
   artifacts?: ArtifactStore;
   /** Without it, no gate opens for a request, or for actions that the portal runs. */

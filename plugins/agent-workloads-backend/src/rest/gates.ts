@@ -18,7 +18,7 @@ import { attemptRef, workloadRef } from './requests';
 /** Shows gates, and takes decisions of people. */
 export function addGateRoutes(router: Router, routes: Routes): void {
   const { approvals, artifacts, continuations, reminders, workloads } = routes;
-  const { change, read } = routes;
+  const { cases, change, read } = routes;
   const readers = new Readers();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
@@ -59,10 +59,14 @@ export function addGateRoutes(router: Router, routes: Routes): void {
         eventId: 'gate-decide',
         severityLevel: 'high',
         meta: { decision: body.decision },
-        act: async caller =>
-          decisionView(
-            await approvals.decide(gate, { ...body, idempotencyKey }, caller),
-          ),
+        act: async caller => {
+          const request = { ...body, idempotencyKey };
+          const decision = await approvals.decide(gate, request, caller);
+          // The decision counts already. Without the mark, it is only no example for a rule.
+          if (body.onPage && body.decision === 'approve')
+            await cases.markOnPage(decision).catch(() => {});
+          return decisionView(decision);
+        },
         resultMeta: ({ id, by }) => ({ decisionId: id, by }),
         status: 201,
       };
@@ -129,6 +133,7 @@ function portalPart(
       title: use.title,
       ...(use.template && { template: use.template }),
       ...(item && { result: resultOf(item, run) }),
+      ...(item?.isEarly && item.state !== 'notDone' && { isEarly: true }),
     },
   };
 }

@@ -2,12 +2,13 @@ import type { Router } from 'express';
 import type { Routes } from './handlers';
 import { objectRef } from './requests';
 
+const RULES = '/pipelines/:cluster/:namespace/:name/rules';
 const PATH = '/pipelines/:cluster/:namespace/:name/policy';
 
 /** The policies that owners of pipelines write. */
 export function addPolicyRoutes(
   router: Router,
-  { change, policies, read, readAsPerson }: Routes,
+  { change, offers, policies, read, readAsPerson, rules }: Routes,
 ): void {
   router.get(
     PATH,
@@ -27,5 +28,40 @@ export function addPolicyRoutes(
   router.post(
     `${PATH}/trials`,
     read((req, caller) => policies.try(objectRef(req), req.body, caller)),
+  );
+
+  router.get(
+    RULES,
+    read((req, caller) => rules.read(objectRef(req), caller)),
+  );
+
+  router.get(
+    `${RULES}/offer`,
+    readAsPerson((req, caller) => {
+      const { workflowUid, nodeId } = req.query;
+      const gate = { workflowUid: String(workflowUid), nodeId: String(nodeId) };
+      return offers.offer(objectRef(req), gate, caller);
+    }),
+  );
+
+  router.post(
+    RULES,
+    change(req => ({
+      eventId: 'policy-change',
+      severityLevel: 'high',
+      meta: { offer: req.body.id },
+      act: caller => offers.take(objectRef(req), req.body, caller),
+      resultMeta: ({ request }) => ({ request: request?.id }),
+    })),
+  );
+
+  router.post(
+    `${RULES}/changes`,
+    change(req => ({
+      eventId: 'policy-change',
+      severityLevel: 'high',
+      meta: req.body,
+      act: caller => rules.change(objectRef(req), req.body, caller),
+    })),
   );
 }

@@ -20,6 +20,8 @@ const TRIALS = ['lintPipeline', 'tryPolicy'];
 /** A valid body for each route that changes something. */
 const BODIES: Record<string, object> = {
   putPolicy: { text: '', tests: '', version: '1' },
+  takeOffer: { workflowUid: 'u', nodeId: 'n', id: '1' },
+  changeRule: { rule: 'small', change: 'remove' },
   planManifests: MANIFESTS,
   applyManifests: MANIFESTS,
   readManifestStatus: { objects: [] },

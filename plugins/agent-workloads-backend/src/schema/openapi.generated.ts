@@ -6250,7 +6250,7 @@ export const spec = {
                 },
                 "message": {
                   "type": "string",
-                  "description": "Without a title: of its last reason, if it has given one."
+                  "description": "Of its last reason, if it has given one."
                 },
                 "wouldPass": {
                   "type": "string"

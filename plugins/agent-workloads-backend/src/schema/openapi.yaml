@@ -1400,7 +1400,7 @@ components:
               source: { type: string, enum: [platform, pipeline] }
               codes: { type: array, description: Of the reasons that the rule gives., items: { type: string } }
               title: { type: string, description: From its METADATA. }
-              message: { type: string, description: 'Without a title: of its last reason, if it has given one.' }
+              message: { type: string, description: 'Of its last reason, if it has given one.' }
               wouldPass: { type: string }
               mayOverrule: { type: boolean, description: True if the frame lets team rules overrule it. }
         frame:

@@ -1860,7 +1860,7 @@ export interface components {
                 codes: string[];
                 /** @description From its METADATA. */
                 title?: string;
-                /** @description Without a title: of its last reason, if it has given one. */
+                /** @description Of its last reason, if it has given one. */
                 message?: string;
                 wouldPass?: string;
                 /** @description True if the frame lets team rules overrule it. */

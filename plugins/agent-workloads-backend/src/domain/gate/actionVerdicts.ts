@@ -43,9 +43,13 @@ export function reportOn(
   );
   // What speaks for an approval does not explain why people must decide.
   const general = verdict === said.verdict ? said.reasons : [];
+  const isAllowed = (one: { verdict: Verdict }) => one.verdict === 'allow';
   const reasons = distinct([
     ...general,
-    ...judged.flatMap(one => one.reasons.slice(0, 1)),
+    ...[
+      ...judged.filter(one => !isAllowed(one)),
+      ...judged.filter(isAllowed),
+    ].flatMap(one => one.reasons.slice(0, 1)),
   ]).slice(0, MAX_REASONS);
   const texts = reasons.map(reason => JSON.stringify(reason));
   const placeOf = ([reason]: PolicyReason[]) => {
@@ -60,6 +64,15 @@ export function reportOn(
       actionReasons: judged.map(one => placeOf(one.reasons)).join(''),
     }),
   };
+}
+
+/** The reasons of a verdict on a run and on its actions, one for each code. */
+export function reasonsIn({
+  reasons,
+  actions = [],
+}: Pick<PolicyVerdict, 'reasons' | 'actions'>): PolicyReason[] {
+  const all = [...reasons, ...actions.flatMap(one => one.reasons)];
+  return [...new Map(all.map(reason => [reason.code, reason])).values()];
 }
 
 /** The verdict on the action at this place of the proposal. */

@@ -1,5 +1,23 @@
-import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type {
+  PolicyInput,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { strictest } from './actionVerdicts';
+import { unclearAmounts } from './unclearAmounts';
+
+/** What the platform's policy and the pipeline's say together. People decide about amounts that no policy can compare. */
+export function jointVerdict(
+  { actions }: Pick<PolicyInput, 'actions'>,
+  { platform, own }: { platform: PolicyVerdict; own?: PolicyVerdict },
+): PolicyVerdict {
+  const unclear = unclearAmounts(actions);
+  const except = { verdict: 'allow' as const, reasons: [], actions: unclear };
+  return joinVerdicts(actions, [
+    platform,
+    ...(own ? [own] : []),
+    ...(unclear.length > 0 ? [except] : []),
+  ]);
+}
 
 /** Joins the verdicts of several policies. The stricter one wins, for the run and for each action. */
 export function joinVerdicts(

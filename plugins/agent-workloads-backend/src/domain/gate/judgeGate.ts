@@ -1,5 +1,6 @@
 import type {
   PolicyInput,
+  PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type {
@@ -25,6 +26,7 @@ export type VerdictOutcome =
         input: PolicyInput;
         platform: PolicyVerdict;
         own?: PolicyVerdict;
+        forPeople?: readonly PolicyReason[];
       };
       /** Ids of the actions that the portal begins now, while people decide about the others. */
       early?: readonly string[];
@@ -162,7 +164,7 @@ export function mayApprove(terms: GateTerms, by: string): boolean {
   );
 }
 
-function isClosed(
+export function isClosed(
   gate: Pick<WorkloadGate, 'terms' | 'deadline' | 'escalation'>,
   at: Date,
 ): boolean {

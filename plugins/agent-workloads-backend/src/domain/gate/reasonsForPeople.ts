@@ -16,7 +16,7 @@ const UPDATED = {
     'The portal got a new version of its policy after this gate opened. An update approves nothing.',
 };
 
-const NEEDS_PERSON = {
+export const NEEDS_PERSON = {
   code: 'needs-person',
   message: 'The portal runs this only with the rights of a person.',
   wouldPass:
@@ -67,7 +67,9 @@ export function reasonsForPeople({
   // Where people have no vote, a gate with these reasons would wait for nobody.
   if (gate.terms.mode === 'Policy')
     return reasons.filter(({ code }) => !OPEN_TO_POLICY.includes(code));
-  return isUpdated && reasons.length === 0 ? [UPDATED] : reasons;
+  return isUpdated && reasons.every(one => one === NEEDS_PERSON)
+    ? [...reasons, UPDATED]
+    : reasons;
 }
 
 /** Turns an approval by the policy into a question to people. Its verdicts on single actions stay. */

@@ -3,6 +3,12 @@ import type {
   Money,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
+/** The Rego rule that has the team rules of a pipeline, by name. */
+export const TEAM_RULES = 'pass_alone';
+
+/** The reason of a pass has this code, followed by the name of the rule. */
+export const PASSED_BY = 'rule:';
+
 /** A rule in the policy of a pipeline that lets actions pass alone, as it answered for one input. */
 export interface TeamRule {
   name: string;

@@ -1,0 +1,34 @@
+const DAY_MS = 86_400_000;
+
+/** By time zone, because each one takes long to make. */
+const calendars = new Map<string, Intl.DateTimeFormat>();
+
+/** The day in a time zone, e.g. 2026-12-24. */
+export function dayIn(time: Date | string, timeZone: string): string {
+  const calendar =
+    calendars.get(timeZone) ??
+    new Intl.DateTimeFormat('en-US', {
+      timeZone,
+      year: 'numeric',
+      month: '2-digit',
+      day: '2-digit',
+    });
+  calendars.set(timeZone, calendar);
+  const parts = calendar.formatToParts(new Date(time));
+  return ['year', 'month', 'day']
+    .map(type => parts.find(part => part.type === type)?.value)
+    .join('-');
+}
+
+export function daysAfter(day: string, days: number): string {
+  return new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
+}
+
+export function daysBetween(first: string, last: string): number {
+  return Math.round((Date.parse(last) - Date.parse(first)) / DAY_MS);
+}
+
+/** The Monday on or before a day. */
+export function mondayOf(day: string): string {
+  return daysAfter(day, -((new Date(day).getUTCDay() + 6) % 7));
+}

@@ -1,0 +1,61 @@
+import type { RuleOrigin } from './teamRule';
+
+/** By the name of the rule. A rule that is gone stays, because somebody can load its text again. */
+export type Origins = Readonly<Record<string, RuleOrigin>>;
+
+/** The last change of a policy in the portal. */
+export interface LastChange {
+  policy: string;
+  origins: Origins;
+}
+
+/** Undefined if the portal does not know who wrote the rule as it stands in this text. */
+export function originOf(
+  last: LastChange | undefined,
+  text: string,
+  name: string,
+): RuleOrigin | undefined {
+  if (last?.policy !== text || !Object.hasOwn(last.origins, name))
+    return undefined;
+  const origin = last.origins[name];
+  return origin?.since === undefined ? undefined : origin;
+}
+
+/** A change of the text of a policy. */
+export interface Edit {
+  before: string;
+  after: string;
+  /** The rules of the new text. */
+  names: readonly string[];
+  /** Who made the change, and who proposed it. */
+  people: readonly string[];
+  at: string;
+  /** Set if the portal changed only this rule. Any line of a text can change every rule otherwise. */
+  only?: { name: string; gates?: RuleOrigin['gates'] };
+}
+
+/** Who is behind each rule after a change. */
+export function nextOrigins(last: LastChange | undefined, edit: Edit): Origins {
+  const { before, after, names, only, at } = edit;
+  const old = new Map(Object.entries(last?.origins ?? {}));
+  // A new name can be an old rule.
+  const renamed = [...old]
+    .filter(([name, { since }]) => since && !only && !names.includes(name))
+    .flatMap(([, { people }]) => people);
+  const next = (name: string): RuleOrigin => {
+    const { people = [], gates } = old.get(name) ?? {};
+    const known = originOf(last, before, name);
+    const isTouched = only ? only.name === name : before !== after || !known;
+    if (!names.includes(name)) return { people };
+    if (!isTouched) return known ?? { people };
+    const all = [...people, ...(known ? [] : renamed), ...edit.people];
+    return {
+      people: [...new Set(all.map(ref => ref.toLowerCase()))],
+      since: at,
+      gates: only?.gates ?? gates,
+    };
+  };
+  return Object.fromEntries(
+    [...new Set([...old.keys(), ...names])].map(name => [name, next(name)]),
+  );
+}

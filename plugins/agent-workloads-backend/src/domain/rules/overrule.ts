@@ -1,0 +1,171 @@
+import {
+  addAmounts,
+  type Money,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ActionVerdict,
+  PolicyAction,
+  PolicyInput,
+  PolicyReason,
+  PolicyVerdict,
+  TeamFrame,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { hasRoom, withPasses, type Spent } from './dailyLimits';
+import { dayIn } from './days';
+import { PASSED_BY, type Pass, type TeamRule } from './teamRule';
+
+/** The verdict of a pipeline's own policy, and its team rules. */
+export interface OwnVerdict extends PolicyVerdict {
+  rules?: readonly TeamRule[];
+}
+
+export interface Overruling {
+  input: PolicyInput;
+  platform: PolicyVerdict;
+  own: OwnVerdict | undefined;
+  openedAt: string;
+  /** What the rules have passed today. */
+  spent: Spent;
+  /** True if the action at this place needs no room: it is counted already, or it does not run. */
+  isFree?(place: number): boolean;
+  /** True if the config takes an unknown requester for nobody who matters. */
+  trustsUnknown: boolean;
+}
+
+/** Stands for reasons that did not fit into a verdict, so nobody knows them. */
+const MORE = 'more';
+
+/**
+ * The only place where a team's rule takes the place of the platform's reasons. Returns the platform's verdict without the
+ * reasons that are overruled, and the actions that pass because of that. It never touches a denial.
+ */
+export function overrule(facts: Overruling): {
+  platform: PolicyVerdict;
+  passes: Pass[];
+} {
+  const { input, platform, own, isFree } = facts;
+  const frame = platform.teamsMayOverrule;
+  const rules = own?.rules ?? [];
+  if (
+    !frame ||
+    !own ||
+    rules.length === 0 ||
+    input.gate.terms.mode === 'Manual'
+  )
+    return { platform, passes: [] };
+  const passes: Pass[] = [];
+  const passed = new Map<string, ActionVerdict>();
+  const held: ActionVerdict[] = [];
+  let { spent } = facts;
+  for (const [place, action] of input.actions.entries()) {
+    const { id } = action;
+    const amount = amountInFrame(action, frame);
+    if (!amount || !mayOverrule(platform, id, frame) || !allows(own, id))
+      continue;
+    const tried = rules
+      .filter(rule => rule.origin && rule.actions.includes(id))
+      .map(rule => {
+        const pass = { place, rule: rule.name, ...amount };
+        const fits = isFree?.(place) || hasRoom(spent, pass, { frame, rule });
+        const why = obstacleOf(rule, facts) ?? (fits ? undefined : NO_ROOM);
+        return { rule, pass, why };
+      });
+    const found = tried.find(({ why }) => !why) ?? tried[0];
+    if (found?.why) held.push({ id, verdict: 'review', reasons: [found.why] });
+    else if (found) {
+      passed.set(id, { id, verdict: 'allow', reasons: [reasonOf(found.rule)] });
+      passes.push(found.pass);
+      if (!isFree?.(place)) spent = withPasses(spent, [found.pass]);
+    }
+  }
+  const others = (platform.actions ?? []).filter(({ id }) => !passed.has(id));
+  const isWhole = passed.size > 0 && passed.size === input.actions.length;
+  return {
+    platform: {
+      ...platform,
+      ...(isWhole && { verdict: 'allow', reasons: [] }),
+      actions: [...held, ...others, ...passed.values()],
+    },
+    passes,
+  };
+}
+
+/** Undefined if the frame has no limit that can count the action. A negative amount would make room for others. */
+function amountInFrame(
+  action: PolicyAction,
+  { amountPerDay = {}, actionsPerDay }: TeamFrame,
+): { amount?: Money } | undefined {
+  const { sums, unreadable } = addAmounts([action]);
+  const [amount] = sums;
+  if (amount)
+    return Object.hasOwn(amountPerDay, amount.currency) &&
+      !amount.value.startsWith('-')
+      ? { amount }
+      : undefined;
+  const hasNone = unreadable === 0 && action.parameters?.amount === undefined;
+  return hasNone && actionsPerDay !== undefined ? {} : undefined;
+}
+
+/** True if the platform leaves the action to people, and only for reasons that the frame names. */
+function mayOverrule(
+  platform: PolicyVerdict,
+  id: string,
+  frame: TeamFrame,
+): boolean {
+  const against = [
+    platform,
+    ...(platform.actions ?? []).filter(one => one.id === id),
+  ].filter(({ verdict }) => verdict !== 'allow');
+  return (
+    against.length > 0 &&
+    against.every(
+      ({ verdict, reasons }) =>
+        verdict === 'review' &&
+        reasons.length > 0 &&
+        reasons.every(
+          ({ code }) => code !== MORE && frame.reasons.includes(code),
+        ),
+    )
+  );
+}
+
+function allows(own: PolicyVerdict, id: string): boolean {
+  const named = (own.actions ?? []).filter(one => one.id === id);
+  return (named.length > 0 ? named : [own]).every(
+    ({ verdict }) => verdict === 'allow',
+  );
+}
+
+const NO_ROOM = {
+  code: 'team-limit',
+  message:
+    'A team rule would pass this, but that is more than the limit for today.',
+};
+
+/** Why a rule passes nothing at this gate. */
+function obstacleOf(
+  { origin, until }: TeamRule,
+  { input, openedAt, trustsUnknown }: Overruling,
+): PolicyReason | undefined {
+  const requester = input.requester?.toLowerCase();
+  const but = (code: string, why: string) => ({
+    code: `team-${code}`,
+    message: `A team rule would pass this, but ${why}.`,
+  });
+  if (input.modelReadsInternet)
+    return but('internet', 'a page from the internet can have told the model');
+  if (requester === undefined && !trustsUnknown)
+    return but('requester', 'the portal does not know who requested the run');
+  if (requester !== undefined && origin?.people.includes(requester))
+    return but('requester', 'the requester of the run has made or changed it');
+  if (until !== undefined && dayIn(input.now.iso, input.now.timeZone) > until)
+    return but('ended', `it ended on ${until}`);
+  // Argo cuts off the fractions of a second, so a gate never seems to be later than it is.
+  return Date.parse(origin?.since ?? '') <= Date.parse(openedAt)
+    ? undefined
+    : but('later', 'somebody saved it after this gate opened');
+}
+
+function reasonOf({ name, title = name }: TeamRule): PolicyReason {
+  return { code: PASSED_BY + name, message: `Team rule: ${title}` };
+}

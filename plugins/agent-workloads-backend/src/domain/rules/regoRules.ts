@@ -1,0 +1,95 @@
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { fit } from '../text';
+import { TEAM_RULES } from './teamRule';
+
+/** A rule of a Rego text. */
+export interface RegoRule {
+  /** Its lines, from the comment directly above it. */
+  first: number;
+  last: number;
+  name: string;
+  /** The key of `pass_alone["key"]`. */
+  teamRule?: string;
+  title?: string;
+  /** Why nobody can read its METADATA. */
+  problem?: string;
+  /** The codes of reasons that stand in it as texts. */
+  codes: string[];
+}
+
+const MAX_TITLE = 240;
+
+/** Comments and texts may contain brackets. */
+const TOKENS = /#.*|"(?:[^"\\\n]|\\.)*"|`[^`]*`/g;
+const HEAD = /^\s*(?:default\s+)?(?!else\b)([A-Za-z_]\w*)/;
+const KEY = new RegExp(`^\\s*${TEAM_RULES}\\["([^"]+)"\\]`);
+const CODE = /"code"\s*:\s*"([^"\\]+)"/g;
+const COMMENT = /^\s*#/;
+
+const metadataSchema = z.object({ title: z.string().optional() }).nullable();
+
+export function linesOf(text: string): string[] {
+  return text.replace(/^\ufeff/, '').split(/\r?\n/);
+}
+
+/** Finds the rules of a text. The engine has no function for annotations, and only it says whether the text is valid. */
+export function regoRules(text: string): RegoRule[] {
+  const lines = linesOf(text);
+  const plain = lines.join('\n');
+  const bare = plain
+    .replace(TOKENS, token =>
+      token.startsWith('#') ? '' : token.replace(/[^\n]+/g, '""'),
+    )
+    .split('\n');
+  const code = plain
+    .replace(TOKENS, token => (token.startsWith('#') ? '' : token))
+    .split('\n');
+  const spans: Array<{ head: number; last: number }> = [];
+  let depth = 0;
+  for (const [place, line] of bare.entries()) {
+    const current = spans.at(-1);
+    if (depth === 0 && HEAD.test(line))
+      spans.push({ head: place, last: place });
+    else if (current && line.trim() !== '') current.last = place;
+    depth += line.split(/[{[(]/).length - line.split(/[}\])]/).length;
+  }
+  return spans
+    .map(({ head, last }, place): RegoRule => {
+      const after = (spans[place - 1]?.last ?? -1) + 1;
+      const above = lines.slice(after, head);
+      const body = code.slice(head, last + 1).join('\n');
+      const metadata = above.findLastIndex(line =>
+        /^#\s*METADATA\s*$/.test(line),
+      );
+      const comment = above.findLastIndex(line => !COMMENT.test(line)) + 1;
+      return {
+        first: after + (metadata < 0 ? comment : Math.min(metadata, comment)),
+        last,
+        name: HEAD.exec(body)?.[1] ?? '',
+        teamRule: KEY.exec(body)?.[1],
+        codes: [
+          ...new Set([...body.matchAll(CODE)].map(([, one = '']) => one)),
+        ],
+        ...(metadata >= 0 &&
+          titleIn(above.slice(metadata + 1), after + metadata + 1)),
+      };
+    })
+    .filter(({ name }) => name !== 'package' && name !== 'import');
+}
+
+function titleIn(
+  lines: readonly string[],
+  line: number,
+): Pick<RegoRule, 'title' | 'problem'> {
+  const end = [...lines, ''].findIndex(one => !COMMENT.test(one));
+  const yaml = lines.slice(0, end).map(one => one.replace(COMMENT, ''));
+  try {
+    const { title } = metadataSchema.parse(parse(yaml.join('\n'))) ?? {};
+    return title?.trim() ? { title: fit(title.trim(), MAX_TITLE) } : {};
+  } catch {
+    return {
+      problem: `The METADATA in line ${line} is not YAML with a text as title. Put the title in quotes`,
+    };
+  }
+}

@@ -1,0 +1,323 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  mockCredentials,
+  mockServices,
+  TestDatabases,
+} from '@backstage/backend-test-utils';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import request from 'supertest';
+import { parse } from 'yaml';
+import { approvalsSchema } from '../config/approvalsConfig';
+import { DatabaseHistory } from '../history';
+import { GateCases } from '../policy/GateCases';
+import { LeftOverPolicies } from '../policy/LeftOverPolicies';
+import { PolicyChanges } from '../policy/PolicyChanges';
+import { RegoEngine } from '../policy/RegoEngine';
+import { RegoPolicyEvaluator } from '../policy/RegoPolicyEvaluator';
+import type { Portal } from '../portalActions/Portal';
+import { WorkTable } from '../portalActions/WorkTable';
+import { RequestTable } from '../requests/RequestTable';
+import { aPastGate, FRAME } from '../rules/__testUtils__/pastGates';
+import { RuleDigests } from '../rules/RuleDigests';
+import { RulePasses } from '../rules/RulePasses';
+import { aTemplate, FakeClock } from '../testUtils';
+import { InMemoryHistory } from '../testUtils/InMemoryHistory';
+import { startApi } from './__testUtils__/startApi';
+
+const BASE =
+  '/api/agent-workloads/pipelines/embedded/demo/visual-analysis-template';
+const KEY = { namespace: 'demo', pipeline: 'visual-analysis-template' };
+const GOVERN = 'agentworkload.pipeline.govern';
+const [ADA, GRACE] = ['user:default/ada', 'user:default/grace'] as const;
+const LAST = { workflowUid: 'refund-11', nodeId: 'gate' };
+const example = (file: string) =>
+  readFileSync(join(__dirname, '../../../../examples', file), 'utf8');
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+const timeoutMs = 30_000;
+const rego = new RegoEngine({ timeoutMs });
+const platform = new RegoPolicyEvaluator({
+  settings: { teams_may_overrule: FRAME },
+  timeoutMs,
+});
+afterAll(() => Promise.all([rego.stop(), platform.stop()]));
+
+async function start() {
+  const db = await databases.init('SQLITE_3');
+  await DatabaseHistory.create(mockServices.database({ knex: db }));
+  const cases = new GateCases(db);
+  const changes = new PolicyChanges(db);
+  const leftOvers = new LeftOverPolicies({ cases, changes });
+  const use = {
+    title: 'Add',
+    readOnly: false,
+    destructive: false,
+    idempotent: true,
+    input: {},
+  };
+  const portal = {
+    requests: new RequestTable(db),
+    work: new WorkTable(db, new FakeClock()),
+    registry: { read: async () => () => use },
+  } as unknown as Portal;
+  const approvalsConfig = approvalsSchema.parse({
+    ...{ cluster: 'embedded', namespace: 'demo' },
+    governors: ['group:default/risk'],
+  });
+  const started = await startApi({
+    ...{ db, history: new InMemoryHistory() },
+    policies: { cases, changes, leftOvers, rego, platform },
+    requests: { portal, approvalsConfig },
+  });
+  return { ...started, db, cases, changes };
+}
+let api: Awaited<ReturnType<typeof start>>;
+beforeEach(async () => {
+  api = await start();
+});
+afterEach(() => api.stop());
+
+const call = (method: 'get' | 'put' | 'post', path: string, as: string = ADA) =>
+  request(api.server)
+    [method](BASE + path)
+    .set('Authorization', mockCredentials.user.header(as));
+const rules = async () => (await call('get', '/rules').expect(200)).body;
+const offer = async (as?: string) =>
+  (await call('get', '/rules/offer', as).query(LAST).expect(200)).body.offer;
+const take = async () =>
+  call('post', '/rules').send({ ...LAST, id: (await offer()).id });
+
+async function save(text: string, as?: string) {
+  const { version } = (await call('get', '/policy')).body;
+  await call('put', '/policy', as)
+    .send({ text, tests: '', version })
+    .expect(200);
+}
+
+async function withKubectl(text: string) {
+  const { version } = await api.store.readPolicies('demo');
+  await api.store.changePolicies(
+    'demo',
+    { [`${KEY.pipeline}.rego`]: text },
+    version,
+  );
+}
+
+/** Twelve refunds from 120 down to 10 EUR, one on each day. */
+async function decided({ onPage = true, rejected = -1 } = {}) {
+  for (let place = 0; place < 12; place += 1) {
+    const name = `refund-${place}`;
+    const at = `2026-11-${10 + place}T09:00:00Z`;
+    const parameters = {
+      customer: `Secret ${place}`,
+      amount: 120 - 10 * place,
+      currency: 'EUR',
+    };
+    const actions = [{ id: 'a', title: `Refund "${place}"`, parameters }];
+    const by = place % 2 ? ADA : GRACE;
+    const gate = aPastGate({
+      name,
+      at,
+      by,
+      actions,
+      isRejected: place === rejected,
+    });
+    await api.cases.add(api.store.clusterUid, KEY, gate);
+    if (onPage) await api.cases.markOnPage({ id: name, at });
+  }
+}
+
+it('says the rules of the platform in words, and which of them teams may overrule', async () => {
+  const { rules: all, frame, problems } = await rules();
+  expect(problems).toEqual([]);
+  expect(all).toHaveLength(13);
+  expect(
+    all.filter((rule: { mayOverrule: boolean }) => rule.mayOverrule),
+  ).toMatchObject([
+    { title: expect.stringContaining('less sure of its proposal') },
+  ]);
+  expect(frame.amountPerDay).toEqual([{ value: '500', currency: 'EUR' }]);
+});
+
+it('says before a save which gates would still wait, and because of which rule', async () => {
+  await decided();
+  const text = example('policies/amount-limit.rego');
+  const { body } = await call('post', '/policy/trials').send({
+    text,
+    tests: '',
+  });
+  expect(body.past.verdicts.allow.Approved).toBe(10);
+  expect(body.past.waiting).toMatchObject([
+    {
+      source: 'platform',
+      count: 2,
+      message: expect.stringContaining('less sure'),
+    },
+    {
+      source: 'pipeline',
+      count: 2,
+      gates: [{ workload: 'refund-1' }, { workload: 'refund-0' }],
+    },
+  ]);
+});
+
+it('offers a rule, adds it with its tests, and says who made it from which gates', async () => {
+  await decided();
+  expect(await offer()).toMatchObject({
+    ...{
+      kind: 'Refund …',
+      approved: 10,
+      people: 2,
+      days: 14,
+      gates: 12,
+      spared: 10,
+    },
+    ...{ until: '2027-02-21', mayTake: true },
+    limit: { value: '100', currency: 'EUR' },
+  });
+  expect(await offer(GRACE)).toBeUndefined();
+  expect((await take()).status).toBe(200);
+  const [rule] = (await rules()).teamRules;
+  expect(rule).toMatchObject({
+    title: 'Actions “Refund …” up to 100.00 EUR pass alone',
+    ...{ state: 'counts', people: [ADA] },
+  });
+  expect(rule.gates).toHaveLength(10);
+  const { text, tests } = (await call('get', '/policy')).body;
+  expect(tests).toContain('__not_more');
+  expect(text + tests).not.toContain('Secret');
+  expect(await offer()).toBeUndefined();
+});
+
+it.each([
+  ['approvals in a list', { onPage: false }],
+  ['a rejection of a small amount', { rejected: 9 }],
+])('offers nothing after %s', async (_, facts) => {
+  await decided(facts);
+  expect(await offer()).toBeUndefined();
+});
+
+it('refuses an offer that a later rejection has outdated', async () => {
+  await decided();
+  const { id } = await offer();
+  await decided({ rejected: 9 });
+  await call('post', '/rules')
+    .send({ ...LAST, id })
+    .expect(409);
+});
+
+it('asks those who may govern, and keeps who proposed the rule behind it', async () => {
+  const { metadata, spec } = parse(example('approvals/pipeline.yaml'));
+  api.store.put({ ...aTemplate({ metadata }), spec });
+  await decided();
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  const asked = await take();
+  expect(asked.body).toHaveProperty('request.id');
+  expect((await take()).body).toEqual(asked.body);
+  expect((await rules()).teamRules).toEqual([]);
+
+  const [{ id, request: stored }] = await api.db('rule_requests');
+  const approve = (more = {}) =>
+    api.actionsRegistry.invoke({
+      id: 'test:add-rule',
+      input: { ...JSON.parse(stored).shown, request: id, ...more },
+      credentials: mockCredentials.user(GRACE),
+    });
+  await expect(approve()).rejects.toThrow(GOVERN);
+  delete api.decisions[GOVERN];
+  await expect(approve({ rule: 'Only 1 EUR' })).rejects.toThrow('another rule');
+  await approve();
+  expect((await rules()).teamRules).toMatchObject([
+    { state: 'counts', people: [GRACE, ADA] },
+  ]);
+});
+
+it('keeps everybody behind a rule who changed the text, also after a new name or a removal', async () => {
+  const text = example('policies/amount-limit.rego');
+  await save(text);
+  await save('');
+  await save(text, GRACE);
+  await save(text.replace('small-amounts', 'other'), 'user:default/eve');
+  expect((await rules()).teamRules).toMatchObject([
+    { name: 'other', people: [ADA, GRACE, 'user:default/eve'] },
+  ]);
+});
+
+it('counts no rule from outside the portal, also not after somebody takes an offer', async () => {
+  const text = example('policies/amount-limit.rego');
+  await save(text);
+  await withKubectl(text.replace('100', '400'));
+  await decided();
+  await take();
+  const { teamRules } = await rules();
+  expect(teamRules).toMatchObject([
+    { state: 'counts' },
+    { name: 'small-amounts', state: 'unknownAuthor' },
+  ]);
+});
+
+it('ends a rule after 90 days, renews it, and removes it with its tests', async () => {
+  await decided();
+  await take();
+  await api.clock.advance(91 * 86_400_000);
+  const [{ name: rule, state }] = (await rules()).teamRules;
+  expect(state).toBe('ended');
+  const change = (what: string) =>
+    call('post', '/rules/changes', GRACE).send({ rule, change: what });
+  expect((await change('renew')).body.teamRules).toMatchObject([
+    { state: 'counts', until: '2027-05-23', people: [ADA, GRACE] },
+  ]);
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  await change('remove').expect(403);
+  delete api.decisions[GOVERN];
+  expect((await change('remove')).body).toMatchObject({ teamRules: [] });
+  expect((await call('get', '/policy')).body.tests).not.toContain('test_');
+});
+
+it('tells the people behind a rule once a week what it passed', async () => {
+  await decided();
+  await take();
+  const [{ name: rule }] = (await rules()).teamRules;
+  const { db, store, changes, clock, notifications } = api;
+  const passes = new RulePasses(db);
+  await passes.count(
+    { ...KEY, ...LAST, clusterUid: store.clusterUid, day: '2026-11-24' },
+    {
+      passes: [0, 1].map(place => ({
+        place,
+        rule,
+        amount: { value: '10.5', currency: 'EUR' },
+      })),
+      link: {
+        workload: 'late-parcel',
+        attempt: 1,
+        nodeId: 'gate',
+        at: '2026-11-24T10:00:00Z',
+      },
+    },
+  );
+  const send = () =>
+    new RuleDigests({
+      ...{ db, changes, passes, rego, clock, notifications, settings: {} },
+      clusters: new Map([[store.name, store]]),
+      logger: mockServices.logger.mock(),
+    }).send();
+  await send();
+  await clock.advance(7 * 86_400_000);
+  await send();
+  await send();
+  expect(notifications.send.mock.calls).toMatchObject([
+    [
+      {
+        recipients: { entityRef: [ADA] },
+        payload: {
+          title: expect.stringContaining(
+            'passed 2 actions with 21.00 EUR last week',
+          ),
+          description: expect.stringContaining('late-parcel'),
+        },
+      },
+    ],
+  ]);
+});
