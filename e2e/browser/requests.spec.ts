@@ -12,15 +12,19 @@ import { expect, type Page } from '@playwright/test';
 import { Webhook } from 'standardwebhooks';
 import { parse } from 'yaml';
 import { hasEnded, isWaiting, Person, refOf, signIn } from '../Person';
+import {
+  approve,
+  aRequester,
+  ask,
+  endOf,
+  openGate,
+  PORTAL,
+  read,
+} from './asking';
 import { EmbeddedApi } from './EmbeddedApi';
 import { freshName } from './freshName';
 import { open, test } from './portal';
 
-const PORTAL = process.env.PORTAL_URL ?? 'http://localhost:7007';
-const PIPELINES =
-  '/apis/argoproj.io/v1alpha1/namespaces/agent-workloads-demo/workflowtemplates';
-const read = (file: string) =>
-  parse(readFileSync(join(__dirname, file), 'utf8'));
 const [HOOK] = read('app-config.yaml').agentWorkloads.approvals.webhooks;
 
 const aDatabase = (values: object, id = 'db') => ({
@@ -29,53 +33,6 @@ const aDatabase = (values: object, id = 'db') => ({
   use: 'scaffolder:execute-template',
   parameters: { templateRef: 'template:default/database', values },
 });
-
-/** Rita, in a portal that has the examples. */
-async function aRequester(
-  file = 'pipeline.yaml',
-  copy?: string,
-): Promise<Person> {
-  const cluster = new EmbeddedApi();
-  const pipeline = read(`../../examples/approvals/${file}`);
-  const name = copy ?? pipeline.metadata.name;
-  pipeline.metadata.name = name;
-  // Another test may be faster.
-  await cluster.create(PIPELINES, pipeline).catch(async error => {
-    if (!(await cluster.get(`${PIPELINES}/${name}`))) throw error;
-  });
-  const rita = await Person.signIn(PORTAL, 'rita');
-  await rita.untilPipeline(name);
-  await rita.untilTemplate('database');
-  return rita;
-}
-
-async function ask(rita: Person, request: object): Promise<AskedApproval> {
-  const body = { title: 'A database for the shop', ...request };
-  const answer = await rita.ask('/agent-workloads/approvals', body);
-  const text = await answer.text();
-  expect(answer.status, text).toBe(201);
-  return JSON.parse(text);
-}
-
-const openGate = (page: Page, url: string) =>
-  open(page, url.slice(new URL(url).origin.length));
-
-async function approve(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /^Approve/ }).click();
-  const dialog = page.getByRole('dialog');
-  const done = page.getByText('You approved.');
-  await expect(dialog.or(done)).toBeVisible();
-  if (await dialog.isVisible())
-    await dialog.getByRole('button', { name: /^Approve/ }).click();
-  await expect(done).toBeVisible();
-}
-
-async function endOf(rita: Person, id: string): Promise<Approval> {
-  await expect
-    .poll(async () => (await rita.client.getApproval(id)).isEnded)
-    .toBe(true);
-  return rita.client.getApproval(id);
-}
 
 async function valuesOfTask(rita: Person, task: string | undefined) {
   const answer = await rita.ask(`/scaffolder/v2/tasks/${task}`);
