@@ -28,9 +28,7 @@ export interface GateCase {
   input: PolicyInput;
   /** The verdict of the platform's policy at that time. */
   platform: PolicyVerdict;
-  /** The rest is absent in old rows. The reasons of the pipeline's policy, one for each code. */
-  ownReasons?: PolicyReason[];
-  /** Why people had to look, whatever the policies said. */
+  /** Why people had to look, whatever the policies said. Old rows have no field from here on. */
   forPeople?: readonly PolicyReason[];
   /** Of all policies together. */
   actionVerdicts?: string;

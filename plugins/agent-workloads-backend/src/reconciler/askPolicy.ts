@@ -108,7 +108,7 @@ export async function askPolicy(
       ...(deniedEdit !== undefined && { deniedEdit }),
       ...(early.length > 0 && { early }),
       ...(passes.length > 0 && { passes }),
-      seen: { input, platform, own: said.own, forPeople },
+      seen: { input, platform, forPeople },
       report: {
         ...asked,
         ...reported(joined, deniedEdit),

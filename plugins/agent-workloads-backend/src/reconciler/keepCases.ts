@@ -5,7 +5,6 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { stringifyError } from '@backstage/errors';
-import { reasonsIn } from '../domain/gate/actionVerdicts';
 import { isDoneBefore } from '../domain/gate/doneBefore';
 import { POLICY, standingVotes } from '../domain/gate/judgeGate';
 import { readSelection } from '../domain/gate/selection';
@@ -40,7 +39,7 @@ export async function keepCases(
       continue;
     const outcome = record.resolution;
     const { workflowUid, openedAt } = record;
-    const { input, platform, own, forPeople } = verdict.seen;
+    const { input, platform, forPeople } = verdict.seen;
     try {
       if (!outcome) {
         // A report that says the same as before is the same object.
@@ -67,7 +66,6 @@ export async function keepCases(
         pipelineDigest: record.pipelineDigest,
         input,
         platform,
-        ownReasons: own && reasonsIn(own),
         forPeople,
         actionVerdicts: verdict.report.actionVerdicts,
         approvals: approvals.map(({ id, by }) => ({ id, by })),

@@ -140,6 +140,28 @@ it('says the rules of the platform in words, and which of them teams may overrul
   expect(frame.amountPerDay).toEqual([{ value: '500', currency: 'EUR' }]);
 });
 
+it('says a rule without a title with the reason that its text gives today', async () => {
+  await decided();
+  const text = example('policies/amount-limit.rego');
+  await save(text.replace(/^# (METADATA|title).*/gm, '').replace('100', '50'));
+  expect((await rules()).rules.at(-1)).toMatchObject({
+    source: 'pipeline',
+    message: 'The amount is missing or above 50 EUR.',
+    wouldPass: 'An amount of at most 50 EUR.',
+  });
+});
+
+it('names the server that has the rules of the platform, and shows their last reasons', async () => {
+  await decided();
+  jest
+    .spyOn(platform, 'source')
+    .mockResolvedValueOnce({ server: 'http://opa:8181' } as never);
+  expect(await rules()).toMatchObject({
+    server: 'http://opa:8181',
+    rules: [{ message: 'It is confidence-low.', mayOverrule: true }],
+  });
+});
+
 it('says before a save which gates would still wait, and because of which rule', async () => {
   await decided();
   const text = example('policies/amount-limit.rego');

@@ -25,6 +25,8 @@ import type {
   PolicyOptions,
 } from '../policy/AuthorizedPolicies';
 import { readPolicy } from '../policy/findPolicy';
+import type { GateCase } from '../policy/GateCases';
+import { judgeAgain } from '../policy/judgeAgain';
 import type { PolicyText } from '../policy/RegoEngine';
 import {
   keyOf,
@@ -62,11 +64,11 @@ export class AuthorizedRules {
     const note = (error: unknown) => void problems.add(messageOf(error));
     const { timeZone = 'UTC' } = settings;
     const now = clock.now();
-    const [ofPlatform, frame, { found }, reasons] = await Promise.all([
+    const [ofPlatform, frame, { found }, gates] = await Promise.all([
       platformRules(platform).catch(note),
       frameOf(platform, ref, { now, timeZone, signal }).catch(note),
       readPolicy(seen.store, keyOf(ref)),
-      this.#lastReasons(ref, seen, readable),
+      this.#lastGates(ref, seen, readable),
     ]);
     if (found && 'problem' in found) problems.add(found.problem);
     const policy = found && 'text' in found ? found : undefined;
@@ -81,6 +83,8 @@ export class AuthorizedRules {
         viewer,
         signal,
       }).catch(note));
+    const ownReasons =
+      teamRules && (await this.#ownReasons(policy, gates, signal).catch(note));
     const today = dayIn(now, timeZone);
     const id = { clusterUid: seen.store.clusterUid, ...keyOf(ref) };
     const spent = await passes.spentBetween(id, [today, today]);
@@ -100,13 +104,13 @@ export class AuthorizedRules {
         ...rulesInWords({
           source: 'platform',
           written,
-          reasons: reasons.platform,
+          reasons: gates.flatMap(platformReasons),
           frame,
         }),
         ...rulesInWords({
           source: 'pipeline',
           written: own,
-          reasons: policy ? reasons.own : [],
+          reasons: ownReasons ?? [],
         }),
       ],
       frame: frame && {
@@ -154,34 +158,30 @@ export class AuthorizedRules {
     return dayIn(clock.now(), settings.timeZone ?? 'UTC');
   }
 
-  /** A reason can quote a run, so only those count that the caller may read. */
-  async #lastReasons(
+  /** A reason can quote a run, so only those gates count that the caller may read. */
+  async #lastGates(
     ref: PipelineRef,
     { store }: SeenPipeline,
     readable: Allowed,
-  ): Promise<Record<'platform' | 'own', PolicyReason[]>> {
-    const { cases, changes } = this.#options;
-    const key = keyOf(ref);
-    const [change] = await changes.last(store.clusterUid, key);
-    const platform: PolicyReason[] = [];
-    const own: PolicyReason[] = [];
-    for await (const page of cases.newest(store.clusterUid, key, LAST_GATES))
-      for (const { input, forPeople = [], ownReasons = [], ...one } of page) {
-        const { workload, requester } = input;
-        if (
-          !readable.includes({ ...workload, cluster: ref.cluster, requester })
-        )
-          continue;
-        platform.push(
-          ...reasonsIn(one.platform).filter(({ code }) =>
-            forPeople.every(reason => reason.code !== code),
-          ),
-        );
-        // An older text can have had other rules and limits.
-        if (!change || Date.parse(change.at) <= Date.parse(one.at) + 999)
-          own.push(...ownReasons);
-      }
-    return { platform, own };
+  ): Promise<GateCase[]> {
+    const { cases } = this.#options;
+    const pages = cases.newest(store.clusterUid, keyOf(ref), LAST_GATES);
+    const { value: last = [] }: { value?: GateCase[] } = await pages.next();
+    return last.filter(({ input: { workload, requester } }) =>
+      readable.includes({ ...workload, cluster: ref.cluster, requester }),
+    );
+  }
+
+  /** With today's text, because an older one can have had other limits. */
+  async #ownReasons(
+    policy: PolicyText,
+    gates: readonly GateCase[],
+    signal: AbortSignal,
+  ): Promise<PolicyReason[]> {
+    const again = judgeAgain(this.#options.rego, policy, [gates], { signal });
+    const reasons: PolicyReason[] = [];
+    for await (const { own } of again) reasons.push(...reasonsIn(own));
+    return reasons;
   }
 
   async #teamRules(
@@ -230,4 +230,11 @@ function stateOf(
   if (!frame) return 'noFrame';
   if (!origin) return 'unknownAuthor';
   return until !== undefined && until < today ? 'ended' : 'counts';
+}
+
+/** The verdict of a case also has the portal's own reasons, and old rows don't say which. */
+function platformReasons({ platform, forPeople }: GateCase): PolicyReason[] {
+  return reasonsIn(platform).filter(({ code }) =>
+    forPeople?.every(reason => reason.code !== code),
+  );
 }

@@ -11,8 +11,14 @@ export type Rule = PipelineRules['rules'][number];
 /** The rule in its own words. One that has no title and has never given a reason has only its codes. */
 export function sayRule(t: Text, rule: Rule): string {
   const { title, message, wouldPass, codes } = rule;
+  // The title of a team's own rule rarely has its limit, and the reason does.
+  if (title && message && rule.source === 'pipeline')
+    return t('policy.rules.withReason', {
+      title: title.replace(/\.$/, ''),
+      message,
+    });
   if (title) return title;
-  if (!message) return codes.join(', ') || t('policy.rules.noWords');
+  if (!message) return t('policy.rules.noWords', { codes: codes.join(', ') });
   return wouldPass
     ? `${message} ${t('gate.verdict.wouldPass', { text: wouldPass })}`
     : message;

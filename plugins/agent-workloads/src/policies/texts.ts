@@ -53,7 +53,9 @@ export const policyMessages = {
       portal: 'A rule of the portal.',
     },
     mayOverrule: 'Team rules may overrule it',
-    noWords: 'A rule without a title',
+    withReason: '{{title}}. Its last reason: {{message}}',
+    noWords:
+      'The rule “{{codes}}” has no title, and gave no reason at the last gates',
     actions_one: '{{count}} action',
     actions_other: '{{count}} actions',
     and: ' and ',

@@ -25,7 +25,6 @@ export type VerdictOutcome =
       seen?: {
         input: PolicyInput;
         platform: PolicyVerdict;
-        own?: PolicyVerdict;
         forPeople?: readonly PolicyReason[];
       };
       /** Ids of the actions that the portal begins now, while people decide about the others. */

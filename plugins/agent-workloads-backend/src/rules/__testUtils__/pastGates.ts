@@ -46,6 +46,7 @@ export function aPastGate(gate: {
   return {
     ...{ workflowUid: name, nodeId: 'gate', openedAt: at, at, by: [by] },
     ...{ input, platform, objected, rule: 'confidence-low', byPolicy: false },
+    forPeople: [],
     outcome: isRejected ? 'Rejected' : 'Approved',
     actionVerdicts: 'r'.repeat(actions.length),
     approvals: isRejected ? [] : [{ id: name, by }],
