@@ -1,16 +1,10 @@
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { join } from 'node:path';
-import type {
-  Approval,
-  AskedApproval,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { Webhook } from 'standardwebhooks';
-import { parse } from 'yaml';
 import { hasEnded, isWaiting, Person, refOf, signIn } from '../Person';
 import {
   approve,
@@ -21,9 +15,8 @@ import {
   PORTAL,
   read,
 } from './asking';
-import { EmbeddedApi } from './EmbeddedApi';
 import { freshName } from './freshName';
-import { open, test } from './portal';
+import { test } from './portal';
 
 const [HOOK] = read('app-config.yaml').agentWorkloads.approvals.webhooks;
 

@@ -6,7 +6,7 @@ domains := {"shop.example", "partner.example"}
 # title: The agent may write only to people at known domains
 decision := {"verdict": "allow", "actions": [verdict |
 	some action in input.actions
-	not is_known(action.parameters.to)
+	not is_known(object.get(action, ["parameters", "to"], ""))
 	verdict := {"id": action.id, "verdict": "deny", "reasons": [{
 		"code": "domain",
 		"message": "The address is not at a known domain.",

@@ -1,4 +1,4 @@
-import { ConflictError, InputError } from '@backstage/errors';
+import { InputError } from '@backstage/errors';
 import {
   agentWorkloadPipelineGovernPermission,
   proposalNotes,
@@ -24,6 +24,7 @@ import type { PolicyChanges } from './PolicyChanges';
 import type { PolicyText, RegoEngine } from './RegoEngine';
 import { replay } from './replay';
 import { runTests } from './runTests';
+import { savePolicy } from './savePolicy';
 import {
   draftIn,
   keyOf,
@@ -132,32 +133,18 @@ export class AuthorizedPolicies {
     if (text.trim() !== '' && tests.trim() !== '') {
       await this.#assertTested(keys, { text, tests }, signal);
     }
-    const policies = await store.readPolicies(ref.namespace);
-    if (digestOf(draftIn(policies.files, ref)) !== version) {
-      throw new ConflictError(
-        `Somebody changed the policy of ${ref.name}. Reload the page, and make your change again`,
-      );
-    }
-    if (
-      replaces !== undefined &&
-      !pipelinesGone(store, ref.namespace, policies).includes(replaces)
-    ) {
-      throw new ConflictError(
-        `The pipeline ${replaces} exists, or it has no policy. Reload the page`,
-      );
-    }
-    const old = replaces === undefined ? undefined : policyKeys(replaces);
-    const changed = {
-      ...(old && { [old.text]: null, [old.tests]: null }),
-      [keys.text]: text.trim() === '' ? null : text,
-      [keys.tests]: tests.trim() === '' ? null : tests,
-    };
+    const before = await savePolicy(store, ref, {
+      text,
+      tests,
+      version,
+      replaces,
+    });
     const at = clock.now().toISOString();
     const origins = nextOrigins(
       await changes.newest(store.clusterUid, keyOf(ref)),
       {
         ...{ names, at, only, after: text },
-        before: draftIn(policies.files, ref).text,
+        before: before.text,
         people: [
           userEntityRef,
           ...proposedBy,
@@ -165,7 +152,6 @@ export class AuthorizedPolicies {
         ],
       },
     );
-    await store.changePolicies(ref.namespace, changed, policies.version);
     const revision =
       text.trim() === '' ? '' : rego.revisionOf({ name: keys.text, text });
     await changes.add(

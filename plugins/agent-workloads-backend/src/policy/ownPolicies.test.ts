@@ -125,6 +125,14 @@ describe('replay', () => {
         expect.objectContaining({ workload: 'refund-20', verdict: 'allow' }),
         expect.objectContaining({ workload: 'refund-40', outcome: 'Rejected' }),
       ],
+      waiting: [
+        expect.objectContaining({
+          source: 'pipeline',
+          code: 'amount',
+          count: 1,
+        }),
+        expect.objectContaining({ source: 'portal', code: 'manual', count: 1 }),
+      ],
     });
   });
 
@@ -173,7 +181,7 @@ it('the test in the documents passes with the example that they name', async () 
     join(EXAMPLES, '../../docs/how-to/write-a-policy.md'),
     'utf8',
   );
-  const [, tests = ''] = /```rego\n([\s\S]*?)```/.exec(guide) ?? [];
+  const [, tests = ''] = /```rego\n(package [\s\S]*?)```/.exec(guide) ?? [];
   const name = 'amount-limit.rego';
   const text = readFileSync(join(EXAMPLES, name), 'utf8');
   const results = await runTests(

@@ -32,12 +32,16 @@ const actionSchema = z.object({
   verdict: verdictSchema.catch('review'),
   reasons: reasonsSchema,
 });
+const AMOUNTS =
+  'Write amounts with currencies in capitals, e.g. {"EUR": 500}, or leave the field out';
 const limits = {
   amountPerDay: z
     .record(
-      z.string().regex(/^[^\p{Ll}]{1,10}$/u, 'must be a currency in capitals'),
+      z.string().regex(/^[^\p{Ll}]{1,10}$/u),
       z.number().min(0).max(1e15),
+      AMOUNTS,
     )
+    .refine(amounts => Object.keys(amounts).length > 0, AMOUNTS)
     .optional(),
   actionsPerDay: z.number().int().min(0).max(MOST_PER_DAY).optional(),
 };
@@ -50,14 +54,13 @@ const answerSchema = z.object({
     .optional(),
 });
 const teamRulesSchema = z.record(
-  z
-    .string()
-    .regex(/^[a-z0-9-]{1,48}$/, 'must have at most 48 of a-z, 0-9 and -'),
+  z.string().regex(/^[a-z0-9-]{1,48}$/),
   z.strictObject({
     actions: z.array(z.string()),
     until: z.iso.date().optional(),
     ...limits,
   }),
+  'Write each rule as pass_alone["name"], with at most 48 of a-z, 0-9 and - in its name',
 );
 /** A misspelled field would limit nothing. */
 const exactSchema = answerSchema

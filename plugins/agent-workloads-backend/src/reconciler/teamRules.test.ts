@@ -206,6 +206,28 @@ it.each([
   expect(await counted()).toEqual('spent' in facts ? ['88.01'] : []);
 });
 
+it('names the limit that has no room', async () => {
+  const { gate } = await aGate({ spent: [[DAY[0], '90']] });
+  expect(gate()?.policy?.reasons?.[1]?.message).toContain(
+    'the platform allows this pipeline 100.00 EUR a day',
+  );
+});
+
+it('names only the denial if a rule passes all other actions', async () => {
+  const denial =
+    '"actions": [{"id": "refund-5", "verdict": "deny", "reasons": [{"code": "no", "message": "No."}]}]';
+  const text = TEXT.replace('"allow"', `"allow", ${denial}`);
+  const { gate, codes } = await aGate({
+    text,
+    actions: [refund(5), refund(12)],
+  });
+  expect(gate()).toMatchObject({
+    state: 'Waiting',
+    policy: { actionVerdicts: 'da' },
+  });
+  expect(codes()).toEqual(['no', 'rule:all']);
+});
+
 it('counts exactly, and by the day in the time zone of the portal', async () => {
   const full = await aGate({
     actions: [refund(0.1), refund(0.2)],

@@ -184,6 +184,36 @@ it('says before a save which gates would still wait, and because of which rule',
   ]);
 });
 
+it.each(['{}', 'null', '{"eur": 5}'])(
+  'says how to write the limit %s',
+  async limit => {
+    const text = example('policies/amount-limit.rego').replace(
+      '{"EUR": 500}',
+      limit,
+    );
+    const { body } = await call('post', '/policy/trials').send({
+      text,
+      tests: '',
+    });
+    expect(body.problem).toContain('currencies in capitals');
+  },
+);
+
+it('saves a policy although somebody saves that of another pipeline at the same time', async () => {
+  const { store } = api;
+  const write = store.changePolicies.bind(store);
+  jest
+    .spyOn(store, 'changePolicies')
+    .mockImplementationOnce(async (namespace, files, version) => {
+      await write(namespace, { 'other_test.rego': 'package other' }, version);
+      await write(namespace, files, version);
+    });
+  await save(example('policies/amount-limit.rego'));
+  expect(Object.keys((await store.readPolicies('demo')).files)).toEqual(
+    expect.arrayContaining(['other_test.rego', `${KEY.pipeline}.rego`]),
+  );
+});
+
 it('offers a rule, adds it with its tests, and says who made it from which gates', async () => {
   await decided();
   expect(await offer()).toMatchObject({

@@ -1,5 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { ALL_RULES, hasRoom } from '../domain/rules/dailyLimits';
+import { ALL_RULES, whyNoRoom } from '../domain/rules/dailyLimits';
 import { DatabaseHistory } from '../history';
 import { keyOfGate, WorkTable } from '../portalActions/WorkTable';
 import { FakeClock } from '../testUtils';
@@ -42,7 +42,7 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
           gate(`g-${place}`),
           { passes: [pass(0)], link },
           account =>
-            hasRoom(account.spent, pass(0), { frame: FRAME, rule: {} }),
+            !whyNoRoom(account.spent, pass(0), { frame: FRAME, rule: {} }),
         ),
       ),
     );

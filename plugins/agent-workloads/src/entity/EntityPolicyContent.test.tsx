@@ -1,7 +1,7 @@
 import type { Entity } from '@backstage/catalog-model';
 import { EntityProvider } from '@backstage/plugin-catalog-react';
 import { EditorView } from '@codemirror/view';
-import { act, screen, waitFor } from '@testing-library/react';
+import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { TeamRule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ADAM, aTrial } from '../../dev/examples';
@@ -379,4 +379,30 @@ describe('the policy of a pipeline', () => {
     expect(screen.getByText(/You can only read this policy/)).toBeVisible();
     expect(screen.queryByRole('button', { name: 'Save' })).toBeNull();
   });
+});
+
+it('gives back a text that is not saved, and says if the policy has changed since', async () => {
+  await open();
+  await userEvent.click(
+    await screen.findByRole('button', { name: 'Amount limit' }),
+  );
+  await write('package mine\n');
+  await waitFor(() =>
+    expect(JSON.stringify(localStorage)).toContain('package mine'),
+  );
+  cleanup();
+  const [name = ''] = Object.keys(localStorage).filter(key =>
+    key.includes('.policy/'),
+  );
+  const kept = JSON.parse(localStorage.getItem(name) ?? '');
+  localStorage.setItem(name, JSON.stringify({ ...kept, version: 'older' }));
+  await open();
+  expect(await editor()).toHaveTextContent('package mine');
+  expect(
+    screen.getByText(/Somebody has changed the policy since/),
+  ).toBeVisible();
+  await userEvent.click(
+    screen.getByRole('button', { name: 'Show the saved policy' }),
+  );
+  await waitFor(() => expect(localStorage.getItem(name)).toBeNull());
 });

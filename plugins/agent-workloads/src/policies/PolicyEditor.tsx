@@ -20,6 +20,7 @@ import { useText } from '../shared/useText';
 import { POLICY_EXAMPLES } from './policyExamples.generated';
 import type { TextPlace } from './policyProblem';
 import { RulesSection } from './RulesSection';
+import { useKeptDraft } from './useKeptDraft';
 import { useRules } from './useRules';
 
 // The editor is large, and few people need it.
@@ -71,6 +72,14 @@ export const PolicyEditor = (props: {
   const [isOpen, setOpen] = useState(Boolean(saved.text || saved.tests));
   const [cursor, setCursor] = useState<TextPlace>();
   const { mayEdit } = saved;
+  const kept = useKeptDraft(pipeline, {
+    saved,
+    unsaved: isChanged ? draft : undefined,
+    onRestore(earlier) {
+      setDraft(earlier);
+      setOpen(true);
+    },
+  });
   const change = (changed: Partial<PolicyDraft>) =>
     setDraft(before => ({ ...before, ...changed }));
   const changes = (
@@ -108,6 +117,17 @@ export const PolicyEditor = (props: {
         <Alert severity="error" className={classes.note}>
           <AlertTitle>{t('policy.problem')}</AlertTitle>
           {saved.problem}
+        </Alert>
+      )}
+      {kept && (
+        <Alert
+          severity={kept === 'outdated' ? 'warning' : 'info'}
+          className={classes.note}
+        >
+          {t(`policy.kept.${kept}`)}{' '}
+          <Button size="small" color="inherit" onClick={() => show(saved)}>
+            {t('policy.kept.discard')}
+          </Button>
         </Alert>
       )}
       <LeftOverPolicies pipeline={pipeline} policy={saved} onSaved={show} />

@@ -37,6 +37,12 @@ export const policyMessages = {
     domains: 'Known domains',
     'first-run': 'First run',
   },
+  kept: {
+    restored: 'The editor has the text that you did not save last time.',
+    outdated:
+      'The editor has the text that you did not save last time. Somebody has changed the policy since. If you save, your text replaces theirs.',
+    discard: 'Show the saved policy',
+  },
   rules: {
     title: 'Rules that count here',
     failed: 'The page could not load the rules',

@@ -1,5 +1,6 @@
 import {
   addAmounts,
+  formatMoney,
   type Money,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
@@ -48,29 +49,40 @@ export function withPasses(
   return next;
 }
 
-function isWithin(limits: Limits, { actions, sums }: Passed, money?: Money) {
-  const { amountPerDay, actionsPerDay = MOST_PER_DAY } = limits;
-  if (actions > actionsPerDay) return false;
-  if (!amountPerDay || !money) return true;
+/** The limit that one more action would exceed. */
+function exceeded(
+  { amountPerDay, actionsPerDay = MOST_PER_DAY }: Limits,
+  { actions, sums }: Passed,
+  money?: Money,
+): string | undefined {
+  if (actions >= actionsPerDay)
+    return `${actionsPerDay} ${
+      actionsPerDay === 1 ? 'action' : 'actions'
+    } a day`;
+  if (!amountPerDay || !money) return undefined;
   const { currency } = money;
-  const [left] = sumsOf([
-    { value: String(-(amountPerDay[currency] ?? 0)), currency },
-    ...sums.filter(sum => sum.currency === currency),
+  if (!Object.hasOwn(amountPerDay, currency)) return `no amount in ${currency}`;
+  const limit = { value: String(amountPerDay[currency]), currency };
+  const used = sums.filter(sum => sum.currency === currency);
+  const [over] = sumsOf([
+    { currency, value: `-${limit.value}` },
+    ...used,
+    money,
   ]);
-  return left !== undefined && /^(-|0$)/.test(left.value);
+  if (over && /^(-|0$)/.test(over.value)) return undefined;
+  return `${formatMoney(limit, 'en')} a day`;
 }
 
-/** True if neither the limits of the frame nor those of the rule are exceeded with this pass. */
-export function hasRoom(
+/** Names the limit of the rule or of the frame that this pass would exceed. Undefined if there is room. */
+export function whyNoRoom(
   spent: Spent,
-  pass: Omit<Pass, 'place'>,
+  { rule: name, amount }: Omit<Pass, 'place'>,
   { frame, rule }: { frame: TeamFrame; rule: Limits },
-): boolean {
-  const next = withPasses(spent, [pass]);
-  return (
-    isWithin(frame, next.get(ALL_RULES) ?? NOTHING, pass.amount) &&
-    isWithin(rule, next.get(pass.rule) ?? NOTHING, pass.amount)
-  );
+): string | undefined {
+  const ofRule = exceeded(rule, spent.get(name) ?? NOTHING, amount);
+  if (ofRule) return `it allows ${ofRule}`;
+  const ofFrame = exceeded(frame, spent.get(ALL_RULES) ?? NOTHING, amount);
+  return ofFrame && `the platform allows this pipeline ${ofFrame}`;
 }
 
 /** Limits as the API says them. */

@@ -114,17 +114,12 @@ function testOf(
 ): Test | undefined {
   const all = seen.map(({ values }) => values[place]);
   if (isChoice(all)) {
-    const choices = [...new Set(all.map(canonicalJson))]
-      .filter(choice => choice.length <= MAX_CHOICE_LENGTH)
-      .filter(
-        choice =>
-          peopleOf(
-            seen.filter(
-              ({ values }) => canonicalJson(values[place]) === choice,
-            ),
-          ).length >= MIN_PEOPLE,
-      )
-      .sort();
+    const texts = all.map(canonicalJson);
+    const isKnown = (choice: string) =>
+      choice.length <= MAX_CHOICE_LENGTH &&
+      peopleOf(seen.filter((_, at) => texts[at] === choice)).length >=
+        MIN_PEOPLE;
+    const choices = [...new Set(texts)].filter(isKnown).sort();
     return {
       line: `${path} in ${setOf(choices)}`,
       holds: value => choices.includes(canonicalJson(value)),

@@ -10,7 +10,7 @@ import type {
   PolicyVerdict,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { hasRoom, withPasses, type Spent } from './dailyLimits';
+import { whyNoRoom, withPasses, type Spent } from './dailyLimits';
 import { dayIn } from './days';
 import { PASSED_BY, type Pass, type TeamRule } from './teamRule';
 
@@ -66,8 +66,10 @@ export function overrule(facts: Overruling): {
       .filter(rule => rule.origin && rule.actions.includes(id))
       .map(rule => {
         const pass = { place, rule: rule.name, ...amount };
-        const fits = isFree?.(place) || hasRoom(spent, pass, { frame, rule });
-        const why = obstacleOf(rule, facts) ?? (fits ? undefined : NO_ROOM);
+        const full = isFree?.(place)
+          ? undefined
+          : whyNoRoom(spent, pass, { frame, rule });
+        const why = obstacleOf(rule, facts) ?? (full && noRoom(full));
         return { rule, pass, why };
       });
     const found = tried.find(({ why }) => !why) ?? tried[0];
@@ -79,7 +81,13 @@ export function overrule(facts: Overruling): {
     }
   }
   const others = (platform.actions ?? []).filter(({ id }) => !passed.has(id));
-  const isWhole = passed.size > 0 && passed.size === input.actions.length;
+  // The reasons against the run are only about what can still run.
+  const denied = [...(platform.actions ?? []), ...(own.actions ?? [])]
+    .filter(({ verdict }) => verdict === 'deny')
+    .map(({ id }) => id);
+  const isWhole =
+    passed.size > 0 &&
+    input.actions.every(({ id }) => passed.has(id) || denied.includes(id));
   return {
     platform: {
       ...platform,
@@ -136,11 +144,12 @@ function allows(own: PolicyVerdict, id: string): boolean {
   );
 }
 
-const NO_ROOM = {
-  code: 'team-limit',
-  message:
-    'A team rule would pass this, but that is more than the limit for today.',
-};
+function noRoom(limit: string): PolicyReason {
+  return {
+    code: 'team-limit',
+    message: `A team rule would pass this, but there is no room for it today: ${limit}.`,
+  };
+}
 
 /** Why a rule passes nothing at this gate. */
 function obstacleOf(

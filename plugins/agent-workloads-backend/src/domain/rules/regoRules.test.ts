@@ -43,9 +43,16 @@ it.each([
 });
 
 it('names METADATA that nobody can read', () => {
-  const [, rule] = regoRules(TEXT.replace('"Small"', 'Small: a: b'));
+  const [, rule] = regoRules(TEXT.replace('"Small"', '"Small'));
   expect(rule?.problem).toContain('METADATA in line 19');
 });
+
+it.each(['Refunds: up to 100 EUR', 'Shop #2 up to 100 EUR'])(
+  'takes the title %s as it stands',
+  title => {
+    expect(regoRules(TEXT.replace('"Small"', title))[1]?.title).toBe(title);
+  },
+);
 
 it('has a title for each reason of the shipped policy', () => {
   const rules = regoRules(readFileSync(SHIPPED_POLICY, 'utf8')).filter(

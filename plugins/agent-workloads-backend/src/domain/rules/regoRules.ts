@@ -26,6 +26,8 @@ const HEAD = /^\s*(?:default\s+)?(?!else\b)([A-Za-z_]\w*)/;
 const KEY = new RegExp(`^\\s*${TEAM_RULES}\\["([^"]+)"\\]`);
 const CODE = /"code"\s*:\s*"([^"\\]+)"/g;
 const COMMENT = /^\s*#/;
+/** YAML would refuse such a title, or cut it off. People mean the whole line. */
+const PLAIN_TITLE = /^( ?title: +)([^"'>|\s].*(?:: | #).*)$/;
 
 const metadataSchema = z.object({ title: z.string().optional() }).nullable();
 
@@ -83,7 +85,13 @@ function titleIn(
   line: number,
 ): Pick<RegoRule, 'title' | 'problem'> {
   const end = [...lines, ''].findIndex(one => !COMMENT.test(one));
-  const yaml = lines.slice(0, end).map(one => one.replace(COMMENT, ''));
+  const yaml = lines
+    .slice(0, end)
+    .map(one =>
+      one
+        .replace(COMMENT, '')
+        .replace(PLAIN_TITLE, (_, key, title) => key + JSON.stringify(title)),
+    );
   try {
     const { title } = metadataSchema.parse(parse(yaml.join('\n'))) ?? {};
     return title?.trim() ? { title: fit(title.trim(), MAX_TITLE) } : {};
