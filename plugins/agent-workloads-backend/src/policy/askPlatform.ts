@@ -6,6 +6,15 @@ import { localTime } from '../domain/gate/policyInput';
 import { regoRules, type RegoRule } from '../domain/rules/regoRules';
 import type { PipelineRef } from './seePipeline';
 
+const TERMS = {
+  mode: 'PolicyThenManual',
+  requiredApprovals: 1,
+  allowSelfApproval: false,
+  onTimeout: 'Reject',
+  threshold: '1.00',
+  opaPolicy: 'strict',
+} as const;
+
 /** The frame for a pipeline. It is the policy's answer to a gate without actions, so it works with every engine. */
 export async function frameOf(
   platform: PolicyEvaluator,
@@ -35,15 +44,6 @@ export async function frameOf(
   );
   return teamsMayOverrule;
 }
-
-const TERMS = {
-  mode: 'PolicyThenManual',
-  requiredApprovals: 1,
-  allowSelfApproval: false,
-  onTimeout: 'Reject',
-  threshold: '1.00',
-  opaPolicy: 'strict',
-} as const;
 
 /** The rules in the text of the platform's policy, or who has them. */
 export async function platformRules(

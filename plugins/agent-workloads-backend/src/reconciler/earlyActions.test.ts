@@ -130,14 +130,12 @@ async function aGate({
       const approvals = new AuthorizedApprovals({
         ...{ live, signIns, clock: cluster.clock },
         callers: {
-          resolve: jest
-            .fn()
-            .mockResolvedValue({
-              person,
-              readable: all,
-              decidable: all,
-              artifacts: all,
-            }),
+          resolve: jest.fn().mockResolvedValue({
+            person,
+            readable: all,
+            decidable: all,
+            artifacts: all,
+          }),
         },
         members: { groupsOf: async () => [] },
         attempts: { ofLive: jest.fn().mockResolvedValue({}) },

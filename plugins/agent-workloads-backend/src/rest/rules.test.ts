@@ -254,9 +254,9 @@ it('refuses an offer that a later rejection has outdated', async () => {
   await decided();
   const { id } = await offer();
   await decided({ rejected: 9 });
-  await call('post', '/rules')
-    .send({ ...LAST, id })
-    .expect(409);
+  const { status } = await call('post', '/rules').send({ ...LAST, id });
+  expect(status).toBe(409);
+  expect((await rules()).teamRules).toEqual([]);
 });
 
 it('asks those who may govern, and keeps who proposed the rule behind it', async () => {

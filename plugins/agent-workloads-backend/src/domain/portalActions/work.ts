@@ -2,7 +2,7 @@ import type {
   PortalResult,
   Selection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { DossierAction } from '../gate/dossier';
+import type { ProposedAction } from '../contract/proposal';
 import { fit } from '../text';
 import type { StepReport } from '../workload/resultProblems';
 import { findUse, type Uses, type UsesReading } from './uses';
@@ -52,7 +52,7 @@ const PORTAL = 'portal';
 
 /** Those of all actions of a proposal that the portal runs. */
 export function approvedActions(
-  actions: readonly Pick<DossierAction, 'runs'>[],
+  actions: ReadonlyArray<{ runs?: ProposedAction }>,
   uses: Uses,
 ): PlacedAction[] {
   return actions.flatMap(({ runs }, place) => {

@@ -62,17 +62,7 @@ export function overrule(facts: Overruling): {
     const amount = amountInFrame(action, frame);
     if (!amount || !mayOverrule(platform, id, frame) || !allows(own, id))
       continue;
-    const tried = rules
-      .filter(rule => rule.origin && rule.actions.includes(id))
-      .map(rule => {
-        const pass = { place, rule: rule.name, ...amount };
-        const full = isFree?.(place)
-          ? undefined
-          : whyNoRoom(spent, pass, { frame, rule });
-        const why = obstacleOf(rule, facts) ?? (full && noRoom(full));
-        return { rule, pass, why };
-      });
-    const found = tried.find(({ why }) => !why) ?? tried[0];
+    const found = ruleFor({ id, place, ...amount }, { ...facts, spent }, frame);
     if (found?.why) held.push({ id, verdict: 'review', reasons: [found.why] });
     else if (found) {
       passed.set(id, { id, verdict: 'allow', reasons: [reasonOf(found.rule)] });
@@ -96,6 +86,25 @@ export function overrule(facts: Overruling): {
     },
     passes,
   };
+}
+
+/** The first rule that passes an action. If none does, the first one that wants to, and why it can't. */
+function ruleFor(
+  { id, ...action }: Omit<Pass, 'rule'> & { id: string },
+  facts: Overruling,
+  frame: TeamFrame,
+): { rule: TeamRule; pass: Pass; why?: PolicyReason } | undefined {
+  const { own, spent, isFree } = facts;
+  const tried = (own?.rules ?? [])
+    .filter(rule => rule.origin && rule.actions.includes(id))
+    .map(rule => {
+      const pass = { ...action, rule: rule.name };
+      const full =
+        !isFree?.(action.place) && whyNoRoom(spent, pass, { frame, rule });
+      const why = obstacleOf(rule, facts) ?? (full ? noRoom(full) : undefined);
+      return { rule, pass, why };
+    });
+  return tried.find(({ why }) => !why) ?? tried[0];
 }
 
 /** Undefined if the frame has no limit that can count the action. A negative amount would make room for others. */
