@@ -183,11 +183,14 @@ export function createApi(options: ApiOptions): Api {
   };
   registerActions(services);
   registerApprovalActions(services);
-  const forPolicies = { ...services, ...options.policies };
+  const forPolicies = {
+    ...services,
+    ...options.policies,
+    passes: new RulePasses(options.db),
+  };
   const forRules = {
     ...forPolicies,
     policies: new AuthorizedPolicies(forPolicies),
-    passes: new RulePasses(options.db),
     governors: options.approvalsConfig.governors,
   };
   const ruleRequests = new RuleRequests(forRules);

@@ -10,10 +10,12 @@ import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-wo
 import type { Clock } from '../controller/Clock';
 import { digestOf } from '../domain/digest';
 import { parseProposal } from '../domain/contract/proposal';
-import { policyActions } from '../domain/gate/policyInput';
+import { localTime, policyActions } from '../domain/gate/policyInput';
 import type { TermsSettings } from '../domain/gate/terms';
+import { dayIn } from '../domain/rules/days';
 import { nextOrigins, type Edit } from '../domain/rules/origins';
 import { assertIn } from '../permissions';
+import type { PipelineId, RulePasses } from '../rules/RulePasses';
 import type { Callers } from '../workloads/Callers';
 import { frameOf, platformRules } from './askPlatform';
 import type { GateCases } from './GateCases';
@@ -44,6 +46,7 @@ export interface PolicyOptions extends SeeOptions {
   settings: Pick<TermsSettings, 'unknownRequester'> & { timeZone?: string };
   cases: GateCases;
   changes: PolicyChanges;
+  passes: Pick<RulePasses, 'spentBetween' | 'examples'>;
   leftOvers: Pick<LeftOverPolicies, 'perhapsFor'>;
   /** Has its own thread, so that a trial never delays a gate. */
   rego: RegoEngine;
@@ -253,8 +256,6 @@ export class AuthorizedPolicies {
     const keys = policyKeys(ref.name);
     const policy = { name: keys.text, text: draft.text };
     const tests = { name: keys.tests, text: draft.tests };
-    const latest = (limit: number) =>
-      cases.newest(store.clusterUid, keyOf(ref), limit);
     try {
       await rego.check(policy, signal);
       const team = await this.teamFacts(ref, draft, { ...asked, store });
@@ -265,12 +266,17 @@ export class AuthorizedPolicies {
         past: await replay(
           rego,
           policy,
-          latest(draft.gates ?? USUAL_GATES),
+          cases.newest(
+            store.clusterUid,
+            keyOf(ref),
+            draft.gates ?? USUAL_GATES,
+          ),
           signal,
           { team, platform: (await platformRules(platform)).rules },
         ),
         ...(draft.proposal?.trim() && {
-          proposed: await this.#judge(policy, draft.proposal, latest(1), {
+          proposed: await this.#judge(policy, draft.proposal, {
+            pipeline: { clusterUid: store.clusterUid, ...keyOf(ref) },
             signal,
             team,
           }),
@@ -283,33 +289,47 @@ export class AuthorizedPolicies {
     }
   }
 
-  /** Judges a proposal as if the last gate had it. */
+  /** Judges a proposal as if the last gate had it now. */
   async #judge(
     policy: PolicyText,
     text: string,
-    last: ReturnType<GateCases['newest']>,
-    { signal, team }: { signal: AbortSignal; team?: TeamFacts },
+    {
+      pipeline,
+      signal,
+      team,
+    }: { pipeline: PipelineId; signal: AbortSignal; team?: TeamFacts },
   ): Promise<PolicyTrial['proposed']> {
     const reading = parseProposal(text);
     if ('problem' in reading) {
       throw new InputError(`The proposal is not valid: ${reading.problem}`);
     }
     const { actions, confidence } = reading.proposal;
+    const { rego, platform, cases, passes, clock, settings } = this.#options;
+    const last = cases.newest(pipeline.clusterUid, pipeline, 1);
     const { value: [known] = [] } = await last.next();
     if (!known) {
       throw new InputError(
         'No gate of this pipeline has ended yet. Run it once, so that the portal knows what a policy sees',
       );
     }
+    const now = localTime(clock.now(), settings.timeZone ?? 'UTC');
     const input = {
       ...known.input,
+      now,
       actions: policyActions(actions),
       confidence,
     };
-    const { rego, platform } = this.#options;
     const said = await platform.evaluate(input, { signal });
-    const cases = [{ ...known, input, platform: said, forPeople: [] }];
-    const again = judgeAgain(rego, policy, [cases], { signal, team });
+    const gate = {
+      ...known,
+      input,
+      platform: said,
+      forPeople: [],
+      at: now.iso,
+    };
+    const today = dayIn(now.iso, now.timeZone);
+    const spent = team && (await passes.spentBetween(pipeline, [today, today]));
+    const again = judgeAgain(rego, policy, [[gate]], { signal, team, spent });
     const { value: judged } = await again.next();
     if (!judged) return undefined;
     const { verdict, actionVerdicts = '', reasons } = judged.joined;

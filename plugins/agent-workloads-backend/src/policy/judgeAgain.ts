@@ -4,6 +4,7 @@ import { withPasses, type Spent } from '../domain/rules/dailyLimits';
 import { dayIn } from '../domain/rules/days';
 import type { Origins } from '../domain/rules/origins';
 import type { OwnVerdict } from '../domain/rules/overrule';
+import { regoRules, type RegoRule } from '../domain/rules/regoRules';
 import { TEAM_RULES, type Pass } from '../domain/rules/teamRule';
 import type { GateCase } from './GateCases';
 import { readAnswer, readTeamRules } from './readAnswer';
@@ -48,18 +49,28 @@ export async function* judgeAgain(
   rego: RegoEngine,
   policy: PolicyText,
   pages: AsyncIterable<readonly GateCase[]> | Iterable<readonly GateCase[]>,
-  { signal, team }: { signal: AbortSignal; team?: TeamFacts },
+  {
+    signal,
+    team,
+    spent: before = new Map(),
+  }: {
+    signal: AbortSignal;
+    team?: TeamFacts;
+    /** At the start of each day. */
+    spent?: Spent;
+  },
 ): AsyncGenerator<JudgedCase, undefined> {
   const query = 'data.agent_workloads.replay.answers';
+  const written = regoRules(policy.text);
   const byDay = new Map<string, Spent>();
   for await (const page of pages)
     for (const cases of smallParts(page)) {
       const inputs = cases.map(({ input }) => input);
       const answers = await rego.query([policy, RUNNER], query, inputs, signal);
       for (const [place, one] of cases.entries()) {
-        const own = ownVerdictIn(itemOf(answers, place), team);
+        const own = ownVerdictIn(itemOf(answers, place), written, team);
         const day = team ? dayIn(one.at, one.input.now.timeZone) : '';
-        const spent = byDay.get(day) ?? new Map();
+        const spent = byDay.get(day) ?? before;
         const judged = finalVerdict({
           ...{ own, spent, input: one.input, openedAt: one.openedAt },
           platform: { ...one.platform, teamsMayOverrule: team?.frame },
@@ -76,11 +87,16 @@ function itemOf(list: unknown, place: number): unknown {
   return Array.isArray(list) ? list[place] : undefined;
 }
 
-function ownVerdictIn(answer: unknown, team?: TeamFacts): OwnVerdict {
+function ownVerdictIn(
+  answer: unknown,
+  written: readonly RegoRule[],
+  team?: TeamFacts,
+): OwnVerdict {
   const rules = readTeamRules(itemOf(itemOf(answer, 1), 0)).map(rule => {
     const { people, since } = team?.origins[rule.name] ?? {};
     return {
       ...rule,
+      title: written.find(({ teamRule }) => teamRule === rule.name)?.title,
       ...(people && since && { origin: { people, since: ALWAYS } }),
     };
   });

@@ -160,16 +160,21 @@ it.each([
     { spent: [[DAY[0], '88.01']] },
     'team-limit',
   ],
-  ['with a negative amount', { actions: [refund(-5)] }, 'confidence-low'],
+  [
+    'with an amount that can be 1 or 1,000',
+    { actions: [refund('1.000')] },
+    'team-amount',
+  ],
+  ['with a negative amount', { actions: [refund(-5)] }, 'team-amount'],
   [
     'with an amount that is not readable',
     { actions: [refund('1.000,00')] },
-    'confidence-low',
+    'team-amount',
   ],
   [
     'in another currency',
     { actions: [refund(1, { parameters: { amount: 1, currency: 'USD' } })] },
-    'confidence-low',
+    'team-amount',
   ],
   [
     'with an amount without a currency',
@@ -177,12 +182,12 @@ it.each([
       actions: [refund(1, { parameters: { amount: 1 } })],
       frame: { ...FRAME, actionsPerDay: 5 },
     },
-    'confidence-low',
+    'team-amount',
   ],
   [
     'without an amount, if the frame counts only money',
     { actions: [refund(1, { parameters: {} })] },
-    'confidence-low',
+    'team-amount',
   ],
   [
     'with a question',

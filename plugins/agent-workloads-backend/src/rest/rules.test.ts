@@ -76,7 +76,10 @@ let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {
   api = await start();
 });
-afterEach(() => api.stop());
+afterEach(() => {
+  jest.restoreAllMocks();
+  return api.stop();
+});
 
 const call = (method: 'get' | 'put' | 'post', path: string, as: string = ADA) =>
   request(api.server)
@@ -110,7 +113,7 @@ async function decided({ onPage = true, rejected = -1 } = {}) {
     const name = `refund-${place}`;
     const at = `2026-11-${10 + place}T09:00:00Z`;
     const parameters = {
-      customer: `Secret ${place}`,
+      customer: `Secret ${'abcdefghijkl'[place]}`,
       amount: 120 - 10 * place,
       currency: 'EUR',
     };
@@ -214,6 +217,56 @@ it('saves a policy although somebody saves that of another pipeline at the same 
   );
 });
 
+it('tries a proposal with what is left of the limit today', async () => {
+  await decided();
+  await new RulePasses(api.db).count(
+    { ...KEY, ...LAST, clusterUid: api.store.clusterUid, day: '2026-11-23' },
+    {
+      passes: [
+        { place: 0, rule: 'other', amount: { value: '450', currency: 'EUR' } },
+      ],
+      link: {
+        workload: 'w',
+        attempt: 1,
+        nodeId: 'gate',
+        at: '2026-11-23T10:00:00Z',
+      },
+    },
+  );
+  jest.spyOn(platform, 'evaluate').mockResolvedValue({
+    verdict: 'review',
+    reasons: [{ code: 'confidence-low', message: 'Not sure.' }],
+    teamsMayOverrule: FRAME,
+  });
+  const actions = [60, 50].map(amount => ({
+    ...{ id: `r-${amount}`, title: 'Refund' },
+    parameters: { amount, currency: 'EUR' },
+  }));
+  const { body } = await call('post', '/policy/trials').send({
+    ...{ text: example('policies/amount-limit.rego'), tests: '' },
+    proposal: JSON.stringify({ actions }),
+  });
+  expect(body.proposed.actionVerdicts).toBe('ra');
+  expect(body.proposed.reasons.at(-1).message).toContain(
+    'Amounts up to the limit',
+  );
+});
+
+it('names a rule that the text has twice, and shortens no rule by renewing it', async () => {
+  const rule = 'pass_alone["far"] := {"until": "2030-01-01", "actions": []}\n';
+  const text = `${example('policies/first-run.rego')}\n${rule}`;
+  await save(text);
+  const { body } = await call('post', '/rules/changes').send({
+    rule: 'far',
+    change: 'renew',
+  });
+  expect(body.error.message).toContain('2030-01-01');
+  await save(text + rule);
+  expect((await rules()).problems).toEqual([
+    expect.stringContaining('two rules far'),
+  ]);
+});
+
 it('offers a rule, adds it with its tests, and says who made it from which gates', async () => {
   await decided();
   expect(await offer()).toMatchObject({
@@ -232,7 +285,7 @@ it('offers a rule, adds it with its tests, and says who made it from which gates
   expect((await take()).status).toBe(200);
   const [rule] = (await rules()).teamRules;
   expect(rule).toMatchObject({
-    title: 'Actions “Refund …” up to 100.00 EUR pass alone',
+    title: 'Actions “Refund …” up to 100.00 EUR pass alone, with any customer',
     ...{ state: 'counts', people: [ADA] },
   });
   expect(rule.gates).toHaveLength(10);

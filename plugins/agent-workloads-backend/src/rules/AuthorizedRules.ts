@@ -35,10 +35,8 @@ import {
   type PipelineRef,
   type SeenPipeline,
 } from '../policy/seePipeline';
-import type { RulePasses } from './RulePasses';
 
 interface Options extends PolicyOptions {
-  passes: Pick<RulePasses, 'spentBetween' | 'examples'>;
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
 }
 
@@ -129,15 +127,21 @@ export class AuthorizedRules {
     const { policies } = this.#options;
     const saved = await policies.read(ref, asked);
     const { teamRules } = await this.read(ref, asked);
-    const { state } = teamRules.find(({ name }) => name === rule) ?? {};
+    const { state, until = '' } =
+      teamRules.find(({ name }) => name === rule) ?? {};
     if (!state)
       throw new ConflictError(
         `The policy has no rule ${rule}. Reload the page`,
       );
+    const lastDay = daysAfter(this.#today(), RULE_DAYS);
+    if (change === 'renew' && until > lastDay)
+      throw new ConflictError(
+        `The rule ${rule} counts until ${until}, which is more than ${RULE_DAYS} days from now. The portal has changed nothing`,
+      );
     const draft =
       change === 'remove'
         ? withoutRule(saved, rule)
-        : withLastDay(saved, rule, daysAfter(this.#today(), RULE_DAYS));
+        : withLastDay(saved, rule, lastDay);
     const isWritten = regoRules(saved.text).some(one => one.teamRule === rule);
     if (
       !draft ||

@@ -277,7 +277,7 @@ interface Effect {
 
 function madeOf(
   { ref, editable, today }: Search,
-  { approved, limit, conditions }: FoundRule,
+  { approved, limit, conditions, free }: FoundRule,
   written: WrittenRule & { until: string },
   { gates, spared, first }: Effect,
 ): Made {
@@ -295,7 +295,7 @@ function madeOf(
     },
     offer: {
       id: digestOf({ conditions, limits, until }),
-      ...{ kind, gates, spared, until, text, ...limitsView(limits) },
+      ...{ kind, free, gates, spared, until, text, ...limitsView(limits) },
       limit: limit && { ...limit, value: String(limit.value) },
       approved: approved.length,
       people: peopleOf(approved).length,

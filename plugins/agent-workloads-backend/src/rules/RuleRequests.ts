@@ -85,7 +85,9 @@ export class RuleRequests {
     return requests.ask(
       {
         title: `A rule for the pipeline ${ref.name}: ${rule.title}`,
-        description: `${people} people approved all ${approved} such actions in ${days} days. The rule would have spared ${spared} of ${gates} gates. It never passes runs of who asks for it or approves it.`,
+        description: `${people} people approved all ${approved} such actions in ${
+          days === 1 ? 'one day' : `${days} days`
+        }. The rule would have spared ${spared} of ${gates} gates. It never passes runs of who asks for it or approves it.`,
         approvers: governors.length > 0 ? [...governors] : undefined,
         actions: [
           {

@@ -6458,6 +6458,13 @@ export const spec = {
                   }
                 }
               },
+              "free": {
+                "type": "array",
+                "description": "What the rule does not limit to what people approved, e.g. `any customer`.",
+                "items": {
+                  "type": "string"
+                }
+              },
               "approved": {
                 "type": "integer",
                 "description": "How many such actions people approved on the page of their gate."

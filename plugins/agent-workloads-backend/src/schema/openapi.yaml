@@ -1434,6 +1434,7 @@ components:
             id: { type: string }
             kind: { type: string, description: 'What the actions are called, e.g. `Refund …`.' }
             limit: { type: object, description: For each action. Absent if they have no amount., required: [value, currency], properties: { value: { type: string }, currency: { type: string } } }
+            free: { type: array, description: 'What the rule does not limit to what people approved, e.g. `any customer`.', items: { type: string } }
             approved: { type: integer, description: How many such actions people approved on the page of their gate. }
             people: { type: integer, description: How many people did. }
             days: { type: integer, description: In how many days. }

@@ -1919,6 +1919,8 @@ export interface components {
                 value: string;
                 currency: string;
             };
+            /** @description What the rule does not limit to what people approved, e.g. `any customer`. */
+            free?: string[];
             /** @description How many such actions people approved on the page of their gate. */
             approved: number;
             /** @description How many people did. */

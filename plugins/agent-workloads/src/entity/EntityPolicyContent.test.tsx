@@ -401,6 +401,8 @@ it('gives back a text that is not saved, and says if the policy has changed sinc
   expect(
     screen.getByText(/Somebody has changed the policy since/),
   ).toBeVisible();
+  await userEvent.click(screen.getByRole('button', { name: 'Save' }));
+  expect(await screen.findByText(/so yours is not saved/)).toBeVisible();
   await userEvent.click(
     screen.getByRole('button', { name: 'Show the saved policy' }),
   );

@@ -20,7 +20,9 @@ export function sayQuestion(t: Text, offer: RuleOffer): string {
 export function sayBounds(t: Text, offer: RuleOffer): string {
   const limits = sayLimits(t, offer);
   const day = sayDay(t, offer.until);
-  return limits
+  const bounds = limits
     ? t('gate.offer.limits', { limits, day })
     : t('gate.offer.until', { day });
+  const free = offer.free?.join(', ');
+  return free ? `${bounds} ${t('gate.offer.free', { free })}` : bounds;
 }

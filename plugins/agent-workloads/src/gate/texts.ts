@@ -149,6 +149,7 @@ export const gateMessages = {
     spared_other: 'That would have spared {{spared}} of {{count}} gates.',
     limits: 'At most {{limits}} a day, until {{day}}.',
     until: 'Until {{day}}.',
+    free: 'They would pass with {{free}}.',
     text: 'The rule in Rego',
     take: 'Let them pass alone',
     request: 'Ask for this rule',

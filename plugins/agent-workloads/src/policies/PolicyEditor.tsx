@@ -80,6 +80,7 @@ export const PolicyEditor = (props: {
       setOpen(true);
     },
   });
+  const isOutdated = kept.version !== saved.version;
   const change = (changed: Partial<PolicyDraft>) =>
     setDraft(before => ({ ...before, ...changed }));
   const changes = (
@@ -119,12 +120,12 @@ export const PolicyEditor = (props: {
           {saved.problem}
         </Alert>
       )}
-      {kept && (
+      {kept.isRestored && (
         <Alert
-          severity={kept === 'outdated' ? 'warning' : 'info'}
+          severity={isOutdated ? 'warning' : 'info'}
           className={classes.note}
         >
-          {t(`policy.kept.${kept}`)}{' '}
+          {t(`policy.kept.${isOutdated ? 'outdated' : 'restored'}`)}{' '}
           <Button size="small" color="inherit" onClick={() => show(saved)}>
             {t('policy.kept.discard')}
           </Button>
@@ -216,6 +217,7 @@ export const PolicyEditor = (props: {
               pipeline={pipeline}
               saved={saved}
               draft={draft}
+              startVersion={kept.version}
               isChanged={isChanged}
               needsAuthor={(rules.data?.teamRules ?? []).some(
                 ({ state }) => state === 'unknownAuthor',

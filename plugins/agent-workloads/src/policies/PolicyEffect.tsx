@@ -33,6 +33,8 @@ export const PolicyEffect = (props: {
   pipeline: PipelineRef;
   saved: PipelinePolicy;
   draft: PolicyDraft;
+  /** Of the policy that the draft began with. */
+  startVersion: string;
   isChanged: boolean;
   /** True if a team rule counts only after somebody saves the policy here. */
   needsAuthor: boolean;
@@ -46,7 +48,13 @@ export const PolicyEffect = (props: {
   const classes = useStyles();
   const [proposal, setProposal] = useState('');
   const trial = useTrial(pipeline);
-  const saving = useSavePolicy(pipeline, saved.version, onSaved);
+  // Only who has seen what the portal has now may replace it.
+  const [seen, setSeen] = useState<string>();
+  const version = seen === saved.version ? seen : props.startVersion;
+  const saving = useSavePolicy(pipeline, version, latest => {
+    setSeen(latest.version);
+    onSaved(latest);
+  });
   // The portal can't try an empty text.
   const isRemoval = !draft.text.trim();
   const isBusy = trial.isPending || saving.isPending;

@@ -40,7 +40,7 @@ export const policyMessages = {
   kept: {
     restored: 'The editor has the text that you did not save last time.',
     outdated:
-      'The editor has the text that you did not save last time. Somebody has changed the policy since. If you save, your text replaces theirs.',
+      'The editor has the text that you did not save last time. Somebody has changed the policy since. Compare it with the last change before you save.',
     discard: 'Show the saved policy',
   },
   rules: {

@@ -9,10 +9,7 @@ import { useMe } from '../shared/usePeople';
 
 type Kept = PolicyDraft & Pick<PipelinePolicy, 'version'>;
 
-/**
- * Keeps a policy that is not saved in the browser, and gives it back when the person returns. Returns what it gave back:
- * `outdated` if somebody has saved another text since.
- */
+/** Keeps a policy that is not saved in the browser, and gives it back when the person returns. */
 export function useKeptDraft(
   { cluster, namespace, name }: PipelineRef,
   editor: {
@@ -21,7 +18,11 @@ export function useKeptDraft(
     unsaved: PolicyDraft | undefined;
     onRestore(draft: PolicyDraft): void;
   },
-): 'restored' | 'outdated' | undefined {
+): {
+  /** Of the saved policy that the draft began with. */
+  version: string;
+  isRestored: boolean;
+} {
   const { saved, unsaved, onRestore } = editor;
   const me = useMe();
   const key =
@@ -29,21 +30,27 @@ export function useKeptDraft(
       ? ['agent-workloads.policy', me, cluster, namespace, name].join('/')
       : undefined;
   // Until the page has looked, an empty editor must not replace what is kept.
-  const [look, setLook] = useState<{ kept?: Kept }>();
+  const [hasLooked, setLooked] = useState(false);
+  const [start, setStart] = useState({
+    version: saved.version,
+    isRestored: false,
+  });
   useEffect(() => {
-    if (!key || look) return;
+    if (!key || hasLooked) return;
+    setLooked(true);
     const kept = unsaved ? undefined : readKept(keptText(key));
-    setLook({ kept });
-    if (kept) onRestore({ text: kept.text, tests: kept.tests });
-  }, [key, look, unsaved, onRestore]);
-  const version = look?.kept?.version ?? saved.version;
+    if (!kept) return;
+    setStart({ version: kept.version, isRestored: true });
+    onRestore({ text: kept.text, tests: kept.tests });
+  }, [key, hasLooked, unsaved, onRestore]);
+  const { version, isRestored } = start;
+  if (!unsaved && (isRestored || version !== saved.version))
+    setStart({ version: saved.version, isRestored: false });
   useEffect(() => {
-    if (!key || !look) return;
-    keepText(key, unsaved && JSON.stringify({ ...unsaved, version }));
-    if (!unsaved && look.kept) setLook({});
-  }, [key, look, unsaved, version]);
-  if (!look?.kept) return undefined;
-  return version === saved.version ? 'restored' : 'outdated';
+    if (key && hasLooked)
+      keepText(key, unsaved && JSON.stringify({ ...unsaved, version }));
+  }, [key, hasLooked, unsaved, version]);
+  return start;
 }
 
 function readKept(json = ''): Kept | undefined {

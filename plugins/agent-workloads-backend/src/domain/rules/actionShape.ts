@@ -6,6 +6,8 @@ import { isRecord } from '../run/nodeShape';
 export interface Feature {
   /** As Rego reads it from `action`. */
   path: string;
+  /** For people. */
+  name: string;
   value: unknown;
 }
 
@@ -26,7 +28,9 @@ export function shapeOf(action: PolicyAction): Shape {
     fixed: (['use', 'template', 'group', 'destructive'] as const).map(
       name => `object.get(action, "${name}", null) == ${json(action[name])}`,
     ),
-    features: [{ path: FIRST_WORD, value: action.title.split(' ')[0] }],
+    features: [
+      { path: FIRST_WORD, name: 'title', value: action.title.split(' ')[0] },
+    ],
   };
   const { amount, parameters = {} } = action;
   if (amount)
@@ -36,18 +40,24 @@ export function shapeOf(action: PolicyAction): Shape {
   const names = Object.keys(parameters).sort();
   shape.fixed.push(hasKeys('object.get(action, "parameters", {})', names));
   for (const name of names.filter(one => !skipped.includes(one)))
-    add(shape, pathOf('action.parameters', name), parameters[name]);
+    add(shape, {
+      path: pathOf('action.parameters', name),
+      name,
+      value: parameters[name],
+    });
   return shape;
 }
 
-function add(shape: Shape, path: string, value: unknown): void {
+function add(shape: Shape, feature: Feature): void {
+  const { path, value } = feature;
   if (!isRecord(value)) {
-    shape.features.push({ path, value });
+    shape.features.push(feature);
     return;
   }
   const names = Object.keys(value).sort();
   shape.fixed.push(hasKeys(path, names));
-  for (const name of names) add(shape, pathOf(path, name), value[name]);
+  for (const name of names)
+    add(shape, { path: pathOf(path, name), name, value: value[name] });
 }
 
 function hasKeys(path: string, names: readonly string[]): string {

@@ -32,16 +32,33 @@ it('finds nothing if one person decided, or somebody objected to a small amount'
   expect(ruleFor(money, objects)).toBeUndefined();
 });
 
-it('limits choices and other numbers to what people approved, but not names and counters', () => {
+it('limits choices and other numbers to what people approved, and says what stays free', () => {
   const rule = ruleFor(place => ({
     values: { zone: place < 6 ? 'eu' : 'us', size: 10 + ((place * 7) % 12) },
     ...{ name: `db-${place}`, order: 900 - place },
   }));
   const size = 'action.parameters["values"]["size"]';
   expect(rule?.conditions.slice(rule.kind.length)).toEqual([
+    'regex.match("^db-[0-9]+$", action.parameters["name"])',
     `is_number(${size}); ${size} >= 10; ${size} <= 21`,
     'action.parameters["values"]["zone"] in {"eu", "us"}',
   ]);
+  expect(rule?.free).toEqual(['any number in name', 'any order']);
+});
+
+it('passes no other command than people approved', () => {
+  const rule = ruleFor(place => ({ command: `git log -n ${place} (a.b)` }));
+  expect(rule?.conditions.at(-1)).toContain(
+    String.raw`"^git log -n [0-9]+ \\(a\\.b\\)$"`,
+  );
+});
+
+it('leaves a text free only beside an amount', () => {
+  const note: Change = place => ({ note: `For ${'abcdefghijkl'[place]}` });
+  expect(ruleFor(note)).toBeUndefined();
+  expect(ruleFor(place => ({ ...note(place), ...money(place) }))?.free).toEqual(
+    ['any note'],
+  );
 });
 
 it.each<[string, Change]>([

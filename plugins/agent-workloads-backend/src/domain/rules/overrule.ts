@@ -35,6 +35,9 @@ export interface Overruling {
 /** Stands for reasons that did not fit into a verdict, so nobody knows them. */
 const MORE = 'more';
 
+/** Many people write one thousand as 1.000. */
+const PERHAPS_THOUSANDS = /^[1-9]\d{0,2}\.\d{3}$/;
+
 /**
  * The only place where a team's rule takes the place of the platform's reasons. Returns the platform's verdict without the
  * reasons that are overruled, and the actions that pass because of that. It never touches a denial.
@@ -59,10 +62,8 @@ export function overrule(facts: Overruling): {
   let { spent } = facts;
   for (const [place, action] of input.actions.entries()) {
     const { id } = action;
-    const amount = amountInFrame(action, frame);
-    if (!amount || !mayOverrule(platform, id, frame) || !allows(own, id))
-      continue;
-    const found = ruleFor({ id, place, ...amount }, { ...facts, spent }, frame);
+    if (!mayOverrule(platform, id, frame) || !allows(own, id)) continue;
+    const found = ruleFor(action, place, { ...facts, spent, frame });
     if (found?.why) held.push({ id, verdict: 'review', reasons: [found.why] });
     else if (found) {
       passed.set(id, { id, verdict: 'allow', reasons: [reasonOf(found.rule)] });
@@ -90,37 +91,52 @@ export function overrule(facts: Overruling): {
 
 /** The first rule that passes an action. If none does, the first one that wants to, and why it can't. */
 function ruleFor(
-  { id, ...action }: Omit<Pass, 'rule'> & { id: string },
-  facts: Overruling,
-  frame: TeamFrame,
+  action: PolicyAction,
+  place: number,
+  facts: Overruling & { frame: TeamFrame },
 ): { rule: TeamRule; pass: Pass; why?: PolicyReason } | undefined {
-  const { own, spent, isFree } = facts;
+  const { own, spent, frame, isFree } = facts;
+  const { amount, problem } = amountInFrame(action, frame);
   const tried = (own?.rules ?? [])
-    .filter(rule => rule.origin && rule.actions.includes(id))
+    .filter(rule => rule.origin && rule.actions.includes(action.id))
     .map(rule => {
-      const pass = { ...action, rule: rule.name };
-      const full =
-        !isFree?.(action.place) && whyNoRoom(spent, pass, { frame, rule });
-      const why = obstacleOf(rule, facts) ?? (full ? noRoom(full) : undefined);
+      const pass = { place, rule: rule.name, ...(amount && { amount }) };
+      const full = !isFree?.(place) && whyNoRoom(spent, pass, { frame, rule });
+      const why =
+        obstacleOf(rule, facts) ??
+        (problem ? but('amount', problem) : undefined) ??
+        (full
+          ? but('limit', `there is no room for it today: ${full}`)
+          : undefined);
       return { rule, pass, why };
     });
   return tried.find(({ why }) => !why) ?? tried[0];
 }
 
-/** Undefined if the frame has no limit that can count the action. A negative amount would make room for others. */
+/** The amount that counts against the limits, or why they can't count the action. */
 function amountInFrame(
   action: PolicyAction,
   { amountPerDay = {}, actionsPerDay }: TeamFrame,
-): { amount?: Money } | undefined {
+): { amount?: Money; problem?: string } {
   const { sums, unreadable } = addAmounts([action]);
   const [amount] = sums;
-  if (amount)
-    return Object.hasOwn(amountPerDay, amount.currency) &&
-      !amount.value.startsWith('-')
-      ? { amount }
-      : undefined;
-  const hasNone = unreadable === 0 && action.parameters?.amount === undefined;
-  return hasNone && actionsPerDay !== undefined ? {} : undefined;
+  const written = action.parameters?.amount;
+  if (typeof written === 'string' && PERHAPS_THOUSANDS.test(written))
+    return { problem: 'the point in its amount can also mark thousands' };
+  if (!amount && (unreadable > 0 || written !== undefined))
+    return { problem: 'its amount is not a number with a currency' };
+  if (!amount)
+    return actionsPerDay === undefined
+      ? { problem: 'the platform lets teams pass only actions with an amount' }
+      : {};
+  // That would make room for others.
+  if (amount.value.startsWith('-'))
+    return { problem: 'its amount is negative' };
+  return Object.hasOwn(amountPerDay, amount.currency)
+    ? { amount }
+    : {
+        problem: `the platform lets teams pass no amount in ${amount.currency}`,
+      };
 }
 
 /** True if the platform leaves the action to people, and only for reasons that the frame names. */
@@ -153,10 +169,10 @@ function allows(own: PolicyVerdict, id: string): boolean {
   );
 }
 
-function noRoom(limit: string): PolicyReason {
+function but(code: string, why: string): PolicyReason {
   return {
-    code: 'team-limit',
-    message: `A team rule would pass this, but there is no room for it today: ${limit}.`,
+    code: `team-${code}`,
+    message: `A team rule would pass this, but ${why}.`,
   };
 }
 
@@ -166,10 +182,6 @@ function obstacleOf(
   { input, openedAt, trustsUnknown }: Overruling,
 ): PolicyReason | undefined {
   const requester = input.requester?.toLowerCase();
-  const but = (code: string, why: string) => ({
-    code: `team-${code}`,
-    message: `A team rule would pass this, but ${why}.`,
-  });
   if (input.modelReadsInternet)
     return but('internet', 'a page from the internet can have told the model');
   if (requester === undefined && !trustsUnknown)

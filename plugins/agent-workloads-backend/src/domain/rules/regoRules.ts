@@ -12,7 +12,7 @@ export interface RegoRule {
   /** The key of `pass_alone["key"]`. */
   teamRule?: string;
   title?: string;
-  /** Why nobody can read its METADATA. */
+  /** What its author must correct. */
   problem?: string;
   /** The codes of reasons that stand in it as texts. */
   codes: string[];
@@ -77,7 +77,25 @@ export function regoRules(text: string): RegoRule[] {
           titleIn(above.slice(metadata + 1), after + metadata + 1)),
       };
     })
-    .filter(({ name }) => name !== 'package' && name !== 'import');
+    .filter(({ name }) => name !== 'package' && name !== 'import')
+    .map(withTwinNamed);
+}
+
+/** The engine takes two rules of one name for one, and fails at the first gate where they differ. */
+function withTwinNamed(
+  rule: RegoRule,
+  place: number,
+  all: RegoRule[],
+): RegoRule {
+  const { teamRule } = rule;
+  return teamRule && all.findIndex(one => one.teamRule === teamRule) < place
+    ? {
+        ...rule,
+        problem: `The text has two rules ${teamRule}. Give the one in line ${
+          rule.first + 1
+        } another name`,
+      }
+    : rule;
 }
 
 function titleIn(

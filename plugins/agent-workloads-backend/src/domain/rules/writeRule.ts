@@ -10,6 +10,7 @@ import { canonicalJson, digestOf } from '../digest';
 import { fit } from '../text';
 import type { Limits } from './dailyLimits';
 import { testsOf } from './editRules';
+import { withAnyNumbers } from './featureTest';
 import { roundNumbers, type FoundRule } from './findRule';
 import { TEAM_RULES } from './teamRule';
 
@@ -32,7 +33,7 @@ export function writeRule(
   found: FoundRule,
   { frame, until }: { frame: TeamFrame; until: string },
 ): WrittenRule {
-  const { limit, word, approved } = found;
+  const { limit, word, approved, free } = found;
   const action = approved[0]?.action ?? { id: '', title: '' };
   const kind = fit(kindOf(action, word), MAX_KIND);
   const slug = kind.toLowerCase().match(/[a-z0-9]+/g) ?? ['rule'];
@@ -42,7 +43,8 @@ export function writeRule(
   const upTo = limit
     ? ` up to ${formatMoney({ ...limit, value: String(limit.value) }, 'en')}`
     : '';
-  const title = `Actions “${kind}”${upTo} pass alone`;
+  const anything = free.length > 0 ? `, with ${free.join(', ')}` : '';
+  const title = `Actions “${kind}”${upTo} pass alone${anything}`;
   const limits = limitsOf(found, frame);
   const fields = Object.entries({ until, ...limits }).map(
     ([field, value]) => `\t"${field}": ${spaced(value)},`,
@@ -92,13 +94,18 @@ function testsFor(name: string, found: FoundRule): string {
   const { limit, word = 'Example', conditions, approved } = found;
   const { use, template, group, destructive, parameters } =
     approved[0]?.action ?? {};
-  const isNamed = (value: unknown) =>
-    conditions.some(line => line.includes(canonicalJson(value)));
+  const isNamed = (text: string) =>
+    conditions.some(line => line.includes(text));
+  const neutral = (text: string) => {
+    if (isNamed(canonicalJson(text))) return text;
+    const pattern = canonicalJson(withAnyNumbers(text)).slice(1, -1);
+    return isNamed(pattern) ? text.replace(/\d+/g, '1') : 'example';
+  };
   const example = {
     ...{ id: 'a', title: word, use, template, group, destructive },
     parameters: JSON.parse(
       JSON.stringify(parameters ?? {}, (_, value) =>
-        typeof value === 'string' && !isNamed(value) ? 'example' : value,
+        typeof value === 'string' ? neutral(value) : value,
       ),
     ),
     amount: limit,
@@ -113,7 +120,11 @@ function testsFor(name: string, found: FoundRule): string {
   const more = limit && { ...limit, value: limit.value + 1 };
   return [
     test('passes', example, '["a"]'),
-    test('not_another_kind', { ...example, group: `not ${group}` }, '[]'),
+    test(
+      'not_another_kind',
+      { ...example, group: `other ${group ?? 'group'}` },
+      '[]',
+    ),
     ...(more ? [test('not_more', { ...example, amount: more }, '[]')] : []),
   ].join('\n\n');
 }
