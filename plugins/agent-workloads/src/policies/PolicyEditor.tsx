@@ -98,11 +98,15 @@ export const PolicyEditor = (props: {
   );
   const onSaved = (next: PipelinePolicy) => {
     setSaved(next);
-    setOpen(Boolean(next.text || next.tests));
+    // After a conflict, the draft is still there, also if the other person removed the policy.
+    setOpen(
+      [next, draft].some(({ text, tests }) => text.trim() || tests.trim()),
+    );
     rules.refetch();
   };
   const show = (next: PipelinePolicy) => {
     onSaved(next);
+    setOpen(Boolean(next.text || next.tests));
     setDraft(draftOf(next));
   };
   const onRuleChanged = (next?: PipelinePolicy) => {
