@@ -103,13 +103,13 @@ function titleIn(
   line: number,
 ): Pick<RegoRule, 'title' | 'problem'> {
   const end = [...lines, ''].findIndex(one => !COMMENT.test(one));
-  const yaml = lines
-    .slice(0, end)
-    .map(one =>
-      one
-        .replace(COMMENT, '')
-        .replace(PLAIN_TITLE, (_, key, title) => key + JSON.stringify(title)),
-    );
+  const yaml = lines.slice(0, end).map(one =>
+    one
+      .replace(COMMENT, '')
+      // Texts from web pages have such spaces.
+      .replaceAll('\u00a0', ' ')
+      .replace(PLAIN_TITLE, (_, key, title) => key + JSON.stringify(title)),
+  );
   try {
     const { title } = metadataSchema.parse(parse(yaml.join('\n'))) ?? {};
     return title?.trim() ? { title: fit(title.trim(), MAX_TITLE) } : {};
