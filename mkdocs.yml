@@ -24,6 +24,7 @@ nav:
       - how-to/portal-actions.md
       - how-to/connect-an-ai-tool.md
       - how-to/write-a-policy.md
+      - how-to/team-rules.md
       - how-to/audit-decisions.md
       - how-to/notifications.md
       - how-to/show-documents.md

@@ -267,6 +267,13 @@ it('names a rule that the text has twice, and shortens no rule by renewing it', 
   ]);
 });
 
+it('shows no higher limit for a rule than the frame allows', async () => {
+  await save(example('policies/amount-limit.rego').replace('500', '2000'));
+  expect((await rules()).teamRules).toMatchObject([
+    { amountPerDay: [{ value: '500', currency: 'EUR' }] },
+  ]);
+});
+
 it('offers a rule, adds it with its tests, and says who made it from which gates', async () => {
   await decided();
   expect(await offer()).toMatchObject({

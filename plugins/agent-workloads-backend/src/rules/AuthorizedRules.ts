@@ -9,7 +9,12 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError } from '@backstage/errors';
 import { reasonsIn } from '../domain/gate/actionVerdicts';
-import { ALL_RULES, limitsView, NOTHING } from '../domain/rules/dailyLimits';
+import {
+  ALL_RULES,
+  inFrame,
+  limitsView,
+  NOTHING,
+} from '../domain/rules/dailyLimits';
 import { dayIn, daysAfter } from '../domain/rules/days';
 import { withLastDay, withoutRule } from '../domain/rules/editRules';
 import { originOf } from '../domain/rules/origins';
@@ -215,7 +220,7 @@ export class AuthorizedRules {
         const maySee = editable.includes(ref) || people.includes(viewer);
         return {
           ...{ name, title, until, since, people: [...people] },
-          ...limitsView(rule),
+          ...limitsView(inFrame(rule, frame)),
           state: stateOf({ ...rule, origin }, frame, today),
           week: week.get(name) ?? NOTHING,
           examples: maySee ? await passes.examples(id, days, name) : [],

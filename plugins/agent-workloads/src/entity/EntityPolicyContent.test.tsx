@@ -202,7 +202,7 @@ describe('the policy of a pipeline', () => {
     await changeElsewhere(api);
     await click('Save');
     expect(
-      await screen.findByText(/Somebody else changed this policy/),
+      await screen.findByText(/This policy has changed since you began/),
     ).toBeVisible();
     expect(await editor()).toHaveTextContent('package mine');
     await click('Save');

@@ -135,7 +135,7 @@ export const policyMessages = {
     removed: 'Saved. The platform’s policy decides alone.',
   },
   conflict: {
-    text: 'Somebody else changed this policy, so yours is not saved. If you save again, your text replaces theirs.',
+    text: 'This policy has changed since you began, so yours is not saved. If you save again, your text replaces theirs.',
     load: 'Show their text',
   },
   trial: {

@@ -85,6 +85,22 @@ export function whyNoRoom(
   return ofFrame && `the platform allows this pipeline ${ofFrame}`;
 }
 
+/** The limits of a rule, as far as they count. */
+export function inFrame(rule: Limits, frame: TeamFrame | undefined): Limits {
+  if (!frame) return rule;
+  const { amountPerDay = {}, actionsPerDay } = rule;
+  const amounts = Object.entries(amountPerDay).map(([currency, most]) => [
+    currency,
+    Math.min(most, frame.amountPerDay?.[currency] ?? 0),
+  ]);
+  return {
+    amountPerDay: Object.fromEntries(amounts),
+    actionsPerDay:
+      actionsPerDay &&
+      Math.min(actionsPerDay, frame.actionsPerDay ?? MOST_PER_DAY),
+  };
+}
+
 /** Limits as the API says them. */
 export function limitsView({ amountPerDay = {}, actionsPerDay }: Limits): {
   amountPerDay: Money[];
