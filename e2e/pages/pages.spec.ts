@@ -37,6 +37,15 @@ async function paint(page: Page, theme: Theme): Promise<void> {
   await expect(page.locator('body')).toHaveAttribute('data-theme-mode', theme);
 }
 
+/** All pages of a user share a window, and it keeps policies that nobody has saved. */
+async function dropDrafts(page: Page): Promise<void> {
+  await page.evaluate(() =>
+    Object.keys(localStorage)
+      .filter(name => name.startsWith('agent-workloads.policy/'))
+      .forEach(name => localStorage.removeItem(name)),
+  );
+}
+
 /** Takes all entries out of a list. */
 async function empty(route: Route): Promise<void> {
   const response = await route.fetch();
@@ -112,6 +121,7 @@ for (const theme of THEMES) {
           const page = await windowOf(browser, user);
           await page.setViewportSize(SCREENS.desktop);
           await paint(page, theme);
+          await dropDrafts(page);
           if (shown.empty) await page.route(LISTS, empty);
           await open(page, shown.path);
           await untilShown(page, shown);

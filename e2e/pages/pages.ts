@@ -51,6 +51,9 @@ const openFacts = (page: Page) =>
 
 const scheduleOf = (name: string) => own(`/schedules${pathOf(name)}`);
 
+/** The requests of journeys can be newer than the examples. */
+const A_ROW = /^(price-check|approval)-/;
+
 export const PAGES: Shown[] = [
   {
     name: 'schedules-empty',
@@ -143,12 +146,12 @@ export const PAGES: Shown[] = [
     path: own(`?q=${RUNS.waiting}`),
     says: RUNS.waiting,
   },
-  { name: 'list', ...asAdam, path: own(), says: /^price-check-/ },
+  { name: 'list', ...asAdam, path: own(), says: A_ROW },
   {
     name: 'list-history',
     ...asAdam,
     path: own('?archived=true'),
-    says: /^price-check-/,
+    says: A_ROW,
   },
   {
     name: 'list-no-match',
