@@ -49,7 +49,7 @@ export async function reconcile(
   if (!trouble && actions.some(isFirstStep)) return {};
   const status = trouble ? statusOf({ ...observed, trouble }) : next;
   await writeStatus(ports, observed.workload, status);
-  // Only a recorded outcome counts as an approval. A lost case does no harm.
+  // Only a recorded outcome counts as an approval. If the portal dies here, trials and offers never see this gate.
   await keepCases(ports, observed, status);
   ports.logger.debug('reconciled', {
     phase: status.phase ?? '',
