@@ -175,6 +175,7 @@ agentWorkloads:
     namespace: agent-workloads-demo
     # They have the permission agentworkload.pipeline.govern, so they are asked for new rules.
     governors: [group:default/platform]
+    maxOpenRequests: 100
   defaults:
     # Who approves where neither the pipeline nor the workload says it.
     approvers: [group:default/approvers]

@@ -109,6 +109,13 @@ export interface Config {
       services?: string[];
       /** Who is asked if an approver wants an offered rule, and may not govern the pipeline. Name those who may. Default: the approvers of other requests. */
       governors?: string[];
+      /** How many undecided requests one caller may have. Further ones are answered with 429. Default: no limit. */
+      maxOpenRequests?: number;
+      /**
+       * A claim that your sign-in resolver adds to the tokens of browser sessions. If it is set, deciding at a gate, Continue
+       * and saving team rules need a token with this claim. Set it if MCP clients sign in with OAuth.
+       */
+      requiredClaim?: string;
       /** The only servers to which the portal sends answers. */
       webhooks?: Array<{
         /** Scheme, host and port, e.g. `https://bot.example.com`. */
@@ -118,6 +125,8 @@ export interface Config {
          * @visibility secret
          */
         secret: string;
+        /** `short` leaves out the proposal and the actions, for receivers with a small size limit. Default: `full`. */
+        payload?: 'full' | 'short';
       }>;
       /** What the portal runs with its own account if the policy approves it alone. Backstage allows this account everything. */
       withoutPeople?: {

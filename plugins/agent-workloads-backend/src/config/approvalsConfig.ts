@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { templateRefOf } from '../domain/portalActions/templateRef';
-import { httpUrl, strict, text } from './configValues';
+import { httpUrl, numberFrom, strict, text } from './configValues';
 
 /** The shortest secret of the standard. */
 const MIN_SECRET_BYTES = 24;
@@ -18,6 +18,7 @@ const webhookSchema = strict({
     const bytes = Buffer.from(key, 'base64');
     return bytes.length >= MIN_SECRET_BYTES && bytes.toString('base64') === key;
   }, `must have at least ${MIN_SECRET_BYTES} bytes in Base64, e.g. from \`echo whsec_$(openssl rand -base64 32)\``),
+  payload: z.enum(['full', 'short'], 'must be full or short').optional(),
 });
 
 const templateRef = text
@@ -33,6 +34,8 @@ export const approvalsSchema = z.object({
   services: z.array(text).default([]),
   /** Who is asked for a rule that an approver may not add. */
   governors: z.array(text).default([]),
+  maxOpenRequests: numberFrom(1, 100_000).optional(),
+  requiredClaim: text.optional(),
   webhooks: z.array(webhookSchema).default([]),
   withoutPeople: strict({
     actions: z.array(text).default([]),

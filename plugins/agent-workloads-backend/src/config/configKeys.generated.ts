@@ -50,9 +50,12 @@ export const CONFIG_KEYS = {
     "pipeline": {},
     "services": {},
     "governors": {},
+    "maxOpenRequests": {},
+    "requiredClaim": {},
     "webhooks": {
       "origin": {},
-      "secret": {}
+      "secret": {},
+      "payload": {}
     },
     "withoutPeople": {
       "actions": {},

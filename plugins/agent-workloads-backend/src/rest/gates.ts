@@ -138,6 +138,7 @@ function portalPart(
     portal: {
       title: use.title,
       ...(use.template && { template: use.template }),
+      ...(use.readsUser && { readsUser: true }),
       ...(item && { result: resultOf(item, run) }),
       ...(item?.isEarly && item.state !== 'notDone' && { isEarly: true }),
     },

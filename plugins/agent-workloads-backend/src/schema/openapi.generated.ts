@@ -5001,6 +5001,9 @@ export const spec = {
                     }
                   }
                 },
+                "objection": {
+                  "$ref": "#/components/schemas/Objection"
+                },
                 "runs": {
                   "allOf": [
                     {
@@ -5164,6 +5167,54 @@ export const spec = {
           "isEarly": {
             "type": "boolean",
             "description": "True if the rules allowed it, and the portal began it before people decided. Nobody can exclude or edit it."
+          },
+          "readsUser": {
+            "type": "boolean",
+            "description": "True if the template reads `user`. That will be the last approver, not the requester."
+          },
+          "otherGates": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form."
+          }
+        }
+      },
+      "Objection": {
+        "type": "object",
+        "description": "A person objected to the same action in this pipeline within the last 30 days, so the policy alone can't approve it. The optional fields are present only if the caller may read that run.",
+        "required": [
+          "kind",
+          "at"
+        ],
+        "properties": {
+          "kind": {
+            "type": "string",
+            "enum": [
+              "rejected",
+              "sentBack",
+              "excluded",
+              "edited"
+            ]
+          },
+          "at": {
+            "type": "string",
+            "format": "date-time"
+          },
+          "by": {
+            "type": "string"
+          },
+          "comment": {
+            "type": "string"
+          },
+          "parameters": {
+            "type": "object",
+            "additionalProperties": true,
+            "description": "With `edited`: the parameters that the person wanted instead."
+          },
+          "gate": {
+            "$ref": "#/components/schemas/GateLink"
           }
         }
       },
@@ -5792,7 +5843,7 @@ export const spec = {
       "Selection": {
         "type": "object",
         "additionalProperties": false,
-        "description": "What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same.",
+        "description": "What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. With `sendBack`, the agent gets it as a request for changes.",
         "properties": {
           "excluded": {
             "type": "array",
@@ -6028,6 +6079,13 @@ export const spec = {
             "type": "string",
             "description": "Why the portal can't use the policy that the pipeline has. Nothing passes until then."
           },
+          "warnings": {
+            "type": "array",
+            "description": "Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer.",
+            "items": {
+              "type": "string"
+            }
+          },
           "mayEdit": {
             "type": "boolean"
           },
@@ -6099,6 +6157,13 @@ export const spec = {
           "problem": {
             "type": "string",
             "description": "What is wrong with the policy, with line and column."
+          },
+          "warnings": {
+            "type": "array",
+            "description": "Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer.",
+            "items": {
+              "type": "string"
+            }
           },
           "tests": {
             "type": "array",

@@ -1113,6 +1113,7 @@ components:
                 description: 'What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters.'
                 required: [attempt, kind]
                 properties: { attempt: { type: integer }, kind: { type: string, enum: [done, unclear, same, changed] } }
+              objection: { $ref: '#/components/schemas/Objection' }
               runs: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }], description: 'The action as it runs after an approval, with the changes of approvers. Before an approval, as the last approver wants it. Absent if it does not run.' }
     Proposal:
       type: object
@@ -1157,6 +1158,19 @@ components:
         template: { type: string, description: Entity ref. }
         result: { $ref: '#/components/schemas/PortalResult' }
         isEarly: { type: boolean, description: 'True if the rules allowed it, and the portal began it before people decided. Nobody can exclude or edit it.' }
+        readsUser: { type: boolean, description: 'True if the template reads `user`. That will be the last approver, not the requester.' }
+        otherGates: { type: array, items: { type: string }, description: 'Names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form.' }
+    Objection:
+      type: object
+      description: A person objected to the same action in this pipeline within the last 30 days, so the policy alone can't approve it. The optional fields are present only if the caller may read that run.
+      required: [kind, at]
+      properties:
+        kind: { type: string, enum: [rejected, sentBack, excluded, edited] }
+        at: { type: string, format: date-time }
+        by: { type: string }
+        comment: { type: string }
+        parameters: { type: object, additionalProperties: true, description: 'With `edited`: the parameters that the person wanted instead.' }
+        gate: { $ref: '#/components/schemas/GateLink' }
     PortalResult:
       type: object
       description: How far the portal is with an approved action.
@@ -1295,7 +1309,7 @@ components:
     Selection:
       type: object
       additionalProperties: false
-      description: 'What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same.'
+      description: 'What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. With `sendBack`, the agent gets it as a request for changes.'
       properties:
         excluded: { type: array, maxItems: 1000, description: Ids of proposed actions that must not run., items: { type: string, minLength: 1, maxLength: 128 } }
         included: { type: array, maxItems: 1000, description: Ids of proposed actions that must run again. An earlier attempt did them., items: { type: string, minLength: 1, maxLength: 128 } }
@@ -1353,6 +1367,7 @@ components:
         version: { type: string, description: Send it when you save. }
         revision: { type: string, description: The gates that this text judged name it. }
         problem: { type: string, description: Why the portal can't use the policy that the pipeline has. Nothing passes until then. }
+        warnings: &policyWarnings { type: array, description: 'Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer.', items: { type: string } }
         mayEdit: { type: boolean }
         changes:
           type: array
@@ -1367,6 +1382,7 @@ components:
       required: [tests]
       properties:
         problem: { type: string, description: 'What is wrong with the policy, with line and column.' }
+        warnings: *policyWarnings
         tests: { type: array, items: { type: object, required: [name, passed], properties: { name: { type: string }, passed: { type: boolean } } } }
         past: { $ref: '#/components/schemas/PolicyReplay' }
         proposed:

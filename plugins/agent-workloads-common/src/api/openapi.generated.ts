@@ -1492,6 +1492,7 @@ export interface components {
                     /** @enum {string} */
                     kind: "done" | "unclear" | "same" | "changed";
                 };
+                objection?: components["schemas"]["Objection"];
                 /** @description The action as it runs after an approval, with the changes of approvers. Before an approval, as the last approver wants it. Absent if it does not run. */
                 runs?: components["schemas"]["ProposedAction"];
             }[];
@@ -1546,6 +1547,24 @@ export interface components {
             result?: components["schemas"]["PortalResult"];
             /** @description True if the rules allowed it, and the portal began it before people decided. Nobody can exclude or edit it. */
             isEarly?: boolean;
+            /** @description True if the template reads `user`. That will be the last approver, not the requester. */
+            readsUser?: boolean;
+            /** @description Names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form. */
+            otherGates?: string[];
+        };
+        /** @description A person objected to the same action in this pipeline within the last 30 days, so the policy alone can't approve it. The optional fields are present only if the caller may read that run. */
+        Objection: {
+            /** @enum {string} */
+            kind: "rejected" | "sentBack" | "excluded" | "edited";
+            /** Format: date-time */
+            at: string;
+            by?: string;
+            comment?: string;
+            /** @description With `edited`: the parameters that the person wanted instead. */
+            parameters?: {
+                [key: string]: unknown;
+            };
+            gate?: components["schemas"]["GateLink"];
         };
         /** @description How far the portal is with an approved action. */
         PortalResult: {
@@ -1737,7 +1756,7 @@ export interface components {
             /** @description True if the person decides on the page of the gate, and not in a list. The portal offers rules only from such approvals. */
             onPage?: boolean;
         };
-        /** @description What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. */
+        /** @description What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. With `sendBack`, the agent gets it as a request for changes. */
         Selection: {
             /** @description Ids of proposed actions that must not run. */
             excluded?: string[];
@@ -1807,6 +1826,8 @@ export interface components {
             revision?: string;
             /** @description Why the portal can't use the policy that the pipeline has. Nothing passes until then. */
             problem?: string;
+            /** @description Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer. */
+            warnings?: string[];
             mayEdit: boolean;
             /** @description The last changes in the portal, the newest first. */
             changes: {
@@ -1829,6 +1850,8 @@ export interface components {
         PolicyTrial: {
             /** @description What is wrong with the policy, with line and column. */
             problem?: string;
+            /** @description Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer. */
+            warnings?: string[];
             tests: {
                 name: string;
                 passed: boolean;

@@ -18,6 +18,8 @@ export interface Use {
   template?: string;
   /** JSON Schemas of the pages of the template's form. */
   form?: Schema[];
+  /** True if the template reads `user`, so it can't run without a person. */
+  readsUser?: boolean;
 }
 
 /** The uses of a proposal by `useKey`, or why nobody can approve it. */
