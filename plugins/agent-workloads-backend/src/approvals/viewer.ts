@@ -14,6 +14,8 @@ export interface Viewer {
   ownershipEntityRefs: readonly string[];
   /** True if the user has the permission `agentworkload.gate.decide` for the workload. */
   permitted: boolean;
+  /** Set if the config requires this claim and the request's token lacks it. */
+  missingClaim?: string;
 }
 
 /** Whether a person may decide at a gate, and why not. */
@@ -48,6 +50,31 @@ export function viewerRights(
     ...refusal,
     ...(canWithdraw && { mayWithdraw: true }),
   };
+}
+
+/** Explains why a token that does not come from a browser sign-in is refused. Undefined if the token is accepted. */
+export function whyNotInteractive(
+  { missingClaim }: Pick<Viewer, 'missingClaim'>,
+  what: string,
+): string | undefined {
+  return (
+    missingClaim &&
+    `You can't ${what} with this token, because it lacks the claim ${missingClaim}. MCP clients never get this claim. In a browser, reload the page or sign in again. If that doesn't help, ask an administrator to add the claim in the sign-in resolver.`
+  );
+}
+
+/**
+ * Removes the rights that the viewer's token can't use. This is separate from `viewerRights`, so that an MCP client can
+ * still list the gates that wait for its user.
+ */
+export function limitToToken(
+  rights: ViewerRights,
+  viewer: Viewer | undefined,
+): ViewerRights {
+  const reason = viewer && whyNotInteractive(viewer, 'decide');
+  return reason && (rights.mayDecide || rights.mayWithdraw)
+    ? { mayDecide: false, reason }
+    : rights;
 }
 
 function refuse(

@@ -5,6 +5,9 @@ import { httpUrl, numberFrom, strict, text } from './configValues';
 /** The shortest secret of the standard. */
 const MIN_SECRET_BYTES = 24;
 
+/** Every Backstage user token has these, so they can't tell a browser from an MCP client. */
+const STANDARD_CLAIMS = ['iss', 'sub', 'aud', 'iat', 'exp', 'uip'];
+
 const webhookSchema = strict({
   origin: httpUrl
     .refine(
@@ -35,7 +38,12 @@ export const approvalsSchema = z.object({
   /** Who is asked for a rule that an approver may not add. */
   governors: z.array(text).default([]),
   maxOpenRequests: numberFrom(1, 100_000).optional(),
-  requiredClaim: text.optional(),
+  requiredClaim: text
+    .refine(
+      claim => !STANDARD_CLAIMS.includes(claim),
+      'must be a claim that your sign-in resolver adds, e.g. interactive. The tokens of MCP clients have this one too',
+    )
+    .optional(),
   webhooks: z.array(webhookSchema).default([]),
   withoutPeople: strict({
     actions: z.array(text).default([]),

@@ -9,6 +9,7 @@ import { whyNotContinue } from '../approvals/viewer';
 import type { WorkloadResource } from '../permissions/resource';
 import type { SeenGate } from '../workloads/SeenWorkload';
 import {
+  assertInteractive,
   assertPerson,
   VIEW,
   viewerAt,
@@ -45,6 +46,7 @@ export class Continuations {
     return (
       trusted?.resolution?.state === 'Approved' &&
       !caller.person?.actor &&
+      !caller.person?.missingClaim &&
       whyNotContinue(trusted, viewerAt(caller, resource)) === undefined
     );
   }
@@ -56,9 +58,11 @@ export class Continuations {
     const { live, callers, portal, signIns } = this.#options;
     const caller = await callers.resolve(credentials, VIEW, { fresh: true });
     const only = 'Only people may continue at gates';
-    const { userEntityRef: user, actor } = assertPerson(caller, only);
+    const person = assertPerson(caller, only);
+    const { userEntityRef: user, actor } = person;
     if (actor)
       throw new NotAllowedError(`${only}. ${actor} may not do it for ${user}`);
+    assertInteractive(person, 'continue');
     const workload = await live.readNow(ref, caller);
     const gate = workload
       .gates()

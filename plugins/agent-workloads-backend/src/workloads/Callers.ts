@@ -10,13 +10,15 @@ import {
   agentWorkloadReadPermission,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Members } from '../approvals/Members';
-import type { Viewer } from '../approvals/viewer';
+import { whyNotInteractive, type Viewer } from '../approvals/viewer';
+import type { ApprovalsConfig } from '../config/approvalsConfig';
 import type {
   Allowed,
   WorkloadPermission,
   WorkloadPermissions,
 } from '../permissions/WorkloadPermissions';
 import type { WorkloadResource } from '../permissions/resource';
+import { hasClaim } from './hasClaim';
 
 /** What services need to know about a request. */
 export interface CallOptions {
@@ -49,6 +51,7 @@ interface Options {
   members: Pick<Members, 'groupsOf'>;
   logger: LoggerService;
   permissions: Pick<WorkloadPermissions, 'ask'>;
+  approvalsConfig: Pick<ApprovalsConfig, 'requiredClaim'>;
 }
 
 /** The only place that finds out who makes a request. Ask once for each request. */
@@ -84,7 +87,7 @@ export class Callers {
     credentials: BackstageCredentials,
     fresh = false,
   ): Promise<Person | undefined> {
-    const { auth, userInfo } = this.#options;
+    const { auth, userInfo, approvalsConfig } = this.#options;
     if (!auth.isPrincipal(credentials, 'user')) {
       return undefined;
     }
@@ -94,10 +97,15 @@ export class Callers {
       signedIn: ownershipEntityRefs,
       fresh,
     });
+    const { requiredClaim } = approvalsConfig;
     return {
       userEntityRef,
       ownershipEntityRefs: groups,
       actor: actor?.subject,
+      ...(requiredClaim &&
+        !hasClaim(credentials, requiredClaim) && {
+          missingClaim: requiredClaim,
+        }),
     };
   }
 
@@ -123,6 +131,15 @@ export function assertPerson(
 ): Person {
   if (!person) throw new NotAllowedError(message);
   return person;
+}
+
+/**
+ * Throws a NotAllowedError if `approvals.requiredClaim` is set and the request's token lacks that claim. `what`
+ * completes "You can't … with this token", e.g. `save team rules`.
+ */
+export function assertInteractive(person: Person, what: string): void {
+  const reason = whyNotInteractive(person, what);
+  if (reason) throw new NotAllowedError(reason);
 }
 
 /** The caller as a viewer of this workload's gates. Undefined for services. */

@@ -5,6 +5,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  limitToToken,
   RUN_STOPS,
   viewerRights,
   type Viewer,
@@ -77,7 +78,7 @@ function rightsAt(
   if (!gate) return TAMPERED;
   return stopping && gate.state === 'Waiting'
     ? RUN_STOPS
-    : viewerRights(gate, viewer, now);
+    : limitToToken(viewerRights(gate, viewer, now), viewer);
 }
 
 function policyView(
