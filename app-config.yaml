@@ -31,9 +31,11 @@ backend:
   rateLimit:
     global: false
     plugin:
-      agent-workloads:
+      agent-workloads: &limit
         window: 1 minute
         incomingRequestLimit: 1200
+      # MCP calls reach agent-workloads over loopback, so they need their own limit.
+      mcp-actions: *limit
   # AI tools get the actions of these plugins, and agents can propose them.
   actions:
     pluginSources: [agent-workloads, catalog, scaffolder]
@@ -47,6 +49,11 @@ backend:
 
 auth:
   environment: development
+  # MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md. Keep agentWorkloads.approvals.requiredClaim with it.
+  clientIdMetadataDocuments: { enabled: true }
+  # For clients that publish no metadata document, such as scripts.
+  experimentalDynamicClientRegistration: { enabled: true }
+  experimentalRefreshToken: { enabled: true }
   providers:
     # Lets anyone on this machine be one of these users. The backend starts with
     # it only when NODE_ENV is development or test, and then answers only at its
@@ -122,6 +129,7 @@ mcpActions:
         include:
           - attributes: { readOnly: true }
           - id: agent-workloads:request-approval
+          - id: agent-workloads:withdraw-approval
 
 agentWorkloads:
   clusters:
@@ -176,6 +184,8 @@ agentWorkloads:
     # They have the permission agentworkload.pipeline.govern, so they are asked for new rules.
     governors: [group:default/platform]
     maxOpenRequests: 100
+    # The sign-in resolvers in packages/backend add this claim. The tokens of MCP clients lack it, so they can't decide.
+    requiredClaim: interactive
   defaults:
     # Who approves where neither the pipeline nor the workload says it.
     approvers: [group:default/approvers]

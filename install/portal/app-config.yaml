@@ -11,6 +11,23 @@ organization:
 backend:
   baseUrl: ${AGENT_WORKLOADS_PORTAL_URL}
   listen: ':7007'
+  # Takes the client's address from an Ingress or Gateway with a private address. Without it, all users share one rate limit.
+  trustProxy: loopback, linklocal, uniquelocal
+  # Requests per client address and replica; more get 429. Raise the limit if many users share one address.
+  rateLimit:
+    global: false
+    plugin:
+      agent-workloads: &limit
+        window: 1 minute
+        incomingRequestLimit: 1200
+        # Calls between plugins. Backstage's default list lacks the last form, which a dual-stack socket reports.
+        ipAllowList: ['127.0.0.1', '::1', '::ffff:127.0.0.1']
+      mcp-actions: *limit
+      # Registering an OAuth client needs no credentials.
+      auth: *limit
+  # MCP clients get the actions of these plugins, and agents can propose them.
+  actions:
+    pluginSources: [agent-workloads, catalog, scaffolder]
   database:
     client: pg
     # Each plugin gets a schema in one database, so the user needs no right to create databases.
@@ -25,6 +42,11 @@ backend:
 
 auth:
   environment: production
+  # MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md. Keep agentWorkloads.approvals.requiredClaim with it.
+  clientIdMetadataDocuments: { enabled: true }
+  # For clients that publish no metadata document, such as scripts.
+  experimentalDynamicClientRegistration: { enabled: true }
+  experimentalRefreshToken: { enabled: true }
   session:
     secret: ${AGENT_WORKLOADS_SESSION_SECRET}
   providers:
@@ -52,6 +74,22 @@ catalog:
   locations:
     - { type: file, target: /config/people.yaml }
 
+scaffolder:
+  # After an approval or a restart, a task resumes after its last completed step.
+  taskRecovery:
+    enabled: true
+
+mcpActions:
+  servers:
+    gated:
+      name: Backstage with a gate
+      instructions: To run a software template or another action that changes something, ask with request-approval. People decide, and the portal runs what they approved.
+      filter:
+        include:
+          - attributes: { readOnly: true }
+          - id: agent-workloads:request-approval
+          - id: agent-workloads:withdraw-approval
+
 agentWorkloads:
   clusters:
     - name: cluster
@@ -65,8 +103,30 @@ agentWorkloads:
     allowSelfApproval: false
   defaults:
     approvers: [group:default/approvers]
+  # Where programs and templates ask for approval: docs/how-to/ask-for-approval.md.
+  approvals:
+    cluster: cluster
+    # An environment with the pipeline `approvals`: kubectl apply -n NAMESPACE -f examples/approvals/pipeline.yaml
+    # Without the variable, each request must name its namespace.
+    namespace: ${AGENT_WORKLOADS_APPROVALS_NAMESPACE}
+    # They have the permission agentworkload.pipeline.govern, so they are asked for new team rules.
+    governors: [group:default/platform]
+    maxOpenRequests: 100
+    # The image of this repository adds this claim at sign-in. In your own image, the sign-in resolver must add it, or
+    # nobody can decide: docs/how-to/connect-an-ai-tool.md#keep-mcp-clients-from-deciding.
+    requiredClaim: interactive
+  policy:
+    settings:
+      # The most that team rules may auto-approve in each pipeline: docs/how-to/team-rules.md. Remove it to turn them off.
+      teams_may_overrule:
+        reasons: [confidence-low, confidence-unknown, action-confidence-low]
+        amountPerDay: { EUR: 500 }
+        actionsPerDay: 50
   integrity:
     key: ${AGENT_WORKLOADS_INTEGRITY_KEY}
+  # Signs decision records for auditors, if the Secret agent-workloads-signing exists: docs/how-to/audit-decisions.md.
+  signing:
+    key: ${AGENT_WORKLOADS_SIGNING_KEY}
   artifacts:
     s3:
       endpoint: ${AGENT_WORKLOADS_S3_ENDPOINT}

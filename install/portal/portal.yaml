@@ -37,6 +37,9 @@ spec:
           args: [--config, /config/app-config.yaml]
           envFrom:
             - secretRef: { name: agent-workloads-portal }
+            # A separate Secret, because an env file can't hold a PEM key:
+            #   kubectl -n agent-workloads-system create secret generic agent-workloads-signing --from-file=AGENT_WORKLOADS_SIGNING_KEY=signing.key
+            - secretRef: { name: agent-workloads-signing, optional: true }
           ports:
             - { name: http, containerPort: 7007 }
             # With OTEL_EXPORTER_PROMETHEUS_PORT=9464.

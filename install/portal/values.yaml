@@ -14,6 +14,7 @@ backstage:
   pdb: { create: true, minAvailable: 1 }
   extraAppConfig:
     - { filename: app-config.yaml, configMapRef: agent-workloads-portal }
+  # To sign decision records, add agent-workloads-signing. portal.yaml shows how to create it.
   extraEnvVarsSecrets: [agent-workloads-portal]
   # The chart cannot switch on the token of an account that has it off, so mount it as Kubernetes would.
   extraVolumes:

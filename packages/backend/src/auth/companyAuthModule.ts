@@ -8,6 +8,7 @@ import {
   createOAuthProviderFactory,
 } from '@backstage/plugin-auth-node';
 import { companyAccount } from './companyAccount';
+import { withInteractiveClaim } from './withInteractiveClaim';
 
 /** Backstage keeps a session only with a refresh token. Most providers give none without this scope. */
 const OFFLINE = 'offline_access';
@@ -41,10 +42,15 @@ export const companyAuthModule = createBackendModule({
           process.env.AGENT_WORKLOADS_OIDC_OFFLINE_ACCESS !== 'false';
         providers.registerProvider({
           providerId: 'oidc',
-          factory: createOAuthProviderFactory({
-            authenticator: withLastingSessions(isWanted),
-            signInResolverFactories: { ...oidcSignInResolvers, companyAccount },
-          }),
+          factory: withInteractiveClaim(
+            createOAuthProviderFactory({
+              authenticator: withLastingSessions(isWanted),
+              signInResolverFactories: {
+                ...oidcSignInResolvers,
+                companyAccount,
+              },
+            }),
+          ),
         });
       },
     });

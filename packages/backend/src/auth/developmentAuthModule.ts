@@ -10,6 +10,7 @@ import {
   readDevelopmentUsers,
 } from './developmentUsers';
 import { waitForCatalogUser } from './waitForCatalogUser';
+import { withInteractiveClaim } from './withInteractiveClaim';
 
 /** The user that the request names. */
 type DevelopmentResult = { userEntityRef: string };
@@ -42,15 +43,17 @@ export const developmentAuthModule = createBackendModule({
       async init({ providers }) {
         providers.registerProvider({
           providerId: 'development',
-          factory: createProxyAuthProviderFactory({
-            authenticator: developmentAuthenticator,
-            signInResolver: ({ result }, ctx) =>
-              waitForCatalogUser(() =>
-                ctx.signInWithCatalogUser({
-                  entityRef: result.userEntityRef,
-                }),
-              ),
-          }),
+          factory: withInteractiveClaim(
+            createProxyAuthProviderFactory({
+              authenticator: developmentAuthenticator,
+              signInResolver: ({ result }, ctx) =>
+                waitForCatalogUser(() =>
+                  ctx.signInWithCatalogUser({
+                    entityRef: result.userEntityRef,
+                  }),
+                ),
+            }),
+          ),
         });
       },
     });

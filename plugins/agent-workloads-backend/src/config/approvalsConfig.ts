@@ -51,4 +51,7 @@ export const approvalsSchema = z.object({
   }).prefault({}),
 });
 
-export type ApprovalsConfig = z.infer<typeof approvalsSchema>;
+export type ApprovalsConfig = z.infer<typeof approvalsSchema> & {
+  /** True if MCP clients can get a user's token through Backstage's OAuth sign-in. */
+  isOAuthEnabled?: boolean;
+};

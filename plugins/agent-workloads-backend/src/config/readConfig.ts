@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
 import type { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import { z } from 'zod';
@@ -127,9 +128,15 @@ const sectionSchema = z
       ),
     ).prefault({}),
     signing: z
-      .intersection(
-        keySchema(text),
-        z.object({ retiredKeys: z.array(text).default([]) }),
+      .preprocess(
+        // Backstage leaves an empty section if the variable for the key is not set.
+        section => (isDeepStrictEqual(section, {}) ? undefined : section),
+        z
+          .intersection(
+            keySchema(text),
+            z.object({ retiredKeys: z.array(text).default([]) }),
+          )
+          .optional(),
       )
       .optional(),
     approvals: approvalsSchema.prefault({}),
@@ -190,6 +197,16 @@ function longestGate({ longestHoldSeconds }: { longestHoldSeconds: number }) {
   return Math.min(MAX_GATE_SECONDS, longestHoldSeconds);
 }
 
+/** Reads the same keys as Backstage's auth backend, where the stable key replaces the experimental one. */
+function isOAuthEnabled(root: Config): boolean {
+  const metadataDocuments = root.has('auth.clientIdMetadataDocuments')
+    ? 'clientIdMetadataDocuments'
+    : 'experimentalClientIdMetadataDocuments';
+  return [metadataDocuments, 'experimentalDynamicClientRegistration'].some(
+    key => root.getOptionalBoolean(`auth.${key}.enabled`),
+  );
+}
+
 /** Reads and checks the whole section. Throws with the path of each wrong value and what is expected. */
 export function readConfig(root: Config) {
   const { success, data, error } = sectionSchema.safeParse(root.get(ROOT), {
@@ -223,6 +240,7 @@ export function readConfig(root: Config) {
   };
   return {
     ...section,
+    approvals: { ...section.approvals, isOAuthEnabled: isOAuthEnabled(root) },
     policy,
     history: { retentionMs: days && days * DAY_SECONDS * 1000 },
     reconciler: {

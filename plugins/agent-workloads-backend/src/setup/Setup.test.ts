@@ -36,6 +36,7 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
       ],
     },
     settings: { defaultApprovers: ['group:default/gone'] },
+    approvalsConfig: { isOAuthEnabled: true },
     unknownKeys: ['default'],
   });
   return { setup, store, ask, list };
@@ -54,6 +55,7 @@ it('names what does not work', async () => {
       '',
       [
         expect.stringContaining('group:default/gone is not in the catalog'),
+        expect.stringContaining('agentWorkloads.approvals.requiredClaim'),
         expect.stringContaining('does not know this key'),
       ],
     ],

@@ -20,6 +20,7 @@ import { judgedOrThrow } from '../provisioning/refusal';
 import type { AbsentApprovers } from '../workloads/AbsentApprovers';
 import { actionsLine } from './actionsLine';
 import { checkCluster } from './checkCluster';
+import { oauthLines, type OAuthSettings } from './oauthLines';
 import { policyLines } from './policyLines';
 
 interface SetupCluster extends Pick<Cluster, 'store' | 'ask'> {
@@ -34,6 +35,7 @@ interface Options {
   absentApprovers: Pick<AbsentApprovers, 'check'>;
   settings: { defaultApprovers: readonly string[] };
   portal: { registry: { pluginSources: readonly string[] } };
+  approvalsConfig: OAuthSettings;
   /** Keys in the config that the portal does not know. */
   unknownKeys: readonly string[];
 }
@@ -142,6 +144,7 @@ export class Setup {
             }),
           },
       actionsLine(this.#options.portal.registry.pluginSources),
+      ...oauthLines(this.#options.approvalsConfig),
       ...this.#options.unknownKeys.map(key => ({
         what: `The config has agentWorkloads.${key}`,
         healthy: false,

@@ -8,6 +8,7 @@ import { NotAllowedError } from '@backstage/errors';
 import {
   agentWorkloadGateDecidePermission,
   agentWorkloadReadPermission,
+  PLUGIN_ID,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Members } from '../approvals/Members';
 import { whyNotInteractive, type Viewer } from '../approvals/viewer';
@@ -97,7 +98,11 @@ export class Callers {
       signedIn: ownershipEntityRefs,
       fresh,
     });
-    const { requiredClaim } = approvalsConfig;
+    // This plugin calls itself for a user only to run an approved action, and checked the claim at the approval.
+    const requiredClaim =
+      actor?.subject === `plugin:${PLUGIN_ID}`
+        ? undefined
+        : approvalsConfig.requiredClaim;
     return {
       userEntityRef,
       ownershipEntityRefs: groups,
