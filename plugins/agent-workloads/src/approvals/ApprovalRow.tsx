@@ -4,7 +4,7 @@ import Checkbox from '@material-ui/core/Checkbox';
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { PAPER } from '../files/ArtifactImage';
-import { useWaitingGate, useThumbnail } from './useGates';
+import { useThumbnail, useWaitingFiles, useWaitingGate } from './useGates';
 import { useInView } from '../shared/useInView';
 import { useLinks } from '../shared/useLinks';
 import { type Approvable, fitsRow, needsPage } from './approvable';
@@ -66,15 +66,18 @@ export const ApprovalRow = (props: {
   const row = useRef<HTMLLIElement>(null);
   const seen = useInView(row);
   const dossier = useWaitingGate(workload, waiting, seen);
-  const picture = useThumbnail(workload, seen);
+  const files = useWaitingFiles(workload, waiting, seen);
+  const picture = useThumbnail(workload, files.data);
   const me = useMe();
   // Somebody who excluded an action on the gate's page must not approve it here.
   const hasDraft =
     me &&
     dossier &&
     readDraft(keptText(draftName(me, workload, dossier.gate))) !== undefined;
-  const reason =
-    dossier && (needsPage(dossier) ?? (hasDraft ? 'draft' : undefined));
+  const isLoaded = dossier && (files.data || files.error);
+  const reason = isLoaded
+    ? needsPage(dossier, files.data) ?? (hasDraft ? 'draft' : undefined)
+    : undefined;
   const to = links.gate(workload, waiting);
   const actions = dossier?.actions.flatMap(({ runs }) => runs ?? []);
   const what = actions
@@ -89,7 +92,7 @@ export const ApprovalRow = (props: {
           color="primary"
           className={classes.box}
           checked={isChosen}
-          disabled={!me || !dossier || reason !== undefined}
+          disabled={!me || !isLoaded || reason !== undefined}
           inputProps={{
             'aria-label': t('control.choose', {
               name: `${workload.name}, ${waiting.name}`,

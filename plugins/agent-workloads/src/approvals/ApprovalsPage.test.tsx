@@ -8,15 +8,14 @@ import { draftOf } from '../gate/selection';
 const PATH = '/approvals';
 
 const SMALL = { actions: [{ id: 'a', title: 'Refund' }] };
+const SIMPLE = { proposal: SMALL, artifacts: [] };
 const TWO = ['first', 'second'].map(name =>
   aWorkload(Date.now(), { name, uid: name }),
 );
 
 describe('ApprovalsPage', () => {
   it('approves the chosen gates, and says what the portal saved', async () => {
-    const { api } = await renderPages(PATH, {
-      proposal: { actions: [{ id: 'a', title: 'Refund' }] },
-    });
+    const { api } = await renderPages(PATH, SIMPLE);
     const gates = await screen.findByRole('list', { name: 'Approvals' });
     const [box] = await within(gates).findAllByRole('checkbox');
     await screen.findAllByText(/^1 action/);
@@ -34,6 +33,7 @@ describe('ApprovalsPage', () => {
     });
     const { api } = await renderPages(PATH, {
       workloads: TWO,
+      artifacts: [],
       proposal: { actions: [pay('Lee', 4800), pay('Kim', 0.5)] },
     });
     await screen.findAllByText('2 actions · 4,800.50 EUR');
@@ -68,7 +68,7 @@ describe('ApprovalsPage', () => {
           gateHistory: [view, { ...view, ...europe }],
         },
       ],
-      proposal: SMALL,
+      ...SIMPLE,
     });
     await waitFor(() =>
       expect(screen.getAllByText(/^1 action/)).toHaveLength(2),
@@ -101,12 +101,20 @@ describe('ApprovalsPage', () => {
     if (!first || !gate) throw new Error('The recorded run has no gate');
     const draft = { ...draftOf(), excluded: new Set(['a']) };
     keepDraft(draftName(RITA, first, gate), draft);
-    await renderPages(PATH, { workloads: TWO, proposal: SMALL });
+    await renderPages(PATH, { workloads: TWO, ...SIMPLE });
     const why = await screen.findAllByText(/open it to go on with your draft/);
     expect(why).toHaveLength(1);
     const box = (name: RegExp) => screen.getByRole('checkbox', { name });
     expect(box(/^Choose first/)).toBeDisabled();
     expect(box(/^Choose second/)).toBeEnabled();
+  });
+
+  it('sends people to the gate if it has evidence', async () => {
+    await renderPages(PATH, { proposal: SMALL });
+    expect(
+      await screen.findByText(/open it to review the evidence/),
+    ).toBeVisible();
+    expect(screen.getByRole('checkbox', { name: /^Choose/ })).toBeDisabled();
   });
 
   it('shows the first picture of a run', async () => {
@@ -156,7 +164,7 @@ describe('ApprovalsPage', () => {
   it('works with the keyboard while the list has the focus', async () => {
     const { api, container } = await renderPages(PATH, {
       workloads: TWO,
-      proposal: SMALL,
+      ...SIMPLE,
     });
     await screen.findAllByText(/^1 action/);
     const gates = screen.getByRole('list', { name: 'Approvals' });
@@ -181,7 +189,7 @@ describe('ApprovalsPage', () => {
   it('decides only at gates that are still on the page', async () => {
     const { api, signals } = await renderPages(PATH, {
       workloads: TWO,
-      proposal: SMALL,
+      ...SIMPLE,
     });
     await screen.findAllByText(/^1 action/);
     await userEvent.click(
@@ -206,7 +214,7 @@ describe('ApprovalsPage', () => {
   it('asks for a comment before it rejects', async () => {
     const { api } = await renderPages(PATH, {
       workloads: TWO,
-      proposal: SMALL,
+      ...SIMPLE,
     });
     await screen.findAllByText(/^1 action/);
     await userEvent.click(screen.getByRole('list', { name: 'Approvals' }));
@@ -218,7 +226,7 @@ describe('ApprovalsPage', () => {
   it('keeps the lines of a comment, and says if it is too long', async () => {
     const { api } = await renderPages(PATH, {
       workloads: TWO,
-      proposal: SMALL,
+      ...SIMPLE,
     });
     await screen.findAllByText(/^1 action/);
     await userEvent.click(screen.getByRole('list', { name: 'Approvals' }));

@@ -76,6 +76,16 @@ it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
     dossier([pay({ amount: '9,000', currency: 'EUR' })]),
     'amount',
   ],
+  [
+    'an earlier objection',
+    dossier(one, [{ objection: { kind: 'rejected', at: selected.at } }]),
+    'objection',
+  ],
+  [
+    'an action that runs with the permissions of the approver',
+    dossier([{ ...pay(), use: 'bank:pay' }], [{ portal: { title: 'Pay' } }]),
+    'permissions',
+  ],
   ['three actions', dossier([pay(), pay(), pay()]), undefined],
   [
     'more actions than a row can show',
@@ -102,5 +112,31 @@ it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
   ],
   ['no action', dossier([]), 'details'],
 ])('says whether a list is enough for %s', (_what, gate, want) => {
-  expect(needsPage(gate)).toBe(want);
+  expect(needsPage(gate, [])).toBe(want);
+});
+
+it.each([
+  ['evidence', 'download', 'evidence'],
+  ['screenshots', 'image', 'evidence'],
+  ['report', 'markdown', 'evidence'],
+  ['proposal', 'json', undefined],
+] as const)(
+  'says whether a list is enough with the artifact %s',
+  (artifact, view, want) => {
+    const workload = { cluster: 'c', namespace: 'n', name: 'w' };
+    const file = {
+      workload,
+      attempt: 1,
+      nodeId: 'n',
+      step: 's',
+      contentType: '',
+      artifact,
+      view,
+    };
+    expect(needsPage(dossier(one), [file])).toBe(want);
+  },
+);
+
+it('needs the page if the files could not be listed', () => {
+  expect(needsPage(dossier(one), undefined)).toBe('problem');
 });

@@ -5,6 +5,7 @@ import {
   type ProposedAction,
   type WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { type Artifact, hasEvidence } from '../files/artifacts';
 import { valueText } from '../gate/parameters';
 import { lastApproval } from '../gate/selection';
 
@@ -35,17 +36,20 @@ export function fitsRow(actions: readonly ProposedAction[]): boolean {
 }
 
 /** Why the user must open the gate's page to approve. Undefined if a list is enough. */
-export function needsPage({
-  gate,
-  questions,
-  actions,
-}: GateDossier):
+export function needsPage(
+  { gate, questions, actions }: GateDossier,
+  /** Undefined if they could not be loaded. */
+  files: readonly Artifact[] | undefined,
+):
   | 'cannot'
   | 'problem'
   | 'selection'
   | 'question'
   | 'perhapsDone'
   | 'destructive'
+  | 'objection'
+  | 'permissions'
+  | 'evidence'
   | 'amount'
   | 'details'
   | undefined {
@@ -53,6 +57,7 @@ export function needsPage({
   if (gate.problem || gate.evidenceChanged) return 'problem';
   // An approval of everything would replace what another approver changed.
   if (lastApproval(gate.decisions)?.selection) return 'selection';
+  if (actions.some(({ objection }) => objection)) return 'objection';
   if (questions.length > 0) return 'question';
   const isNew = ({ before }: GateDossier['actions'][number]) =>
     !before || before.kind === 'done';
@@ -63,11 +68,12 @@ export function needsPage({
   if (actions.some(({ proposed }) => proposed.destructive))
     return 'destructive';
   const running = actions.flatMap(({ runs }) => runs ?? []);
+  if (running.some(({ use }) => use !== undefined)) return 'permissions';
+  if (!files) return 'problem';
+  if (hasEvidence(files)) return 'evidence';
   if (addAmounts(running).unreadable > 0) return 'amount';
   const isShown =
     running.length > 0 &&
-    // Only the page says what the portal would run with the user's rights.
-    running.every(({ use }) => use === undefined) &&
     fitsRow(running) &&
     actions.every(({ verdict }) => verdict !== 'deny');
   return isShown ? undefined : 'details';

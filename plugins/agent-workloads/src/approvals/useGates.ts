@@ -2,11 +2,11 @@ import type {
   GateDossier,
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { imagesOf, listArtifacts } from '../files/artifacts';
+import { type Artifact, imagesOf, listArtifacts } from '../files/artifacts';
 import { readPicture } from '../files/readPicture';
 import type { WaitingGate } from '../list/GateChip';
 import type { ListFilters } from '../list/listFilters';
-import { useServerQuery } from '../shared/useServerQuery';
+import { type ServerQuery, useServerQuery } from '../shared/useServerQuery';
 
 /** A list loads many pictures, and the portal has them only in full size. */
 const MAX_BYTES = 2 * 1024 * 1024;
@@ -45,24 +45,33 @@ export function useWaitingGate(
   ).data;
 }
 
+/** The stored files of a waiting run, once they are wanted. */
+export function useWaitingFiles(
+  workload: WorkloadSummary,
+  { nodeId }: Pick<WaitingGate, 'nodeId'>,
+  enabled: boolean,
+): ServerQuery<Artifact[]> {
+  const { uid, attempt } = workload;
+  return useServerQuery(
+    // A later gate of the same attempt can have more files.
+    ['waiting files', uid, attempt, nodeId],
+    (api, options) => listArtifacts(api, workload, attempt, options),
+    { enabled },
+  );
+}
+
 /**
- * The first picture of a run as a `data:` URL, once it is wanted. Undefined if there is none, also after an error: the
+ * The first picture of a run as a `data:` URL. Undefined if there is none, also after an error: the
  * gate's page explains it.
  */
 export function useThumbnail(
-  workload: WorkloadSummary,
-  enabled: boolean,
+  { uid, attempt }: WorkloadSummary,
+  files: readonly Artifact[] = [],
 ): string | undefined {
-  const { uid, attempt } = workload;
+  const picture = imagesOf(files).find(({ bytes = 0 }) => bytes <= MAX_BYTES);
   return useServerQuery(
     ['thumbnail', uid, attempt],
-    async (api, options) => {
-      const stored = await listArtifacts(api, workload, attempt, options);
-      const picture = imagesOf(stored).find(
-        ({ bytes = 0 }) => bytes <= MAX_BYTES,
-      );
-      return picture ? readPicture(api, picture, options) : '';
-    },
-    { enabled, isFile: true },
+    async (api, options) => (picture ? readPicture(api, picture, options) : ''),
+    { enabled: picture !== undefined, isFile: true },
   ).data;
 }

@@ -106,6 +106,12 @@ export function textsOf(artifacts: readonly Artifact[]): {
   };
 }
 
+/** Whether the gate's page has files or screenshots to show as evidence. */
+export function hasEvidence(artifacts: readonly Artifact[]): boolean {
+  const { evidence, others } = textsOf(artifacts);
+  return evidence.length + others.length + imagesOf(artifacts).length > 0;
+}
+
 /** Browsers need several times the memory of an image to show it, and some stop at 24 MiB. */
 const MAX_PICTURE_BYTES = 16 * 1024 * 1024;
 

@@ -6,6 +6,7 @@ import {
   type ProposalChanges,
 } from './proposal';
 import type { Draft } from './selection';
+import type { RequestedChanges } from './sendBack';
 import type { SharedFacts } from './sharedFacts';
 import { ActionCheckbox } from './ActionCheckbox';
 import { ActionItem, type SelectActions } from './ActionItem';
@@ -29,6 +30,8 @@ type Props = {
   shared: SharedFacts;
   draft: Draft;
   changes?: ProposalChanges;
+  requested?: RequestedChanges['byAction'];
+  isOpen: boolean;
   select?: SelectActions;
   isOneOfMany: boolean;
 };
@@ -51,6 +54,8 @@ export const ActionGroup = (props: Props) => {
             edited={draft.edited.get(action.id)}
             isNew={changes?.isNew.has(action.id)}
             earlier={changes?.before.get(action.id)}
+            requested={props.requested?.get(action.id)}
+            isOpen={props.isOpen}
             select={select}
           />
         ))}

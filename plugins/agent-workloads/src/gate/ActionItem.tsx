@@ -14,7 +14,9 @@ import {
 } from './proposal';
 import { type Tone, VERDICT_TONES } from '../shared/tone';
 import { ActionCheckbox } from './ActionCheckbox';
+import { ObjectionNote } from './ObjectionNote';
 import { ParameterList } from './ParameterList';
+import { RequestedChange } from './RequestedChange';
 import { sayWouldPass } from './sayWouldPass';
 import { ownReason, percentOf, type SharedFacts } from './sharedFacts';
 import { StatusLabel } from '../shared/StatusLabel';
@@ -73,6 +75,9 @@ export const ActionItem = memo(
     isNew?: boolean;
     /** The action in the attempt before, if it changed. */
     earlier?: ProposedAction;
+    /** The change that an approver sent back in the attempt before. */
+    requested?: Parameters | 'excluded';
+    isOpen: boolean;
     /** Undefined if the user can't select actions. */
     select?: SelectActions;
   }) => {
@@ -80,11 +85,15 @@ export const ActionItem = memo(
       props;
     const t = useText();
     const classes = useStyles();
-    const { shared } = props;
-    const { verdict, before, confidence } = action;
+    const { shared, requested } = props;
+    const { verdict, before, confidence, objection } = action;
     const reason = ownReason(action, shared);
     const isDenied = verdict === 'deny';
     const shown = shownPart(action);
+    const isRequestInObjection =
+      requested === 'excluded'
+        ? objection?.kind === 'excluded'
+        : objection?.parameters !== undefined;
     return (
       <li className={`${classes.item} ${isOneOfMany ? classes.oneOfMany : ''}`}>
         <div className={classes.row}>
@@ -159,7 +168,11 @@ export const ActionItem = memo(
         </div>
         <div className={classes.facts}>
           {action.use && action.portal && (
-            <PortalLine use={action.use} portal={action.portal} />
+            <PortalLine
+              use={action.use}
+              portal={action.portal}
+              isUndecided={props.isOpen && isSelectable(action)}
+            />
           )}
           {action.description && (
             <span
@@ -188,6 +201,10 @@ export const ActionItem = memo(
             earlier={shown.of(earlier?.parameters)}
           />
         </div>
+        {requested && !isRequestInObjection && (
+          <RequestedChange action={action} requested={requested} />
+        )}
+        {objection && <ObjectionNote action={action} objection={objection} />}
         {reason && (
           <div dir="auto" className={classes.reason}>
             {reason.message} {sayWouldPass(t, reason)}

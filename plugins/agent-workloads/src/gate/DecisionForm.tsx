@@ -15,6 +15,7 @@ import type {
 import { CommentField } from './CommentField';
 import { commentProblem, type Vote } from './gates';
 import { type Draft, isAnswered, isTooLarge } from './selection';
+import { hasOwnAnswer, toChangeRequest } from './sendBack';
 import type { Decide } from './useDecide';
 import { NotSaved } from './NotSaved';
 import { gateMessages } from './texts';
@@ -63,6 +64,8 @@ export const DecisionForm = (props: {
   early: string;
   questions: readonly AgentQuestion[];
   draft: Draft;
+  /** True if the draft has changes that `selection` lacks, because the proposal is not loaded. */
+  isDraftPending: boolean;
   onAnswer(id: string, text: string): void;
   onComment(comment: string): void;
   selection: Selection;
@@ -82,19 +85,27 @@ export const DecisionForm = (props: {
   const reason = useRef<HTMLTextAreaElement>(null);
   const fields = useRef<HTMLDivElement>(null);
   const tooLarge = isTooLarge(selection);
+  const changes = toChangeRequest(selection, draft);
   const send = (decision: Vote) => {
     setTried(decision);
-    const missing = questions.findIndex(one => !isAnswered(draft, one));
+    const sent = { approve: selection, sendBack: changes, reject: undefined }[
+      decision
+    ];
+    // Send back needs no answers, but those that it carries must be valid.
+    const missing = questions.findIndex(
+      one =>
+        !isAnswered(draft, one) &&
+        (decision === 'approve' || hasOwnAnswer(draft, one)),
+    );
     if (commentProblem(decision, comment)) {
       reason.current?.focus();
-    } else if (decision === 'approve' && missing >= 0) {
+    } else if (decision !== 'reject' && missing >= 0) {
       focusIn(fields.current?.children[missing]);
     } else {
       decide.mutate({
         decision,
         ...(comment.trim() && { comment: comment.trim() }),
-        ...(decision === 'approve' &&
-          Object.keys(selection).length > 0 && { selection }),
+        ...(sent && Object.keys(sent).length > 0 && { selection: sent }),
       });
     }
   };
@@ -177,13 +188,22 @@ export const DecisionForm = (props: {
         <Button
           variant="outlined"
           className={classes.other}
-          disabled={blocked}
+          disabled={blocked || tooLarge || props.isDraftPending}
           title={t(sendBackHelp())}
           onClick={() => send('sendBack')}
         >
           {t('gate.decide.sendBack')}
         </Button>
       </div>
+      {changes && viewer.mayDecide && (
+        <Typography variant="body2" className={classes.effect}>
+          {t(
+            props.isRequest
+              ? 'gate.decide.changesToRequester'
+              : 'gate.decide.changesToAgent',
+          )}
+        </Typography>
+      )}
       {props.early && (
         <Typography variant="body2" className={classes.effect}>
           {t('gate.early.notUndone')} {props.early}

@@ -66,6 +66,7 @@ export const DecisionList = (props: {
               <SelectionDetails
                 selection={selection}
                 proposal={props.proposal}
+                isRequested={decision === 'sendBack'}
               />
             )}
           </li>

@@ -16,6 +16,7 @@ import {
   isEarly,
   isSelectable,
   type JudgedAction,
+  mustStayVisible,
   needsPerson,
 } from './proposal';
 
@@ -103,10 +104,12 @@ function List({ actions }: { actions: readonly JudgedAction[] }) {
       })}
     </ul>
   );
-  const rest = actions.slice(SHOWN);
+  const isShown = (action: JudgedAction, index: number) =>
+    index < SHOWN || mustStayVisible(action);
+  const rest = actions.filter((action, index) => !isShown(action, index));
   return (
     <>
-      {list(actions.slice(0, SHOWN))}
+      {list(actions.filter(isShown))}
       {rest.length > 0 && (
         <LazyDetails
           summary={t('gate.early.more', { number: String(rest.length) })}

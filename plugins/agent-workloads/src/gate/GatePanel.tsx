@@ -49,10 +49,12 @@ import { RemindButton } from './RemindButton';
 import { isRequest } from './request';
 import { RetryNotice } from './RetryNotice';
 import { SelectionEffect } from './SelectionEffect';
+import { SelectionDetails } from './SelectionDetails';
+import { matchRequestedChanges } from './sendBack';
 import { ShareDecision } from './ShareDecision';
 import { SignedRecordButton } from './SignedRecordButton';
 import { useDecide } from './useDecide';
-import { useDossier, usePreviousActions } from './useDossier';
+import { useDossier, usePreviousProposal } from './useDossier';
 import { useDraft } from './useDraft';
 import { useMissing } from './useMissing';
 import { UnsentText } from './UnsentText';
@@ -99,18 +101,26 @@ export const GatePanel = (props: {
   const dossier = useDossier(workload, gate);
   const facts = dossier.data;
   const judged = useMemo(() => (facts ? judgedActions(facts) : []), [facts]);
-  const earlier = usePreviousActions(workload, gate);
+  const earlier = usePreviousProposal(workload, gate);
   const changes = useMemo(
-    () => earlier && facts && compareProposals(earlier, judged),
+    () => earlier && facts && compareProposals(earlier.actions, judged),
+    [earlier, facts, judged],
+  );
+  const requested = useMemo(
+    () =>
+      earlier?.requested &&
+      facts &&
+      matchRequestedChanges(earlier.requested, judged),
     [earlier, facts, judged],
   );
   const last = lastApproval(gate.decisions);
+  const standing = gate.outcome?.sentBack ? gate.outcome : last;
   const decided = decide.data;
   const isRecorded = gate.decisions.some(({ id }) => id === decided?.id);
   const { draft, onSelect, onAnswer, onComment } = useDraft(
     draftKey,
     // The gate has the user's decision a moment later.
-    (decided && !isRecorded ? decided : last)?.selection,
+    (decided && !isRecorded ? decided : standing)?.selection,
     judged,
   );
   // Somebody may approve again after another approver changed the selection.
@@ -145,7 +155,19 @@ export const GatePanel = (props: {
         {mayDecide && <DecisionJump gate={gate} heading={heading} />}
         <EarlyActions gate={gate} actions={judged} />
         <RetryNotice workload={workload} />
-        <GateSummary gate={gate} workload={workload} />
+        <GateSummary
+          gate={gate}
+          workload={workload}
+          requested={
+            requested?.unmatched && (
+              <SelectionDetails
+                isRequested
+                selection={requested.unmatched}
+                proposal={earlier}
+              />
+            )
+          }
+        />
         {gate.state === 'Approved' && <OutcomeSection workload={workload} />}
         {open && (
           <GateNotices
@@ -169,6 +191,8 @@ export const GatePanel = (props: {
                 draft={draft}
                 isDraftKnown={me !== undefined}
                 changes={changes}
+                requested={requested?.byAction}
+                isOpen={open}
                 onSelect={mayDecide ? onSelect : undefined}
                 onEvidence={() => evidence.current && jumpTo(evidence.current)}
               />
@@ -252,6 +276,13 @@ export const GatePanel = (props: {
                     early={sayEarly(t, judged)}
                     questions={facts?.questions ?? []}
                     draft={draft}
+                    isDraftPending={
+                      !facts &&
+                      draft.excluded.size +
+                        draft.edited.size +
+                        draft.answers.size >
+                        0
+                    }
                     onAnswer={onAnswer}
                     onComment={onComment}
                     selection={selection}

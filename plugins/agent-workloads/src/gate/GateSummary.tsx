@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import type {
@@ -8,8 +9,9 @@ import { useNow } from '../shared/useNow';
 import { useTimeWords } from '../shared/useTimeWords';
 import { timeLeft } from '../shared/time';
 import { ApproverProblems } from './ApproverProblems';
-import { sayGateEnd } from './gates';
+import { approvalComments, sayGateEnd } from './gates';
 import { Definitions } from '../shared/Definitions';
+import { EntityLink } from '../shared/EntityLink';
 import { GateStateLabel } from '../shared/PhaseLabel';
 import { Objective } from '../shared/Objective';
 import { QuotingText, RefText } from '../shared/RefText';
@@ -40,6 +42,8 @@ const SHORT_MS = 5 * 60_000;
 export const GateSummary = (props: {
   gate: GateView;
   workload: Pick<WorkloadDetail, 'objective' | 'feedback'>;
+  /** Changes that were sent back with the feedback. */
+  requested?: ReactNode;
 }) => {
   const { gate, workload } = props;
   const t = useText();
@@ -81,6 +85,7 @@ export const GateSummary = (props: {
           </Typography>
         </>
       )}
+      {props.requested}
       {!open && (
         <Typography className={classes.end}>
           <QuotingText text={sayGateEnd(gate)} />{' '}
@@ -89,6 +94,15 @@ export const GateSummary = (props: {
           </Typography>
         </Typography>
       )}
+      {approvalComments(gate).map(({ id, by, comment }) => (
+        <Typography
+          key={id}
+          component="blockquote"
+          className={classes.feedback}
+        >
+          <EntityLink entityRef={by} />: <bdi>{comment}</bdi>
+        </Typography>
+      ))}
       {open && gate.escalatedAt && (
         <Typography variant="body2">{t('gate.escalated')}</Typography>
       )}

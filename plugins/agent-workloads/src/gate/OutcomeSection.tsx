@@ -5,6 +5,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import {
   errorCause,
+  isFinalPhase,
   taskPath,
   type WorkloadDetail,
   withoutTerminalCodes,
@@ -53,7 +54,11 @@ export const OutcomeSection = (props: {
   const t = useText();
   const classes = useStyles();
   const [all, setAll] = useState(false);
-  if (results.data?.length === 0) return null;
+  // Such an action can wait, or be dropped, before any step reports.
+  const hasSharedAction = approved.data?.some(({ actions }) =>
+    actions.some(({ portal }) => portal?.otherGates?.length),
+  );
+  if (results.data?.length === 0 && !hasSharedAction) return null;
   // Without the approval, the page would call everything unapproved.
   if (!results.data || approved.data === undefined) {
     const error = results.error ?? approved.error;
@@ -71,8 +76,12 @@ export const OutcomeSection = (props: {
   const unsent = results.data.filter(one => one.notificationProblem);
   const outcomes = outcomesOf(approved.data, results.data, {
     isRequest: isRequest(workload),
+    isEnded: isFinalPhase(workload.phase),
   });
   if (unreadable.length + unsent.length + outcomes.length === 0) return null;
+  const shown = outcomes.filter(
+    ({ staysVisible }, index) => all || index < SHOWN || staysVisible,
+  );
   const leftOut = outcomes.filter(({ state }) => state === 'leftOut').length;
   return (
     <Section
@@ -104,11 +113,11 @@ export const OutcomeSection = (props: {
         />
       ))}
       <ul className={classes.list}>
-        {outcomes.slice(0, all ? undefined : SHOWN).map(outcome => (
+        {shown.map(outcome => (
           <OutcomeItem key={outcome.id} outcome={outcome} />
         ))}
       </ul>
-      {outcomes.length > SHOWN && !all && (
+      {shown.length < outcomes.length && (
         <Button size="small" color="primary" onClick={() => setAll(true)}>
           {t('gate.outcome.all', { number: String(outcomes.length) })}
         </Button>
@@ -118,7 +127,15 @@ export const OutcomeSection = (props: {
 };
 
 function OutcomeItem({ outcome }: { outcome: Outcome }) {
-  const { title, state, proposed, runs, because, result } = outcome;
+  const {
+    title,
+    state,
+    proposed,
+    runs,
+    because,
+    result,
+    otherGates = [],
+  } = outcome;
   // The notice above the list says why actions wait.
   const message =
     state === 'waiting' ? '' : withoutTerminalCodes(outcome.message ?? '');
@@ -149,6 +166,14 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
           )}
           {because.kind === 'denied' && t('gate.outcome.denied')}
           {because.kind === 'earlier' && t('gate.outcome.earlier', because)}
+        </span>
+      )}
+      {state === 'awaitsGates' && (
+        <span className={classes.quiet}>
+          {t('gate.outcome.gates', {
+            count: otherGates.length,
+            gates: otherGates.join(', '),
+          })}
         </span>
       )}
       {message && (

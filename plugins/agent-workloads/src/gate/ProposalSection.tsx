@@ -23,6 +23,7 @@ import { ActionDialog } from './ActionDialog';
 import { ActionGroup } from './ActionGroup';
 import type { SelectActions } from './ActionItem';
 import { foldActions, sayFold } from './folds';
+import type { RequestedChanges } from './sendBack';
 import { useNoteworthy } from './useNoteworthy';
 import { LazyDetails } from '../shared/LazyDetails';
 import { Choice } from '../shared/Choice';
@@ -70,6 +71,9 @@ export const ProposalSection = (props: {
   isDraftKnown: boolean;
   /** What is different from the attempt before. */
   changes?: ProposalChanges;
+  requested?: RequestedChanges['byAction'];
+  /** True while the gate waits for a decision. */
+  isOpen: boolean;
   /** Undefined if the user can't select actions. */
   onSelect?: OnSelect;
   /** Moves to the evidence. */
@@ -83,7 +87,7 @@ export const ProposalSection = (props: {
   const [editing, setEditing] = useState<JudgedAction>();
   const orders = useMemo(() => ordersOf(actions), [actions]);
   const matches = useMemo(() => findActions(actions, text), [actions, text]);
-  const { confidence, confidenceBasis } = props;
+  const { confidence, confidenceBasis, requested } = props;
   const shared = useMemo(
     () => sharedFactsOf(actions, confidence, confidenceBasis),
     [actions, confidence, confidenceBasis],
@@ -94,9 +98,12 @@ export const ProposalSection = (props: {
   const { shown, folds } = useMemo(() => {
     const sorted = order ? sortActions(matches, order) : matches;
     return isFolded
-      ? foldActions(sorted, noteworthy)
+      ? foldActions(
+          sorted,
+          id => noteworthy.has(id) || Boolean(requested?.has(id)),
+        )
       : { shown: sorted, folds: [] };
-  }, [matches, order, isFolded, noteworthy]);
+  }, [matches, order, isFolded, noteworthy, requested]);
   const select = useMemo(
     (): SelectActions | undefined =>
       onSelect && { ...onSelect, startEdit: setEditing },
@@ -131,6 +138,8 @@ export const ProposalSection = (props: {
           shared={shared}
           draft={draft}
           changes={changes}
+          requested={requested}
+          isOpen={props.isOpen}
           select={select}
           isOneOfMany={part.length > MANY}
         />

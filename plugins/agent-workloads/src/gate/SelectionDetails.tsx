@@ -21,6 +21,8 @@ export const SelectionDetails = (props: {
   selection: Selection;
   /** Undefined while it loads. Then ids replace the titles. */
   proposal?: Proposal;
+  /** True if the changes were sent back, so nothing ran with them. */
+  isRequested?: boolean;
 }) => {
   const { selection, proposal } = props;
   const { excluded = [], included = [], edited = {}, answers = {} } = selection;
@@ -31,12 +33,17 @@ export const SelectionDetails = (props: {
   const titleOf = (id: string) => actions.get(id)?.title ?? id;
   const changes = Object.entries(edited);
   const answered = Object.entries(answers);
+  const summary = saySelection(t, selection);
   return (
     <details
       className={classes.root}
       open={[excluded, included, changes, answered].flat().length <= SHORT}
     >
-      <summary>{saySelection(t, selection)}</summary>
+      <summary>
+        {props.isRequested
+          ? t('gate.requested.summary', { changes: summary })
+          : summary}
+      </summary>
       <ul className={classes.list}>
         {excluded.map(id => (
           <li key={`excluded ${id}`}>

@@ -1,6 +1,6 @@
 import { addAmounts } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../shared/useText';
-import type { JudgedAction } from './proposal';
+import { type JudgedAction, mustStayVisible } from './proposal';
 import { saySum } from '../shared/saySum';
 import { type Draft, selectedActions } from './selection';
 
@@ -28,7 +28,7 @@ export function noteworthyIds(
 /** Folds what needs no person. If all actions have the same verdict, there is nothing to make room for. */
 export function foldActions(
   actions: readonly JudgedAction[],
-  noteworthy: ReadonlySet<string>,
+  isNoteworthy: (id: string) => boolean,
 ): { shown: readonly JudgedAction[]; folds: readonly Fold[] } {
   if (new Set(actions.map(({ verdict }) => verdict)).size < 2)
     return { shown: actions, folds: [] };
@@ -36,7 +36,10 @@ export function foldActions(
     .map(verdict => ({
       verdict,
       actions: actions.filter(
-        one => one.verdict === verdict && !noteworthy.has(one.id),
+        one =>
+          one.verdict === verdict &&
+          !isNoteworthy(one.id) &&
+          !mustStayVisible(one),
       ),
     }))
     .filter(fold => fold.actions.length > 0);
@@ -55,12 +58,11 @@ export function sayFold(
   const counts = {
     excluded: actions.length - selected.length,
     changed: selected.filter(({ id }) => draft.edited.has(id)).length,
-    destructive: selected.filter(({ destructive }) => destructive).length,
   };
   return [
     t(`gate.fold.${verdict}`, { number: String(actions.length) }),
     unreadable > 0 ? t('gate.noTotal', { count: unreadable }) : saySum(t, sums),
-    ...(['excluded', 'changed', 'destructive'] as const)
+    ...(['excluded', 'changed'] as const)
       .filter(what => counts[what] > 0)
       .map(what => t(`gate.fold.${what}`, { number: String(counts[what]) })),
   ]

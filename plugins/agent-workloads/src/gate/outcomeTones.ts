@@ -11,6 +11,7 @@ export const OUTCOME_TONES: Record<Outcome['state'], Tone> = {
   notApproved: 'rejected',
   perhapsDone: 'failed',
   waiting: 'waiting',
+  awaitsGates: 'waiting',
   running: 'running',
   queued: 'idle',
   handedOver: 'idle',

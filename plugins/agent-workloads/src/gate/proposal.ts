@@ -34,6 +34,12 @@ export const isSelectable = (action: JudgedFacts): boolean =>
 export const needsPerson = (action: JudgedFacts): boolean =>
   isSelectable(action) && action.verdict !== 'allow';
 
+/** True if no list may hide the action: it is destructive, runs with an approver's permissions, or somebody objected. */
+export const mustStayVisible = (action: JudgedAction): boolean =>
+  action.destructive === true ||
+  action.objection !== undefined ||
+  (action.portal !== undefined && !isEarly(action));
+
 const VERDICTS: readonly JudgedFacts['verdict'][] = ['review', 'deny', 'allow'];
 
 /** An order of the actions. `most` and `least` sort by a parameter. */

@@ -2,7 +2,7 @@ import { countedActions, outcomesOf } from './results';
 
 const pay = (id: string) => ({ id, title: `Pay ${id}` });
 const approved = (id: string) => ({ proposed: pay(id), runs: pay(id) });
-const NOBODY = { decisions: [] };
+const NOBODY = { name: 'review', decisions: [] };
 const GATES = [
   { gate: NOBODY, actions: ['T-1', 'T-2', 'T-3', 'T-4'].map(approved) },
 ];
@@ -41,6 +41,7 @@ it('says what was only recorded, and who left something out', () => {
   const gates = [
     {
       gate: {
+        name: 'first',
         decisions: [
           approval('adam', 'T-3', 'T-6'),
           approval('anna', 'T-3', 'T-6'),
@@ -101,4 +102,15 @@ it('says how far the portal is, and what is left to the program that asked', () 
     ['T-2', 'waiting'],
     ['T-1', 'handedOver'],
   ]);
+});
+
+it('keeps the result of an action that several gates approved, in any order', () => {
+  const portal = { title: 'Pay', otherGates: ['other'] };
+  const result = { state: 'running' } as const;
+  const gates = [{ ...portal, result }, portal].map(each => ({
+    gate: NOBODY,
+    actions: [{ ...approved('T-1'), portal: each }],
+  }));
+  expect(outcomesOf(gates, [])).toMatchObject([result]);
+  expect(outcomesOf(gates.reverse(), [])).toMatchObject([result]);
 });

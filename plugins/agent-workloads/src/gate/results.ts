@@ -4,6 +4,7 @@ import type {
   ProposedAction,
   StepResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { mustStayVisible } from './proposal';
 
 /** What needs a look comes first. */
 const ORDER = [
@@ -12,6 +13,7 @@ const ORDER = [
   'failed',
   'perhapsDone',
   'waiting',
+  'awaitsGates',
   'running',
   'queued',
   'notReported',
@@ -33,6 +35,9 @@ export interface Outcome {
   /** The action as the agent proposed it, and as it was approved. */
   proposed?: ProposedAction;
   runs?: ProposedAction;
+  /** The other gates that must approve it before it runs. */
+  otherGates?: readonly string[];
+  staysVisible?: boolean;
   /** Why it did not run. */
   because?:
     | { kind: 'excluded'; person: string }
@@ -41,35 +46,16 @@ export interface Outcome {
 }
 
 type ApprovedGate = Pick<GateDossier, 'actions'> & {
-  gate: Pick<GateDossier['gate'], 'decisions'>;
+  gate: Pick<GateDossier['gate'], 'name' | 'decisions'>;
 };
 
 /** Compares what steps report with what is approved. `gates` is null if there was nothing to approve. */
 export function outcomesOf(
   gates: readonly ApprovedGate[] | null,
   results: readonly StepResult[],
-  { isRequest = false } = {},
+  { isRequest = false, isEnded = false } = {},
 ): Outcome[] {
-  const approved = new Map(
-    gates?.flatMap(({ actions }) =>
-      actions.flatMap(({ proposed, runs, portal }) =>
-        runs
-          ? [
-              [
-                runs.id,
-                {
-                  id: runs.id,
-                  title: runs.title,
-                  proposed,
-                  runs,
-                  ...(portal?.result && { result: portal.result }),
-                },
-              ] as const,
-            ]
-          : [],
-      ),
-    ),
-  );
+  const approved = approvedAt(gates ?? []);
   const reports = results.flatMap(({ done }) => done);
   const last = new Map(reports.map(report => [report.id, report]));
   const reported = [...last.values()].map(
@@ -82,15 +68,17 @@ export function outcomesOf(
       return { ...action, state: ok ? success : 'failed', message };
     },
   );
+  const unreportedState = ({ runs, otherGates }: ApprovedAction) => {
+    if (otherGates?.length && !isEnded) return 'awaitsGates';
+    // The program that asked does its own actions, and reports nothing.
+    return isRequest && !runs?.use ? 'handedOver' : 'notReported';
+  };
   const silent = [...approved.values()]
     .filter(({ id }) => !last.has(id))
     .map(
       (action): Outcome => ({
         ...action,
-        // The program that asked does its own actions, and reports nothing.
-        state:
-          action.result?.state ??
-          (isRequest && !action.runs.use ? 'handedOver' : 'notReported'),
+        state: action.result?.state ?? unreportedState(action),
         ...(action.result?.message && { message: action.result.message }),
       }),
     );
@@ -104,6 +92,30 @@ export function outcomesOf(
   return [...reported, ...silent, ...leftOut.values()].sort(
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
   );
+}
+
+type ApprovedAction = Omit<Outcome, 'state'>;
+
+function approvedAt(
+  gates: readonly ApprovedGate[],
+): Map<string, ApprovedAction> {
+  const names = new Set(gates.map(({ gate }) => gate.name));
+  const approved = new Map<string, ApprovedAction>();
+  for (const action of gates.flatMap(({ actions }) => actions)) {
+    const { proposed, runs, portal } = action;
+    // Of several gates that show an action, only one may have its result.
+    if (!runs || (approved.get(runs.id)?.result && !portal?.result)) continue;
+    approved.set(runs.id, {
+      id: runs.id,
+      title: runs.title,
+      proposed,
+      runs,
+      result: portal?.result,
+      otherGates: portal?.otherGates?.filter(name => !names.has(name)),
+      staysVisible: mustStayVisible({ ...proposed, portal }),
+    });
+  }
+  return approved;
 }
 
 function leftOutAt({ gate, actions }: ApprovedGate): Outcome[] {

@@ -104,8 +104,20 @@ export const gateMessages = {
     deny: '{{number}} that the policy denies',
     excluded: '{{number}} excluded',
     changed: '{{number}} changed',
-    destructive: '{{number}} destructive',
     exclude: 'Exclude all that people must decide',
+  },
+  objection: {
+    someone: 'Someone',
+    rejected: 'rejected this before',
+    sentBack: 'sent this back before',
+    excluded: 'excluded this before',
+    edited: 'edited this before',
+  },
+  requested: {
+    instead: 'Requested instead:',
+    applied: 'Changed as requested',
+    excluded: 'An approver asked to leave this out',
+    summary: 'Requested: {{changes}}',
   },
   stopped: {
     today:
@@ -213,6 +225,9 @@ export const gateMessages = {
     waiting: 'Waits',
     running: 'Running',
     queued: 'Next',
+    awaitsGates: 'Waiting',
+    gates_one: 'Also needs approval at the gate {{gates}}',
+    gates_other: 'Also needs approval at the gates {{gates}}',
     handedOver: 'Left to the program that asked',
     notDone: 'Not done',
     notApproved: 'Done without approval',
@@ -224,17 +239,23 @@ export const gateMessages = {
   portal: {
     template: 'The portal runs the template “{{title}}” ({{name}}).',
     action: 'The portal runs the action “{{title}}” ({{name}}).',
+    permissions: 'It uses the last approver’s permissions.',
+    readsUser: 'The template’s user will be that approver, not the requester.',
+    otherGates_one:
+      'It runs once, and only if the gate {{gates}} approves the same values.',
+    otherGates_other:
+      'It runs once, and only if the gates {{gates}} approve the same values.',
     yourRights_one:
-      'If yours is the last approval, the portal runs {{count}} action with your rights.',
+      'If yours is the last approval, the portal runs {{count}} action with your permissions.',
     yourRights_other:
-      'If yours is the last approval, the portal runs {{count}} actions with your rights.',
-    rightsOf: 'With the rights of {{person}}',
+      'If yours is the last approval, the portal runs {{count}} actions with your permissions.',
+    rightsOf: 'With the permissions of {{person}}',
     ownRights: 'With the account of the portal',
     task: 'Open the task',
     waits_one: '{{count}} approved action waits',
     waits_other: '{{count}} approved actions wait',
     youContinue:
-      'If you continue, the portal goes on with your rights. If nothing else should run, stop the run.',
+      'If you continue, the portal goes on with your permissions. If nothing else should run, stop the run.',
     othersContinue: 'An approver can continue: {{approvers}}.',
     continue: 'Continue',
     continueFailed: 'The portal did not continue',
@@ -292,6 +313,8 @@ export const gateMessages = {
     sendRequestBackHelp:
       'Nothing runs. Whoever asked gets your comment, and can ask again.',
     sendBackHelp: 'Nothing runs. The agent tries again with your comment.',
+    changesToAgent: 'Send back passes your changes to the agent.',
+    changesToRequester: 'Send back passes your changes to the requester.',
     sending: 'Sending…',
     loading: 'Loading the evidence…',
     failed: 'The portal did not save your decision',
@@ -302,7 +325,7 @@ export const gateMessages = {
     changed_one: '{{count}} is changed.',
     changed_other: '{{count}} are changed.',
     tooLarge:
-      'You changed too much: the portal keeps at most 8 KiB of changes. Reject, and ask for a smaller proposal.',
+      'You changed too much: the portal keeps at most 8 KiB of changes. Undo some, or reject and ask for a smaller proposal.',
     approveActions_one: 'Approve {{count}} action',
     approveActions_other: 'Approve {{count}} actions',
     approveDestructive_one:
@@ -321,8 +344,8 @@ export const gateMessages = {
     goesOn: 'The run continues.',
     complete: 'The run is complete.',
     ended: 'The run has ended.',
-    mayAskAgain: 'Whoever asked gets your comment, and can ask again.',
-    triesAgain: 'The agent tries again with your comment.',
+    mayAskAgain: 'Whoever asked gets your feedback, and can ask again.',
+    triesAgain: 'The agent tries again with your feedback.',
     next: 'The next gate that waits for you has {{left}} left:',
     nextLate: 'The time is up at the next gate that waits for you:',
     open: '{{workload}}: {{gate}}',

@@ -1,6 +1,7 @@
 import type {
   GateView,
-  ProposedAction,
+  Proposal,
+  Selection,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery, useServerQuery } from '../shared/useServerQuery';
@@ -22,11 +23,14 @@ export function useDossier(
   );
 }
 
-/** The actions at the same gate in the attempt before, as approvers changed them. Undefined if it did not get there. */
-export function usePreviousActions(
+/**
+ * The proposal at the same gate in the attempt before: as approvers changed it, or else with the changes that they sent
+ * back as `requested`. Undefined if that attempt did not get there.
+ */
+export function usePreviousProposal(
   workload: WorkloadDetail,
   { attempt: current, name, workflowUid }: GateView,
-): readonly ProposedAction[] | undefined {
+): (Proposal & { requested?: Selection }) | undefined {
   const attempt = current - 1;
   const { data } = useServerQuery(
     ['actions before', workflowUid, name],
@@ -35,14 +39,25 @@ export function usePreviousActions(
       const gate = before.gateHistory.find(one => one.name === name);
       if (!gate) return null;
       const { nodeId } = gate;
-      const { isReadable, actions } = await api.getGate(
+      const { isReadable, actions, questions } = await api.getGate(
         workload,
         { attempt, nodeId },
         options,
       );
-      return isReadable
-        ? actions.map(({ proposed, runs }) => runs ?? proposed)
-        : null;
+      if (!isReadable) return null;
+      // A parallel gate can have sent the same proposal back.
+      const sentBack = before.gateHistory.find(
+        ({ outcome, proposalDigest }) =>
+          outcome?.sentBack && proposalDigest === gate.proposalDigest,
+      );
+      const requested = sentBack?.outcome?.selection;
+      return {
+        actions: actions.map(({ proposed, runs }) =>
+          requested ? proposed : runs ?? proposed,
+        ),
+        questions,
+        requested,
+      };
     },
     { enabled: attempt > 0 },
   );

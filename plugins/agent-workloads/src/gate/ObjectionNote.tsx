@@ -1,0 +1,68 @@
+import { Link } from '@backstage/core-components';
+import { makeStyles } from '@material-ui/core/styles';
+import type {
+  Objection,
+  ProposedAction,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { EntityLink } from '../shared/EntityLink';
+import { LocalTime } from '../shared/Times';
+import { toneColor } from '../shared/toneColors';
+import { useLinks } from '../shared/useLinks';
+import { useText } from '../shared/useText';
+import { useWorkloadRef } from '../shared/useWorkloadRef';
+import { RequestedChange } from './RequestedChange';
+
+const useStyles = makeStyles(theme => ({
+  note: {
+    marginTop: theme.spacing(0.5),
+    paddingLeft: theme.spacing(1.5),
+    borderLeft: `3px solid ${toneColor(theme, 'waiting')}`,
+    fontSize: '0.875rem',
+    overflowWrap: 'anywhere',
+  },
+  comment: { margin: 0, whiteSpace: 'pre-wrap' },
+}));
+
+/** An earlier objection to the same action. It has details only if the user may read that run. */
+export const ObjectionNote = (props: {
+  action: ProposedAction;
+  objection: Objection;
+}) => {
+  const { kind, at, by, comment, parameters, gate } = props.objection;
+  const t = useText();
+  const classes = useStyles();
+  const links = useLinks();
+  // Objections are per pipeline, so the earlier run is in the same namespace.
+  const { cluster, namespace } = useWorkloadRef();
+  return (
+    <div className={classes.note}>
+      <strong>
+        {by ? <EntityLink entityRef={by} /> : t('gate.objection.someone')}{' '}
+        {t(`gate.objection.${kind}`)}
+      </strong>
+      {' · '}
+      {gate ? (
+        <Link
+          underline="always"
+          to={links.workload(
+            { cluster, namespace, name: gate.workload, uid: gate.uid },
+            'gate',
+            { attempt: gate.attempt, gate: gate.nodeId },
+          )}
+        >
+          <LocalTime at={at} />
+        </Link>
+      ) : (
+        <LocalTime at={at} />
+      )}
+      {comment && (
+        <blockquote dir="auto" className={classes.comment}>
+          {comment}
+        </blockquote>
+      )}
+      {parameters && (
+        <RequestedChange action={props.action} requested={parameters} />
+      )}
+    </div>
+  );
+};
