@@ -16,7 +16,9 @@ import type { Knex } from 'knex';
 import { registerActions } from './actions/registerActions';
 import { registerApprovalActions } from './actions/registerApprovalActions';
 import { AuthorizedApprovals } from './approvals';
+import { AuthorizedObjections } from './approvals/AuthorizedObjections';
 import type { Members } from './approvals/Members';
+import { ObjectionStore } from './approvals/ObjectionStore';
 import { PastGates } from './approvals/PastGates';
 import { AuthorizedArtifacts, type ArtifactStores } from './artifacts';
 import { AuthorizedAttestations } from './attestation/AuthorizedAttestations';
@@ -206,6 +208,10 @@ export function createApi(options: ApiOptions): Api {
       signer: options.signer,
     }),
     approvals: new AuthorizedApprovals(services),
+    objections: new AuthorizedObjections({
+      ...services,
+      objections: new ObjectionStore(options.db),
+    }),
     continuations: new Continuations(basis),
     reminders: new Reminders({ ...basis, log: new NoticeLog(options.db) }),
     pastGates: new PastGates(basis),

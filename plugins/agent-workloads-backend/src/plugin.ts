@@ -12,6 +12,7 @@ import { notificationService } from '@backstage/plugin-notifications-node';
 import { scaffolderServiceRef } from '@backstage/plugin-scaffolder-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { Members } from './approvals/Members';
+import { ObjectionStore } from './approvals/ObjectionStore';
 import { ArtifactStores, S3ArtifactStore } from './artifacts';
 import { loadSigner } from './attestation/Signer';
 import { CONFIG_KEYS } from './config/configKeys.generated';
@@ -25,6 +26,7 @@ import { messageOf } from './domain/text';
 import { DatabaseHistory } from './history';
 import { HmacSealer, loadKey } from './integrity';
 import { Metrics } from './metrics/Metrics';
+import { readDatabaseMetrics } from './metrics/readDatabaseMetrics';
 import { NoticeLog } from './notifications/NoticeLog';
 import { Notifier } from './notifications/Notifier';
 import { openCluster } from './openCluster';
@@ -41,6 +43,7 @@ import { Templates } from './portalActions/Templates';
 import { WorkTable } from './portalActions/WorkTable';
 import { createOperator } from './reconciler';
 import { RequestTable } from './requests/RequestTable';
+import { RestoreGuard } from './restore/RestoreGuard';
 import { RulePasses } from './rules/RulePasses';
 import { AbsentApprovers } from './workloads/AbsentApprovers';
 
@@ -142,6 +145,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           }),
         );
         const members = new Members({ ...services, clock });
+        const restores = new RestoreGuard({ db, clusters, clock, logger });
         const shared = {
           clusters,
           history,
@@ -149,7 +153,9 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           artifactStores,
           portal: {
             requests: new RequestTable(db),
-            work: new WorkTable(db, clock),
+            work: new WorkTable(db, clock, restores),
+            restores,
+            withoutPeople: config.approvals.withoutPeople,
             registry: new BackstageActions({
               ...services,
               pluginSources: config.pluginSources,
@@ -179,7 +185,8 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           policyTimeoutMs: config.policy.timeoutMs,
           artifactTimeoutMs: timeoutMs,
           gateCases,
-          rulePasses: new RulePasses(db),
+          objections: new ObjectionStore(db),
+          rulePasses: new RulePasses(db, restores),
           retentionMs: config.history.retentionMs,
           notifierFor: store => new Notifier(store, notices),
         });
@@ -214,11 +221,15 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           api.actionRunner.start();
           api.digests.start();
           operator.start();
+          restores.start();
           metrics.watch({
             clusters,
             health: () => operator.health(),
             now: () => clock.now(),
           });
+          metrics.watchDatabase(() =>
+            readDatabaseMetrics(db, clusters, clock.now()),
+          );
           // Logs a wrong policy address now, not at the first gate.
           void policyHealth.read();
           clusters.forEach(cluster => cluster.start());
@@ -228,7 +239,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           api.inventory.stop();
           api.digests.stop();
           await Promise.all(
-            [operator, api.webhooks, api.actionRunner].map(part => part.stop()),
+            [operator, api.webhooks, api.actionRunner, restores].map(part => part.stop()),
           );
           await Promise.all(
             [...clusters, policy, trialRego].map(part => part.stop()),

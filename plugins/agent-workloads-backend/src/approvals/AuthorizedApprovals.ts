@@ -19,7 +19,7 @@ import {
 import type { Clock } from '../controller/Clock';
 import { deniedOnce } from '../domain/gate/actionVerdicts';
 import { notBefore } from '../domain/gate/observedGates';
-import { selectionProblem } from '../domain/gate/selection';
+import { selectionProblem, selectionText } from '../domain/gate/selection';
 import { editProblem } from '../domain/portalActions/inputProblem';
 import {
   begunEarly,
@@ -33,6 +33,7 @@ import { MAX_ROUNDS, nextRound } from '../domain/workload/sentBack';
 import type { WorkloadRef } from '../permissions/resource';
 import type { Attempts } from '../workloads/Attempts';
 import {
+  assertInteractive,
   assertPerson,
   VIEW,
   type CallerWith,
@@ -126,6 +127,7 @@ export class AuthorizedApprovals {
         `Only people may decide at gates. ${person.actor} may not decide for ${person.userEntityRef}`,
       );
     }
+    assertInteractive(person, 'decide at a gate');
     checkComment(request);
     for (let tries = 1; ; tries += 1) {
       const workload = await live.readNow(ref, caller);
@@ -164,10 +166,7 @@ export class AuthorizedApprovals {
   ): Promise<boolean> {
     const { workload, gate } = place;
     checkRoom(workload.stored, request);
-    if (request.assignee) {
-      if (request.decision !== 'claim') {
-        throw new InputError('Only a claim can say who should decide');
-      }
+    if (request.decision === 'claim' && request.assignee) {
       await this.#checkAssignee(gate, request.assignee);
     }
     checkRights(place, request);
@@ -176,10 +175,11 @@ export class AuthorizedApprovals {
     }
     checkEvidence(gate, request);
     checkSelection(gate, request);
-    return (
-      request.decision === 'approve' &&
-      this.#checkProposal(place, request, options)
-    );
+    if (request.decision === 'approve')
+      return this.#checkProposal(place, request, options);
+    if (selectionText(request.selection ?? {}) !== undefined)
+      await this.#checkProposal(place, request, options);
+    return false;
   }
 
   /** People can only name somebody who can decide. */
@@ -205,7 +205,7 @@ export class AuthorizedApprovals {
   /** The acting step gets only what fits the proposal, and every answer that the agent needs. True if the portal runs actions. */
   async #checkProposal(
     { workload, gate }: Place,
-    { selection = {} }: DecisionRequest,
+    { decision, selection = {} }: DecisionRequest,
     options: CallOptions & { caller: CallerWith<'artifacts'> },
   ): Promise<boolean> {
     if (!gate.proposalDigest) return false;
@@ -219,8 +219,14 @@ export class AuthorizedApprovals {
         `The proposal of attempt ${gate.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
       );
     checkEarly(work, selection);
+    // Whoever sends a proposal back need not answer its questions.
+    const questions = proposal.questions?.filter(
+      ({ id }) =>
+        decision === 'approve' || Object.hasOwn(selection.answers ?? {}, id),
+    );
+    const verdicts = gate.policy?.actionVerdicts;
     const problem =
-      selectionProblem(proposal, gate.policy?.actionVerdicts, selection) ??
+      selectionProblem({ ...proposal, questions }, verdicts, selection) ??
       (uses && editProblem(proposal, uses, selection));
     if (problem) {
       throw new InputError(problem);

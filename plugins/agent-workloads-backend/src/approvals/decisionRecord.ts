@@ -54,7 +54,7 @@ export function chosenPart({
     decision,
     comment: comment?.trim() || undefined,
     selection: selectionText(selection),
-    assignee,
+    assignee: decision === 'claim' ? assignee : undefined,
     evidenceDigest,
   } satisfies Record<Chosen, unknown>;
 }
@@ -93,15 +93,15 @@ export function checkRepeated(
   return recorded;
 }
 
-/** Checks the size of a selection. Only an approval of a proposal can have one. */
+/** Checks the size of a selection. Only approving and sending back a proposal can have one. */
 export function checkSelection(
   gate: WorkloadGate,
   { decision, selection = {} }: DecisionRequest,
 ): void {
   const text = selectionText(selection);
   if (text === undefined) return;
-  if (decision !== 'approve') {
-    throw new InputError('Only an approval can have a selection');
+  if (decision !== 'approve' && decision !== 'sendBack') {
+    throw new InputError('Only approve and sendBack can have a selection');
   }
   if (!gate.proposalDigest) {
     throw new InputError(

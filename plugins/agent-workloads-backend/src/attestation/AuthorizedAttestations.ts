@@ -60,8 +60,9 @@ export class AuthorizedAttestations {
     const { gate, resolution } = decidedGate(seen, ref);
     const stored = artifacts.filesOf(seen, signal);
     const proven = await this.#prove(stored, seen, gate, signal);
-    const results = await stored.results();
-    const { items } = await stored.workAt(gate.nodeId);
+    const results = await stored.results([gate]);
+    const { items: own } = await stored.workAt(gate.nodeId);
+    const { work: items = own } = await stored.dossierOf(gate);
     const early = begunEarly(items).map(({ action }) => action.id);
     const nodes = Object.fromEntries(
       seen.view.nodes.map(node => [node.id, node]),

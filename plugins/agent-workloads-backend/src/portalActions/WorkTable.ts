@@ -2,14 +2,19 @@ import type { PortalResult } from '@agent-workloads/backstage-plugin-agent-workl
 import type { Knex } from 'knex';
 import type { Clock } from '../controller/Clock';
 import { digestOf } from '../domain/digest';
+import type { RefusedAction } from '../domain/gate/planSharedActions';
 import type { UsesReading } from '../domain/portalActions/uses';
 import type {
   GateWork,
   PlacedAction,
   WorkItem,
 } from '../domain/portalActions/work';
+import { OUTCOME_LOST } from '../domain/restore/lostWork';
+import { isBeforeRestore } from '../domain/restore/marker';
 import { fit } from '../domain/text';
 import { toStorable } from '../history/storable';
+import type { RestoreGuard } from '../restore/RestoreGuard';
+import { activeGates } from './activeGates';
 
 /** Identifies a gate in all clusters. */
 export interface GateId {
@@ -39,6 +44,7 @@ interface GateRow {
   uses: string;
   created_at: string;
   held_until: string | null;
+  restored_at: string | null;
 }
 
 interface ActionRow {
@@ -53,6 +59,7 @@ interface ActionRow {
   task: string | null;
   message: string | null;
   output: string | null;
+  unknown_since: string | null;
 }
 
 /** How long a replica counts as alive after it has said so. Clocks of replicas differ by less. */
@@ -70,14 +77,16 @@ export function keyOfGate({ workflowUid, nodeId }: GateId): string {
 export class WorkTable {
   readonly #db: Knex;
   readonly #clock: Clock;
+  readonly #restores: Pick<RestoreGuard, 'check' | 'record'> | undefined;
 
-  constructor(db: Knex, clock: Clock) {
+  constructor(db: Knex, clock: Clock, restores?: RestoreGuard) {
+    this.#restores = restores;
     this.#db = db;
     this.#clock = clock;
   }
 
-  /** The first reading counts, because people may have seen it. */
-  async open(place: GatePlace, reading: UsesReading): Promise<void> {
+  /** The first reading counts, because people may have seen it. `restoredAt` is for a gate that is open already, and lost its row. */
+  async open(place: GatePlace, reading: UsesReading, restoredAt?: string): Promise<void> {
     await this.#gates()
       .insert({
         gate: keyOfGate(place),
@@ -89,12 +98,13 @@ export class WorkTable {
         node_id: place.nodeId,
         uses: JSON.stringify(reading),
         created_at: this.#time(),
+        restored_at: restoredAt ?? null,
       })
       .onConflict('gate')
       .ignore();
   }
 
-  /** Queues actions of a gate, once. `waits` says why they need Continue first. */
+  /** Queues actions of a gate, once. `waits` says why they need Continue first. What was approved before a restore may have run already. */
   async begin(
     id: GateId,
     {
@@ -102,24 +112,40 @@ export class WorkTable {
       by,
       isEarly = false,
       waits,
+      refused = [],
+      approvedAt,
     }: {
       actions: readonly PlacedAction[];
+      refused?: readonly RefusedAction[];
       by: string;
       isEarly?: boolean;
       waits?: string;
+      approvedAt?: string;
     },
   ): Promise<void> {
     const gate = keyOfGate(id);
+    await this.checkRestore(gate);
     await this.hold(gate);
+    const row = await this.#gates().where({ gate }).first('restored_at');
+    const isLost =
+      approvedAt !== undefined &&
+      isBeforeRestore(approvedAt, row?.restored_at ?? undefined);
+    const rowOf = (
+      { action, place }: PlacedAction,
+      state: ActionRow['state'],
+      message?: string,
+    ) => ({
+      ...{ gate, place, by, state, is_early: isEarly },
+      action: JSON.stringify(action),
+      message: storedText(message),
+      unknown_since: this.#unknownSince(state),
+    });
+    const state = waits === undefined ? 'queued' : 'waiting';
     const known = this.#actions()
-      .insert(
-        actions.map(({ action, place }) => ({
-          ...{ gate, place, by, is_early: isEarly },
-          action: JSON.stringify(action),
-          state: waits === undefined ? 'queued' : 'waiting',
-          message: storedText(waits),
-        })),
-      )
+      .insert([
+        ...actions.map(action => isLost ? rowOf(action, 'perhapsDone', OUTCOME_LOST) : rowOf(action, state, waits)),
+        ...refused.map(action => rowOf(action, 'notDone', action.message)),
+      ])
       .onConflict(['gate', 'place']);
     if (isEarly) await known.ignore();
     // People can approve what the portal gave up as an early action, e.g. with their changes.
@@ -130,16 +156,32 @@ export class WorkTable {
         .where('portal_actions.state', 'notDone');
   }
 
-  async ofRun(workflowUid: string): Promise<GateWork[]> {
+  /** Resolves when the records of the gate can be trusted. Rejects if the restore marker is not readable. */
+  async checkRestore(gate: string): Promise<void> {
+    await this.#restores?.check(await this.#clusterOf(gate));
+  }
+
+  /** With `checkRestore`, a restored database can't claim that an action never started. That costs a call to the cluster. */
+  async ofRun(
+    workflowUid: string,
+    { checkRestore = false } = {},
+  ): Promise<GateWork[]> {
+    if (checkRestore && this.#restores) {
+      const active: Pick<GateRow, 'cluster'> | undefined = await activeGates(this.#db)
+        .where({ workflow_uid: workflowUid })
+        .first('cluster');
+      if (active) await this.#restores.check(active.cluster);
+    }
     const rows = await this.#gates()
       .where({ workflow_uid: workflowUid })
-      .select('gate', 'node_id', 'uses')
+      .select('gate', 'node_id', 'uses', 'restored_at')
       .orderBy('created_at');
     return Promise.all(
       rows.map(async row => ({
         nodeId: row.node_id,
         reading: JSON.parse(row.uses),
         items: await this.#itemsOf(row.gate),
+        ...(row.restored_at && { restoredAt: row.restored_at }),
       })),
     );
   }
@@ -197,10 +239,20 @@ export class WorkTable {
     claim: string,
   ): Promise<boolean> {
     await this.hold(gate);
-    const changed = await this.#actions()
-      .where({ gate, place, by, state: 'queued' })
-      .update({ state: 'running', claim, message: null });
-    return changed > 0;
+    const start = async (db: Knex) =>
+      (await this.#actions(db)
+        .where({ gate, place, by, state: 'queued' })
+        .update({ state: 'running', claim, message: null })) > 0;
+    if (!this.#restores) return start(this.#db);
+    try {
+      return await this.#restores.record(await this.#clusterOf(gate), start);
+    } catch (error) {
+      // The action did not start, so it can be tried again.
+      await this.#actions()
+        .where({ gate, place, claim, state: 'running' })
+        .update({ state: 'queued', claim: null });
+      throw error;
+    }
   }
 
   /**
@@ -222,6 +274,7 @@ export class WorkTable {
           task: ending.task ?? task ?? null,
           message: storedText(ending.message),
           output: JSON.stringify(ending.output) ?? null,
+          unknown_since: this.#unknownSince(ending.state),
         });
       if (changed > 0 && rest !== undefined)
         await this.#actions(transaction)
@@ -244,6 +297,7 @@ export class WorkTable {
 
   /** False if nothing waited, e.g. because another approver was first. */
   async continue(gate: string, by: string): Promise<boolean> {
+    await this.checkRestore(gate);
     await this.hold(gate);
     const changed = await this.#actions()
       .where({ gate, state: 'waiting' })
@@ -253,6 +307,7 @@ export class WorkTable {
 
   /** Nothing else starts at this gate. With `place`, only that action does not. */
   async close(gate: string, place?: number): Promise<void> {
+    await this.checkRestore(gate);
     await this.#actions()
       .where({ gate, ...(place !== undefined && { place }) })
       .whereIn('state', ['queued', 'waiting'])
@@ -288,6 +343,14 @@ export class WorkTable {
         ...(output !== null && { output: JSON.parse(output) }),
       }),
     );
+  }
+
+  async #clusterOf(gate: string): Promise<string> {
+    return (await this.#gates().where({ gate }).first('cluster'))?.cluster ?? '';
+  }
+
+  #unknownSince(state: ActionRow['state']): string | null {
+    return state === 'perhapsDone' ? this.#time() : null;
   }
 
   #gates() {

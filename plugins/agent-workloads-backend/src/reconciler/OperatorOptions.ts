@@ -1,5 +1,6 @@
 import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { ObjectionStore } from '../approvals/ObjectionStore';
 import type { ArtifactStores } from '../artifacts/ArtifactStores';
 import type { Clock } from '../controller/Clock';
 import type { DomainSettings } from '../domain/workload/settings';
@@ -28,6 +29,7 @@ export interface OperatorOptions {
   policy: PolicyEvaluator;
   gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved' | 'prune'>;
   rulePasses?: RulePasses;
+  objections?: ObjectionStore;
   settings: DomainSettings;
   /** For the workloads that schedules launch. */
   absentApprovers: Pick<AbsentApprovers, 'check'>;

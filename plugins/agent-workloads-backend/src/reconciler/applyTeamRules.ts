@@ -16,6 +16,8 @@ import {
   standingVotes,
   type VotedGate,
 } from '../domain/gate/judgeGate';
+import type { ObjectedActions } from '../domain/gate/objections';
+import { pauseTeamRules } from '../domain/restore/pauseTeamRules';
 import { dayIn } from '../domain/rules/days';
 import type { OwnVerdict } from '../domain/rules/overrule';
 import type { Pass } from '../domain/rules/teamRule';
@@ -29,8 +31,11 @@ interface Said {
   platform: PolicyVerdict;
   own: OwnVerdict | undefined;
   forPeople: readonly PolicyReason[];
+  objected?: ObjectedActions;
   /** True if the policy denies what would run. */
   isDenied: boolean;
+  /** Indexes of the actions that another gate shows too. They never start early. */
+  shared: ReadonlySet<number>;
 }
 
 interface Applied {
@@ -52,7 +57,15 @@ export async function applyTeamRules(
   said: Said,
 ): Promise<Applied> {
   const { gate, platform, own } = said;
-  const apply = (account: Account) => applied(observed, said, account);
+  const apply = (account: Account) => {
+    const result = applied(observed, said, account);
+    if (!isToday(account.restoredAt, observed)) return result;
+    const ids = result.passes.flatMap(
+      ({ place }) => said.input.actions[place]?.id ?? [],
+    );
+    const paused = { ...said, platform: pauseTeamRules(platform, ids) };
+    return applied(observed, paused, account);
+  };
   if (!platform.teamsMayOverrule || !own?.rules?.length)
     return apply({ spent: new Map(), counted: new Set() });
   if (!rulePasses) throw new Error('this portal counts no limits');
@@ -71,16 +84,21 @@ export async function applyTeamRules(
   throw new Error('too many gates count against the limits of the team');
 }
 
+function isToday(time: string | undefined, { now, settings }: Observed) {
+  const { timeZone } = settings;
+  return time !== undefined && dayIn(time, timeZone) === dayIn(now, timeZone);
+}
+
 /** Where passes of this gate count now. */
 export function passPlaceOf(
-  { seals, spec, now, settings, workload }: Observed,
+  { cluster, seals, spec, now, settings, workload }: Observed,
   gate: Pick<WorkloadGate, 'workflowUid' | 'nodeId' | 'attempt' | 'openedAt'>,
 ): { place: PassPlace; link: GateLink } {
   const { clusterUid, namespace, workloadUid: uid } = seals.place;
   const { workflowUid, nodeId, attempt, openedAt: at } = gate;
   return {
     place: {
-      ...{ clusterUid, namespace, workflowUid, nodeId },
+      ...{ cluster, clusterUid, namespace, workflowUid, nodeId },
       pipeline: spec.orchestration.workflowTemplateRef.name,
       day: dayIn(now, settings.timeZone),
     },
@@ -110,7 +128,7 @@ function applied(
           ...{ gate, forPeople, actions: input.actions },
           actionVerdicts: joined.actionVerdicts,
           withoutPeople: settings.withoutPeople,
-        })
+        }).filter(place => !said.shared.has(place))
       : [];
   const isApproved = isUndecided && joined.verdict === 'allow';
   return {

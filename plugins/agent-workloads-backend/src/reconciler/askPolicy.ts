@@ -25,6 +25,7 @@ import {
   reasonsForPeople,
 } from '../domain/gate/reasonsForPeople';
 import { firstShipped } from '../domain/gate/shippedPolicy';
+import type { OtherGate } from '../domain/gate/sharedActions';
 import { readSelection, selectedActions } from '../domain/gate/selection';
 import { runsWithoutPeople } from '../domain/portalActions/work';
 import { fit } from '../domain/text';
@@ -33,11 +34,15 @@ import { applyTeamRules } from './applyTeamRules';
 import type { GateInPass } from './gateEvidence';
 import { messageOf } from '../domain/text';
 import type { ReconcilerPorts } from './ports';
+import { findObjectedActions } from './trackObjections';
 
 /** Asks the policy for a verdict on a gate. Doesn't ask if the evidence changed or is not readable. */
 export async function askPolicy(
   ports: ReconcilerPorts,
-  seen: GateInPass & { check: EvidenceCheck },
+  seen: GateInPass & {
+    check: EvidenceCheck;
+    otherGates: readonly OtherGate[];
+  },
 ): Promise<VerdictOutcome> {
   const { policy, pipelinePolicies, policyTimeoutMs, logger } = ports;
   const { observed, run, gate, check } = seen;
@@ -89,6 +94,12 @@ export async function askPolicy(
         action => !runsWithoutPeople(action, observed.settings.withoutPeople),
       ),
     });
+    const objected = await findObjectedActions(
+      ports,
+      observed,
+      gate.record,
+      input.actions,
+    );
     const voted = { ...gate.record, decisions: gate.decisions };
     // No team rule changes a denial.
     const deniedEdit = await askAboutSelection(
@@ -98,17 +109,21 @@ export async function askPolicy(
       reportOn(input.actions, jointVerdict(input, said)).actionVerdicts,
     );
     const { joined, early, passes } = await applyTeamRules(ports, observed, {
-      ...{ ...said, input, forPeople },
+      ...{ ...said, input, forPeople, objected },
       gate: voted,
       isDenied: deniedEdit !== undefined,
+      shared: new Set(
+        seen.otherGates.flatMap(({ indexes }) => [...indexes.keys()]),
+      ),
     });
-    const platform = leftToPeople(said.platform, input, forPeople);
+    const reasons = [...forPeople, ...(objected ? [objected.reason] : [])];
+    const platform = leftToPeople(said.platform, input, reasons);
     return {
       kind: 'verdict',
       ...(deniedEdit !== undefined && { deniedEdit }),
       ...(early.length > 0 && { early }),
       ...(passes.length > 0 && { passes }),
-      seen: { input, platform, forPeople },
+      seen: { input, platform, forPeople: reasons },
       report: {
         ...asked,
         ...reported(joined, deniedEdit),

@@ -1,9 +1,12 @@
+import { stringifyError } from '@backstage/errors';
 import { assessGate } from '../domain/gate/assessGate';
+import { proposalOf, type EvidenceCheck } from '../domain/gate/evidence';
 import {
   isAtWork,
   isWaiting,
   type ObservedGate,
 } from '../domain/gate/observedGates';
+import { withSharedItems, type OtherGate } from '../domain/gate/sharedActions';
 import {
   currentItem,
   hasApprovedWork,
@@ -11,9 +14,16 @@ import {
 } from '../domain/portalActions/work';
 import type { Observed } from '../domain/workload/observed';
 import type { Run } from '../domain/run/readWorkflow';
+import { readOtherGates } from '../runFiles/readOtherGates';
 import { askPolicy } from './askPolicy';
-import { compareEvidence, filesOf, openingEvidence } from './gateEvidence';
+import {
+  compareEvidence,
+  filesOf,
+  openingEvidence,
+  type GateInPass,
+} from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
+import { recordObjections } from './trackObjections';
 
 /** Reads what is outside the cluster: the evidence of gates, and the verdicts on waiting gates. Then judges each gate. */
 export async function gatherAtGates(
@@ -39,7 +49,16 @@ async function gatherAt(
   const seen = { observed: o, run, gate, signal };
   if (gate.node && !gate.record)
     return { ...gate, opening: await openingEvidence(ports, seen) };
-  if (!mayResolve(o, run, gate)) return gate;
+  if (!mayResolve(o, run, gate)) {
+    // A stop or a deletion must not wait for the database.
+    await recordObjections(ports, seen).catch(error =>
+      ports.logger.warn('Failed to record objections', {
+        error: stringifyError(error),
+      }),
+    );
+    return gate;
+  }
+  await recordObjections(ports, seen);
   const work = isAtWork(gate)
     ? (await filesOf(ports, seen).workAt(gate.nodeId)).items
     : undefined;
@@ -47,13 +66,38 @@ async function gatherAt(
   const current = work && currentItem(work);
   if (current && (isMoving(current) || hasApprovedWork(work)))
     return { ...gate, work };
-  const check = await compareEvidence(ports, seen);
+  const { check, otherGates } = await withOtherGates(
+    ports,
+    seen,
+    await compareEvidence(ports, seen),
+  );
   // Ask also if people have decided: what the policy denies never runs.
   const verdict = gate.resolution
     ? undefined
-    : await askPolicy(ports, { ...seen, check });
+    : await askPolicy(ports, { ...seen, check, otherGates });
   const early = check.kind === 'same' ? check.work : undefined;
-  return { ...gate, check, verdict, work: work ?? early };
+  const own = work ?? early;
+  const items = own && withSharedItems(own, otherGates);
+  return { ...gate, check, verdict, otherGates, work: items };
+}
+
+/** If the other gates are not readable, neither is this one: nobody knows which actions they share. */
+async function withOtherGates(
+  ports: ReconcilerPorts,
+  seen: GateInPass,
+  check: EvidenceCheck,
+): Promise<{ check: EvidenceCheck; otherGates: OtherGate[] }> {
+  const uses = check.kind === 'same' && check.uses;
+  const proposal = proposalOf(check);
+  if (!uses || !proposal) return { check, otherGates: [] };
+  try {
+    const gate = { nodeId: seen.gate.nodeId, proposal, uses };
+    const otherGates = await readOtherGates(filesOf(ports, seen), gate);
+    return { check, otherGates };
+  } catch (error) {
+    const problem = stringifyError(error);
+    return { check: { kind: 'unreadable', problem }, otherGates: [] };
+  }
 }
 
 /** Re-read the evidence before resolving a gate, for people and for the policy. */

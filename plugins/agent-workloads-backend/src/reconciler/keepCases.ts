@@ -12,6 +12,7 @@ import type { Pass } from '../domain/rules/teamRule';
 import type { Observed } from '../domain/workload/observed';
 import { passPlaceOf } from './applyTeamRules';
 import type { ReconcilerPorts } from './ports';
+import { clearObjections } from './trackObjections';
 
 /**
  * Keeps what the policies saw at the gates that this pass resolves, so that people can try other policies on it. Also keeps
@@ -52,7 +53,9 @@ export async function keepCases(
         continue;
       }
       await settlePasses(ports, observed, { record, input, ...verdict });
-      const { approvals } = standingVotes({ ...record, decisions });
+      const voted = { ...record, decisions };
+      await clearObjections(ports, observed, voted, [...input.actions]);
+      const { approvals } = standingVotes(voted);
       await gateCases.add(place.clusterUid, pipeline, {
         workloadUid: place.workloadUid,
         workflowUid,

@@ -4,6 +4,7 @@ import type {
   GateResolver,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { ObjectionStore } from '../approvals/ObjectionStore';
 import type { Clock } from '../controller/Clock';
 import type { DomainSettings } from '../domain/workload/settings';
 import type { History } from '../history/History';
@@ -27,6 +28,8 @@ export interface ReconcilerPorts {
   gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved'>;
   /** Without it, no gate passes at which team rules could count. */
   rulePasses?: Pick<RulePasses, 'accountAt' | 'count' | 'giveBack'>;
+  /** Without it, objections count only at their own gate. */
+  objections?: Pick<ObjectionStore, 'add' | 'find' | 'clear'>;
   /** For the file lists of steps. Without it, gates show artifact keys without checksums. */
   artifacts?: ArtifactStore;
   /** Without it, no gate opens for a request, or for actions that the portal runs. */

@@ -11,6 +11,7 @@ import type { AuthorizedLogs } from '../logs/AuthorizedLogs';
 import type { Reminders } from '../notifications/Reminders';
 import type { NamespacePermissions } from '../permissions';
 import type { PolicyHealth } from '../policy';
+import type { AuthorizedObjections } from '../approvals/AuthorizedObjections';
 import type { PastGates } from '../approvals/PastGates';
 import type { AuthorizedPolicies } from '../policy/AuthorizedPolicies';
 import type {
@@ -47,8 +48,9 @@ export interface RouterOptions {
   scheduleControl: Pick<ScheduleControl, 'create' | 'change' | 'delete'>;
   scheduleRunner: Pick<ScheduleRunner, 'run'>;
   approvals: AuthorizedApprovals;
+  objections: Pick<AuthorizedObjections, 'list'>;
   requests: Pick<ApprovalRequests, 'ask' | 'preview'>;
-  answers: Pick<ApprovalAnswers, 'ofId' | 'ofWorkload'>;
+  answers: Pick<ApprovalAnswers, 'waitFor' | 'withdraw' | 'ofWorkload'>;
   continuations: Pick<Continuations, 'continue' | 'mayContinue'>;
   reminders: Pick<Reminders, 'send'>;
   artifacts: AuthorizedArtifacts;

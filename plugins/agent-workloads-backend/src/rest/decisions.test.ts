@@ -95,6 +95,12 @@ describe('POST …/gates/{nodeId}/decisions', () => {
     expect([status, body.comment]).toEqual([201, 'Looks good \ufffd']);
   });
 
+  it('ignores an assignee in an approval', async () => {
+    const body = { ...APPROVE, assignee: 'user:default/nobody' };
+    expect((await decide({ body })).status).toBe(201);
+    expect((await recorded())[0]?.assignee).toBeUndefined();
+  });
+
   it('returns what was recorded when the same request comes again, also after the gate was resolved', async () => {
     const first = await decide();
     const again = await decide();
@@ -298,11 +304,6 @@ describe('POST …/gates/{nodeId}/decisions', () => {
     },
     { why: 'no evidence', body: { decision: 'approve' }, status: 400 },
     {
-      why: 'an approval that says who should decide',
-      body: { ...APPROVE, assignee: 'user:default/linus' },
-      status: 400,
-    },
-    {
       why: 'a name of its own choice',
       body: { ...APPROVE, by: 'user:default/linus' },
       status: 400,
@@ -401,6 +402,22 @@ describe('an approval that changes the proposal', () => {
     expect(JSON.parse(decision?.selection ?? '')).toEqual(selection);
   });
 
+  it('can be sent back without answers, but not with values that break the schema', async () => {
+    const sendBack = (edited: object) =>
+      decide({
+        body: {
+          ...{ ...APPROVE, decision: 'sendBack', comment: 'Like this' },
+          selection: { excluded: ['T-2'], edited: { 'T-1': edited } },
+        },
+      });
+    expect((await sendBack({ amount: 'all' })).status).toBe(400);
+    const { status, body } = await sendBack({ amount: 15 });
+    expect([status, body.selection]).toEqual([
+      201,
+      { excluded: ['T-2'], edited: { 'T-1': { amount: 15 } } },
+    ]);
+  });
+
   it.each([
     ['no answer to a question', {}, {}, 'Answer the question \\"Why?\\"'],
     [
@@ -429,7 +446,7 @@ describe('an approval that changes the proposal', () => {
       'a rejection',
       { selection, decision: 'reject', comment: 'no' },
       {},
-      'Only an approval can have a selection',
+      'Only approve and sendBack can have a selection',
     ],
   ])('is refused with %s', async (_why, more, gate, message) => {
     put(aGate({ proposalDigest, ...gate }));

@@ -3,6 +3,7 @@ import {
   isFinalPhase,
   type DecisionRequest,
   type GateDossier,
+  type Objection,
   type PortalAction,
   type ProposedAction,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -18,7 +19,7 @@ import { attemptRef, workloadRef } from './requests';
 /** Shows gates, and takes decisions of people. */
 export function addGateRoutes(router: Router, routes: Routes): void {
   const { approvals, artifacts, continuations, reminders, workloads } = routes;
-  const { cases, change, read } = routes;
+  const { cases, change, objections, read } = routes;
   const readers = new Readers();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
@@ -28,7 +29,7 @@ export function addGateRoutes(router: Router, routes: Routes): void {
       const ref = attemptRef(req);
       const { seen, files } = await artifacts.read(ref, caller);
       const found = seen.gates().find(({ gate }) => gate.nodeId === nodeId);
-      const { gateHistory, phase } = await workloads.get(ref, caller);
+      const { gateHistory, phase, pipeline } = await workloads.get(ref, caller);
       const gate = gateHistory.find(view => view.nodeId === nodeId);
       if (!found || !gate)
         throw new NotFoundError(
@@ -38,11 +39,17 @@ export function addGateRoutes(router: Router, routes: Routes): void {
       const isEnded = isFinalPhase(phase);
       const mayContinue =
         !isEnded &&
-        currentItem(dossier.work ?? [])?.state === 'waiting' &&
+        currentItem(dossier.work?.filter(item => !item.otherGate) ?? [])
+          ?.state === 'waiting' &&
         (await continuations.mayContinue(seen.resource, found, caller));
+      const objected = await objections.list(
+        { ...ref, pipeline: pipeline.name },
+        dossier,
+        caller.credentials,
+      );
       return {
         gate,
-        ...contentOf(dossier, { isEnded }),
+        ...contentOf(dossier, objected, { isEnded }),
         ...(mayContinue && { mayContinue }),
       } satisfies GateDossier;
     }),
@@ -100,6 +107,7 @@ export function addGateRoutes(router: Router, routes: Routes): void {
 
 function contentOf(
   dossier: Dossier,
+  objections: ReadonlyArray<Objection | undefined>,
   run: { isEnded: boolean },
 ): Omit<GateDossier, 'gate'> {
   const { proposal, actions } = dossier;
@@ -115,12 +123,13 @@ function contentOf(
     ...(confidence !== undefined && { confidence }),
     ...(confidenceBasis && { confidenceBasis }),
     questions,
-    actions: actions.map(({ proposed, verdict, reason, before, runs }) => ({
+    actions: actions.map(({ proposed, verdict, reason, before, runs }, index) => ({
       proposed,
-      ...portalPart(proposed, dossier, run),
+      ...portalPart(proposed, index, dossier, run),
       ...(verdict && { verdict }),
       ...(reason && { reason }),
       ...(before && { before }),
+      ...(objections[index] && { objection: objections[index] }),
       ...(runs && { runs }),
     })),
   };
@@ -128,17 +137,20 @@ function contentOf(
 
 function portalPart(
   action: ProposedAction,
-  { uses = {}, work = [] }: Dossier,
+  index: number,
+  { uses = {}, work = [], otherGates = [] }: Dossier,
   run: { isEnded: boolean },
 ): { portal?: PortalAction } {
   const use = findUse(action, uses);
   if (!use) return {};
   const item = work.find(one => one.action.id === action.id);
+  const sharing = otherGates.filter(({ indexes }) => indexes.has(index));
   return {
     portal: {
       title: use.title,
       ...(use.template && { template: use.template }),
       ...(use.readsUser && { readsUser: true }),
+      ...(sharing.length > 0 && { otherGates: sharing.map(one => one.name) }),
       ...(item && { result: resultOf(item, run) }),
       ...(item?.isEarly && item.state !== 'notDone' && { isEarly: true }),
     },

@@ -1,4 +1,7 @@
-import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  NodeView,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
   MAX_PROPOSAL_BYTES,
@@ -22,15 +25,18 @@ import {
   type EvidenceSource,
   type StoredFile,
 } from '../domain/gate/evidence';
+import { withSharedItems } from '../domain/gate/sharedActions';
 import { describedProposal, hasUses } from '../domain/portalActions/uses';
-import { reportOf, type GateWork } from '../domain/portalActions/work';
+import { reportOf, type GateWork, type WorkItem } from '../domain/portalActions/work';
 import type { RequestContent } from '../domain/request/requestContent';
 import type { RequestKey } from '../domain/request/requestKey';
+import { findLostWork, withLostWork } from '../domain/restore/lostWork';
 import type { Portal } from '../portalActions/Portal';
 import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
 import type { StepReport } from '../domain/workload/resultProblems';
 import { mapLimited } from './mapLimited';
 import { readFile, type NoText } from './readFile';
+import { readOtherGates } from './readOtherGates';
 import { readStepFiles } from './readStepFiles';
 
 /** If a run has more files before a gate, nobody could look at them. */
@@ -38,9 +44,11 @@ const MAX_BEFORE_GATE = 5000;
 /** A run has at most 8 gates. More steps have nothing to report. */
 const MAX_REPORTS = 16;
 const PARALLEL = 8;
+const END_OF_TIME = '9999-12-31T00:00:00Z';
 
 /** What the portal knows of a run's files: from the live Workflow, or from the archive. */
 export interface StoredRun extends EvidenceSource {
+  graph: readonly NodeView[];
   /** Undefined if the namespace is not an environment. */
   bucket: string | undefined;
   /** Set if the portal holds the files. */
@@ -50,7 +58,7 @@ export interface StoredRun extends EvidenceSource {
 interface RunFilesOptions {
   signal: AbortSignal;
   timeoutMs: number;
-  portal?: Pick<Portal, 'requests' | 'work'>;
+  portal?: Pick<Portal, 'requests' | 'work' | 'withoutPeople'>;
   /** Answers with an earlier read of the same file, if a page asks again. */
   recall?<T>(key: string, read: () => Promise<T>): Promise<T>;
 }
@@ -112,11 +120,34 @@ export class RunFiles {
   async dossierOf(gate: WorkloadGate): Promise<Dossier> {
     const proposal = await this.proposalOf(gate);
     if (!proposal || !hasUses(proposal)) return dossierOf(gate, proposal);
-    const { reading, items: work } = await this.workAt(gate.nodeId);
-    if ('problem' in reading) return dossierOf(gate, proposal);
-    const { uses } = reading;
+    const { portal } = this.#options;
+    const checkRestore = gate.resolution !== undefined;
+    const stored = (await portal?.work.ofRun(this.run.uid, { checkRestore }))?.find(
+      ({ nodeId }) => nodeId === gate.nodeId,
+    );
+    const dossier = await this.#withWork(gate, proposal, stored);
+    // Every such gate gets a row when it opens. So without one, the database has lost it.
+    const restoredAt = stored ? stored.restoredAt : END_OF_TIME;
+    if (!portal || !restoredAt) return dossier;
+    const { withoutPeople } = portal;
+    const lost = findLostWork(dossier, { restoredAt, withoutPeople });
+    const work = withLostWork(dossier.work, lost);
+    const { actions } = dossierOf(gate, dossier.proposal, work);
+    return { ...dossier, actions, work, lost };
+  }
+
+  async #withWork(
+    gate: WorkloadGate,
+    proposal: Proposal,
+    stored: GateWork | undefined,
+  ): Promise<Dossier> {
+    if (!stored || 'problem' in stored.reading) return dossierOf(gate, proposal);
+    const { items: work } = stored;
+    const { uses } = stored.reading;
     const described = describedProposal(proposal, uses);
-    return { ...dossierOf(gate, described, work), uses };
+    const otherGates = await readOtherGates(this, { ...gate, proposal, uses });
+    const items = withSharedItems(work, otherGates);
+    return { ...dossierOf(gate, described, items), uses, otherGates };
   }
 
   /** What the portal does after the gates of the run. */
@@ -130,6 +161,11 @@ export class RunFiles {
       'The database of the portal has lost what it knew about these actions. Run the workload again';
     const found = (await this.work()).find(one => one.nodeId === nodeId);
     return found ?? { nodeId, reading: { problem }, items: [] };
+  }
+
+  /** True for a request whose content the database does not have. */
+  async isRequestLost(): Promise<boolean> {
+    return this.store instanceof RequestFiles && !(await this.store.content());
   }
 
   /** What a request says about the template that asks. Undefined for other runs. */
@@ -156,8 +192,8 @@ export class RunFiles {
       : undefined;
   }
 
-  /** What the portal and the steps say that they have done. */
-  async results(): Promise<StepReport[]> {
+  /** What the portal and the steps say that they have done. For `gates`, it also has the actions whose records were lost. */
+  async results(gates: readonly WorkloadGate[] = []): Promise<StepReport[]> {
     const files = this.run.artifacts.filter(
       ({ artifact }) => artifact === RESULT,
     );
@@ -173,7 +209,20 @@ export class RunFiles {
         return { nodeId, step, result };
       },
     );
-    return [...(await this.work()).flatMap(reportOf), ...ofSteps];
+    const lost = new Map<string, readonly WorkItem[]>();
+    for (const gate of gates)
+      lost.set(gate.nodeId, (await this.dossierOf(gate)).lost ?? []);
+    const stored = new Map(
+      (await this.work()).map(({ nodeId, items }) => [nodeId, items]),
+    );
+    const ofPortal = [...new Set([...stored.keys(), ...lost.keys()])].flatMap(
+      nodeId =>
+        reportOf({
+          nodeId,
+          items: withLostWork(stored.get(nodeId), lost.get(nodeId) ?? []),
+        }),
+    );
+    return [...ofPortal, ...ofSteps];
   }
 
   /** What people and the policy see at a gate. A gate of an older version has its own rules. */

@@ -74,6 +74,11 @@ export type TeamRule = Schemas['TeamRule'];
 export type RuleOffer = Schemas['RuleOffer'];
 /** A past gate of a pipeline. @public */
 export type GateLink = Schemas['GateLink'];
+/**
+ * An earlier objection of a person to the same action.
+ * @public
+ */
+export type Objection = Schemas['Objection'];
 /** What an approver changes about a proposal. @public */
 export type Selection = Schemas['Selection'];
 /** A question of an agent to the approvers. @public */

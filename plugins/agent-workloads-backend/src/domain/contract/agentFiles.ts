@@ -29,16 +29,22 @@ const portalSchema = z
   )
   .optional();
 
+const answersSchema = z
+  .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
+  .optional()
+  .describe('To the questions of the proposal, by id.');
+
 const approvedSchema = z
   .strictObject({
     decision: z.literal('approve'),
     by: z.array(z.string()).describe('Users, or the policy.'),
-    comment: z.string(),
-    actions: z.array(actionSchema),
-    answers: z
-      .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
+    comment: z.string().describe('The comments of all approvers, joined with line breaks and cut at 1,024 characters.'),
+    comments: z
+      .array(z.strictObject({ by: z.string(), text: z.string() }))
       .optional()
-      .describe('To the questions of the proposal, by id.'),
+      .describe('Each comment in full, if several approvers wrote one.'),
+    actions: z.array(actionSchema),
+    answers: answersSchema,
     portal: portalSchema.describe(
       'How the actions with `use` ended. The portal has run them.',
     ),
@@ -50,6 +56,21 @@ const previousSchema = z
     by: z.array(z.string()),
     comment: z.string().describe('What to do better.'),
     proposal: proposalSchema.optional(),
+    changes: z
+      .strictObject({
+        excluded: z.array(z.string()).optional().describe('Ids of actions.'),
+        included: z
+          .array(z.string())
+          .optional()
+          .describe('Ids of actions that should run again.'),
+        edited: z
+          .record(z.string(), z.record(z.string(), z.unknown()))
+          .optional()
+          .describe('All parameters of each edited action, by its id.'),
+        answers: answersSchema,
+      })
+      .optional()
+      .describe('What the approver changed before sending the proposal back.'),
     portal: portalSchema.describe(
       'How the actions ended that the portal began before people decided.',
     ),

@@ -3,6 +3,7 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RecordedResolution } from '../gate/resolution';
+import { readSelection } from '../gate/selection';
 import { portalPart, type WorkItem } from '../portalActions/work';
 import type { ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
 import { fit } from '../text';
@@ -111,7 +112,7 @@ export function requestFile(options: {
 export function previousFile(options: {
   workflowName: string;
   mounted: ReadonlySet<string>;
-  resolution: Pick<RecordedResolution, 'by' | 'comment'>;
+  resolution: Pick<RecordedResolution, 'by' | 'comment' | 'selection'>;
   proposal: Proposal | undefined;
   work?: readonly WorkItem[];
 }): RunFile[] {
@@ -122,6 +123,7 @@ export function previousFile(options: {
     by,
     comment,
     ...(proposal && { proposal }),
+    ...(resolution.selection && { changes: readSelection(resolution) }),
     ...portalPart(options.work),
   };
   const text = JSON.stringify(previous);

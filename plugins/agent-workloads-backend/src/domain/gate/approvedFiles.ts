@@ -2,6 +2,7 @@ import type { Approved } from '../contract/agentFiles';
 import { APPROVED, type RunFile } from '../contract/runFiles';
 import { portalPart } from '../portalActions/work';
 import { runsIn, type Dossier } from './dossier';
+import { standingVotes } from './judgeGate';
 import { readSelection } from './selection';
 
 /** The text of `approved.json`. It is the same whenever it is built. */
@@ -12,11 +13,31 @@ export function approvedText(dossier: Dossier): string {
     decision: 'approve',
     by,
     comment,
+    ...commentsPart(dossier.gate),
     actions: runsIn(dossier).filter(({ use }) => use === undefined),
     ...(answers && { answers }),
-    ...portalPart(dossier.work),
+    // Another gate can record an action that this one excluded after the file was written.
+    ...portalPart(
+      dossier.work?.filter(
+        ({ otherGate, place }) => !otherGate || dossier.actions[place]?.runs,
+      ),
+    ),
   };
   return JSON.stringify(approved);
+}
+
+/**
+ * Who wrote what, if several approvers commented. An outcome from an earlier release has only the first comment. Its
+ * file has no list, and signed records must rebuild that file byte for byte.
+ */
+function commentsPart(gate: Dossier['gate']): Pick<Approved, 'comments'> {
+  const { resolution, decisions = [] } = gate;
+  const comments = standingVotes({ ...gate, decisions }).approvals.flatMap(
+    ({ by, comment }) => (comment ? { by, text: comment } : []),
+  );
+  const isJoined =
+    comments.length > 1 && resolution?.comment !== comments[0]?.text;
+  return isJoined ? { comments } : {};
 }
 
 /**

@@ -2,7 +2,6 @@ import type {
   GateAddress,
   GateResolution,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { Proposal } from '../contract/proposal';
 import { previousFile, type RunFile } from '../contract/runFiles';
 import { approvedFiles } from './approvedFiles';
 import { deadlineNow } from './deadlines';
@@ -18,8 +17,9 @@ import {
   restAfter,
   type PlacedAction,
 } from '../portalActions/work';
-import type { EvidenceCheck } from './evidence';
+import { proposalOf } from './evidence';
 import { deadlineOf, isAtWork, type ObservedGate } from './observedGates';
+import { planSharedActions, type RefusedAction } from './planSharedActions';
 import { toSeconds } from '../time';
 import type { Observed } from '../workload/observed';
 import { workflowName } from '../run/attempts';
@@ -45,6 +45,10 @@ export interface BeginWork {
   isEarly?: true;
   /** Why the actions wait for Continue. */
   waits?: string;
+  /** Approved actions that are recorded as not done, because another gate did not approve them. */
+  refused?: RefusedAction[];
+  /** Since when the actions may have started. */
+  approvedAt: string;
 }
 
 /** Gives up the early actions that have not started. */
@@ -94,7 +98,7 @@ export function attendGate(
   const work =
     resolution &&
     (resolution.state === 'Approved'
-      ? attendWork(o, gate)
+      ? attendWork(o, run, gate)
       : closeEarly(o, gate));
   if (work) return work;
   if (resolution && (resolution.state !== 'Approved' || isSame))
@@ -140,7 +144,16 @@ function beginEarly({
     ({ place, action }) => early.includes(action.id) && !known.has(place),
   );
   return actions.length > 0
-    ? [{ type: 'beginWork', gate: record, actions, by: POLICY, isEarly: true }]
+    ? [
+        {
+          type: 'beginWork',
+          gate: record,
+          actions,
+          by: POLICY,
+          isEarly: true,
+          approvedAt: record.openedAt,
+        },
+      ]
     : [];
 }
 
@@ -149,10 +162,9 @@ function closeEarly(
   o: Observed,
   { record, work = [] }: ObservedGate,
 ): Attention | undefined {
-  if (!record || !currentItem(work)) return undefined;
-  const isLeft = work.some(({ state }) =>
-    ['queued', 'waiting'].includes(state),
-  );
+  const own = work.filter(({ otherGate }) => !otherGate);
+  if (!record || !currentItem(own)) return undefined;
+  const isLeft = own.some(({ state }) => ['queued', 'waiting'].includes(state));
   return {
     actions: isLeft ? [{ type: 'closeWork', gate: record }] : [],
     recheckAt: after(o.now, WORK_MS),
@@ -160,7 +172,11 @@ function closeEarly(
 }
 
 /** Undefined if the portal has nothing to run any more. */
-function attendWork(o: Observed, gate: ObservedGate): Attention | undefined {
+function attendWork(
+  o: Observed,
+  run: Run,
+  gate: ObservedGate,
+): Attention | undefined {
   const { record, resolution, check, decisions, work = [] } = gate;
   const current = currentItem(work);
   const later = (ms: number) => ({ actions: [], recheckAt: after(o.now, ms) });
@@ -169,24 +185,28 @@ function attendWork(o: Observed, gate: ObservedGate): Attention | undefined {
   if (hasApprovedWork(work) || work.some(isMoving)) return busy;
   const proposal = proposalOf(check);
   const uses = check?.kind === 'same' ? check.uses : undefined;
-  if (!record || !proposal || !uses) return busy;
+  if (!record || !resolution || !proposal || !uses) return busy;
   // The status says it first, so no action runs whose approval a stop could take back.
   if (!isAtWork(gate)) return later(WORK_MS);
   const approved = { ...record, resolution, decisions };
   const dossier = dossierOf(approved, describedProposal(proposal, uses));
-  const early = begunEarly(work);
-  const actions = approvedActions(dossier.actions, uses).filter(({ place }) =>
-    early.every(item => item.place !== place),
+  const begun = [...begunEarly(work), ...work.filter(item => item.otherGate)];
+  const left = approvedActions(dossier.actions, uses).filter(({ place }) =>
+    begun.every(item => item.place !== place),
   );
-  if (actions.length === 0) return busy;
-  const by = resolution?.by.includes(POLICY)
+  if (left.length === 0) return busy;
+  const plan = planSharedActions({ run, gates: o.gates }, gate, left);
+  if ('waitsFor' in plan) return later(patience(o.now, resolution.at));
+  const by = resolution.by.includes(POLICY)
     ? POLICY
-    : standingVotes(approved).approvals.at(-1)?.by ?? resolution?.by.at(-1);
-  const waits = early.map(item => restAfter(item, item)).find(Boolean);
+    : standingVotes(approved).approvals.at(-1)?.by ?? resolution.by.at(-1);
+  if (!by) return later(WORK_MS);
+  const waits = begun.map(item => restAfter(item, item)).find(Boolean);
+  const approvedAt = resolution.at;
   return {
-    actions: by
-      ? [{ type: 'beginWork', gate: record, actions, by, waits }]
-      : [],
+    actions: [
+      { type: 'beginWork', gate: record, ...plan, by, waits, approvedAt },
+    ],
     recheckAt: after(o.now, WORK_MS / 4),
   };
 }
@@ -265,6 +285,7 @@ function filesAfter(
   if (!gate.record) return [];
   const record = {
     ...gate.record,
+    decisions: gate.decisions,
     resolution: { at: '', mac: '', ...resolution },
   };
   return approvedFiles({
@@ -273,9 +294,4 @@ function filesAfter(
     dossier: dossierOf(record, proposal, gate.work),
     gates: run.plan.filter(({ kind }) => kind === 'gate').length,
   });
-}
-
-function proposalOf(check: EvidenceCheck | undefined): Proposal | undefined {
-  const reading = check?.kind === 'same' ? check.evidence.proposal : undefined;
-  return reading && 'proposal' in reading ? reading.proposal : undefined;
 }

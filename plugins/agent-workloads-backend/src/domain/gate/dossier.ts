@@ -7,6 +7,7 @@ import { isDenied, verdictAt } from './actionVerdicts';
 import { beforeOf, type Before } from './doneBefore';
 import { standingVotes } from './judgeGate';
 import { readSelection, selectedActions } from './selection';
+import type { OtherGate } from './sharedActions';
 
 /** An action at a gate, with what the portal knows about it. */
 export interface DossierAction {
@@ -33,6 +34,9 @@ export interface Dossier {
   /** Set if the portal runs actions of the proposal. */
   uses?: Uses;
   work?: readonly WorkItem[];
+  /** The part of `work` that has no record, because the database was lost or restored. */
+  lost?: readonly WorkItem[];
+  otherGates?: readonly OtherGate[];
 }
 
 /** Joins a gate with its proposal. Before an outcome, the last approval says what would run. */

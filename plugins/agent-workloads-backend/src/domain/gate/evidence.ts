@@ -1,4 +1,4 @@
-import type { ProposalReading } from '../contract/proposal';
+import type { Proposal, ProposalReading } from '../contract/proposal';
 import { digestOf } from '../digest';
 import type { Uses } from '../portalActions/uses';
 import type { WorkItem } from '../portalActions/work';
@@ -96,6 +96,14 @@ export type EvidenceCheck =
   | { kind: 'invalid'; problem: string }
   /** The artifact store did not answer. */
   | { kind: 'unreadable'; problem: string };
+
+/** The proposal of unchanged evidence. */
+export function proposalOf(
+  check: EvidenceCheck | undefined,
+): Proposal | undefined {
+  const reading = check?.kind === 'same' ? check.evidence.proposal : undefined;
+  return reading && 'proposal' in reading ? reading.proposal : undefined;
+}
 
 /** The evidence of a gate that is about to open. */
 export type EvidenceReading =

@@ -75,6 +75,8 @@ export type Judgement =
       comment: string;
       /** True if another attempt must follow. */
       sentBack?: true;
+      /** The changes that the approver asks the agent for. */
+      selection?: string;
     }
   | { kind: 'timedOut'; comment: string };
 
@@ -101,6 +103,7 @@ export function judgeGate(
       by: [veto.by],
       comment: veto.comment ?? '',
       ...(veto.decision === 'sendBack' && { sentBack: true }),
+      ...(veto.selection && { selection: veto.selection }),
     };
   const given = approvals.map(vote => vote.by);
   const complete = quorumReached(gate.terms, approvals);
@@ -116,7 +119,8 @@ export function judgeGate(
     return {
       kind: 'approved',
       by: given,
-      comment: approvals.map(vote => vote.comment ?? '').find(Boolean),
+      comment:
+        approvals.flatMap(vote => vote.comment || []).join('\n') || undefined,
       selection: approvals[0]?.selection,
       ...(actionVerdicts && { actionVerdicts }),
     };

@@ -10,6 +10,7 @@ import type { Run } from '../run/readWorkflow';
 import { type EvidenceCheck, type EvidenceReading } from './evidence';
 import type { Judgement, VerdictOutcome } from './judgeGate';
 import type { NodeResolution, RecordedResolution } from './resolution';
+import type { OtherGate } from './sharedActions';
 import type { ReadGate, WorkloadSeals } from '../seals/WorkloadSeals';
 
 /** A gate of the current attempt: Argo's node, and the portal's records with their seals checked. */
@@ -39,6 +40,8 @@ export interface ObservedGate {
   check?: EvidenceCheck;
   /** The actions that the portal runs, early or after the approval. The node waits for them. Empty before it has begun. */
   work?: readonly WorkItem[];
+  /** Other gates that show some of the same actions. `work` includes what they recorded for those. */
+  otherGates?: readonly OtherGate[];
   /** What the policy answered in this pass. */
   verdict?: VerdictOutcome;
   /** Set if more people can decide from this pass on. */

@@ -15,6 +15,7 @@ export interface ApprovedAction {
   input: Record<string, unknown>;
   idempotent: boolean;
   template?: string;
+  readsUser?: boolean;
 }
 
 /** An approved action with its index in the proposal. */
@@ -30,6 +31,8 @@ export interface WorkItem extends PortalResult, PlacedAction {
   isEarly?: true;
   /** Identifies the try that runs it. Only this try may say how it ended. */
   claim?: string;
+  /** Set if another gate of the run shows the same action, and holds its record. */
+  otherGate?: string;
 }
 
 /** What the portal does after one gate. */
@@ -38,6 +41,8 @@ export interface GateWork {
   reading: UsesReading;
   /** In the order in which they run. Until the gate is approved, it has only early actions. */
   items: WorkItem[];
+  /** Set if the database was restored while the gate was active. Actions may have started before then without a record. */
+  restoredAt?: string;
 }
 
 /** What the portal may run with its own account. */
@@ -59,9 +64,16 @@ export function approvedActions(
     const found = runs && findUse(runs, uses);
     if (runs?.use === undefined || !found) return [];
     const { id, title, use, parameters: input = {} } = runs;
-    const { idempotent, template } = found;
+    const { idempotent, template, readsUser } = found;
     const action = { id, title, use, input, idempotent };
-    return { place, action: { ...action, ...(template && { template }) } };
+    return {
+      place,
+      action: {
+        ...action,
+        ...(template && { template }),
+        ...(readsUser && { readsUser }),
+      },
+    };
   });
 }
 
@@ -72,7 +84,7 @@ export function begunEarly(items: readonly WorkItem[] = []): WorkItem[] {
 
 /** True if the portal has queued what the outcome of the gate approves. */
 export function hasApprovedWork(items: readonly WorkItem[]): boolean {
-  return items.some(({ isEarly }) => !isEarly);
+  return items.some(({ isEarly, otherGate }) => !isEarly && !otherGate);
 }
 
 /** True if an approver has excluded or edited the action. */
@@ -97,11 +109,15 @@ export function earlyWords(
 
 /** Backstage allows the portal's account everything, so the config names what it may do. */
 export function runsWithoutPeople(
-  { use, template }: { use?: string; template?: string },
+  {
+    use,
+    template,
+    readsUser,
+  }: Partial<Pick<ApprovedAction, 'use' | 'template' | 'readsUser'>>,
   listed: WithoutPeople | undefined,
 ): boolean {
   if (use === undefined) return true;
-  if (!listed?.actions.includes(use)) return false;
+  if (readsUser || !listed?.actions.includes(use)) return false;
   return template === undefined || listed.templates.includes(template);
 }
 
@@ -173,7 +189,10 @@ export function portalPart(items: readonly WorkItem[] = []) {
 }
 
 /** What the portal did, in the words of a step. Nothing before it has begun. */
-export function reportOf({ nodeId, items }: GateWork): StepReport[] {
+export function reportOf({
+  nodeId,
+  items,
+}: Pick<GateWork, 'nodeId' | 'items'>): StepReport[] {
   if (items.length === 0) return [];
   const done = items
     .filter(({ state }) => state === 'done' || state === 'failed')

@@ -275,6 +275,12 @@ function waitingWords(
   const isHeld = gate.resolution && currentItem(work)?.state === 'running';
   const working = (isAtWork(gate) || isHeld) && workWords(work);
   if (working) return [working];
+  if (record && isAtWork(gate) && gate.otherGates?.length)
+    return [
+      `Gate ${record.name} is approved, and its actions also need ${gate.otherGates
+        .map(({ name }) => `gate ${name}`)
+        .join(' and ')}`,
+    ];
   if (record?.state !== 'Waiting' || !gate.node) return [];
   if (gate.record && !gate.trusted)
     return [

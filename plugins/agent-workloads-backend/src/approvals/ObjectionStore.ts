@@ -1,0 +1,131 @@
+import type {
+  Objection,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Knex } from 'knex';
+import { digestOf } from '../domain/digest';
+import { OBJECTION_DAYS } from '../domain/gate/objections';
+import { toSeconds } from '../domain/time';
+
+/** A gate, and the pipeline whose objections count there. */
+export interface ObjectionScope
+  extends Pick<WorkloadGate, 'workflowUid' | 'nodeId' | 'openedAt'> {
+  clusterUid: string;
+  namespace: string;
+  pipeline: string;
+}
+
+interface Row {
+  pipeline: string;
+  action: string;
+  workflow_uid: string;
+  node_id: string;
+  at: string;
+  cleared_at: string | null;
+  record: string;
+}
+
+const DAY_MS = 24 * 60 * 60_000;
+/** A gate judges by the time when it opened, and can wait for days. */
+const KEEP_DAYS = 2 * OBJECTION_DAYS;
+
+/** People's objections to actions, in the plugin's database. */
+export class ObjectionStore {
+  readonly #db: Knex;
+
+  constructor(db: Knex) {
+    this.#db = db;
+  }
+
+  /** Idempotent: recording an objection again does not undo its clearing. */
+  async add(
+    scope: ObjectionScope,
+    objections: ReadonlyMap<string, Objection>,
+  ): Promise<void> {
+    if (objections.size === 0) return;
+    const rows = [...objections].map(([action, objection]) => ({
+      pipeline: pipelineKey(scope),
+      action,
+      workflow_uid: scope.workflowUid,
+      node_id: scope.nodeId,
+      at: objection.at,
+      cleared_at: null,
+      record: JSON.stringify(objection),
+    }));
+    // SQLite takes at most 500 rows in one statement.
+    for (let start = 0; start < rows.length; start += 250)
+      await this.#rows()
+        .insert(rows.slice(start, start + 250))
+        .onConflict(['pipeline', 'action', 'workflow_uid', 'node_id'])
+        .merge()
+        .whereRaw('objections.at < excluded.at');
+    await this.#rows()
+      .where('at', '<', daysBefore(scope.openedAt, KEEP_DAYS))
+      .delete();
+  }
+
+  /**
+   * The latest objection from another gate to each of these actions. One that counted when the gate opened keeps counting
+   * there, so that a waiting gate never passes because people approved the same action elsewhere.
+   */
+  async find(
+    scope: ObjectionScope,
+    keys: readonly string[],
+    until?: string,
+  ): Promise<Map<string, Objection>> {
+    const { workflowUid, nodeId, openedAt } = scope;
+    const query = this.#ofActions(scope, keys)
+      .where('at', '>', daysBefore(openedAt, OBJECTION_DAYS))
+      .whereNot(own =>
+        own.where({ workflow_uid: workflowUid, node_id: nodeId }),
+      )
+      .where(open =>
+        open.whereNull('cleared_at').orWhere('cleared_at', '>', openedAt),
+      )
+      .orderBy('at');
+    if (until !== undefined) query.where('at', '<=', until);
+    const rows = await query.select('action', 'record');
+    return new Map(
+      rows.map(({ action, record }) => [action, JSON.parse(record)]),
+    );
+  }
+
+  /** Clears the objections that are older than an approval by people. A gate never overrules another gate of its run. */
+  async clear(
+    scope: ObjectionScope,
+    keys: readonly string[],
+    approvedAt: string,
+  ): Promise<void> {
+    await this.#ofActions(scope, keys)
+      .whereNull('cleared_at')
+      .where('at', '<=', approvedAt)
+      .where(rows =>
+        rows
+          .whereNot({ workflow_uid: scope.workflowUid })
+          .orWhere({ node_id: scope.nodeId }),
+      )
+      .update({ cleared_at: toSeconds(new Date(approvedAt)) });
+  }
+
+  #ofActions(scope: ObjectionScope, keys: readonly string[]) {
+    return this.#rows()
+      .where({ pipeline: pipelineKey(scope) })
+      .whereIn('action', keys);
+  }
+
+  #rows() {
+    return this.#db<Row>('objections');
+  }
+}
+
+function pipelineKey({
+  clusterUid,
+  namespace,
+  pipeline,
+}: ObjectionScope): string {
+  return digestOf([clusterUid, namespace, pipeline]);
+}
+
+function daysBefore(time: string, days: number): string {
+  return new Date(Date.parse(time) - days * DAY_MS).toISOString();
+}

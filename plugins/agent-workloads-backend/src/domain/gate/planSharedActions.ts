@@ -1,0 +1,85 @@
+import { canonicalJson } from '../digest';
+import type { PlacedAction } from '../portalActions/work';
+import type { Run } from '../run/readWorkflow';
+import { dossierOf } from './dossier';
+import { isAtWork, isWaiting, type ObservedGate } from './observedGates';
+import type { OtherGate } from './sharedActions';
+import { findUnreachedGate } from './unopenedGates';
+
+/** An approved action that must not run, because another gate did not approve it. */
+export type RefusedAction = PlacedAction & { message: string };
+
+/** What an approved gate does with its actions: nothing yet, or it starts some and records why the others never run. */
+export type SharedPlan =
+  | { waitsFor: string }
+  | { actions: PlacedAction[]; refused: RefusedAction[] };
+
+/**
+ * Gives each action one outcome per run. It runs after the last gate that shows it, and only if all of them approved it
+ * in the same form. Gates that show one proposal never depend on each other, so the earlier ones can wait.
+ */
+export function planSharedActions(
+  { run, gates }: { run: Run; gates: readonly ObservedGate[] },
+  gate: ObservedGate,
+  approved: readonly PlacedAction[],
+): SharedPlan {
+  const unreached = findUnreachedGate(run, gate.nodeId);
+  const others = (gate.otherGates ?? []).map(other =>
+    readOtherGate(
+      other,
+      gates.find(({ nodeId }) => nodeId === other.nodeId),
+      gate,
+    ),
+  );
+  const actions: PlacedAction[] = [];
+  const refused: RefusedAction[] = [];
+  for (const action of approved) {
+    const showing = others.filter(({ indexes }) => indexes.has(action.place));
+    const message = unreached
+      ? `The gate ${unreached.displayName} never opened, because a step before it failed`
+      : showing.map(other => other.refusalOf(action)).find(Boolean);
+    const later = showing.find(({ comesLater }) => comesLater);
+    if (message) refused.push({ ...action, message });
+    else if (later) return { waitsFor: later.name };
+    else actions.push(action);
+  }
+  return { actions, refused };
+}
+
+function readOtherGate(
+  { name, indexes, proposal }: OtherGate,
+  observed: ObservedGate | undefined,
+  own: ObservedGate,
+) {
+  const { record, resolution } = observed ?? {};
+  const isApproved =
+    record?.state === 'Approved' && resolution?.state === 'Approved';
+  const isUndecided =
+    !observed ||
+    (isWaiting(observed) &&
+      !isApproved &&
+      (resolution?.state ?? 'Approved') === 'Approved');
+  const dossier = isApproved && dossierOf({ ...record, resolution }, proposal);
+  return {
+    name,
+    indexes,
+    comesLater:
+      isUndecided || (isAtWork(observed) && orderOf(observed) > orderOf(own)),
+    refusalOf({ place, action }: PlacedAction): string | undefined {
+      if (isUndecided) return undefined;
+      if (!dossier) return `The gate ${name} did not approve it`;
+      const { runs } = dossier.actions[indexes.get(place) ?? -1] ?? {};
+      if (!runs) return `The gate ${name} excluded it`;
+      const isSame =
+        canonicalJson(runs.parameters ?? {}) === canonicalJson(action.input);
+      return isSame
+        ? undefined
+        : `The gate ${name} approved it with different parameters`;
+    },
+  };
+}
+
+/** A total order, so that exactly one gate is the last. */
+function orderOf({ resolution, nodeId }: ObservedGate): string {
+  return `${resolution?.at} ${nodeId}`;
+}

@@ -1,0 +1,58 @@
+import type { Proposal, ProposedAction } from '../contract/proposal';
+import { digestOf } from '../digest';
+import type { WorkItem } from '../portalActions/work';
+
+/** Another gate of the run that shows some of a gate's actions with `use`, or that will show them when it opens. */
+export interface OtherGate {
+  nodeId: string;
+  name: string;
+  /** With the defaults that approvers see there. */
+  proposal: Proposal;
+  /** Maps the index of a shared action in this gate's proposal to its index in the other one. */
+  indexes: ReadonlyMap<number, number>;
+  items: readonly WorkItem[];
+}
+
+/** Finds the actions with `use` that both proposals contain. Compares what the agent wrote, because defaults can change between gates. */
+export function sharedIndexes(
+  own: Proposal,
+  other: Proposal,
+): Map<number, number> {
+  const identityOf = ({ id, use, parameters = {} }: ProposedAction) =>
+    digestOf([id, use, parameters]);
+  const otherIndexes = new Map(
+    other.actions.flatMap((action, index) =>
+      action.use === undefined ? [] : [[identityOf(action), index]],
+    ),
+  );
+  return new Map(
+    own.actions.flatMap((action, index) => {
+      const found = action.use && otherIndexes.get(identityOf(action));
+      return typeof found === 'number' ? [[index, found]] : [];
+    }),
+  );
+}
+
+/** Adds what other gates have recorded for the same actions, so that every gate shows the one result. */
+export function withSharedItems(
+  own: readonly WorkItem[],
+  others: readonly OtherGate[],
+): WorkItem[] {
+  // An early action that was given up says nothing about the action: people can still approve it.
+  const isOutcome = ({ isEarly, state }: WorkItem) =>
+    !isEarly || state !== 'notDone';
+  const known = new Set(own.filter(isOutcome).map(({ place }) => place));
+  const shared: WorkItem[] = [];
+  for (const { name, indexes, items } of others) {
+    const byIndex = new Map(
+      items.filter(isOutcome).map(item => [item.place, item]),
+    );
+    for (const [place, otherIndex] of indexes) {
+      const item = byIndex.get(otherIndex);
+      if (!item || known.has(place)) continue;
+      known.add(place);
+      shared.push({ ...item, place, otherGate: name });
+    }
+  }
+  return [...shared, ...own];
+}
