@@ -114,6 +114,34 @@ it('takes numbers and booleans as texts, as environment variables give them', ()
   });
 });
 
+it('signs nothing if the variable for the signing key is not set', () => {
+  expect(read({ signing: {} }).signing).toBeUndefined();
+  expect(() => read({ signing: { generate: true } })).toThrow('must have key');
+});
+
+it.each<[JsonObject, boolean]>([
+  [{}, false],
+  [{ clientIdMetadataDocuments: { enabled: true } }, true],
+  [{ experimentalClientIdMetadataDocuments: { enabled: true } }, true],
+  [{ experimentalDynamicClientRegistration: { enabled: true } }, true],
+  [
+    {
+      clientIdMetadataDocuments: { enabled: false },
+      experimentalClientIdMetadataDocuments: { enabled: true },
+    },
+    false,
+  ],
+])('knows whether OAuth is on with %j', (auth, expected) => {
+  const config = readConfig(new ConfigReader({ auth, agentWorkloads: GOOD }));
+  expect(config.approvals.isOAuthEnabled).toBe(expected);
+});
+
+it('refuses to require a claim that every token has', () => {
+  expect(() => read({ approvals: { requiredClaim: 'sub' } })).toThrow(
+    'approvals.requiredClaim must be a claim that your sign-in resolver adds',
+  );
+});
+
 it('names all wrong values at once', () => {
   expect(() => read({ instance: 'A b', namespaces: 'demo' })).toThrow(
     'Config agentWorkloads.namespaces must be of the type array. Config agentWorkloads.instance must be a DNS label',
