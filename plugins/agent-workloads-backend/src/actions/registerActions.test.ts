@@ -88,6 +88,12 @@ it('says of each action whether it changes or destroys something', async () => {
       destructive: false,
       idempotent: true,
     },
+    {
+      name: 'withdraw-approval',
+      readOnly: false,
+      destructive: true,
+      idempotent: true,
+    },
     { name: 'add-rule', readOnly: false, destructive: false, idempotent: true },
   ]);
 });

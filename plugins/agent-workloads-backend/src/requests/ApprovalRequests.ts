@@ -7,16 +7,22 @@ import {
   agentWorkloadCreatePermission,
   ANNOTATIONS,
   writeYaml,
+  type ApprovalReceipt,
   type ApprovalRequest,
-  type AskedApproval,
   type LaunchPreview,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
-import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
+import {
+  ConflictError,
+  InputError,
+  NotAllowedError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
 import type { ApprovalsConfig } from '../config/approvalsConfig';
 import type { Clock } from '../controller/Clock';
 import { digestOf } from '../domain/digest';
 import { gateSecondsOf } from '../domain/pipeline/gateSeconds';
+import { normalizeRequest } from '../domain/request/normalizeRequest';
 import {
   contentOfRequest,
   type RequestContent,
@@ -32,18 +38,22 @@ import type { Callers, Person } from '../workloads/Callers';
 import { assertNoProblems } from '../workloads/checkStart';
 import { createWorkload } from '../workloads/createWorkload';
 import { launchIdOf } from '../workloads/launchSpec';
+import type { LiveWorkloads } from '../workloads/LiveWorkloads';
 import {
   prepareLaunch,
   type LaunchOptions,
   type PreparedLaunch,
 } from '../workloads/prepareLaunch';
 import { askedApproval } from './approvalView';
+import { serviceCaller } from './serviceCaller';
+import { isAbandoned, OpenRequests } from './OpenRequests';
 import type { StoredRequest } from './RequestTable';
-import { secretFor } from './webhookTarget';
+import { webhookTargetOf } from './webhookTarget';
 
 interface Options extends LaunchOptions {
   callers: Pick<Callers, 'assertPerson'>;
   auth: AuthService;
+  live: Pick<LiveWorkloads, 'knows' | 'read' | 'assertMissing'>;
   portal: Pick<Portal, 'requests' | 'registry'>;
   approvalsConfig: ApprovalsConfig;
   portalUrl: string;
@@ -58,10 +68,20 @@ interface Call {
   credentials: BackstageCredentials;
   /** Undefined if a service asks alone. */
   person: Person | undefined;
+  caller: string;
+  /** Of the request as it was sent. */
+  callDigest: string;
   id: string;
   cluster: string;
   namespace: string;
   pipeline: string;
+}
+
+/** A call that passed the checks, or has `problems`. */
+interface CheckedCall extends PreparedLaunch {
+  content: RequestContent;
+  /** Set if an earlier call with this key has created the workload. */
+  existingUid?: string;
 }
 
 const SECTION = 'agentWorkloads.approvals';
@@ -69,9 +89,11 @@ const SECTION = 'agentWorkloads.approvals';
 /** Takes what programs ask. Stores it, and launches a workload that is only a gate. */
 export class ApprovalRequests {
   readonly #options: Options;
+  readonly #open: OpenRequests;
 
   constructor(options: Options) {
     this.#options = options;
+    this.#open = new OpenRequests(options);
   }
 
   /** The same caller and key ask only once, also if the workload is gone. */
@@ -79,47 +101,118 @@ export class ApprovalRequests {
     request: ApprovalRequest,
     credentials: BackstageCredentials,
     key?: string,
-  ): Promise<AskedApproval> {
-    const { portal, clock, portalUrl } = this.#options;
+  ): Promise<ApprovalReceipt> {
+    const { portal, clock, portalUrl, approvalsConfig } = this.#options;
     const { requests } = portal;
     const call = await this.#callOf(request, credentials, key);
-    const { id, cluster, namespace } = call;
-    const callDigest = digestOf(request);
-    const known = await requests.get(id);
-    assertSame(known, callDigest);
-    let uid = known?.workloadUid;
-    if (uid === undefined) {
-      const { content, ...launch } = await this.#prepare(call);
-      assertNoProblems(launch.problems, 'Nobody can be asked');
-      const createdAt = clock.now().toISOString();
-      const webhook = request.webhook ?? undefined;
-      await requests.add(
-        { id, cluster, namespace, callDigest, createdAt, webhook },
-        content,
-      );
-      // Two calls with this key may have come at the same time.
-      assertSame(await requests.get(id), callDigest);
-      uid = await this.#create(launch);
-      await requests.bind(id, uid);
+    const { id, cluster, namespace, caller, callDigest } = call;
+    const receipt = (uid: string, isNew: boolean, warnings: string[] = []) => ({
+      ...askedApproval({ cluster, namespace, name: id, uid }, portalUrl),
+      isNew,
+      warnings,
+    });
+    const known = await this.#findEarlier(call);
+    // Only the caller's key gives this id, so the request is theirs.
+    if (known && !known.caller) await requests.recordCaller(id, caller);
+    if (known?.workloadUid !== undefined)
+      return receipt(known.workloadUid, false, known.warnings);
+    const { content, existingUid, ...launch } = await this.#check(call);
+    const { warnings } = launch;
+    if (existingUid !== undefined) {
+      // Without a row, the database has lost the request. Storing it again could run its actions twice.
+      await requests.bind(id, existingUid);
+      return receipt(existingUid, false, warnings);
     }
-    return askedApproval({ cluster, namespace, name: id, uid }, portalUrl);
+    assertNoProblems(launch.problems, 'Nobody can be asked');
+    const row = {
+      ...{ id, cluster, namespace, caller, callDigest, warnings },
+      createdAt: clock.now().toISOString(),
+      webhook: call.request.webhook ?? undefined,
+      metadata: call.request.metadata ?? undefined,
+    };
+    if (!(await requests.add(row, content, approvalsConfig.maxOpenRequests)))
+      throw this.#open.limitError(caller);
+    // Two calls with this key may have come at the same time.
+    assertSame(await requests.get(id), callDigest);
+    const { uid, isNew } = await this.#create(launch).catch(async error => {
+      // Without an answer from the cluster, the workload may still appear, and then it needs its row.
+      if (!ServiceUnavailableError.is(error)) await requests.discard(row);
+      throw error;
+    });
+    await requests.bind(id, uid);
+    return receipt(uid, isNew, warnings);
   }
 
-  /** Checks everything, and asks nobody. */
+  /** Runs the checks of `ask`, and asks nobody. */
   async preview(
     request: ApprovalRequest,
     credentials: BackstageCredentials,
+    key?: string,
   ): Promise<LaunchPreview> {
-    const call = await this.#callOf(request, credentials);
-    const { workload, terms, problems, warnings } = await this.#prepare(call);
+    const call = await this.#callOf(request, credentials, key);
+    const known = await this.#findEarlier(call);
+    const { workload, terms, problems, warnings } =
+      known?.workloadUid === undefined
+        ? await this.#check(call)
+        : await this.#prepare(call);
     return {
       ...{ name: call.id, manifest: writeYaml(workload), terms, warnings },
-      problems: problems.map(({ field, message }) => ({ field, message })),
+      problems: problems.map(({ field, message }) => ({
+        ...(field && { field }),
+        message,
+      })),
     };
   }
 
+  /** The request that this key has already made. Throws if it has other content. */
+  async #findEarlier(call: Call): Promise<StoredRequest | undefined> {
+    const { portal, clusters, clock } = this.#options;
+    const { id: name, cluster, namespace } = call;
+    const known = await portal.requests.get(name);
+    if (known && isAbandoned(known, clock.now())) {
+      const store = clusterNamed(clusters, cluster);
+      if (!(await store.readWorkload({ namespace, name }))) {
+        await portal.requests.discard(known);
+        return undefined;
+      }
+    }
+    assertSame(known, call.callDigest);
+    return known;
+  }
+
+  /** Everything that can refuse a new request, including the cluster's schema and admission. */
+  async #check(call: Call): Promise<CheckedCall> {
+    const launch = await this.#prepare(call);
+    const { metadata, spec } = launch.workload;
+    const existing = await launch.store.readWorkload(metadata);
+    if (existing) {
+      if (!askSame(existing.spec, spec)) throw usedKeyError(call.id);
+      assertSame(
+        await this.#options.portal.requests.get(call.id),
+        call.callDigest,
+      );
+      return { ...launch, existingUid: existing.metadata.uid };
+    }
+    if (launch.problems.length > 0) return launch;
+    await this.#open.assertRoom(call);
+    try {
+      await this.#createWorkload(launch, { dryRun: true });
+    } catch (error) {
+      if (InputError.is(error)) {
+        const message = `The cluster refuses its workload: ${error.message}`;
+        return {
+          ...launch,
+          problems: [{ code: 'Refused', field: '', message }],
+        };
+      }
+      // A parallel call with this key was faster.
+      if (!ConflictError.is(error)) throw error;
+    }
+    return launch;
+  }
+
   async #callOf(
-    request: ApprovalRequest,
+    sent: ApprovalRequest,
     credentials: BackstageCredentials,
     key: string = randomUUID(),
   ): Promise<Call> {
@@ -135,28 +228,30 @@ export class ApprovalRequests {
       service === undefined
         ? await callers.assertPerson(credentials, 'Sign in to ask')
         : undefined;
+    const request = normalizeRequest(sent);
     const cluster = request.cluster ?? config.cluster;
     const namespace = request.namespace ?? config.namespace;
     if (!cluster || !namespace)
       throw new InputError(
         `Nobody has said where people are asked. Set ${SECTION}.cluster and ${SECTION}.namespace in the portal's config, or cluster and namespace in the request`,
       );
-    const by = person?.userEntityRef ?? `service ${service}`;
+    const by = person?.userEntityRef ?? serviceCaller(service ?? '');
     const launchId = launchIdOf({ by, cluster, namespace, key });
     return {
       ...{ request, credentials, person, cluster, namespace },
+      caller: by,
+      callDigest: digestOf(sent),
       id: `approval-${launchId.slice(0, 16)}`,
       pipeline: request.pipeline ?? config.pipeline,
     };
   }
 
-  async #prepare(
-    call: Call,
-  ): Promise<PreparedLaunch & { content: RequestContent }> {
+  async #prepare(call: Call): Promise<CheckedCall> {
     const { portal, approvalsConfig, gateSeconds } = this.#options;
     const { request, credentials, person, cluster, namespace } = call;
     const pipeline = await this.#pipelineOf(call);
-    if (request.webhook) secretFor(request.webhook, approvalsConfig.webhooks);
+    if (request.webhook)
+      webhookTargetOf(request.webhook, approvalsConfig.webhooks);
     const { content, proposal } = contentOfRequest(request);
     const reading = await readUses(proposal, portal.registry);
     if ('problem' in reading) throw new InputError(reading.problem);
@@ -182,7 +277,8 @@ export class ApprovalRequests {
       credentials,
     );
     const problems = [...launch.problems, ...(await this.#tooFew(launch))];
-    return { ...launch, problems, content };
+    const warnings = [...launch.warnings, ...(reading.warnings ?? [])];
+    return { ...launch, problems, warnings, content };
   }
 
   /** A person who launches gets a warning. A program would only learn it at the deadline. */
@@ -213,30 +309,42 @@ export class ApprovalRequests {
     return pipeline;
   }
 
-  /** Returns the uid. After an error, looks for the workload: an earlier try may have created it and lost the answer. */
-  async #create({ store, workload, by }: PreparedLaunch): Promise<string> {
-    const { metadata, spec } = workload;
-    const annotations = { [ANNOTATIONS.launchId]: metadata.name };
+  /** After an error, looks for the workload: the cluster may have created it although its answer was lost. */
+  async #create(
+    launch: PreparedLaunch,
+  ): Promise<{ uid: string; isNew: boolean }> {
+    const { metadata, spec } = launch.workload;
     try {
-      const created = await createWorkload(
-        store,
-        { metadata: { ...metadata, annotations }, spec },
-        { ...this.#options, by, dryRun: false },
-      );
-      return created.metadata.uid;
+      const created = await this.#createWorkload(launch, { dryRun: false });
+      return { uid: created.metadata.uid, isNew: true };
     } catch (error) {
-      const there = await store.readWorkload(metadata);
+      const there = await launch.store.readWorkload(metadata);
       if (!there || !askSame(there.spec, spec)) throw error;
-      return there.metadata.uid;
+      return { uid: there.metadata.uid, isNew: !ConflictError.is(error) };
     }
+  }
+
+  #createWorkload(
+    { store, workload: { metadata, spec }, by }: PreparedLaunch,
+    { dryRun }: { dryRun: boolean },
+  ) {
+    const annotations = { [ANNOTATIONS.launchId]: metadata.name };
+    return createWorkload(
+      store,
+      { metadata: { ...metadata, annotations }, spec },
+      { ...this.#options, by, dryRun },
+    );
   }
 }
 
 function assertSame(known: StoredRequest | undefined, callDigest: string) {
-  if (known && known.callDigest !== callDigest)
-    throw new ConflictError(
-      `This key has already asked ${known.id} with other content. Use a new key for another request`,
-    );
+  if (known && known.callDigest !== callDigest) throw usedKeyError(known.id);
+}
+
+function usedKeyError(id: string): ConflictError {
+  return new ConflictError(
+    `This key has already asked ${id} with other content. Use a new key for another request`,
+  );
 }
 
 /** People write refs in any letter case, and without the namespace `default`. */

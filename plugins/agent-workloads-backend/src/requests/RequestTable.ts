@@ -5,7 +5,10 @@ import type { RequestKey } from '../domain/request/requestKey';
 import { toStorable } from '../history/storable';
 
 /** What a webhook can tell. */
-export type WebhookEvent = 'approval.decided' | 'approval.done';
+export type WebhookEvent =
+  | 'approval.decided'
+  | 'approval.stopped'
+  | 'approval.done';
 
 /** How far the portal is with the webhook of a request. */
 export interface Delivery {
@@ -28,9 +31,21 @@ export interface StoredRequest {
   workloadUid?: string;
   callDigest: string;
   createdAt: string;
+  /** A user's entity ref, or `service SUBJECT`. Earlier versions did not record it. */
+  caller?: string;
+  metadata?: Record<string, unknown>;
+  warnings?: string[];
+  /** Who deleted the workload through the API. */
+  deletedBy?: string;
   webhook?: string;
   delivery: Delivery;
 }
+
+/** A request that counts towards its caller's limit. */
+export type OpenRequest = Pick<
+  StoredRequest,
+  'id' | 'cluster' | 'namespace' | 'workloadUid' | 'createdAt'
+>;
 
 interface Row {
   id: string;
@@ -40,6 +55,11 @@ interface Row {
   call_digest: string;
   content: string;
   created_at: string;
+  caller: string | null;
+  is_open: boolean;
+  metadata: string | null;
+  warnings: string | null;
+  deleted_by: string | null;
   webhook: string | null;
   webhook_event: WebhookEvent | null;
   webhook_tries: number;
@@ -52,6 +72,7 @@ const WITHOUT_CONTENT = [
   ...(['id', 'cluster', 'namespace', 'workload_uid', 'call_digest'] as const),
   ...(['created_at', 'webhook', 'webhook_event', 'webhook_tries'] as const),
   ...(['webhook_since', 'webhook_due', 'webhook_problem'] as const),
+  ...(['caller', 'metadata', 'warnings', 'deleted_by'] as const),
 ];
 const MAX_DUE = 200;
 
@@ -63,25 +84,86 @@ export class RequestTable {
     this.#db = db;
   }
 
-  /** Does nothing if a request has this id. */
+  /** Keeps an existing request with this id. False if the caller already has `maxOpen` other open requests. */
   async add(
-    request: Omit<StoredRequest, 'workloadUid' | 'delivery'>,
+    request: Omit<StoredRequest, 'workloadUid' | 'delivery' | 'deletedBy'>,
     content: RequestContent,
-  ): Promise<void> {
-    const { id, cluster, namespace, webhook, createdAt } = request;
+    maxOpen?: number,
+  ): Promise<boolean> {
+    const { id, cluster, namespace, webhook, createdAt, caller } = request;
+    return this.#db.transaction(async transaction => {
+      if (maxOpen !== undefined && caller !== undefined) {
+        // Locks the caller's row, so that parallel calls count one after the other.
+        await transaction('request_callers')
+          .insert({ caller })
+          .onConflict('caller')
+          .merge();
+        const open = await this.#rows(transaction)
+          .where({ caller, is_open: true })
+          .pluck('id');
+        if (open.length >= maxOpen && !open.includes(id)) return false;
+      }
+      await this.#rows(transaction)
+        .insert({
+          ...{ id, cluster, namespace, created_at: createdAt },
+          call_digest: request.callDigest,
+          content: JSON.stringify(content),
+          caller: caller ?? null,
+          is_open: true,
+          metadata: JSON.stringify(request.metadata) ?? null,
+          warnings: JSON.stringify(request.warnings) ?? null,
+          ...(webhook && {
+            webhook,
+            webhook_event: 'approval.decided',
+            webhook_due: createdAt,
+          }),
+        })
+        .onConflict('id')
+        .merge(['is_open']);
+      return true;
+    });
+  }
+
+  /** Frees the key of a request that never got a workload. */
+  async discard({
+    id,
+    createdAt,
+  }: Pick<StoredRequest, 'id' | 'createdAt'>): Promise<void> {
     await this.#rows()
-      .insert({
-        ...{ id, cluster, namespace, created_at: createdAt },
-        call_digest: request.callDigest,
-        content: JSON.stringify(content),
-        ...(webhook && {
-          webhook,
-          webhook_event: 'approval.decided',
-          webhook_due: createdAt,
-        }),
-      })
-      .onConflict('id')
-      .ignore();
+      .where({ id, created_at: createdAt, workload_uid: null })
+      .delete();
+  }
+
+  /** Oldest first. Some may have been decided since. */
+  async listOpen(caller: string, limit: number): Promise<OpenRequest[]> {
+    const rows = await this.#rows()
+      .where({ caller, is_open: true })
+      .orderBy('created_at')
+      .limit(limit)
+      .select('id', 'cluster', 'namespace', 'workload_uid', 'created_at');
+    return rows.map(({ id, cluster, namespace, ...row }) => ({
+      ...{ id, cluster, namespace, createdAt: row.created_at },
+      workloadUid: row.workload_uid ?? undefined,
+    }));
+  }
+
+  /** The request no longer counts towards its caller's limit. */
+  async close(id: string): Promise<void> {
+    await this.#rows().where({ id }).update({ is_open: false });
+  }
+
+  async recordCaller(id: string, caller: string): Promise<void> {
+    await this.#rows().where({ id, caller: null }).update({ caller });
+  }
+
+  async recordDeletion(
+    id: string,
+    workloadUid: string,
+    by: string,
+  ): Promise<void> {
+    await this.#rows()
+      .where({ id, workload_uid: workloadUid })
+      .update({ deleted_by: by, is_open: false });
   }
 
   async get(id: string): Promise<StoredRequest | undefined> {
@@ -94,6 +176,10 @@ export class RequestTable {
         workloadUid: row.workload_uid ?? undefined,
         callDigest: row.call_digest,
         createdAt: row.created_at,
+        caller: row.caller ?? undefined,
+        metadata: row.metadata ? JSON.parse(row.metadata) : undefined,
+        warnings: row.warnings ? JSON.parse(row.warnings) : undefined,
+        deletedBy: row.deleted_by ?? undefined,
         webhook: row.webhook ?? undefined,
         delivery: {
           event: row.webhook_event ?? undefined,
@@ -171,7 +257,7 @@ export class RequestTable {
       .delete();
   }
 
-  #rows() {
-    return this.#db<Row>('requests');
+  #rows(db = this.#db) {
+    return db<Row>('requests');
   }
 }

@@ -13,8 +13,9 @@ import { causeOf } from '../domain/text';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { Portal } from '../portalActions/Portal';
 import type { ApprovalAnswers } from './ApprovalAnswers';
+import { hasResult, isUndecided } from './approvalView';
 import type { Delivery, StoredRequest, WebhookEvent } from './RequestTable';
-import { secretFor } from './webhookTarget';
+import { webhookTargetOf } from './webhookTarget';
 
 interface Options {
   clusters: ReadonlyMap<string, Pick<ClusterStore, 'workloads'>>;
@@ -24,6 +25,13 @@ interface Options {
   auth: AuthService;
   clock: Clock;
   logger: LoggerService;
+}
+
+/** Why a delivery failed, and what the receiver asked for. */
+interface Failure {
+  problem: string;
+  isGone?: boolean;
+  retryAfterMs?: number;
 }
 
 const LOOK_MS = 2_000;
@@ -104,8 +112,16 @@ export class Webhooks {
       if (NotFoundError.is(error)) return;
       throw error;
     }
-    if (hasHappened(request.delivery.event, approval))
-      await this.#try(request, request.delivery.event, approval, signal);
+    const { event } = request.delivery;
+    if (hasHappened(event, approval))
+      await this.#try(request, event, approval, signal);
+    else if (event === 'approval.stopped' && approval.isEnded) {
+      // Nobody can stop it any more.
+      const next = this.#nextDelivery(event, approval);
+      if ((await move(next)) && next.event) await this.pass(id, signal);
+    } else if (approval.state === 'Failed' && hasResult(approval, ['running']))
+      // The workload has ended, so it won't change when the action does.
+      await move({ ...delivery, due: this.#after(LOOK_MS) });
     else if (isDue) await move({ ...delivery, due: this.#after(SELDOM_MS) });
   }
 
@@ -121,47 +137,76 @@ export class Webhooks {
     const due = this.#after(2 * CALL_MS);
     const mine = { ...delivery, since, tries: tries + 1, due };
     if (!(await portal.requests.deliver(id, delivery, mine))) return;
-    const { webhookProblem: _earlier, ...data } = approval;
-    const body = JSON.stringify({ type: event, timestamp: since, data });
     const messageId = `${id}_${event.replace('approval.', '')}`;
-    const problem = await this.#send(webhook, messageId, body, signal);
-    const hasMore = event === 'approval.decided' && resultsIn(data).length > 0;
-    let next: Delivery = { tries: 0 };
-    if (problem === undefined && hasMore)
-      next = { event: 'approval.done', tries: 0, due: this.#after(0) };
-    else if (problem !== undefined && this.#after(-DAY_MS) > since) {
+    const message = { type: event, timestamp: since, data: approval };
+    const failure = await this.#send(webhook, messageId, message, signal);
+    let next = this.#nextDelivery(event, approval, tries > 0);
+    if (failure?.isGone) {
+      const problem = `${failure.problem}, so it gets no more calls for this request`;
+      next = { tries: 0, problem };
+    } else if (failure && this.#after(-DAY_MS) > since) {
+      const { problem } = failure;
       next = {
         tries: 0,
         problem: `${problem}. The portal gave up after a day`,
       };
       logger.warn('a webhook got no answer for a day', { id, problem });
-    } else if (problem !== undefined) {
-      const pause = Math.min(HOUR_MS, FIRST_RETRY_MS * 2 ** tries);
+    } else if (failure) {
+      const { problem, retryAfterMs = 0 } = failure;
+      const backoff = Math.min(HOUR_MS, FIRST_RETRY_MS * 2 ** tries);
+      const pause = Math.max(backoff, Math.min(DAY_MS, retryAfterMs));
       next = { ...mine, problem, due: this.#after(pause) };
     }
     await portal.requests.deliver(id, mine, next);
+  }
+
+  /** The event to wait for after this one. */
+  #nextDelivery(
+    event: WebhookEvent,
+    approval: Approval,
+    wasRetried = false,
+  ): Delivery {
+    const { state, isEnded, by } = approval;
+    const due = this.#after(0);
+    // An earlier try may have arrived as Approved, and receivers drop a repeated message id.
+    const mayHaveSeenApproval =
+      wasRetried && state === 'Failed' && by.length > 0;
+    const canBeStopped = state === 'Approved' && !isEnded;
+    if (event === 'approval.decided' && (canBeStopped || mayHaveSeenApproval))
+      return { event: 'approval.stopped', tries: 0, due };
+    return event !== 'approval.done' && hasResult(approval)
+      ? { event: 'approval.done', tries: 0, due }
+      : { tries: 0 };
   }
 
   /** Returns why it failed. The path of an address can be a secret, so no message has it. */
   async #send(
     address: string,
     messageId: string,
-    body: string,
+    message: { type: WebhookEvent; timestamp: string; data: Approval },
     signal: AbortSignal,
-  ): Promise<string | undefined> {
+  ): Promise<Failure | undefined> {
     const { approvalsConfig, clock } = this.#options;
     const { origin } = new URL(address);
     const now = clock.now();
     try {
       // The config may have changed since somebody asked.
-      const signer = new Webhook(secretFor(address, approvalsConfig.webhooks));
+      const { secret, payload } = webhookTargetOf(
+        address,
+        approvalsConfig.webhooks,
+      );
+      const { webhookProblem: _earlier, ...full } = message.data;
+      const { id, state, url, mayProceed, isEnded, metadata } = full;
+      const short = { id, state, url, mayProceed, isEnded, metadata };
+      const data = payload === 'short' ? short : full;
+      const body = JSON.stringify({ ...message, data });
       const answer = await fetch(address, {
         method: 'POST',
         headers: {
           'content-type': 'application/json',
           'webhook-id': messageId,
           'webhook-timestamp': String(Math.floor(now.getTime() / 1000)),
-          'webhook-signature': signer.sign(messageId, now, body),
+          'webhook-signature': new Webhook(secret).sign(messageId, now, body),
         },
         body,
         redirect: 'manual',
@@ -169,11 +214,20 @@ export class Webhooks {
       });
       await answer.body?.cancel();
       if (answer.ok) return undefined;
-      const hint =
-        answer.status < 400 ? ', and the portal follows no redirect' : '';
-      return `${origin} answered with HTTP ${answer.status}${hint}`;
+      const { status, headers } = answer;
+      const hint = status < 400 ? ', and the portal follows no redirect' : '';
+      const advice =
+        status === 413 ? '. Set payload: short for this origin' : '';
+      return {
+        problem: `${origin} answered with HTTP ${status}${hint}${advice}`,
+        isGone: status === 410,
+        retryAfterMs: parseRetryAfter(
+          headers.get('retry-after') ?? '',
+          clock.now(),
+        ),
+      };
     } catch (error) {
-      return `${origin} did not answer: ${causeOf(error)}`;
+      return { problem: `${origin} did not answer: ${causeOf(error)}` };
     }
   }
 
@@ -182,20 +236,21 @@ export class Webhooks {
   }
 
   #complain(error: unknown): void {
-    this.#options.logger.warn('webhooks do not go on', {
+    this.#options.logger.warn('Failed to deliver webhooks', {
       error: stringifyError(error),
     });
   }
 }
 
 function hasHappened(event: WebhookEvent, approval: Approval): boolean {
-  const { state, isEnded } = approval;
-  return event === 'approval.decided'
-    ? state !== 'Pending' && state !== 'Waiting'
-    : isEnded &&
-        resultsIn(approval).every(result => result.state !== 'running');
+  if (event === 'approval.decided') return !isUndecided(approval);
+  if (event === 'approval.stopped') return approval.state === 'Failed';
+  return approval.isEnded;
 }
 
-function resultsIn({ actions, early = [] }: Approval) {
-  return [...actions, ...early].flatMap(({ result }) => result ?? []);
+/** The header has seconds or an HTTP date. Returns milliseconds from now, and 0 for anything else. */
+function parseRetryAfter(header: string, now: Date): number {
+  if (/^\d+(\.\d+)?$/.test(header)) return Number(header) * 1000;
+  // All HTTP dates are in GMT, but the asctime format does not say so.
+  return Date.parse(header.replace(/( GMT)?$/, ' GMT')) - now.getTime() || 0;
 }

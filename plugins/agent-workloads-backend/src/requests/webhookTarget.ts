@@ -1,11 +1,11 @@
 import { InputError } from '@backstage/errors';
 import type { ApprovalsConfig } from '../config/approvalsConfig';
 
-/** The secret that signs calls to this address. Throws unless the config lists its origin. */
-export function secretFor(
+/** The config for calls to this address. Throws unless the config lists its origin. */
+export function webhookTargetOf(
   address: string,
   listed: ApprovalsConfig['webhooks'],
-): string {
+): ApprovalsConfig['webhooks'][number] {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password)
     throw new InputError(
@@ -16,5 +16,5 @@ export function secretFor(
     throw new InputError(
       `The portal does not call ${url.origin}. An administrator can add it to agentWorkloads.approvals.webhooks in the portal's config`,
     );
-  return found.secret;
+  return found;
 }

@@ -5,7 +5,10 @@ import {
   mockServices,
   TestDatabases,
 } from '@backstage/backend-test-utils';
+import { InputError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import type { JsonObject } from '@backstage/types';
+import type { Knex } from 'knex';
 import request from 'supertest';
 import { parse } from 'yaml';
 import { approvalsSchema } from '../config/approvalsConfig';
@@ -38,8 +41,9 @@ const service = (subject: string) =>
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 let api: Awaited<ReturnType<typeof startApi>>;
 let requests: RequestTable;
+let knex: Knex;
 beforeEach(async () => {
-  const knex = await databases.init('SQLITE_3');
+  knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
   requests = new RequestTable(knex);
   const work = new WorkTable(knex, new FakeClock());
@@ -48,7 +52,12 @@ beforeEach(async () => {
     requests: {
       portal: { requests, work, registry: aBackstage().registry },
       approvalsConfig: approvalsSchema.parse({
-        ...{ cluster: 'embedded', namespace: 'demo', services: ['nightly'] },
+        ...{
+          cluster: 'embedded',
+          namespace: 'demo',
+          services: ['nightly', 'ci'],
+        },
+        maxOpenRequests: 3,
         webhooks: [{ origin: 'https://bot.example', secret: 'a'.repeat(32) }],
       }),
     },
@@ -69,6 +78,32 @@ const ask = (body: object = {}, who = ADA) =>
     .set('Authorization', who)
     .send({ title: 'Old logs', actions: [ACTION], ...body });
 
+const read = (id: string, who = ADA) =>
+  request(api.server).get(`${BASE}/${id}`).set('Authorization', who);
+const withdraw = (id: string, who = ADA) =>
+  request(api.server).delete(`${BASE}/${id}`).set('Authorization', who);
+const send = (body: Buffer | string, type = 'application/json') =>
+  request(api.server)
+    .post(BASE)
+    .set({ Authorization: ADA, 'Content-Type': type })
+    .serialize(bytes => bytes)
+    .send(body);
+const invoke = async (name: string, input: JsonObject) => {
+  const { output } = await api.actionsRegistry.invoke({
+    id: `test:${name}`,
+    input,
+    credentials: mockCredentials.user('user:default/ada'),
+  });
+  return output as JsonObject;
+};
+const nested = (levels: number) =>
+  `${'{"a":'.repeat(levels)}1${'}'.repeat(levels)}`;
+
+/** Ends a request as the reconciler would. */
+async function finish(id: string) {
+  api.store.put({ ...(await workloadOf(id)), status: { phase: 'Failed' } });
+}
+
 async function workloadOf(name: string) {
   const found = await api.store.readWorkload({ namespace: 'demo', name });
   if (!found) throw new Error(`there is no workload ${name}`);
@@ -85,7 +120,11 @@ it('asks once for each key, in the name of the caller', async () => {
   expect(requesterOf(await workloadOf(id))).toMatchObject({
     by: 'user:default/ada',
   });
-  expect((await ask().set('Idempotency-Key', 'k')).body).toEqual(first.body);
+  expect(first.body.isNew).toBe(true);
+  expect((await ask().set('Idempotency-Key', 'k')).body).toEqual({
+    ...first.body,
+    isNew: false,
+  });
   const other = await ask({ title: 'All logs' }).set('Idempotency-Key', 'k');
   expect(other.status).toBe(409);
   expect((await ask()).body.id).not.toBe(id);
@@ -132,8 +171,6 @@ it('tells nothing to somebody without the permissions', async () => {
   api.decisions['agentworkload.read'] = { result: AuthorizeResult.DENY };
   await api.forget();
   expect((await ask({ actions: [aDatabase({})] })).status).toBe(403);
-  const read = (name: string) =>
-    request(api.server).get(`${BASE}/${name}`).set('Authorization', ADA);
   expect((await read(id)).body.error.message.replace(id, 'x')).toBe(
     (await read('x')).body.error.message,
   );
@@ -221,6 +258,32 @@ it.each<[string, object, string]>([
     { actions: [aDatabase({ name: 'a', szie: 'x' })] },
     'no field szie. It has: name, size',
   ],
+  ['an unknown field', { timeoutSeconds: 60 }, 'unknown field timeoutSeconds'],
+  [
+    'an unknown field of a file',
+    { files: [{ name: 'a', content: 'a' }] },
+    'unknown field files.0.content. Possible fields: name, text, base64',
+  ],
+  [
+    'color codes in the title',
+    { title: 'Plan: \u001b[32m1 to add' },
+    'title has the control character U+001B',
+  ],
+  [
+    'large metadata',
+    { metadata: { a: 'x'.repeat(4096) } },
+    'metadata has 4104 bytes',
+  ],
+  [
+    'deep metadata',
+    { metadata: JSON.parse(nested(70)) },
+    'metadata has more than 64 nested levels',
+  ],
+  [
+    'a deep origin',
+    { origin: { parameters: JSON.parse(nested(70)) } },
+    'origin has more than 64 nested levels',
+  ],
   ['an unknown pipeline', { pipeline: 'x' }, 'kubectl apply -n demo'],
   [
     'an unknown action',
@@ -280,4 +343,252 @@ it('refuses a number of an AI tool that JavaScript may have changed', async () =
       credentials: mockCredentials.user('user:default/ada'),
     }),
   ).rejects.toThrow('the number in "account" has too many digits');
+});
+
+describe('the body of a request', () => {
+  const TITLE = 'Büro Köln';
+  const text = JSON.stringify({ title: TITLE, actions: [ACTION] });
+
+  it.each(['', '; charset=utf-8', '; charset=ISO-8859-1'])(
+    'is refused in Latin-1 with the type application/json%s',
+    async charset => {
+      const { status, body } = await send(
+        Buffer.from(text, 'latin1'),
+        `application/json${charset}`,
+      );
+      expect([status, body.error.message]).toEqual([
+        400,
+        expect.stringContaining('it is not UTF-8'),
+      ]);
+    },
+  );
+
+  it.each(['utf8', 'utf16le'] as const)(
+    'is read in %s with a byte order mark',
+    async encoding => {
+      const { body } = await send(Buffer.from(`\ufeff${text}`, encoding));
+      expect((await read(body.id)).body.title).toBe(TITLE);
+    },
+  );
+
+  it('is refused by field with thousands of levels', async () => {
+    const { body } = await send(`{"title":"a","actions":[${nested(50_000)}]}`);
+    expect(body.error.message).toContain('actions has more than 64 nested');
+  });
+
+  it('may have empty values for what is left out, also over MCP', async () => {
+    const database = aDatabase({ name: 'shop' });
+    const empty = {
+      ...{ cluster: '', namespace: '', pipeline: '', webhook: '', mode: '' },
+      ...{ timeout: '', approvers: [''], metadata: null },
+      files: [{ name: 'a', text: '', base64: 'YQ==' }],
+      actions: [
+        { ...ACTION, use: '' },
+        { ...database, parameters: { ...database.parameters, secrets: null } },
+      ],
+    };
+    const origin = { task: '', template: null };
+    expect((await ask({ ...empty, origin })).body).toMatchObject({
+      isNew: true,
+    });
+    const input = {
+      ...empty,
+      title: 'Half \ud83e',
+      idempotencyKey: 'one-call',
+    };
+    expect(await invoke('request-approval', input as JsonObject)).toMatchObject(
+      { isNew: true },
+    );
+  });
+});
+
+it('returns metadata, and keeps it out of the workload', async () => {
+  const metadata = { thread: 't-1' };
+  const [plain, own] = [(await ask()).body, (await ask({ metadata })).body];
+  expect((await read(own.id)).body.metadata).toEqual(metadata);
+  expect((await workloadOf(own.id)).spec).toEqual(
+    (await workloadOf(plain.id)).spec,
+  );
+});
+
+it('gives the warnings of the dry run', async () => {
+  const given = { approvers: ['user:default/grace', 'user:default/lnus'] };
+  const { warnings } = (await ask(given).query({ dryRun: true })).body;
+  expect(warnings).toEqual([expect.stringContaining('lnus')]);
+  expect((await ask(given)).body.warnings).toEqual(warnings);
+});
+
+describe('a workload that the cluster refuses', () => {
+  it('fails the dry run too', async () => {
+    jest
+      .spyOn(api.store, 'createWorkload')
+      .mockRejectedValue(new InputError('no team label'));
+    const message = expect.stringContaining('no team label');
+    expect((await ask().query({ dryRun: true })).body.problems).toEqual([
+      { message },
+    ]);
+    expect((await ask()).body.error.message).toEqual(message);
+  });
+
+  it('does not use up its key', async () => {
+    const create = api.store.createWorkload.bind(api.store);
+    jest
+      .spyOn(api.store, 'createWorkload')
+      .mockImplementationOnce(create)
+      .mockRejectedValueOnce(new InputError('no team label'));
+    expect((await ask().set('Idempotency-Key', 'k')).status).toBe(400);
+    expect(
+      (await ask({ title: 'Other' }).set('Idempotency-Key', 'k')).status,
+    ).toBe(201);
+  });
+});
+
+describe('withdrawing', () => {
+  const STOPPED = { state: 'Failed', isStopped: true, mayProceed: false };
+
+  it('lets a service withdraw only its own request, any number of times', async () => {
+    const { id } = (await ask({}, service('ci'))).body;
+    expect((await withdraw(id, service('nightly'))).status).toBe(403);
+    expect(api.failedEvents).toEqual(['approval-withdraw']);
+    const { body } = await withdraw(id, service('ci'));
+    expect(body).toMatchObject({
+      ...STOPPED,
+      message: 'Stopped by service ci',
+    });
+    expect((await withdraw(id, service('ci'))).body).toEqual(body);
+    expect((await workloadOf(id)).status?.stopRequest?.by).toBe('service ci');
+  });
+
+  it('needs the permission to stop, except for the requester', async () => {
+    const grace = mockCredentials.user.header('user:default/grace');
+    const [first, second] = [(await ask()).body, (await ask()).body];
+    expect((await withdraw(first.id, grace)).body).toMatchObject(STOPPED);
+    api.decisions['agentworkload.stop'] = { result: AuthorizeResult.DENY };
+    await api.forget();
+    expect((await withdraw(second.id, grace)).status).toBe(403);
+    expect(await invoke('withdraw-approval', { id: second.id })).toMatchObject(
+      STOPPED,
+    );
+  });
+
+  it('shows that it came too late', async () => {
+    const { id } = (await ask()).body;
+    await finish(id);
+    expect((await withdraw(id)).body).toMatchObject({
+      isStopped: false,
+      isEnded: true,
+    });
+  });
+
+  it('works for a request without a recorded caller once its key is repeated', async () => {
+    const again = () => ask({}, service('ci')).set('Idempotency-Key', 'k');
+    const { id } = (await again()).body;
+    await knex('requests').update({ caller: null });
+    expect((await withdraw(id, service('ci'))).body.error.message).toContain(
+      'same Idempotency-Key',
+    );
+    await again();
+    expect((await withdraw(id, service('ci'))).body).toMatchObject(STOPPED);
+  });
+});
+
+describe('a long poll', () => {
+  /** Moves the clock until the call answers. */
+  async function poll(
+    id: string,
+    wait: number,
+    after3Seconds = async () => {},
+  ) {
+    const call = { isDone: false };
+    const answer = read(id)
+      .query({ wait })
+      .then(({ body }) => body)
+      .finally(() => (call.isDone = true));
+    const schedule = jest.spyOn(api.clock, 'schedule');
+    let seconds = 0;
+    while (!call.isDone) {
+      await new Promise(setImmediate);
+      if (!schedule.mock.calls.some(([, ms]) => ms === 1_000)) continue;
+      schedule.mockClear();
+      if (seconds === 3) await after3Seconds();
+      seconds += 1;
+      await api.clock.advance(1_000);
+    }
+    return { ...(await answer), seconds };
+  }
+
+  it('ends when the request does', async () => {
+    const { id } = (await ask()).body;
+    expect(await poll(id, 20, () => finish(id))).toMatchObject({
+      isEnded: true,
+      seconds: 4,
+    });
+  });
+
+  it('waits at most 25 seconds', async () => {
+    const { id } = (await ask()).body;
+    expect(await poll(id, 600)).toMatchObject({
+      state: 'Pending',
+      seconds: 25,
+    });
+  });
+});
+
+describe('the limit of open requests', () => {
+  const askMany = (count: number) =>
+    Promise.all(Array.from({ length: count }, () => ask()));
+
+  it('holds for parallel calls, dry runs and MCP, for each caller', async () => {
+    await ask().set('Idempotency-Key', 'k');
+    const statuses = (await askMany(5)).map(({ status }) => status);
+    expect(statuses.sort()).toEqual([201, 201, 429, 429, 429]);
+    expect((await ask().query({ dryRun: true })).status).toBe(429);
+    await expect(
+      invoke('request-approval', {
+        idempotencyKey: 'one-call',
+        title: 'a',
+        actions: [ACTION],
+      }),
+    ).rejects.toThrow('has reached the limit of 3');
+    expect((await ask().set('Idempotency-Key', 'k')).status).toBe(201);
+    expect((await ask({}, service('ci'))).status).toBe(201);
+  });
+
+  it('frees the places of ended, withdrawn and deleted requests', async () => {
+    const [ended, withdrawn, deleted] = (await askMany(3)).map(
+      ({ body }) => body,
+    );
+    await finish(ended.id);
+    await withdraw(withdrawn.id);
+    await api.store.deleteWorkload(deleted.workload, deleted.workload.uid);
+    const statuses = (await askMany(4)).map(({ status }) => status);
+    expect(statuses.sort()).toEqual([201, 201, 201, 429]);
+  });
+});
+
+it('says who deleted the workload of an ended request', async () => {
+  const { id, workload } = (await ask()).body;
+  await finish(id);
+  await request(api.server)
+    .delete(`/api/agent-workloads/workloads/embedded/demo/${id}`)
+    .query({ uid: workload.uid })
+    .set('Authorization', ADA);
+  expect((await read(id)).body).toMatchObject({
+    isStopped: true,
+    message: 'Deleted by user:default/ada',
+  });
+});
+
+it('fails a request that the database has lost, and does not ask again with its key', async () => {
+  const first = (await ask().set('Idempotency-Key', 'k')).body;
+  await knex('requests').delete();
+  expect((await ask().set('Idempotency-Key', 'k')).body).toEqual({
+    ...first,
+    isNew: false,
+  });
+  expect((await read(first.id)).body).toMatchObject({
+    state: 'Failed',
+    message: expect.stringContaining('restored from a backup'),
+  });
+  expect(await requests.get(first.id)).toBeUndefined();
 });

@@ -13,13 +13,13 @@ export function addApprovalRoutes(
     '/approvals',
     read((req, { credentials }, res) => {
       const request: ApprovalRequest = req.body;
+      const key = req.get('Idempotency-Key');
       if (queryOf<{ dryRun: boolean }>(req).dryRun)
-        return requests.preview(request, credentials);
+        return requests.preview(request, credentials, key);
       return audited(
         auditor,
         { eventId: 'approval-request', severityLevel: 'medium', request: req },
         async () => {
-          const key = req.get('Idempotency-Key');
           const asked = await requests.ask(request, credentials, key);
           res.status(201);
           return asked;
@@ -31,7 +31,28 @@ export function addApprovalRoutes(
 
   router.get(
     '/approvals/:id',
-    read((req, caller) => answers.ofId(req.params.id ?? '', caller)),
+    read((req, caller) => {
+      const { wait = 0 } = queryOf<{ wait?: number }>(req);
+      return answers.waitFor(req.params.id ?? '', wait, caller);
+    }),
+  );
+
+  router.delete(
+    '/approvals/:id',
+    read((req, caller) => {
+      const { id = '' } = req.params;
+      return audited(
+        auditor,
+        {
+          eventId: 'approval-withdraw',
+          severityLevel: 'medium',
+          request: req,
+          meta: { id },
+        },
+        () => answers.withdraw(id, caller),
+        ({ state, isStopped }) => ({ state, isStopped }),
+      );
+    }),
   );
 
   router.get(

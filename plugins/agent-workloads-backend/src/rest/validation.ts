@@ -1,9 +1,10 @@
 import { createValidatedOpenApiRouterFromGeneratedEndpointMap } from '@backstage/backend-openapi-utils';
-import type { IncomingMessage } from 'node:http';
-import { exactNumbers } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { InputError } from '@backstage/errors';
 import { json, type Router } from 'express';
 import { spec } from '../schema/openapi.generated';
+import { readApprovalBody } from './readApprovalBody';
+
+/** Enough for the largest body that the document allows: manifests, and a proposal with two policies. */
+const BODY_LIMIT = '2mb';
 
 /**
  * Refuses requests that do not match openapi.yaml, and serves that document. It takes a quarter of a second to make, so
@@ -15,10 +16,9 @@ export function createValidation({ responses = false } = {}): Router {
     Record<string, never>
   >(spec, {
     middleware: [
+      readApprovalBody(BODY_LIMIT),
       json({
-        // Enough for the largest body that the document allows: manifests, and a proposal with two policies.
-        limit: '2mb',
-        verify: assertExactNumbers,
+        limit: BODY_LIMIT,
         // Programs that cut a text can leave half an emoji, which no digest can have.
         reviver: (_key, value) =>
           typeof value === 'string'
@@ -29,23 +29,4 @@ export function createValidation({ responses = false } = {}): Router {
     validatorOptions: { validateResponses: responses },
   });
   return router as Router;
-}
-
-/** People must approve the numbers that a program sent, and not those that JavaScript makes of them. */
-function assertExactNumbers(
-  { url = '' }: IncomingMessage,
-  _response: unknown,
-  body: Buffer,
-): void {
-  if (!/^\/approvals\b/i.test(url)) return;
-  try {
-    exactNumbers(body.toString());
-  } catch (error) {
-    // The parser reports broken JSON itself.
-    if (!(error instanceof RangeError)) return;
-    const refusal = new InputError(
-      `Nobody could approve this: ${error.message}`,
-    );
-    throw Object.assign(refusal, { status: 400 });
-  }
 }

@@ -2746,7 +2746,7 @@ export const spec = {
     "/approvals": {
       "post": {
         "operationId": "requestApproval",
-        "description": "Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the portal checks everything, and asks nobody.",
+        "description": "Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the backend runs the same checks, and asks nobody. A caller with too many open requests gets 429.",
         "parameters": [
           {
             "name": "dryRun",
@@ -2792,7 +2792,7 @@ export const spec = {
             "content": {
               "application/json": {
                 "schema": {
-                  "$ref": "#/components/schemas/AskedApproval"
+                  "$ref": "#/components/schemas/ApprovalReceipt"
                 }
               }
             }
@@ -2817,7 +2817,37 @@ export const spec = {
       ],
       "get": {
         "operationId": "getApproval",
-        "description": "How a request stands.",
+        "description": "The answer to a request.",
+        "parameters": [
+          {
+            "name": "wait",
+            "in": "query",
+            "description": "Seconds to wait for the final answer. More than 25 counts as 25. Repeat the call until `isEnded` or `mayProceed` is true.",
+            "schema": {
+              "type": "integer",
+              "minimum": 0
+            }
+          }
+        ],
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Approval"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      },
+      "delete": {
+        "operationId": "withdrawApproval",
+        "description": "Withdraws a request, and returns its answer. If the request had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A person must be the requester, or have the permission to stop the workload.",
         "responses": {
           "200": {
             "description": "OK",
@@ -5373,6 +5403,12 @@ export const spec = {
             "maxLength": 2048,
             "description": "Gets the answer. The config of the portal must list its origin."
           },
+          "metadata": {
+            "type": "object",
+            "nullable": true,
+            "additionalProperties": true,
+            "description": "Your own data, at most 4 KiB of JSON. It comes back in answers and webhooks. The gate and the policy do not get it."
+          },
           "cluster": {
             "type": "string",
             "nullable": true,
@@ -5451,6 +5487,55 @@ export const spec = {
           }
         }
       },
+      "ApprovalReceipt": {
+        "allOf": [
+          {
+            "$ref": "#/components/schemas/AskedApproval"
+          },
+          {
+            "type": "object",
+            "required": [
+              "isNew",
+              "warnings"
+            ],
+            "properties": {
+              "isNew": {
+                "type": "boolean",
+                "description": "False if an earlier call with this key made the request, which may already be decided."
+              },
+              "warnings": {
+                "type": "array",
+                "items": {
+                  "type": "string"
+                },
+                "description": "The same as in a dry run."
+              }
+            }
+          }
+        ]
+      },
+      "AnsweredAction": {
+        "allOf": [
+          {
+            "$ref": "#/components/schemas/ProposedAction"
+          },
+          {
+            "type": "object",
+            "required": [
+              "isEdited"
+            ],
+            "properties": {
+              "isEdited": {
+                "type": "boolean",
+                "description": "True if approvers changed its parameters."
+              },
+              "result": {
+                "$ref": "#/components/schemas/PortalResult"
+              }
+            }
+          }
+        ]
+      },
       "Approval": {
         "allOf": [
           {
@@ -5462,10 +5547,13 @@ export const spec = {
               "title",
               "state",
               "message",
+              "mayProceed",
+              "isStopped",
               "isEnded",
               "by",
               "comments",
               "actions",
+              "excluded",
               "answers"
             ],
             "properties": {
@@ -5483,15 +5571,45 @@ export const spec = {
                   "Expired",
                   "Failed"
                 ],
-                "description": "`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision."
+                "description": "`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision, or its run was stopped or failed after the approval."
               },
               "message": {
                 "type": "string",
                 "description": "What it waits for, or how it ended."
               },
+              "mayProceed": {
+                "type": "boolean",
+                "description": "True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`."
+              },
+              "isStopped": {
+                "type": "boolean",
+                "description": "True if somebody withdrew the request, or stopped or deleted its workload."
+              },
               "isEnded": {
                 "type": "boolean",
-                "description": "False while people decide, and while the portal runs approved actions."
+                "description": "False while people decide, and while an action runs, also after a stop."
+              },
+              "metadata": {
+                "type": "object",
+                "additionalProperties": true,
+                "description": "As in the request."
+              },
+              "policyReasons": {
+                "type": "array",
+                "items": {
+                  "type": "string"
+                },
+                "description": "With `Waiting`: why the policy did not approve."
+              },
+              "excluded": {
+                "type": "array",
+                "items": {
+                  "type": "string"
+                },
+                "description": "Ids of the actions that approvers excluded from an approval or that the policy denied."
+              },
+              "changes": {
+                "$ref": "#/components/schemas/Selection"
               },
               "deadline": {
                 "type": "string",
@@ -5531,40 +5649,16 @@ export const spec = {
               },
               "actions": {
                 "type": "array",
-                "description": "Only what is approved, with the changes of approvers.",
+                "description": "Only what is approved, with the changes of approvers. After a stop, only the actions with `use`, for their results.",
                 "items": {
-                  "allOf": [
-                    {
-                      "$ref": "#/components/schemas/ProposedAction"
-                    },
-                    {
-                      "type": "object",
-                      "properties": {
-                        "result": {
-                          "$ref": "#/components/schemas/PortalResult"
-                        }
-                      }
-                    }
-                  ]
+                  "$ref": "#/components/schemas/AnsweredAction"
                 }
               },
               "early": {
                 "type": "array",
                 "description": "What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done.",
                 "items": {
-                  "allOf": [
-                    {
-                      "$ref": "#/components/schemas/ProposedAction"
-                    },
-                    {
-                      "type": "object",
-                      "properties": {
-                        "result": {
-                          "$ref": "#/components/schemas/PortalResult"
-                        }
-                      }
-                    }
-                  ]
+                  "$ref": "#/components/schemas/AnsweredAction"
                 }
               },
               "answers": {

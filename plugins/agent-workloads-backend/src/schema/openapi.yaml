@@ -545,7 +545,7 @@ paths:
       operationId: requestApproval
       description: >-
         Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again.
-        With dryRun the portal checks everything, and asks nobody.
+        With dryRun the backend runs the same checks, and asks nobody. A caller with too many open requests gets 429.
       parameters:
         - { name: dryRun, in: query, schema: { type: boolean, default: false } }
         - { name: Idempotency-Key, in: header, schema: { type: string, minLength: 1, maxLength: 128 } }
@@ -558,18 +558,28 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/LaunchPreview' } } }
         '201':
           description: Asked
-          content: { application/json: { schema: { $ref: '#/components/schemas/AskedApproval' } } }
+          content: { application/json: { schema: { $ref: '#/components/schemas/ApprovalReceipt' } } }
         default: { $ref: '#/components/responses/Error' }
   /approvals/{id}:
     parameters:
       - { name: id, in: path, required: true, schema: { type: string, maxLength: 253 } }
     get:
       operationId: getApproval
-      description: How a request stands.
+      description: The answer to a request.
+      parameters:
+        - { name: wait, in: query, description: 'Seconds to wait for the final answer. More than 25 counts as 25. Repeat the call until `isEnded` or `mayProceed` is true.', schema: { type: integer, minimum: 0 } }
       responses:
         '200': &approval
           description: OK
           content: { application/json: { schema: { $ref: '#/components/schemas/Approval' } } }
+        default: { $ref: '#/components/responses/Error' }
+    delete:
+      operationId: withdrawApproval
+      description: >-
+        Withdraws a request, and returns its answer. If the request had already ended, nothing changes and `isStopped` is false.
+        A service can withdraw only its own requests. A person must be the requester, or have the permission to stop the workload.
+      responses:
+        '200': *approval
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}/approval:
     parameters:
@@ -1207,6 +1217,7 @@ components:
         mode: { type: string, nullable: true, enum: [Manual, PolicyThenManual, null], description: 'Default: Manual, people always decide.' }
         timeout: { type: integer, nullable: true, minimum: 30, maximum: 604800, description: 'Seconds that people have. Default: those of the pipeline or the portal, three days.' }
         webhook: { type: string, nullable: true, maxLength: 2048, description: Gets the answer. The config of the portal must list its origin. }
+        metadata: { type: object, nullable: true, additionalProperties: true, description: 'Your own data, at most 4 KiB of JSON. It comes back in answers and webhooks. The gate and the policy do not get it.' }
         cluster: { type: string, nullable: true, maxLength: 63, description: 'Default: agentWorkloads.approvals of the config.' }
         namespace: { type: string, nullable: true, maxLength: 63 }
         pipeline: { type: string, nullable: true, maxLength: 253 }
@@ -1226,16 +1237,38 @@ components:
         id: { type: string }
         url: { type: string, description: The page of the gate. }
         workload: { type: object, required: [cluster, namespace, name, uid], properties: { cluster: { type: string }, namespace: { type: string }, name: { type: string }, uid: { type: string } } }
+    ApprovalReceipt:
+      allOf:
+        - $ref: '#/components/schemas/AskedApproval'
+        - type: object
+          required: [isNew, warnings]
+          properties:
+            isNew: { type: boolean, description: 'False if an earlier call with this key made the request, which may already be decided.' }
+            warnings: { type: array, items: { type: string }, description: The same as in a dry run. }
+    AnsweredAction:
+      allOf:
+        - $ref: '#/components/schemas/ProposedAction'
+        - type: object
+          required: [isEdited]
+          properties:
+            isEdited: { type: boolean, description: True if approvers changed its parameters. }
+            result: { $ref: '#/components/schemas/PortalResult' }
     Approval:
       allOf:
         - $ref: '#/components/schemas/AskedApproval'
         - type: object
-          required: [title, state, message, isEnded, by, comments, actions, answers]
+          required: [title, state, message, mayProceed, isStopped, isEnded, by, comments, actions, excluded, answers]
           properties:
             title: { type: string }
-            state: { type: string, enum: [Pending, Waiting, Approved, Rejected, SentBack, Expired, Failed], description: '`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision.' }
+            state: { type: string, enum: [Pending, Waiting, Approved, Rejected, SentBack, Expired, Failed], description: '`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision, or its run was stopped or failed after the approval.' }
             message: { type: string, description: 'What it waits for, or how it ended.' }
-            isEnded: { type: boolean, description: 'False while people decide, and while the portal runs approved actions.' }
+            mayProceed: { type: boolean, description: 'True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`.' }
+            isStopped: { type: boolean, description: 'True if somebody withdrew the request, or stopped or deleted its workload.' }
+            isEnded: { type: boolean, description: 'False while people decide, and while an action runs, also after a stop.' }
+            metadata: { type: object, additionalProperties: true, description: As in the request. }
+            policyReasons: { type: array, items: { type: string }, description: 'With `Waiting`: why the policy did not approve.' }
+            excluded: { type: array, items: { type: string }, description: Ids of the actions that approvers excluded from an approval or that the policy denied. }
+            changes: { $ref: '#/components/schemas/Selection' }
             deadline: { type: string, format: date-time }
             proposal: { $ref: '#/components/schemas/Proposal' }
             by: { type: array, items: { type: string }, description: 'Who decided: users, or `policy`.' }
@@ -1243,12 +1276,12 @@ components:
             comments: { type: array, items: { type: object, required: [by, text], properties: { by: { type: string }, text: { type: string } } } }
             actions:
               type: array
-              description: Only what is approved, with the changes of approvers.
-              items: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }, { type: object, properties: { result: { $ref: '#/components/schemas/PortalResult' } } }] }
+              description: 'Only what is approved, with the changes of approvers. After a stop, only the actions with `use`, for their results.'
+              items: { $ref: '#/components/schemas/AnsweredAction' }
             early:
               type: array
               description: What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done.
-              items: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }, { type: object, properties: { result: { $ref: '#/components/schemas/PortalResult' } } }] }
+              items: { $ref: '#/components/schemas/AnsweredAction' }
             answers: { type: object, additionalProperties: { oneOf: [{ type: string }, { type: number }, { type: boolean }] } }
             webhookProblem: { type: string, description: Why the last call of the webhook failed. }
     SignedRecord:

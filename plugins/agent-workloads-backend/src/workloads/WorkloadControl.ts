@@ -18,11 +18,13 @@ import {
   answerStop,
   type Answer,
 } from '../domain/workload/runAgain';
+import { isRequestId } from '../domain/request/requestKey';
 import { specDigest, withChanges } from '../domain/workload/spec';
 import { stopOf } from '../domain/workload/stop';
 import { templateOf } from '../inventory/templates';
 import { stopWorkflow } from '../kube/stopWorkflow';
 import type { WorkloadRef } from '../permissions/resource';
+import type { Portal } from '../portalActions/Portal';
 import type { AbsentApprovers } from './AbsentApprovers';
 import {
   assertPerson,
@@ -42,6 +44,7 @@ interface Options {
   live: Pick<LiveWorkloads, 'readNow'>;
   callers: Pick<Callers, 'resolve'>;
   absentApprovers: Pick<AbsentApprovers, 'check'>;
+  portal: Pick<Portal, 'requests'>;
   clock: Clock;
   settings: TermsSettings;
 }
@@ -80,7 +83,8 @@ export class WorkloadControl {
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
     const caller = await this.#find(credentials, 'runAgain');
-    return this.#record(ref, caller, async found => {
+    const read = () => this.#read(ref, caller);
+    return this.#record(read, async found => {
       const { stored, requests } = found;
       const answer = answerRunAgain(stored, requests, request.attempt);
       const status = { ...stored.status };
@@ -106,28 +110,71 @@ export class WorkloadControl {
   /** Ends the Workflow itself too: an approval that is on its way then fails, because it is for an older version. */
   async stop(
     ref: WorkloadRef,
-    { attempt: seen, strategy }: StopRunRequest,
+    request: StopRunRequest,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
     const caller = await this.#find(credentials, 'stop');
-    return this.#record(ref, caller, async found => {
-      const { stored, requests } = found;
-      const answer = answerStop(stored, requests, {
-        seen,
-        strategy,
-        stop: stopOf(stored, seen, found.stopRequest),
-      });
-      const stopRequest = this.#requestStop(found, caller, {
-        attempt: seen,
-        strategy,
-      });
-      return {
-        answer,
-        status: { ...stored.status, stopRequest },
-        message: `Attempt ${seen} ends in a moment`,
-        end: strategy,
-      };
+    return this.#record(
+      () => this.#read(ref, caller),
+      async found => this.#prepareStop(found, caller, request),
+    );
+  }
+
+  /**
+   * Stops the workload of a request. `service` is set if that service made the request. A person must be its requester,
+   * or have the permission to stop it. Returns who stopped it, or undefined if nobody did so in time.
+   */
+  async withdraw(
+    ref: WorkloadRef,
+    { credentials, service }: CallOptions & { service?: string },
+  ): Promise<string | undefined> {
+    const { callers, live } = this.#options;
+    const caller = await callers.resolve(credentials, {
+      readable: agentWorkloadReadPermission,
+      stop: CONTROL.stop,
     });
+    const by =
+      service ??
+      assertPerson(caller, 'Sign in to withdraw a request').userEntityRef;
+    let earlier: string | undefined;
+    const { changed } = await this.#record(
+      () => live.readNow(ref, caller),
+      async found => {
+        const { resource, stopRequest } = found;
+        const isOwn = service !== undefined || resource.requester === by;
+        if (!isOwn && !caller.stop.includes(resource))
+          throw new NotAllowedError(
+            `${missing(CONTROL.stop)}, and somebody else made the request`,
+          );
+        earlier = stopRequest?.by;
+        const request = { attempt: 1, strategy: 'Stop' } as const;
+        return this.#prepareStop(found, { by }, request);
+      },
+    );
+    return changed ? by : earlier;
+  }
+
+  #prepareStop(
+    found: LiveWorkload,
+    caller: Pick<Controller, 'by'>,
+    { attempt: seen, strategy }: StopRunRequest,
+  ): Step {
+    const { stored, requests } = found;
+    const answer = answerStop(stored, requests, {
+      seen,
+      strategy,
+      stop: stopOf(stored, seen, found.stopRequest),
+    });
+    const stopRequest = this.#requestStop(found, caller, {
+      attempt: seen,
+      strategy,
+    });
+    return {
+      answer,
+      status: { ...stored.status, stopRequest },
+      message: `Attempt ${seen} ends in a moment`,
+      end: strategy,
+    };
   }
 
   async delete(
@@ -144,6 +191,13 @@ export class WorkloadControl {
     if (stored.metadata.deletionTimestamp)
       return settled('The workload is being deleted already');
     await store.deleteWorkload(ref, uid);
+    // Tells this apart from a clean-up, which leaves the answer of an ended request as it is.
+    if (isRequestId(ref.name))
+      await this.#options.portal.requests.recordDeletion(
+        ref.name,
+        uid,
+        caller.by,
+      );
     const message =
       'The workload is being deleted. Its attempts and artifacts stay in the archive';
     return { changed: true, message };
@@ -173,12 +227,11 @@ export class WorkloadControl {
 
   /** Writes only to the version that was checked. After a conflict, checks again. */
   async #record(
-    ref: WorkloadRef,
-    caller: Controller,
+    read: () => Promise<LiveWorkload>,
     prepare: (found: LiveWorkload) => Promise<Step>,
   ): Promise<RequestResult> {
     for (let tries = 1; ; tries += 1) {
-      const found = await this.#read(ref, caller);
+      const found = await read();
       const { answer, status, message, end } = await prepare(found);
       if (answer.kind === 'settled') return settled(answer.message);
       if (answer.kind === 'refused') throw new ConflictError(answer.message);
@@ -196,7 +249,7 @@ export class WorkloadControl {
 
   #requestStop(
     { seals }: LiveWorkload,
-    { by }: Controller,
+    { by }: Pick<Controller, 'by'>,
     stop: StopRunRequest,
   ): StopRequest {
     const at = this.#options.clock.now().toISOString();

@@ -157,6 +157,8 @@ export type WorkloadSignal = {
 export type ApprovalRequest = Schemas['ApprovalRequest'];
 /** Where a request waits. @public */
 export type AskedApproval = Schemas['AskedApproval'];
+/** The answer to a call that asks. @public */
+export type ApprovalReceipt = Schemas['ApprovalReceipt'];
 /** How a request stands, with what is approved. @public */
 export type Approval = Schemas['Approval'];
 /** What the portal runs for an action with `use`. @public */

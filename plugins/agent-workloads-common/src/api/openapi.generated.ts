@@ -807,7 +807,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the portal checks everything, and asks nobody. */
+        /** @description Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the backend runs the same checks, and asks nobody. A caller with too many open requests gets 429. */
         post: operations["requestApproval"];
         delete?: never;
         options?: never;
@@ -824,11 +824,12 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** @description How a request stands. */
+        /** @description The answer to a request. */
         get: operations["getApproval"];
         put?: never;
         post?: never;
-        delete?: never;
+        /** @description Withdraws a request, and returns its answer. If the request had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A person must be the requester, or have the permission to stop the workload. */
+        delete: operations["withdrawApproval"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1614,6 +1615,10 @@ export interface components {
             timeout?: number | null;
             /** @description Gets the answer. The config of the portal must list its origin. */
             webhook?: string | null;
+            /** @description Your own data, at most 4 KiB of JSON. It comes back in answers and webhooks. The gate and the policy do not get it. */
+            metadata?: {
+                [key: string]: unknown;
+            } | null;
             /** @description Default: agentWorkloads.approvals of the config. */
             cluster?: string | null;
             namespace?: string | null;
@@ -1638,17 +1643,41 @@ export interface components {
                 uid: string;
             };
         };
+        ApprovalReceipt: components["schemas"]["AskedApproval"] & {
+            /** @description False if an earlier call with this key made the request, which may already be decided. */
+            isNew: boolean;
+            /** @description The same as in a dry run. */
+            warnings: string[];
+        };
+        AnsweredAction: components["schemas"]["ProposedAction"] & {
+            /** @description True if approvers changed its parameters. */
+            isEdited: boolean;
+            result?: components["schemas"]["PortalResult"];
+        };
         Approval: components["schemas"]["AskedApproval"] & {
             title: string;
             /**
-             * @description `Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision.
+             * @description `Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision, or its run was stopped or failed after the approval.
              * @enum {string}
              */
             state: "Pending" | "Waiting" | "Approved" | "Rejected" | "SentBack" | "Expired" | "Failed";
             /** @description What it waits for, or how it ended. */
             message: string;
-            /** @description False while people decide, and while the portal runs approved actions. */
+            /** @description True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`. */
+            mayProceed: boolean;
+            /** @description True if somebody withdrew the request, or stopped or deleted its workload. */
+            isStopped: boolean;
+            /** @description False while people decide, and while an action runs, also after a stop. */
             isEnded: boolean;
+            /** @description As in the request. */
+            metadata?: {
+                [key: string]: unknown;
+            };
+            /** @description With `Waiting`: why the policy did not approve. */
+            policyReasons?: string[];
+            /** @description Ids of the actions that approvers excluded from an approval or that the policy denied. */
+            excluded: string[];
+            changes?: components["schemas"]["Selection"];
             /** Format: date-time */
             deadline?: string;
             proposal?: components["schemas"]["Proposal"];
@@ -1660,14 +1689,10 @@ export interface components {
                 by: string;
                 text: string;
             }[];
-            /** @description Only what is approved, with the changes of approvers. */
-            actions: (components["schemas"]["ProposedAction"] & {
-                result?: components["schemas"]["PortalResult"];
-            })[];
+            /** @description Only what is approved, with the changes of approvers. After a stop, only the actions with `use`, for their results. */
+            actions: components["schemas"]["AnsweredAction"][];
             /** @description What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done. */
-            early?: (components["schemas"]["ProposedAction"] & {
-                result?: components["schemas"]["PortalResult"];
-            })[];
+            early?: components["schemas"]["AnsweredAction"][];
             answers: {
                 [key: string]: string | number | boolean;
             };
@@ -3542,13 +3567,39 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["AskedApproval"];
+                    "application/json": components["schemas"]["ApprovalReceipt"];
                 };
             };
             default: components["responses"]["Error"];
         };
     };
     getApproval: {
+        parameters: {
+            query?: {
+                /** @description Seconds to wait for the final answer. More than 25 counts as 25. Repeat the call until `isEnded` or `mayProceed` is true. */
+                wait?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Approval"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    withdrawApproval: {
         parameters: {
             query?: never;
             header?: never;

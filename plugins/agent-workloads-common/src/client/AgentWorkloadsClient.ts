@@ -1,7 +1,7 @@
 import type {
   Approval,
+  ApprovalReceipt,
   ApprovalRequest,
-  AskedApproval,
   ArtifactView,
   AttemptView,
   ClusterView,
@@ -500,9 +500,9 @@ export class AgentWorkloadsClient {
   async requestApproval(
     body: ApprovalRequest,
     options: OnceOptions,
-  ): Promise<AskedApproval> {
+  ): Promise<ApprovalReceipt> {
     const answer = await this.#json('post', '/approvals', { body }, options);
-    return answer as AskedApproval;
+    return answer as ApprovalReceipt;
   }
 
   /** A dry run: who would decide, and why the request would fail. */
@@ -524,6 +524,21 @@ export class AgentWorkloadsClient {
     return typeof asked === 'string'
       ? this.#json('get', '/approvals/{id}', { path: { id: asked } }, options)
       : this.#json('get', route, { path: asked }, options);
+  }
+
+  /** Like `getApproval`, but waits up to `seconds` (at most 25) for the final answer. */
+  waitForApproval(
+    id: string,
+    seconds: number,
+    options?: RequestOptions,
+  ): Promise<Approval> {
+    const input = { path: { id }, query: { wait: seconds } };
+    return this.#json('get', '/approvals/{id}', input, options);
+  }
+
+  /** Withdraws a request. `isStopped` is false in the answer if it had already ended. */
+  withdrawApproval(id: string, options?: RequestOptions): Promise<Approval> {
+    return this.#json('delete', '/approvals/{id}', { path: { id } }, options);
   }
 
   /** Reminds those who can decide at a gate. Only the requester of the run may. */

@@ -79,7 +79,9 @@ export async function decide(
     throw new NotAllowedError(
       `The approval leaves out all actions, so nothing is left to do. ${link}`,
     );
-  return { url, approved: approval };
+  // Later steps may pass a whole action to an input that refuses unknown fields.
+  const actions = approval.actions.map(({ isEdited: _, ...action }) => action);
+  return { url, approved: { ...approval, actions } };
 }
 
 /** Says who would decide, and approves everything. Creates nothing. */

@@ -6,7 +6,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** What people or the policy approved. */
-export type Approved = Pick<Approval, 'by' | 'comment' | 'actions' | 'answers'>;
+export type Approved = Pick<Approval, 'by' | 'comment' | 'answers'> &
+  Pick<Proposal, 'actions'>;
 
 /** An approval of everything, for a dry run. */
 export function exampleApproval({

@@ -92,9 +92,9 @@ function readFile({ name, text, base64 }: GivenFile): [string, Buffer] {
         name,
       )}. Remove folders, invisible characters and percent signs from it`,
     );
-  if ((typeof text === 'string') === (typeof base64 === 'string'))
+  if ((text && base64) || typeof (text ?? base64) !== 'string')
     throw new InputError(`The file ${name} needs either text or base64`);
-  if (typeof text === 'string') return [name, Buffer.from(text)];
+  if (typeof text === 'string' && !base64) return [name, Buffer.from(text)];
   // The program base64 breaks lines. Node would skip every other wrong character too, and people would see another file.
   const packed = (base64 ?? '').replace(/\s/g, '');
   if (!/^[-\w+/]*={0,2}$/.test(packed))

@@ -13,6 +13,11 @@ export type RequestKey =
 /** What people see as the step that stored the files of a request. */
 export const ASK = 'ask';
 
+/** True for the ids that `POST /approvals` gives to requests and their workloads. */
+export function isRequestId(name: string): boolean {
+  return /^approval-[0-9a-f]{16}$/.test(name);
+}
+
 /** Undefined if the workload is no request. */
 export function requestKeyOf({
   name,
