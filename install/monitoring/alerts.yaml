@@ -35,3 +35,29 @@ spec:
           annotations:
             summary: A gate in {{ $labels.cluster }} waits for more than two days
             description: The page Approvals shows it first when it is sorted by deadline.
+        - alert: AgentWorkloadsWebhooksFailing
+          expr: max by (cluster) ({__name__=~"agent_workloads.webhooks.failing"}) > 0
+          for: 15m
+          labels: { severity: warning }
+          annotations:
+            summary: Webhooks of {{ $value }} requests in {{ $labels.cluster }} can't be delivered
+            description: The backend retries for a day. GET /approvals/ID has the cause in webhookProblem.
+        - alert: AgentWorkloadsActionsWaiting
+          expr: max by (cluster) ({__name__=~"agent_workloads.actions.waiting"}) > 0
+          for: 30m
+          labels: { severity: warning }
+          annotations:
+            summary: Approved actions in {{ $labels.cluster }} wait for Continue
+            description: Their workloads show the reason. Ask an approver to select Continue at the gate, or stop the run.
+        - alert: AgentWorkloadsOutcomeUnknown
+          expr: max by (cluster) ({__name__=~"agent_workloads.actions.unknown"}) > 0
+          labels: { severity: warning }
+          annotations:
+            summary: The outcome of {{ $value }} actions in {{ $labels.cluster }} is unknown
+            description: Check in the target system whether they ran. The backend does not repeat them. This alert clears after 24 hours.
+        - alert: AgentWorkloadsDatabaseRestored
+          expr: max by (cluster) ({__name__=~"agent_workloads.database.restored"}) > 0
+          labels: { severity: warning }
+          annotations:
+            summary: The database lost records of {{ $labels.cluster }}
+            description: It was lost or restored from a backup. Follow "Restore the database" in the production guide. This alert clears after 24 hours.

@@ -4,6 +4,7 @@ import type { AgentWorkloadsConfig, ClusterConfig } from './config/readConfig';
 import type { Clock } from './controller/Clock';
 import type { LeasePort } from './controller/LeaderLease';
 import { connectCluster, connectProvisioner, type ClusterStore } from './kube';
+import type { MarkerStore } from './kube/KubeMarker';
 import type { LeftOverPolicies } from './policy/LeftOverPolicies';
 import { PipelinePolicies } from './policy/PipelinePolicies';
 import type { PolicyChanges } from './policy/PolicyChanges';
@@ -30,6 +31,7 @@ export interface Cluster {
 
 /** A cluster that the portal watches from `start` to `stop`. */
 export interface OpenCluster extends Cluster {
+  marker: MarkerStore;
   start(): void;
   stop(): Promise<void>;
 }
@@ -47,7 +49,7 @@ export function openCluster(
   },
 ): OpenCluster {
   const { clock, logger } = options;
-  const { store, lease, resolver, ask } = connectCluster({
+  const { store, lease, marker, resolver, ask } = connectCluster({
     cluster,
     namespaces: config.namespaces,
     namespaceSelector: config.namespaceSelector,
@@ -85,6 +87,7 @@ export function openCluster(
   return {
     store,
     lease,
+    marker,
     resolver,
     ask,
     pipelinePolicies,

@@ -239,7 +239,9 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           api.inventory.stop();
           api.digests.stop();
           await Promise.all(
-            [operator, api.webhooks, api.actionRunner, restores].map(part => part.stop()),
+            [operator, api.webhooks, api.actionRunner, restores].map(part =>
+              part.stop(),
+            ),
           );
           await Promise.all(
             [...clusters, policy, trialRego].map(part => part.stop()),

@@ -7,6 +7,7 @@ import {
   evidenceOf,
   type Evidence,
 } from '../domain/gate/evidence';
+import { REQUEST_LOST } from '../domain/restore/lostWork';
 import { hasCutOutput } from '../domain/run/stepGraph';
 import type { RunFiles } from '../runFiles/RunFiles';
 import type { SeenAttempt } from '../workloads/Attempts';
@@ -34,6 +35,10 @@ export async function proveEvidence({
   const proposal = await files.proposalOf(gate);
   const { seen, hasProposal } = await files.seenAt(gate);
   if (seen) return { proposal, evidence: seen.evidence };
+  if (await files.isRequestLost())
+    throw new ConflictError(
+      `The portal can't sign the record of the gate ${gate.name}. ${REQUEST_LOST}`,
+    );
   if (proposalDigest && !proposal)
     throw new ConflictError(
       `The portal can't sign the record of the gate ${gate.name}, because its proposal is not there any more. Somebody changed or deleted proposal.json in the object store`,

@@ -7,6 +7,7 @@ import { askWith } from './askWith';
 import { KubeClusterStore } from './KubeClusterStore';
 import { KubeHttp } from './KubeHttp';
 import { KubeLease } from './KubeLease';
+import { KubeMarker } from './KubeMarker';
 import { KubeGateResolver } from './KubeGateResolver';
 import { loadKubeConfig } from './loadKubeConfig';
 import { watchesOf, type PortalMark } from './PortalMark';
@@ -17,6 +18,7 @@ export interface ClusterConnection {
   resolver: GateResolver;
   /** Elects the replica that reconciles this cluster. */
   lease: KubeLease;
+  marker: KubeMarker;
   /** Asks the API server. Changes nothing, so it needs no lease. */
   ask: ReturnType<typeof askWith>;
 }
@@ -68,6 +70,11 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
         ? offloaded
         : new KubeGateResolver(store, { offloaded }),
     lease,
+    marker: new KubeMarker({
+      http,
+      at: options.lease,
+      assertOwner: async () => beforeWrite?.(),
+    }),
     ask: askWith(new KubeHttp(load)),
   };
 }

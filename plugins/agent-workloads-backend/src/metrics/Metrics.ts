@@ -6,6 +6,7 @@ import {
 import { metrics, type Meter } from '@opentelemetry/api';
 import { standingOf } from '../domain/workload/standing';
 import type { ClusterStore } from '../kube/ClusterStore';
+import type { DatabaseMetrics } from './readDatabaseMetrics';
 
 /** From the policy's second to a person's week. */
 const DECISION_BUCKETS = [
@@ -57,11 +58,7 @@ export class Metrics {
     for (const { store } of clusters)
       for (const outcome of OUTCOMES)
         this.#ended.add(0, { cluster: store.name, outcome });
-    const gauge = (name: string, description: string, unit?: string) =>
-      this.#meter.createObservableGauge(`agent_workloads.${name}`, {
-        description,
-        unit,
-      });
+    const gauge = this.#gauge;
     const waiting = gauge('gates.waiting', 'Gates that wait');
     const oldest = gauge('gates.oldest', 'How long the oldest gate waits', 's');
     const healthy = gauge('cluster.healthy', '1 if the cluster answers');
@@ -94,6 +91,41 @@ export class Metrics {
       [waiting, oldest, healthy, leading, backlog],
     );
   }
+
+  /** Has its own callback, so that the other numbers don't depend on the database. */
+  watchDatabase(read: () => Promise<DatabaseMetrics[]>): void {
+    const gauge = this.#gauge;
+    const webhooks = gauge(
+      'webhooks.failing',
+      'Webhooks that are being retried',
+    );
+    const waiting = gauge('actions.waiting', 'Actions that wait for Continue');
+    const unknown = gauge(
+      'actions.unknown',
+      'Actions whose outcome became unknown in the last 24 hours',
+    );
+    const restored = gauge(
+      'database.restored',
+      '1 if a loss or restore was detected in the last 24 hours',
+    );
+    this.#meter.addBatchObservableCallback(
+      async result => {
+        for (const { cluster, ...counts } of await read()) {
+          result.observe(webhooks, counts.failingWebhooks, { cluster });
+          result.observe(waiting, counts.waitingActions, { cluster });
+          result.observe(unknown, counts.unknownActions, { cluster });
+          result.observe(restored, counts.restores, { cluster });
+        }
+      },
+      [webhooks, waiting, unknown, restored],
+    );
+  }
+
+  readonly #gauge = (name: string, description: string, unit?: string) =>
+    this.#meter.createObservableGauge(`agent_workloads.${name}`, {
+      description,
+      unit,
+    });
 
   /** Counts what a written status says for the first time. */
   changed(

@@ -29,6 +29,12 @@ it('exports each metric for which the shipped dashboard and alerts ask', async (
     ],
     now: () => new Date(),
   });
+  metrics.watchDatabase(async () => [
+    {
+      ...{ cluster: 'embedded', failingWebhooks: 0, restores: 0 },
+      ...{ waitingActions: 0, unknownActions: 0 },
+    },
+  ]);
   await cluster.decide();
   await cluster.settle();
   cluster.argo('succeeded');

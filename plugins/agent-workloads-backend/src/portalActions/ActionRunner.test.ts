@@ -65,7 +65,11 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
       Object(principal).userEntityRef ?? 'portal';
 
     /** It dies before its call number `life` to the outside, or after the one before. Then nothing has an effect. */
-    function aReplica({ signedIn = '', life = Infinity } = {}) {
+    function aReplica({
+      signedIn = '',
+      life = Infinity,
+      tokenSeconds = 3600,
+    } = {}) {
       let left = life;
       const breathe = () => {
         left -= 1;
@@ -98,7 +102,13 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
       };
       const signIns = new SignIns(clock);
       const signIn = (user: string) =>
-        signIns.keep(gate, { user, credentials: mockCredentials.user(user) });
+        signIns.keep(gate, {
+          user,
+          credentials: {
+            ...mockCredentials.user(user),
+            expiresAt: new Date(clock.now().getTime() + tokenSeconds * 1000),
+          },
+        });
       if (signedIn) signIn(signedIn);
       const runner = new ActionRunner({
         portal: mortal({ work, registry }) as unknown as Portal,
@@ -215,6 +225,33 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
     await clock.advance(3_600_001);
     await replica.go();
     expect([await world.states(), world.ran]).toEqual([['waiting'], []]);
+  });
+
+  it('starts a template only with three minutes of the token left, or right after Continue', async () => {
+    const world = await approved([anAction('a'), aTemplate('b')]);
+    // A browser does not renew such a token yet.
+    const replica = world.aReplica({ signedIn: ADAM, tokenSeconds: 179 });
+    await clock.advance(30_000);
+    await replica.go();
+    expect(await world.items()).toMatchObject([
+      { state: 'done' },
+      { state: 'waiting', message: expect.stringContaining('three minutes') },
+    ]);
+    await world.aReplica({ tokenSeconds: 60 }).continue(ADAM);
+    expect(await world.states()).toEqual(['done', 'waiting']);
+    await replica.continue(ADAM);
+    expect(await world.states()).toEqual(['done', 'done']);
+  });
+
+  it('says that a template needs a person if it reads the user', async () => {
+    const world = await approved(
+      [anAction('a', { readsUser: true })],
+      'policy',
+    );
+    await world.aReplica().go();
+    expect(await world.items()).toMatchObject([
+      { state: 'waiting', message: expect.stringContaining('reads "user"') },
+    ]);
   });
 
   it('uses its own account only for what the config lists', async () => {

@@ -95,6 +95,7 @@ export class ActionRunner {
   async pass(gate: string): Promise<boolean> {
     const { portal, signIns, withoutPeople } = this.#options;
     const signIn = signIns.of(gate);
+    const token = signIns.lifetimeAt(gate);
     const work = await portal.work.ofGate(gate);
     const item = work && currentItem(work.items);
     if (!item || item.state === 'waiting') {
@@ -105,7 +106,7 @@ export class ActionRunner {
     }
     const { isHeld } = work;
     const signedIn = signIn?.user;
-    const move = nextMove(item, { signedIn, isHeld, withoutPeople });
+    const move = nextMove(item, { signedIn, token, isHeld, withoutPeople });
     switch (move.kind) {
       case 'run':
         return this.#run(gate, work, item, signIn);
@@ -157,7 +158,7 @@ export class ActionRunner {
     return true;
   }
 
-  /** Why the action must wait for somebody else. Rejects for a while if Backstage does not answer. */
+  /** Why the action must wait for somebody else. Rejects for a while if Backstage or the cluster does not answer. */
   async #whyNot(
     gate: string,
     { action: { use, template }, by }: WorkItem,
@@ -166,6 +167,7 @@ export class ActionRunner {
     const { portal, clock } = this.#options;
     const { registry } = portal;
     try {
+      await portal.work.checkRestore(gate);
       const isOffered = await registry.isOffered(use, credentials);
       const found = isOffered ? undefined : (await registry.read())(use);
       const mayRun =

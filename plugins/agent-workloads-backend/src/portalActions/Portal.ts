@@ -1,4 +1,6 @@
+import type { WithoutPeople } from '../domain/portalActions/work';
 import type { RequestTable } from '../requests/RequestTable';
+import type { RestoreGuard } from '../restore/RestoreGuard';
 import type { BackstageActions } from './BackstageActions';
 import type { WorkTable } from './WorkTable';
 
@@ -7,4 +9,7 @@ export interface Portal {
   requests: Pick<RequestTable, keyof RequestTable>;
   work: Pick<WorkTable, keyof WorkTable>;
   registry: Pick<BackstageActions, keyof BackstageActions>;
+  restores?: Pick<RestoreGuard, 'check' | 'restoredAt' | 'onRestore'>;
+  /** Says which actions may have started early, if their records are lost. */
+  withoutPeople?: WithoutPeople;
 }

@@ -86,7 +86,11 @@ export class WorkTable {
   }
 
   /** The first reading counts, because people may have seen it. `restoredAt` is for a gate that is open already, and lost its row. */
-  async open(place: GatePlace, reading: UsesReading, restoredAt?: string): Promise<void> {
+  async open(
+    place: GatePlace,
+    reading: UsesReading,
+    restoredAt?: string,
+  ): Promise<void> {
     await this.#gates()
       .insert({
         gate: keyOfGate(place),
@@ -143,7 +147,11 @@ export class WorkTable {
     const state = waits === undefined ? 'queued' : 'waiting';
     const known = this.#actions()
       .insert([
-        ...actions.map(action => isLost ? rowOf(action, 'perhapsDone', OUTCOME_LOST) : rowOf(action, state, waits)),
+        ...actions.map(action =>
+          isLost
+            ? rowOf(action, 'perhapsDone', OUTCOME_LOST)
+            : rowOf(action, state, waits),
+        ),
         ...refused.map(action => rowOf(action, 'notDone', action.message)),
       ])
       .onConflict(['gate', 'place']);
@@ -167,7 +175,9 @@ export class WorkTable {
     { checkRestore = false } = {},
   ): Promise<GateWork[]> {
     if (checkRestore && this.#restores) {
-      const active: Pick<GateRow, 'cluster'> | undefined = await activeGates(this.#db)
+      const active: Pick<GateRow, 'cluster'> | undefined = await activeGates(
+        this.#db,
+      )
         .where({ workflow_uid: workflowUid })
         .first('cluster');
       if (active) await this.#restores.check(active.cluster);
@@ -346,7 +356,9 @@ export class WorkTable {
   }
 
   async #clusterOf(gate: string): Promise<string> {
-    return (await this.#gates().where({ gate }).first('cluster'))?.cluster ?? '';
+    return (
+      (await this.#gates().where({ gate }).first('cluster'))?.cluster ?? ''
+    );
   }
 
   #unknownSince(state: ActionRow['state']): string | null {

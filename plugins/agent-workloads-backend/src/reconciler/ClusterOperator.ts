@@ -116,6 +116,12 @@ export class ClusterOperator {
           void this.#enqueueUnended(this.#controller, namespace);
       }),
     ];
+    // A restore changes no object in the cluster, but it may have lost what a waiting gate needs.
+    const unsubscribe = this.#options.portal?.restores?.onRestore(cluster => {
+      if (cluster === this.#store.name)
+        workloads.list().forEach(({ metadata }) => this.#changed(metadata));
+    });
+    if (unsubscribe) this.#unsubscribe.push(unsubscribe);
     if (this.#lease) this.#lease.start();
     else this.#run();
   }

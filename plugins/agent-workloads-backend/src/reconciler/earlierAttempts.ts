@@ -7,6 +7,7 @@ import {
 } from '../domain/gate/doneBefore';
 import { dossierOf } from '../domain/gate/dossier';
 import { readSelection } from '../domain/gate/selection';
+import { isBeforeRestore } from '../domain/restore/marker';
 import type { Observed } from '../domain/workload/observed';
 import type { StepReport } from '../domain/workload/resultProblems';
 import type { AttemptRecord } from '../history/History';
@@ -18,7 +19,7 @@ type Ports = Pick<
   ReconcilerPorts,
   'artifacts' | 'artifactTimeoutMs' | 'history' | 'portal'
 >;
-type Current = Pick<Observed, 'attempt' | 'seals'>;
+type Current = Pick<Observed, 'attempt' | 'seals' | 'cluster' | 'workload'>;
 
 /** What the steps of an earlier attempt reported. */
 export interface EarlierAttempt {
@@ -56,7 +57,7 @@ export async function readDoneActions(
   const done = new Map<string, DoneAction>();
   for (const [record, files] of await earlierFiles(ports, current, signal)) {
     const { attempt } = record;
-    const reports = await files.results();
+    const reports = await files.results(record.status.gates);
     const reported = reports.flatMap(({ result }) => result.done);
     const known = new Set(reported.map(({ id }) => id));
     const ok = new Set(reported.filter(each => each.ok).map(({ id }) => id));
@@ -77,7 +78,31 @@ export async function readDoneActions(
         add({ id, contents: contents.get(id) ?? new Set(), isUnclear: true });
     if (isLost) add({ contents: new Set(), isUnclear: true });
   }
-  return [...done.values()];
+  const lost = await findLostAttempt(ports, current);
+  return [
+    ...done.values(),
+    ...(lost
+      ? [{ attempt: lost, contents: new Set<string>(), isUnclear: true }]
+      : []),
+  ];
+}
+
+/** The newest earlier attempt whose end the archive lost in a restore. It may have done any action. */
+async function findLostAttempt(
+  { history, portal }: Ports,
+  { attempt, seals, cluster, workload }: Current,
+): Promise<number | undefined> {
+  const records = await history.attemptsOf(seals.place);
+  const lost = Array.from(
+    { length: Math.min(attempt - 1, MAX_AGO) },
+    (_, ago) => attempt - 1 - ago,
+  ).find(earlier => !records.some(one => one.attempt === earlier && one.ended));
+  if (lost === undefined) return undefined;
+  // Attempts that never started have no record either.
+  await portal?.restores?.check(cluster);
+  const restoredAt = await portal?.restores?.restoredAt(seals.place.clusterUid);
+  const { creationTimestamp } = workload.metadata;
+  return isBeforeRestore(creationTimestamp, restoredAt) ? lost : undefined;
 }
 
 function hasDied({ nodes, status }: AttemptRecord): boolean {

@@ -10,10 +10,12 @@ import { hasUses } from '../domain/portalActions/uses';
 import { readUses } from '../portalActions/readUses';
 import { digestOf } from '../domain/digest';
 import { doneBeforeOf, MAX_AGO } from '../domain/gate/doneBefore';
+import { POLICY } from '../domain/gate/judgeGate';
 import type { ObservedGate } from '../domain/gate/observedGates';
 import { messageOf } from '../domain/text';
 import type { Observed } from '../domain/workload/observed';
 import type { Run } from '../domain/run/readWorkflow';
+import { placeholderUses, REQUEST_LOST } from '../domain/restore/lostWork';
 import { RunFiles } from '../runFiles/RunFiles';
 import { readDoneActions } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
@@ -70,26 +72,59 @@ export async function openingEvidence(
   }
 }
 
-/** Records what Backstage says about the actions that the portal would run, before anybody sees them. */
+/** Records what Backstage says about the actions that the portal would run, before anybody sees them, or again after a restore. */
 async function describeUses(
   { portal }: ReconcilerPorts,
   { observed, run, gate }: GateInPass,
   proposal: Proposal,
+  restoredAt?: string,
 ): Promise<void> {
   if (!portal) throw new Error('this portal runs no actions');
   const { namespace, name, uid: workloadUid } = observed.workload.metadata;
   const { cluster } = observed;
   const { nodeId } = gate;
+  const reading = await readUses(proposal, portal.registry);
+  const mustEnd = 'problem' in reading && gate.resolution?.state === 'Approved';
   await portal.work.open(
     { cluster, namespace, name, workloadUid, workflowUid: run.uid, nodeId },
-    await readUses(proposal, portal.registry),
+    mustEnd ? { uses: placeholderUses(proposal) } : reading,
+    restoredAt,
   );
+}
+
+/** After a restore, records the gate again if its row is gone, and the actions that may have started early. */
+async function recoverWork(
+  ports: ReconcilerPorts,
+  place: GateInPass,
+  { files, proposal }: { files: RunFiles; proposal: Proposal },
+): Promise<void> {
+  const { portal } = ports;
+  const { cluster, now } = place.observed;
+  const { nodeId, record } = place.gate;
+  if (!portal || !record) return;
+  await portal.restores?.check(cluster);
+  const stored = (await files.work()).find(one => one.nodeId === nodeId);
+  if (!stored) await describeUses(ports, place, proposal, now.toISOString());
+  else if (!stored.restoredAt) return;
+  // Without the outcome, so that an approval hides no early action. `attendGate` records the approved ones.
+  const { lost = [] } = await files.dossierOf({
+    ...record,
+    resolution: undefined,
+  });
+  if (lost.length > 0)
+    await portal.work.begin(record, {
+      actions: lost,
+      by: POLICY,
+      isEarly: true,
+      approvedAt: record.openedAt,
+    });
 }
 
 /** Adds what the portal knows besides the evidence. */
 async function withPortalFacts(
+  ports: ReconcilerPorts,
+  place: GateInPass,
   files: RunFiles,
-  nodeId: string,
   seen: Pick<Extract<EvidenceCheck, { kind: 'same' }>, 'evidence' | 'files'>,
 ): Promise<EvidenceCheck> {
   const { proposal } = seen.evidence;
@@ -97,8 +132,9 @@ async function withPortalFacts(
     return { kind: 'invalid', problem: proposal.problem };
   const asked = await files.asked();
   const same = { kind: 'same', ...seen, ...(asked && { asked }) } as const;
-  if (!hasUses(proposal?.proposal)) return same;
-  const { reading, items } = await files.workAt(nodeId);
+  if (!proposal || !hasUses(proposal.proposal)) return same;
+  await recoverWork(ports, place, { files, proposal: proposal.proposal });
+  const { reading, items } = await files.workAt(place.gate.nodeId);
   return 'problem' in reading
     ? { kind: 'invalid', problem: reading.problem }
     : { ...same, uses: reading.uses, work: items };
@@ -118,7 +154,9 @@ export async function compareEvidence(
     if (!record) return { kind: 'changed', what: 'its evidence' };
     const files = filesOf(ports, place);
     const { seen, hasProposal } = await files.seenAt(record);
-    if (seen) return await withPortalFacts(files, nodeId, seen);
+    if (seen) return await withPortalFacts(ports, place, files, seen);
+    if (await files.isRequestLost())
+      return { kind: 'invalid', problem: REQUEST_LOST };
     // An older version of the portal could not read some files that are readable now. Nobody changed them.
     if (hasProposal && record.proposalDigest === undefined)
       return {

@@ -24,6 +24,7 @@ import { templateLookup, templateOf } from '../inventory/templates';
 import type { ObjectRef } from '../kube/ClusterStore';
 import { checkResults } from './checkResults';
 import { begunAttempt, findRun, workflowsOf } from './findRun';
+import { filesOf } from './gateEvidence';
 import { gatherAtGates } from './gatherAtGates';
 import type { ReconcilerPorts } from './ports';
 import { failedBefore, readGateRecords } from './readArchive';
@@ -146,6 +147,14 @@ async function readOutside(
         ...preflight({ ...facts, workload }),
       ],
     }),
+    ...(run?.request &&
+      stage !== 'ended' && {
+        isRequestLost: await filesOf(ports, {
+          observed: facts,
+          run,
+          signal,
+        }).isRequestLost(),
+      }),
     gates: await gatherAtGates(ports, facts, signal),
     ...(await ports.pendingPods.explain(ports, facts, signal)),
     resultProblems: await checkResults(ports, facts, signal),

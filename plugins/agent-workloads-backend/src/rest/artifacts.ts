@@ -1,5 +1,6 @@
 import type { Request, Router } from 'express';
 import { NotFoundError } from '@backstage/errors';
+import { REQUEST_LOST } from '../domain/restore/lostWork';
 import type { Caller, Routes } from './handlers';
 import { Readers } from './Readers';
 import { attemptRef, queryOf } from './requests';
@@ -34,6 +35,8 @@ export function addArtifactRoutes(
         .gates()
         .find(({ gate }) => gate.proposalDigest === req.params.digest);
       const proposal = found && (await files.proposalOf(found.gate));
+      if (!proposal && (await files.isRequestLost()))
+        throw new NotFoundError(REQUEST_LOST);
       if (!proposal)
         throw new NotFoundError(
           `The proposal of attempt ${ref.attempt} is not there any more. Somebody changed or deleted its file in the object store`,

@@ -5,6 +5,7 @@ import { withPasses, type Spent } from '../domain/rules/dailyLimits';
 import type { Pass } from '../domain/rules/teamRule';
 import type { PipelineKey } from '../policy/findPolicy';
 import { keyOfGate, type GateId } from '../portalActions/WorkTable';
+import type { RestoreGuard } from '../restore/RestoreGuard';
 
 /** A pipeline in all clusters. */
 export interface PipelineId extends PipelineKey {
@@ -14,6 +15,8 @@ export interface PipelineId extends PipelineKey {
 /** A gate on a day. */
 export interface PassPlace extends PipelineId, GateId {
   day: string;
+  /** The name of the cluster in the config. */
+  cluster?: string;
 }
 
 /** What counts against the limits at a gate. */
@@ -21,6 +24,8 @@ export interface Account {
   spent: Spent;
   /** Places of the gate's actions that are counted already, on any day. */
   counted: ReadonlySet<number>;
+  /** When a restore of the database was last detected. What passed before it may be missing here. */
+  restoredAt?: string;
 }
 
 interface Row {
@@ -44,18 +49,26 @@ const keyOf = ({ clusterUid, namespace, pipeline }: PipelineId) =>
 /** What team rules passed, in the plugin's database. So limits hold across restarts and replicas. */
 export class RulePasses {
   readonly #db: Knex;
+  readonly #restores: RestoreGuard | undefined;
 
-  constructor(db: Knex) {
+  constructor(db: Knex, restores?: RestoreGuard) {
     this.#db = db;
+    this.#restores = restores;
   }
 
-  async accountAt(place: PassPlace, db = this.#db): Promise<Account> {
+  async accountAt(place: PassPlace): Promise<Account> {
+    if (place.cluster) await this.#restores?.check(place.cluster);
+    return this.#accountAt(place, this.#db);
+  }
+
+  async #accountAt(place: PassPlace, db: Knex): Promise<Account> {
     const own = await db<Row>('rule_passes')
       .where({ gate: keyOfGate(place) })
       .select('place');
     return {
       spent: await this.spentBetween(place, [place.day, place.day], db),
       counted: new Set(own.map(row => row.place)),
+      restoredAt: await this.#restores?.restoredAt(place.clusterUid, db),
     };
   }
 
@@ -112,19 +125,22 @@ export class RulePasses {
       // The time comes first, so the texts sort by it.
       link: JSON.stringify({ at, ...rest }),
     }));
-    return this.#db.transaction(async transaction => {
+    const write = async (transaction: Knex) => {
       await transaction('rule_pipelines')
         .insert({ pipeline, day })
         .onConflict('pipeline')
         .merge();
-      if (!stillFit(await this.accountAt(place, transaction))) return false;
+      if (!stillFit(await this.#accountAt(place, transaction))) return false;
       for (let first = 0; first < rows.length; first += CHUNK)
         await transaction<Row>('rule_passes')
           .insert(rows.slice(first, first + CHUNK))
           .onConflict(['gate', 'place'])
           .ignore();
       return true;
-    });
+    };
+    return this.#restores && place.cluster
+      ? this.#restores.record(place.cluster, write)
+      : this.#db.transaction(write);
   }
 
   /** For a gate that ended without an approval. What the portal has begun there stays counted. */

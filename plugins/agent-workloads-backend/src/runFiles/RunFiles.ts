@@ -27,7 +27,11 @@ import {
 } from '../domain/gate/evidence';
 import { withSharedItems } from '../domain/gate/sharedActions';
 import { describedProposal, hasUses } from '../domain/portalActions/uses';
-import { reportOf, type GateWork, type WorkItem } from '../domain/portalActions/work';
+import {
+  reportOf,
+  type GateWork,
+  type WorkItem,
+} from '../domain/portalActions/work';
 import type { RequestContent } from '../domain/request/requestContent';
 import type { RequestKey } from '../domain/request/requestKey';
 import { findLostWork, withLostWork } from '../domain/restore/lostWork';
@@ -122,9 +126,9 @@ export class RunFiles {
     if (!proposal || !hasUses(proposal)) return dossierOf(gate, proposal);
     const { portal } = this.#options;
     const checkRestore = gate.resolution !== undefined;
-    const stored = (await portal?.work.ofRun(this.run.uid, { checkRestore }))?.find(
-      ({ nodeId }) => nodeId === gate.nodeId,
-    );
+    const stored = (
+      await portal?.work.ofRun(this.run.uid, { checkRestore })
+    )?.find(({ nodeId }) => nodeId === gate.nodeId);
     const dossier = await this.#withWork(gate, proposal, stored);
     // Every such gate gets a row when it opens. So without one, the database has lost it.
     const restoredAt = stored ? stored.restoredAt : END_OF_TIME;
@@ -141,7 +145,8 @@ export class RunFiles {
     proposal: Proposal,
     stored: GateWork | undefined,
   ): Promise<Dossier> {
-    if (!stored || 'problem' in stored.reading) return dossierOf(gate, proposal);
+    if (!stored || 'problem' in stored.reading)
+      return dossierOf(gate, proposal);
     const { items: work } = stored;
     const { uses } = stored.reading;
     const described = describedProposal(proposal, uses);

@@ -12,18 +12,30 @@ export type Move =
   | { kind: 'lost' }
   | { kind: 'wait'; why: string };
 
+/** How long an approver's token is still valid, and how long ago they approved or selected Continue with it. */
+export interface TokenLifetime {
+  leftMs: number;
+  keptMs: number;
+}
+
+/** A scaffolder task uses one token for all of its steps. */
+const TEMPLATE_TOKEN_MS = 180_000;
+/** Browsers renew a token only when three minutes are left. Without some tolerance, Continue could send the same token in vain. */
+const JUST_SENT_MS = 30_000;
+
 /** The one place that decides who may start an action. */
 export function nextMove(
   item: WorkItem,
   facts: {
     /** Whose sign-in this replica has for the gate. */
     signedIn: string | undefined;
+    token?: TokenLifetime;
     /** True if a replica has said lately that it is at work there. */
     isHeld: boolean;
     withoutPeople: WithoutPeople;
   },
 ): Move {
-  const { signedIn, isHeld, withoutPeople } = facts;
+  const { signedIn, token, isHeld, withoutPeople } = facts;
   if (item.state === 'running') {
     if (item.task !== undefined) return { kind: 'follow' };
     return { kind: isHeld ? 'nothing' : 'lost' };
@@ -34,13 +46,26 @@ export function nextMove(
       ? { kind: 'run' }
       : {
           kind: 'wait',
-          why: 'The policy approved it alone, but the config does not let the portal run it with its own account',
+          why: item.action.readsUser
+            ? 'The policy approved it, but the template reads "user", so it only runs with the credentials of an approver'
+            : 'The policy approved it alone, but the config does not let the portal run it with its own account',
         };
-  if (item.by === signedIn) return { kind: 'run' };
+  if (item.by === signedIn)
+    return item.action.template !== undefined && token && expiresSoon(token)
+      ? {
+          kind: 'wait',
+          why: `The token of ${item.by} expires in less than three minutes, so the template could fail halfway. Continue sends a new one. If it doesn't, reload the page`,
+        }
+      : { kind: 'run' };
   return isHeld
     ? { kind: 'nothing' }
     : {
         kind: 'wait',
         why: `It needs the sign-in of ${item.by}. That has ended, or the portal was restarted`,
       };
+}
+
+function expiresSoon({ leftMs, keptMs }: TokenLifetime): boolean {
+  const tolerance = keptMs < JUST_SENT_MS ? JUST_SENT_MS : 0;
+  return leftMs + tolerance < TEMPLATE_TOKEN_MS;
 }

@@ -6,6 +6,7 @@ import { replacedAfterApproval } from '../gate/observedGates';
 import { endWords } from '../gate/resolution';
 import type { Observed } from '../workload/observed';
 import type { Problem } from '../pipeline/problem';
+import { REQUEST_LOST } from '../restore/lostWork';
 import { isOvertime, willRepeatGates } from './runTime';
 
 /** Returns why the run failed. Undefined if it did not. */
@@ -41,6 +42,7 @@ export function endReason(
       refused.state === 'Rejected' ? 'GateRejected' : 'GateTimedOut',
       endWords(refused),
     );
+  if (o.isRequestLost) return problem('RequestLost', REQUEST_LOST);
   const [replaced] = replacedAfterApproval(o);
   if (replaced)
     return problem(

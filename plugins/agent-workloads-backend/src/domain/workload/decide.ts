@@ -165,6 +165,8 @@ function steer(o: Observed, run: Run): Decision {
   if (run.shutdown !== 'Terminate' && replacedAfterApproval(o).length > 0)
     return stop(run, 'Terminate');
   if (!stopped && o.gates.some(isChangedAtWork)) return stop(run, 'Terminate');
+  if (!stopped && o.isRequestLost && o.gates.some(isWaiting))
+    return stop(run, 'Terminate');
   if (!stopped && wasRejected(o)) return stop(run, 'Stop');
   if (!stopped && run.gates.length > MAX_GATES) return stop(run, 'Stop');
   if (!stopped && willRepeatGates(run)) return stop(run, 'Stop');

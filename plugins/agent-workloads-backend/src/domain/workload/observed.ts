@@ -59,6 +59,8 @@ export interface Observed {
   problems: readonly Problem[];
   /** The attempt's Workflow, if this workload owns it. */
   run?: Run;
+  /** True if the workload is a request, and the database does not have its content. */
+  isRequestLost?: boolean;
   /** True if somebody started the ended run again in Argo. */
   retried?: boolean;
   /** When to look again at the events of pods that have not started. */

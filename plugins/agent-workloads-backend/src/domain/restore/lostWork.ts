@@ -1,0 +1,95 @@
+import type { Proposal, ProposedAction } from '../contract/proposal';
+import { beforeOf } from '../gate/doneBefore';
+import type { Dossier } from '../gate/dossier';
+import { POLICY } from '../gate/judgeGate';
+import { findUse, keyOfUse, type Uses } from '../portalActions/uses';
+import {
+  runsWithoutPeople,
+  type WithoutPeople,
+  type WorkItem,
+} from '../portalActions/work';
+import { isBeforeRestore } from './marker';
+
+export const OUTCOME_LOST =
+  'The database was lost or restored from a backup, so it is unknown whether this action ran. Check before you run it again';
+
+export const REQUEST_LOST =
+  'The content of this request is not in the database, which was probably lost or restored from a backup. If the request was approved, check whether its actions ran. Then send it again with a new idempotency key';
+
+/**
+ * The actions of a gate that may have started before a restore, and have no record. Any action that could have started
+ * early counts, whatever the policy says now: it may have given another verdict in the meantime.
+ */
+export function findLostWork(
+  { gate, actions, uses = {}, work = [], otherGates = [] }: Dossier,
+  facts: { restoredAt: string; withoutPeople: WithoutPeople | undefined },
+): WorkItem[] {
+  const { resolution, openedAt, terms } = gate;
+  const wasApproved =
+    resolution?.state === 'Approved' &&
+    isBeforeRestore(resolution.at, facts.restoredAt);
+  const wasOpen =
+    terms.mode === 'PolicyThenManual' &&
+    isBeforeRestore(openedAt, facts.restoredAt);
+  return actions.flatMap(({ proposed, runs }, place): WorkItem[] => {
+    const { use, independent } = proposed;
+    if (use === undefined) return [];
+    const item = work.find(one => one.place === place);
+    const lost = {
+      place,
+      state: 'perhapsDone',
+      message: OUTCOME_LOST,
+    } as const;
+    // People can still approve an early action that was given up.
+    const isOpen = !item || (item.isEarly && item.state === 'notDone');
+    if (wasApproved && runs && isOpen) {
+      const by = resolution.by.at(-1) ?? POLICY;
+      return [{ ...lost, by, action: toAction(runs, use) }];
+    }
+    const mayBeEarly =
+      independent === true &&
+      runsWithoutPeople(
+        { ...findUse(proposed, uses), use },
+        facts.withoutPeople,
+      ) &&
+      !otherGates.some(({ indexes }) => indexes.has(place)) &&
+      !beforeOf(gate, place);
+    return wasOpen && mayBeEarly && !item
+      ? [
+          {
+            ...lost,
+            by: POLICY,
+            isEarly: true,
+            action: toAction(proposed, use),
+          },
+        ]
+      : [];
+  });
+}
+
+/** Puts lost actions in the place of what was recorded about them. */
+export function withLostWork(
+  work: readonly WorkItem[] = [],
+  lost: readonly WorkItem[],
+): WorkItem[] {
+  const places = new Set(lost.map(({ place }) => place));
+  return [...work.filter(({ place }) => !places.has(place)), ...lost];
+}
+
+/** Describes actions that Backstage no longer offers, so that their approved gate can end. None of them runs. */
+export function placeholderUses({ actions }: Proposal): Uses {
+  const marks = { readOnly: false, destructive: true, idempotent: false };
+  return Object.fromEntries(
+    actions.map(one => [
+      keyOfUse(one),
+      { ...marks, title: one.title, input: {} },
+    ]),
+  );
+}
+
+function toAction(
+  { id, title, parameters: input = {} }: ProposedAction,
+  use: string,
+): WorkItem['action'] {
+  return { id, title, use, input, idempotent: false };
+}
