@@ -90,6 +90,9 @@ export const ActionItem = memo(
     const reason = ownReason(action, shared);
     const isDenied = verdict === 'deny';
     const shown = shownPart(action);
+    // An earlier gate of the run can have started the same action.
+    const hasStarted =
+      props.isOpen && (action.portal?.result?.state ?? 'notDone') !== 'notDone';
     const isRequestInObjection =
       requested === 'excluded'
         ? objection?.kind === 'excluded'
@@ -112,7 +115,7 @@ export const ActionItem = memo(
               {t(`gate.proposal.${verdict}`)}
             </StatusLabel>
           )}
-          {isEarly(action) && <EarlyState action={action} />}
+          {(isEarly(action) || hasStarted) && <EarlyState action={action} />}
           {before && (
             <StatusLabel tone={BEFORE_TONES[before.kind]}>
               {t(`gate.proposal.before.${before.kind}`, {
@@ -171,7 +174,7 @@ export const ActionItem = memo(
             <PortalLine
               use={action.use}
               portal={action.portal}
-              isUndecided={props.isOpen && isSelectable(action)}
+              isUndecided={props.isOpen && isSelectable(action) && !hasStarted}
             />
           )}
           {action.description && (

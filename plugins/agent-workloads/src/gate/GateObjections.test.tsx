@@ -290,6 +290,20 @@ it.each<[string, PortalAction['result'], string]>([
   },
 );
 
+it('says that an earlier gate has already run an action', async () => {
+  const result = { state: 'done' } as const;
+  await renderGate(
+    [DATABASE],
+    {},
+    {
+      judged: [{ portal: { title: 'Create', otherGates: ['legal'], result } }],
+    },
+  );
+  const item = await findAction('New database');
+  expect(item).toHaveTextContent('Done');
+  expect(item).not.toHaveTextContent(/permissions|It runs once/);
+});
+
 it('shows the comment of every approver', async () => {
   const approval = (by: string, comment: string) =>
     ({ id: comment, by, decision: 'approve', at, comment } as const);

@@ -14,7 +14,12 @@ import { ContinueNotice } from './ContinueNotice';
 import { isRequest } from './request';
 import { isChanged, pairsOf, shownPart } from './parameters';
 import { ParameterList } from './ParameterList';
-import { countedActions, type Outcome, outcomesOf } from './results';
+import {
+  countedActions,
+  gatesToContinue,
+  type Outcome,
+  outcomesOf,
+} from './results';
 import { sayTotal } from './saySelection';
 import { Failure } from '../shared/Failure';
 import { RefText } from '../shared/RefText';
@@ -104,7 +109,7 @@ export const OutcomeSection = (props: {
           {t('gate.outcome.invalidNotification', { step, problem })}
         </Alert>
       ))}
-      {approved.data?.map(dossier => (
+      {gatesToContinue(approved.data ?? []).map(dossier => (
         <ContinueNotice
           key={dossier.gate.nodeId}
           workload={workload}

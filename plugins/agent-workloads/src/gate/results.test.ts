@@ -1,4 +1,5 @@
-import { countedActions, outcomesOf } from './results';
+import { aDossier, aGate } from '../../dev/examples';
+import { countedActions, gatesToContinue, outcomesOf } from './results';
 
 const pay = (id: string) => ({ id, title: `Pay ${id}` });
 const approved = (id: string) => ({ proposed: pay(id), runs: pay(id) });
@@ -113,4 +114,15 @@ it('keeps the result of an action that several gates approved, in any order', ()
   }));
   expect(outcomesOf(gates, [])).toMatchObject([result]);
   expect(outcomesOf(gates.reverse(), [])).toMatchObject([result]);
+});
+
+it('offers Continue once for an action that several gates share', () => {
+  const gate = (id: string, resolvedAt: string) =>
+    aDossier(aGate(0, { resolvedAt }), { actions: [pay(id)] }, [
+      { portal: { title: 'Pay', result: { state: 'waiting' } } },
+    ]);
+  const [first, last, other] = [gate('a', '1'), gate('a', '2'), gate('b', '3')];
+  expect(gatesToContinue([last, first, other])).toEqual([last, other]);
+  const own = { ...first, mayContinue: true };
+  expect(gatesToContinue([own, last])).toEqual([own]);
 });

@@ -144,6 +144,24 @@ function leftOutAt({ gate, actions }: ApprovedGate): Outcome[] {
     });
 }
 
+/** The gates with waiting actions. A shared action waits at each gate that shows it, but only the last one can continue it. */
+export function gatesToContinue(gates: readonly GateDossier[]): GateDossier[] {
+  const ordered = [...gates].sort(
+    (a, b) =>
+      Number(a.mayContinue ?? false) - Number(b.mayContinue ?? false) ||
+      (a.gate.resolvedAt ?? '').localeCompare(b.gate.resolvedAt ?? ''),
+  );
+  const gateOfAction = new Map(
+    ordered.flatMap(dossier =>
+      dossier.actions
+        .filter(({ portal }) => portal?.result?.state === 'waiting')
+        .map(({ proposed }) => [proposed.id, dossier] as const),
+    ),
+  );
+  const last = new Set(gateOfAction.values());
+  return gates.filter(dossier => dossier.mayContinue || last.has(dossier));
+}
+
 /** The actions for the total. None if something ran whose amount nobody knows. */
 export function countedActions(outcomes: readonly Outcome[]): ProposedAction[] {
   return outcomes.some(
