@@ -38,3 +38,15 @@ export { AuthorizedEvents } from '@agent-workloads/backstage-plugin-agent-worklo
 export { sealsOf } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/seals/WorkloadSeals';
 export { reconcileSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/schedules/reconcileSchedule';
 export { ScheduleControl } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/schedules/ScheduleControl';
+export {
+  definitionsOfPages,
+  fieldsOf,
+  withBranches,
+  type Schema,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/portalActions/formFields';
+export { checkInput } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/portalActions/inputProblem';
+export {
+  fillLegacyDefaults,
+  joinLegacyPages,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/portalActions/legacyForm';
+export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/portalActions/TemplateForm';

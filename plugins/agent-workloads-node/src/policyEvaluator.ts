@@ -19,6 +19,8 @@ export interface PolicyAction {
   idempotent?: boolean;
   /** Entity ref of the template that it runs, in lower case. */
   template?: string;
+  /** True if that template reads `user`. It then never runs without a person. */
+  readsUser?: boolean;
   /** True if it needs no other action. The agent says it. */
   independent?: boolean;
   group?: string;

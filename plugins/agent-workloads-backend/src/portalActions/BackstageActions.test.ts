@@ -78,3 +78,65 @@ it('takes a task for lost only if the scaffolder itself says so', async () => {
     state: 'perhapsDone',
   });
 });
+
+describe('the task of a template', () => {
+  const MINUTE = 60_000;
+  const beat = (lastHeartbeatAt: string, status = 'processing') => ({
+    status,
+    lastHeartbeatAt,
+  });
+
+  it.each<[string, Array<object | Error>, string | undefined]>([
+    [
+      'has an unknown outcome without heartbeats',
+      [beat('a'), beat('a'), beat('a')],
+      'perhapsDone',
+    ],
+    ['runs while it sends them', [beat('a'), beat('b'), beat('c')], undefined],
+    [
+      'runs while it is queued',
+      [beat('a', 'open'), beat('a', 'open'), beat('a', 'open')],
+      undefined,
+    ],
+    [
+      'gets time to be recovered after an outage',
+      [beat('a'), new Error('down'), beat('a')],
+      undefined,
+    ],
+  ])('%s', async (_, answers, state) => {
+    const { registry, scaffolder, clock } = aBackstage();
+    const states = [];
+    for (const answer of answers) {
+      scaffolder.getTask.mockImplementation(async () => {
+        if (answer instanceof Error) throw answer;
+        return answer;
+      });
+      const end = await registry.templates.endOf('task').catch(() => undefined);
+      states.push(end?.state);
+      await clock.advance(2 * MINUTE);
+    }
+    expect(states).toEqual([undefined, undefined, state]);
+  });
+
+  it.each([
+    [
+      { message: 'This task was marked as stale as it exceeded its timeout' },
+      'debug:log',
+      'perhapsDone',
+    ],
+    [
+      { error: { message: 'Waiting for approval' } },
+      'agent-workload:approval',
+      'perhapsDone',
+    ],
+    [{ error: { message: 'No such file' } }, 'debug:log', 'failed'],
+  ])('that failed with %j in %s is %s', async (body, action, state) => {
+    const { registry, scaffolder } = aBackstage();
+    scaffolder.getTask.mockResolvedValue({
+      status: 'failed',
+      spec: { steps: [{ action }] },
+    });
+    scaffolder.getLogs.mockResolvedValue([{ type: 'completion', body }]);
+    expect(await registry.templates.endOf('task')).toMatchObject({ state });
+  });
+});

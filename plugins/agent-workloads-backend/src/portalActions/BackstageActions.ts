@@ -67,10 +67,19 @@ export class BackstageActions {
     const { actions: all } = await actions.list({ credentials });
     return id => {
       const [plugin = '', name] = id.split(':');
-      if (!name)
+      if (!name) {
+        // MCP clients know an action as `plugin.name`, `plugin_name` or `name`.
+        const meant = all.find(
+          one =>
+            ['.', '_'].some(sign => one.id.replace(':', sign) === id) ||
+            one.id.endsWith(`:${id}`),
+        );
         return {
-          problem: `"use" must name a plugin and its action, e.g. scaffolder:execute-template`,
+          problem: meant
+            ? `${id} is the name of an MCP tool. In "use", write ${meant.id}`
+            : `"use" must name a plugin and its action with a colon between them, e.g. scaffolder:execute-template`,
         };
+      }
       if (!pluginSources.includes(plugin))
         return {
           problem: `the portal has no action ${id}, because ${PLUGIN_SOURCES} of its config does not list ${plugin}`,

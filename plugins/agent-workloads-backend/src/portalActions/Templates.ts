@@ -14,6 +14,11 @@ import {
   templateStepReadPermission,
 } from '@backstage/plugin-scaffolder-common/alpha';
 import type { ScaffolderService } from '@backstage/plugin-scaffolder-node';
+import { systemClock, type Clock } from '../controller/Clock';
+import {
+  hasApprovalStep,
+  inspectTemplate,
+} from '../domain/portalActions/inspectTemplate';
 import { templateRefOf } from '../domain/portalActions/templateRef';
 import type { Use } from '../domain/portalActions/uses';
 import { isRecord } from '../domain/run/nodeShape';
@@ -23,6 +28,7 @@ interface Options {
   catalog: Pick<CatalogService, 'getEntityByRef'>;
   permissions: PermissionsService;
   scaffolder: Pick<ScaffolderService, 'getTask' | 'getLogs'>;
+  clock?: Clock;
 }
 
 /** How the task of a template ended. */
@@ -31,12 +37,28 @@ export interface TaskEnd {
   message?: string;
 }
 
-/** Fields of a form that put something into the secrets of a task. */
-const SECRET_FIELD = /"ui:field":"Secret"|"requestUserCredentials":/;
+type TemplateDescription = Pick<
+  Use,
+  'title' | 'template' | 'form' | 'readsUser'
+> & { warning?: string };
+
+/** A worker sends a heartbeat every second, and `scaffolder.taskRecovery` by default takes over after 30 without one. */
+const HEARTBEAT_TIMEOUT_MS = 3 * 60_000;
+const MAX_WATCHED_TASKS = 10_000;
+/** How the scaffolder closes the task of a lost worker, by default after 24 hours. */
+const CLOSED_AS_STALE =
+  /^(This task was marked as stale|The task was cancelled because the task worker lost connection)/;
+const WORKER_LOST: TaskEnd = {
+  state: 'perhapsDone',
+  message:
+    'The scaffolder stopped working on the task, probably after a crash. Check its log to see which steps ran',
+};
 
 /** The software templates of this Backstage, and their tasks. */
 export class Templates {
   readonly #options: Options;
+  /** By task id, its last heartbeat and when this replica first saw it. */
+  readonly #heartbeats = new Map<string, { at?: string; seenAt: number }>();
 
   constructor(options: Options) {
     this.#options = options;
@@ -45,7 +67,7 @@ export class Templates {
   /** People ask for what they may not do themselves, so this reads with the portal's account. Rejects if the catalog does not answer. */
   async describe(
     given: unknown,
-  ): Promise<Pick<Use, 'title' | 'template' | 'form'> | { problem: string }> {
+  ): Promise<TemplateDescription | { problem: string }> {
     const template = templateRefOf(given);
     if (!template)
       return {
@@ -59,16 +81,15 @@ export class Templates {
     const { metadata, spec = {} } = entity;
     const pages: unknown[] = [spec.parameters ?? {}].flat();
     const form = pages.filter(isRecord);
-    const decorators = spec.formDecorators ?? spec.EXPERIMENTAL_formDecorators;
-    if (
-      spec.secrets ||
-      [decorators ?? []].flat().length > 0 ||
-      SECRET_FIELD.test(JSON.stringify(form))
-    )
-      return {
-        problem: `${template} needs secrets, or values that only its own form can get. The portal stores no secret, so a person must start it in Create`,
-      };
-    return { title: metadata.title ?? metadata.name, template, form };
+    const { problem, warning, readsUser } = inspectTemplate(spec);
+    if (problem) return { problem: `${template} ${problem}` };
+    return {
+      title: metadata.title ?? metadata.name,
+      template,
+      form,
+      ...(readsUser && { readsUser }),
+      ...(warning && { warning: `${template} ${warning}` }),
+    };
   }
 
   /** The scaffolder leaves out steps that a person may not see, and says nothing. That would not be what people approved. */
@@ -76,7 +97,7 @@ export class Templates {
     template: string,
     credentials: BackstageCredentials,
   ): Promise<boolean> {
-    const { catalog, permissions } = this.#options;
+    const { auth, catalog, permissions } = this.#options;
     const [entity, [create], [steps]] = await Promise.all([
       catalog.getEntityByRef(template, { credentials }),
       permissions.authorize([{ permission: taskCreatePermission }], {
@@ -88,6 +109,10 @@ export class Templates {
       ),
     ]);
     if (!entity || create?.result !== AuthorizeResult.ALLOW) return false;
+    // The template can have changed since the gate opened.
+    const { problem, readsUser } = inspectTemplate(entity.spec ?? {});
+    if (problem || (readsUser && !auth.isPrincipal(credentials, 'user')))
+      return false;
     if (steps?.result !== AuthorizeResult.CONDITIONAL)
       return steps?.result === AuthorizeResult.ALLOW;
     return [entity.spec?.steps ?? []]
@@ -97,8 +122,10 @@ export class Templates {
 
   /** Undefined while the task runs. Rejects if the scaffolder does not answer. */
   async endOf(taskId: string): Promise<TaskEnd | undefined> {
-    const { auth, scaffolder } = this.#options;
+    const { auth, scaffolder, clock = systemClock } = this.#options;
     const options = { credentials: await auth.getOwnServiceCredentials() };
+    const before = this.#heartbeats.get(taskId);
+    this.#heartbeats.delete(taskId);
     const task = await scaffolder.getTask({ taskId }, options).catch(error => {
       // Backstage also answers 404 for a plugin that has not started yet.
       if (error?.cause?.name === 'NotFoundError') return undefined;
@@ -109,15 +136,28 @@ export class Templates {
         state: 'perhapsDone',
         message: 'The scaffolder does not know the task any more',
       };
-    if (task.status === 'open' || task.status === 'processing')
-      return undefined;
+    // An open task is queued, and has no worker yet.
+    if (task.status === 'open') return undefined;
+    if (task.status === 'processing') {
+      // The timeout counts only while the scaffolder answers, so that it can recover its tasks after a long outage.
+      const now = clock.now().getTime();
+      const at = task.lastHeartbeatAt;
+      const seenAt = before && before.at === at ? before.seenAt : now;
+      if (this.#heartbeats.size >= MAX_WATCHED_TASKS) this.#heartbeats.clear();
+      this.#heartbeats.set(taskId, { at, seenAt });
+      return at && now - seenAt >= HEARTBEAT_TIMEOUT_MS
+        ? WORKER_LOST
+        : undefined;
+    }
     if (task.status === 'completed') return { state: 'done' };
     const events = await scaffolder.getLogs({ taskId }, options);
     const last = events.findLast(({ type }) => type === 'completion');
     const { error, message }: Record<string, unknown> = { ...last?.body };
     const reason = isRecord(error) ? error.message : message;
+    if (!error && CLOSED_AS_STALE.test(String(message))) return WORKER_LOST;
     return {
-      state: 'failed',
+      // Retry continues a task that waits at its own approval step. Release 15110028 started such tasks.
+      state: hasApprovalStep(task.spec) ? 'perhapsDone' : 'failed',
       message: String(reason ?? `The task is ${task.status}`),
     };
   }

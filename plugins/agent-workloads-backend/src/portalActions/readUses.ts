@@ -1,10 +1,10 @@
+import { setImmediate } from 'node:timers/promises';
 import type { Proposal, ProposedAction } from '../domain/contract/proposal';
-import { inputProblem } from '../domain/portalActions/inputProblem';
+import { checkInput } from '../domain/portalActions/inputProblem';
 import {
   EXECUTE_TEMPLATE,
   hasUses,
   keyOfUse,
-  withDefaults,
   type Use,
   type UsesReading,
 } from '../domain/portalActions/uses';
@@ -12,6 +12,7 @@ import type { Portal } from './Portal';
 
 /** They run one after the other, and each has its form on the page. */
 const MAX_ACTIONS = 200;
+const MAX_WARNINGS = 10;
 
 /** Checks the actions that the portal would run against what Backstage says now. Rejects if a plugin does not answer. */
 export async function readUses(
@@ -25,11 +26,24 @@ export async function readUses(
       problem: `The portal runs at most ${MAX_ACTIONS} actions after a gate, and ${actions.length} have "use"`,
     };
   const describe = await registry.read();
-  const read = async ({ use = '', parameters }: ProposedAction) => {
+  const warnings: string[] = [];
+  const read = async ({
+    use = '',
+    parameters,
+  }: ProposedAction): Promise<Use | { problem: string }> => {
     const found = describe(use);
     if ('problem' in found || use !== EXECUTE_TEMPLATE) return found;
-    const template = await registry.templates.describe(parameters?.templateRef);
-    return 'problem' in template ? template : { ...found, ...template };
+    const described = await registry.templates.describe(
+      parameters?.templateRef,
+    );
+    if ('problem' in described) return described;
+    const { warning, ...template } = described;
+    if (warning) warnings.push(warning);
+    if (template.readsUser)
+      warnings.push(
+        `${template.template} reads "user", which will be the approver who starts it, not the requester. It never runs without a person`,
+      );
+    return { ...found, ...template };
   };
   const uses = new Map<string, Use>();
   for (const action of actions) {
@@ -39,9 +53,21 @@ export async function readUses(
       problem: `The portal can't run the action ${action.id}: ${why}`,
     });
     if ('problem' in use) return refuse(use.problem);
-    const wrong = inputProblem(use, withDefaults(action.parameters ?? {}, use));
-    if (wrong) return refuse(wrong);
-    uses.set(key, use);
+    const checked = checkInput(use, action.parameters ?? {});
+    if ('problem' in checked) return refuse(checked.problem);
+    warnings.push(
+      ...checked.warnings.map(text => `Action ${action.id}: ${text}`),
+    );
+    const values = checked.values && {
+      ...use.values,
+      [action.id]: checked.values,
+    };
+    uses.set(key, { ...use, ...(values && { values }) });
+    // Compiling a form takes milliseconds, so many of them would block other requests.
+    if (values) await setImmediate();
   }
-  return { uses: Object.fromEntries(uses) };
+  return {
+    uses: Object.fromEntries(uses),
+    ...(warnings.length > 0 && { warnings: warnings.slice(0, MAX_WARNINGS) }),
+  };
 }

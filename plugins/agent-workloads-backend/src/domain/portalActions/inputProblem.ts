@@ -1,34 +1,84 @@
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { validate, type Schema } from 'jsonschema';
+import { validate } from 'jsonschema';
+import type { Proposal } from '../contract/proposal';
 import { isRecord } from '../run/nodeShape';
 import { fit, messageOf } from '../text';
-import type { Proposal } from '../contract/proposal';
-import { findUse, type Use, type Uses } from './uses';
+import { definitionsOfPages, type Schema } from './formFields';
+import { findMisplacedValues } from './misplacedValues';
+import { TemplateForm } from './TemplateForm';
+import { findUse, withValues, type Use, type Uses } from './uses';
 
 const MAX_NAMED = 3;
+/** Backstage's actions registry parses the input with the default limit of Express. */
+const MAX_INPUT_BYTES = 100 * 1024;
+/** The errors of these keywords name no field. */
+const COMPOSITE = ['allOf', 'anyOf', 'oneOf', 'dependencies'];
 
-/** Says why an action of the portal can't run with these parameters. The scaffolder checks forms with the same library. */
-export function inputProblem(
-  { input, form = [] }: Use,
-  parameters: Record<string, unknown>,
-): string | undefined {
-  if (form.length > 0 && parameters.secrets !== undefined)
-    return 'it has secrets, and the portal stores none. Remove them';
+/** Why an action can't run, or for a template the values that it gets. */
+export type CheckedInput =
+  | { problem: string }
+  | { values?: Schema; warnings: string[] };
+
+/** Checks the parameters of an action as Backstage will, and fills in the defaults of a template's form. */
+export function checkInput(use: Use, parameters: Schema): CheckedInput {
   try {
-    const errors = [
-      ...unknownValues(parameters.values, form),
-      ...errorsOf(parameters, input, 'parameters'),
-      ...form.flatMap(page =>
-        errorsOf(parameters.values ?? {}, page, 'parameters.values'),
-      ),
-    ];
-    return errors.slice(0, MAX_NAMED).join('; ') || undefined;
+    const { secrets, values = {} } = parameters;
+    if (use.form && secrets && Object.keys(secrets).length > 0)
+      return {
+        problem: 'it has secrets, and the portal stores none. Remove them',
+      };
+    if (use.form && isRecord(values) && !sizeProblem(parameters))
+      return checkTemplateInput(use, parameters, values);
+    const problem = sizeProblem(parameters) ?? schemaProblem(use, parameters);
+    return problem ? { problem } : { warnings: [] };
   } catch (error) {
-    return `the portal can't read its schema: ${messageOf(error)}`;
+    return { problem: `the portal can't read its schema: ${messageOf(error)}` };
   }
 }
 
-/** The same for what an approver has edited. The form does not know all keywords of a schema. */
+function checkTemplateInput(
+  use: Use,
+  parameters: Schema,
+  given: Schema,
+): CheckedInput {
+  const pages = use.form ?? [];
+  const form = new TemplateForm(pages);
+  const { values, errors, schemaError } = form.submit(given);
+  const found = findMisplacedValues(given, definitionsOfPages(pages));
+  // A default can have keys without a field. They come back in an edit.
+  const defaults = found.length > 0 ? form.submit({}).values : {};
+  const unknown = found
+    .filter(({ path }) => valueAt(defaults, path) === undefined)
+    .map(
+      ({ path, fields }) =>
+        `the template has no field ${fit(path, 128)}. It has: ${fit(
+          fields.join(', ') || 'none',
+          200,
+        )}`,
+    );
+  const input = withValues(parameters, values);
+  const problem =
+    sizeProblem(input) ??
+    summarize(unknown) ??
+    schemaProblem(use, input, errors);
+  if (problem) return { problem };
+  if (schemaError) {
+    const warning = `the template's form is not a valid JSON Schema, so its conditional defaults may be missing: ${schemaError}`;
+    return { values, warnings: [fit(warning, 300)] };
+  }
+  // Create also submits such a value, if somebody enters it and then switches the branch.
+  const warnings = form
+    .findInactive(values)
+    .filter(path => valueAt(given, path) !== undefined)
+    .slice(0, MAX_NAMED)
+    .map(
+      path =>
+        `with these values the form does not show ${path}, so the template may ignore it`,
+    );
+  return { values, warnings };
+}
+
+/** Checks what an approver has edited. An edit runs exactly as it was approved, so it must not lack a default. */
 export function editProblem(
   { actions }: Proposal,
   uses: Uses,
@@ -39,33 +89,84 @@ export function editProblem(
     const problem =
       use &&
       Object.hasOwn(edited, action.id) &&
-      inputProblem(use, edited[action.id] ?? {});
+      editedInputProblem(use, edited[action.id] ?? {});
     if (problem)
       return `The action ${action.id} can't run like this: ${problem}`;
   }
   return undefined;
 }
 
-/** The scaffolder ignores a misspelled value, and the default would run in its place. */
-function unknownValues(values: unknown, form: readonly object[]): string[] {
-  if (form.length === 0 || !isRecord(values)) return [];
-  const known = new Set<string>();
-  // Also those that a form shows only after another answer.
-  JSON.stringify(form, (name, part) => {
-    if (name === 'properties' && isRecord(part))
-      Object.keys(part).forEach(field => known.add(field));
-    return part;
-  });
-  const fields = fit([...known].join(', ') || 'none', 200);
-  return Object.keys(values)
-    .filter(name => !known.has(name))
-    .map(
-      name => `the template has no field ${fit(name, 64)}. It has: ${fields}`,
-    );
+function editedInputProblem(use: Use, parameters: Schema): string | undefined {
+  // At a gate of release 15110028, the first of two approvers may already have made this edit.
+  if (use.form && !use.values)
+    return sizeProblem(parameters) ?? schemaProblem(use, parameters);
+  const checked = checkInput(use, parameters);
+  if ('problem' in checked) return checked.problem;
+  const missing = summarize(
+    missingDefaults(parameters.values, checked.values, ''),
+  );
+  return (
+    missing &&
+    `with these values, the template's form also sets ${missing}. Add the missing values to your edit`
+  );
 }
 
-function errorsOf(value: unknown, schema: Schema, name: string): string[] {
-  return validate(value, schema).errors.map(({ property, message }) =>
-    fit(`${property.replace(/^instance/, name)} ${message}`, 200),
+function missingDefaults(
+  edited: unknown,
+  filled: unknown,
+  path: string,
+): string[] {
+  if (typeof filled === 'object' && filled && Object.keys(filled).length > 0)
+    return Object.entries(filled).flatMap(([name, value]) =>
+      missingDefaults(Object(edited)[name], value, `${path}.${name}`),
+    );
+  // A field of the type `null` only shows a text.
+  return edited !== undefined || filled === undefined || filled === null
+    ? []
+    : [fit(`${path.slice(1)} to ${JSON.stringify(filled)}`, 200)];
+}
+
+function sizeProblem(parameters: Schema): string | undefined {
+  const bytes = Buffer.byteLength(JSON.stringify(parameters));
+  return bytes > MAX_INPUT_BYTES
+    ? `its parameters have ${bytes} bytes, and Backstage's actions accept at most ${MAX_INPUT_BYTES} (100 KiB). Pass large content by reference, e.g. as a URL`
+    : undefined;
+}
+
+/** The scaffolder's backend validates the values again, with another library than its form. Both must accept them. */
+function schemaProblem(
+  { input, form = [] }: Use,
+  parameters: Schema,
+  formErrors: readonly string[] = [],
+): string | undefined {
+  const errorsOf = (value: unknown, schema: Schema, name: string) =>
+    validate(value, schema).errors.map(error => ({
+      isComposite: COMPOSITE.includes(error.name),
+      text: `${error.property.replace(/^instance/, name)} ${error.message}`,
+    }));
+  const errors = [
+    ...errorsOf(parameters, input, 'parameters'),
+    ...form.flatMap(page =>
+      errorsOf(parameters.values ?? {}, page, 'parameters.values'),
+    ),
+  ];
+  const clearestFirst = [
+    errors.filter(({ isComposite }) => !isComposite).map(({ text }) => text),
+    formErrors.map(error => `parameters.values${error}`),
+    errors.map(({ text }) => text),
+  ];
+  const texts = clearestFirst.find(({ length }) => length > 0) ?? [];
+  return summarize(texts.map(text => fit(text, 200)));
+}
+
+function valueAt(values: Schema, path: string): unknown {
+  const names = path.split(/[.[\]]+/).filter(Boolean);
+  return names.reduce<unknown>(
+    (part, name) => Object.getOwnPropertyDescriptor(Object(part), name)?.value,
+    values,
   );
+}
+
+function summarize(problems: readonly string[]): string | undefined {
+  return problems.slice(0, MAX_NAMED).join('; ') || undefined;
 }

@@ -1,10 +1,15 @@
 import type { PolicyAction } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Proposal, ProposedAction } from '../contract/proposal';
 import { isRecord } from '../run/nodeShape';
+import {
+  definitionsOfPages,
+  mergeBranches,
+  recordIn,
+  type Schema,
+} from './formFields';
+import { fillLegacyDefaults, joinLegacyPages } from './legacyForm';
 
 export const EXECUTE_TEMPLATE = 'scaffolder:execute-template';
-
-type Schema = Record<string, unknown>;
 
 /** What Backstage says about an action, or about a template. A gate keeps it from its opening on. */
 export interface Use {
@@ -18,12 +23,16 @@ export interface Use {
   template?: string;
   /** JSON Schemas of the pages of the template's form. */
   form?: Schema[];
+  /** By action id, the values that the template gets, with the defaults of its form. Gates of release 15110028 lack them. */
+  values?: Record<string, Schema>;
   /** True if the template reads `user`, so it can't run without a person. */
   readsUser?: boolean;
 }
 
 /** The uses of a proposal by `useKey`, or why nobody can approve it. */
-export type UsesReading = { uses: Uses } | { problem: string };
+export type UsesReading =
+  | { uses: Uses; warnings?: string[] }
+  | { problem: string };
 export type Uses = Readonly<Record<string, Use>>;
 
 export function hasUses(proposal: Proposal | undefined): boolean {
@@ -49,7 +58,7 @@ export function describedProposal(proposal: Proposal, uses: Uses): Proposal {
     if (!use) return action;
     return {
       ...action,
-      parameters: withDefaults(action.parameters ?? {}, use),
+      parameters: withDefaults(action, use),
       schema: formSchemaOf(use),
       destructive: use.destructive,
     };
@@ -66,48 +75,54 @@ export function markedActions(
     const use = findUse(action, uses);
     if (!use) return action;
     const { schema: _schema, ...rest } = action;
-    const { readOnly, idempotent, template } = use;
-    return { ...rest, readOnly, idempotent, ...(template && { template }) };
+    const { readOnly, idempotent, template, readsUser } = use;
+    return {
+      ...rest,
+      readOnly,
+      idempotent,
+      ...(template && { template }),
+      ...(readsUser && { readsUser }),
+    };
   });
+}
+
+/** The input of `scaffolder:execute-template`. Only empty secrets get this far, and the action would refuse `null`. */
+export function withValues(
+  { secrets: _secrets, ...parameters }: Schema,
+  values: Schema,
+): Schema {
+  return { ...parameters, values };
 }
 
 /** The form of a template fills in its defaults, and the scaffolder does not. */
-export function withDefaults(parameters: Schema, use: Use): Schema {
+function withDefaults(
+  { id, parameters = {} }: ProposedAction,
+  { form, values: stored }: Use,
+): Schema {
   const { values = {} } = parameters;
-  if (!use.form || !isRecord(values)) return parameters;
-  return { ...parameters, values: filled(values, joined(use.form)) };
-}
-
-function filled(values: Schema, schema: Schema): Schema {
-  const fields = Object.entries(recordIn(schema.properties));
-  const defaults = fields.flatMap(([name, given]) => {
-    const field = recordIn(given);
-    const value = Object.hasOwn(values, name) ? values[name] : field.default;
-    if (isRecord(value)) return [[name, filled(value, field)]];
-    if (value !== undefined) return [[name, value]];
-    const inner = filled({}, field);
-    return Object.keys(inner).length > 0 ? [[name, inner]] : [];
-  });
-  // In the order of the form, and then what it does not have.
-  const known = Object.fromEntries(defaults);
-  return { ...known, ...values, ...known };
+  if (!form || !isRecord(values)) return parameters;
+  if (!stored)
+    return withValues(
+      parameters,
+      fillLegacyDefaults(values, joinLegacyPages(form)),
+    );
+  return withValues(
+    parameters,
+    new Map(Object.entries(stored)).get(id) ?? values,
+  );
 }
 
 /** Nobody edits which template runs. */
-function formSchemaOf({ input, form }: Use): Schema {
+function formSchemaOf({ input, form, values: stored }: Use): Schema {
   if (!form) return simplified(input);
-  const values = { title: 'Values', ...simplified(joined(form)) };
-  return { type: 'object', properties: { values }, required: ['values'] };
-}
-
-function joined(pages: readonly Schema[]): Schema {
-  return {
-    type: 'object',
-    properties: Object.assign({}, ...pages.map(page => page.properties)),
-    required: pages.flatMap(({ required }) =>
-      Array.isArray(required) ? required : [],
-    ),
+  const { properties = {}, required = [] } = stored
+    ? mergeBranches(definitionsOfPages(form))
+    : joinLegacyPages(form);
+  const values = {
+    title: 'Values',
+    ...simplified({ type: 'object', properties, required }),
   };
+  return { type: 'object', properties: { values }, required: ['values'] };
 }
 
 /** The form for approvers offers no field with such a keyword. The portal checks edits with the whole schema instead. */
@@ -131,8 +146,4 @@ function simplified({ properties, items, ...keywords }: Schema): Schema {
       ),
     }),
   };
-}
-
-function recordIn(value: unknown): Schema {
-  return isRecord(value) ? value : {};
 }

@@ -5,6 +5,7 @@ import {
   type PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import type { JsonObject } from '@backstage/types';
+import { FakeClock } from '../../testUtils/FakeClock';
 import { BackstageActions } from '../BackstageActions';
 import { Templates } from '../Templates';
 
@@ -24,8 +25,8 @@ export const aDatabase = (values: object, name = 'database') => ({
   parameters: { templateRef: `template:default/${name}`, values },
 });
 
-/** A Backstage with a few actions and templates. */
-export function aBackstage() {
+/** A Backstage with a few actions and templates. `specs` adds templates by name. */
+export function aBackstage(specs: Record<string, JsonObject> = {}) {
   const actions: Record<'list' | 'invoke', jest.Mock> = {
     invoke: jest.fn(),
     list: jest.fn().mockResolvedValue({
@@ -62,14 +63,16 @@ export function aBackstage() {
     aTemplate('token', {
       parameters: { properties: { token: { 'ui:field': 'Secret' } } },
     }),
+    ...Object.entries(specs).map(([name, spec]) => aTemplate(name, spec)),
   ];
   const auth = mockServices.auth();
   const scaffolder: Record<'getTask' | 'getLogs', jest.Mock> = {
     getTask: jest.fn(),
     getLogs: jest.fn(),
   };
+  const clock = new FakeClock();
   const templates = new Templates({
-    ...{ auth, scaffolder, catalog: catalogServiceMock({ entities }) },
+    ...{ auth, scaffolder, clock, catalog: catalogServiceMock({ entities }) },
     permissions: mockServices.permissions.mock({
       authorize: async () => [decisions.create as typeof allow],
       authorizeConditional: async () => [decisions.steps],
@@ -82,5 +85,5 @@ export function aBackstage() {
     pluginSources,
     templates,
   });
-  return { registry, actions, decisions, scaffolder };
+  return { registry, actions, decisions, scaffolder, clock };
 }

@@ -1,0 +1,100 @@
+import { isRecord } from '../run/nodeShape';
+import { fit } from '../text';
+import { recordIn, type Schema } from './formFields';
+
+/** What a template's spec means for running it behind a gate. The texts continue a sentence that starts with its name. */
+export interface TemplateFindings {
+  /** Why it can't run behind a gate. */
+  problem?: string;
+  /** Why it may fail there, depending on its values. */
+  warning?: string;
+  readsUser: boolean;
+}
+
+/** Fields of a form that put something into the secrets of a task. */
+const SECRET_FIELD = /"ui:field":"Secret"|"requestUserCredentials":/;
+
+export function inspectTemplate(spec: Schema): TemplateFindings {
+  const steps = stepsOf(spec);
+  const readsUser = expressionsIn([steps, spec.output]).some(namesUser);
+  const refuse = (problem: string) => ({ problem, readsUser });
+  const decorators = spec.formDecorators ?? spec.EXPERIMENTAL_formDecorators;
+  if (
+    spec.secrets ||
+    [decorators ?? []].flat().length > 0 ||
+    SECRET_FIELD.test(JSON.stringify(spec.parameters ?? {}))
+  )
+    return refuse(
+      'needs secrets, or values that only its own form can get. The portal stores no secret, so a person must start it in Create',
+    );
+  if (hasApprovalStep(spec))
+    return refuse(
+      'asks for approval itself, with the step agent-workload:approval. Start it in Create, or use a template without that step',
+    );
+  const withToken = steps.filter(needsFullToken);
+  const certain = withToken.find(alwaysRuns);
+  const step = certain ?? withToken[0];
+  if (!step) return { readsUser };
+  const name = fit(String(step.id ?? step.name ?? step.action), 64);
+  const why = `needs the user's full Backstage token in the step ${name}, and a task that starts after an approval has only a limited one`;
+  return certain
+    ? refuse(`${why}. Start it in Create`)
+    : { warning: `${why}. The task fails if that step uses it`, readsUser };
+}
+
+/** Such a step ends its task as failed until somebody selects Retry. Accepts the spec of a template or of a task. */
+export function hasApprovalStep(spec: unknown): boolean {
+  return stepsOf(recordIn(spec)).some(
+    ({ action }) => action === 'agent-workload:approval',
+  );
+}
+
+function stepsOf({ steps }: Schema): Schema[] {
+  return [steps].flat().filter(isRecord);
+}
+
+/** Backstage's plugins refuse a limited token. Steps that call `getInitiatorCredentials` exchange it, and work. */
+function needsFullToken({ input, each }: Schema): boolean {
+  return (
+    Boolean(recordIn(input).useBackstageToken) ||
+    expressionsIn([input, each]).some(code =>
+      /(?<![\w.])secrets\.backstageToken\b/.test(code),
+    )
+  );
+}
+
+function alwaysRuns({ if: condition = true, input }: Schema): boolean {
+  const { useBackstageToken } = recordIn(input);
+  return condition === true && typeof useBackstageToken !== 'string';
+}
+
+function namesUser(code: string): boolean {
+  // A loop variable can have the same name. The scaffolder's `user` has only these two fields.
+  return /\bfor\s+(\w+\s*,\s*)?user\b/.test(code)
+    ? /(?<![\w.])user\.(ref|entity)\b/.test(code)
+    : /(?<![\w.])user\b(?!\s*(:|=[^=]))/.test(code);
+}
+
+/** For each string in the value, the code of its Nunjucks expressions and tags without string literals. */
+function expressionsIn(value: unknown): string[] {
+  if (typeof value === 'object' && value !== null)
+    return Object.values(value).flatMap(expressionsIn);
+  if (typeof value !== 'string') return [];
+  const start = /\$\{\{|\{%/g;
+  const token =
+    /\[\s*(["'])(\w+)\1\s*\]|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|[^]/gy;
+  let code = '';
+  for (let opened; (opened = start.exec(value)); code += ';') {
+    // Braces are counted, because an object literal can contain `}}`.
+    let depth = opened[0] === '{%' ? 1 : 2;
+    token.lastIndex = start.lastIndex;
+    for (let found; depth > 0 && (found = token.exec(value)); ) {
+      const [text, , key, literal] = found;
+      start.lastIndex = token.lastIndex;
+      if (text === '{') depth++;
+      if (text === '}') depth--;
+      if (!literal) code += key ? `.${key}` : text;
+    }
+  }
+  return [code.replace(/\s+/g, ' ').replace(/ ?\. ?/g, '.')];
+}
