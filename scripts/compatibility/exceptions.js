@@ -19,18 +19,6 @@ const EXCEPTIONS = [
   },
   {
     change:
-      '0a21568: templates/new-pipeline/template.yaml > parameters[] > choices now has the pattern ^(?!\\s*(?=.*, )(?=.*[0-9],[0-9]).*\\s*$)(?=[\\s\\S]*[^\\s,])((?!\\{\\{)[\\s\\S])*$',
-    reason:
-      'It refuses only texts that never worked: without a choice, or with commas that cut the numbers.',
-  },
-  {
-    change:
-      'c36184e4: templates/new-pipeline/template.yaml > parameters[] > choices now has the pattern ^(?!\\s*(?=.*, )(?=.*[0-9],[0-9]).*\\s*$)(?=[\\s\\S]*[^\\s,])((?!\\{\\{)[\\s\\S])*$',
-    reason:
-      'It refuses only texts that never worked: without a choice, or with commas that cut the numbers.',
-  },
-  {
-    change:
       '0a21568: templates/launch-workload/template.yaml > autoApproveThreshold now has the pattern ^(0?[.,][0-9]{1,2}|0|1([.,]0{1,2})?)$',
     reason: 'It accepts the same numbers, and shorter ones too.',
   },
@@ -58,20 +46,8 @@ const EXCEPTIONS = [
   },
   {
     change:
-      '0a21568: templates/pipeline-environment/template.yaml > memory now has the pattern ^(?=.*[1-9])([0-9]+(\\.[0-9]+)?(M|Mi|G|Gi|T|Ti)|[0-9]{9,})$',
-    reason:
-      'It refuses only limits below a gigabyte, e.g. 24 without a unit. Nothing runs in them.',
-  },
-  {
-    change:
       'c36184e4: templates/pipeline-environment/template.yaml > cpu now has the pattern ^(?=.*[1-9])[0-9]+(\\.[0-9]+)?m?$',
     reason: 'It refuses only a limit of 0 CPUs, in which nothing runs.',
-  },
-  {
-    change:
-      'c36184e4: templates/pipeline-environment/template.yaml > memory now has the pattern ^(?=.*[1-9])([0-9]+(\\.[0-9]+)?(M|Mi|G|Gi|T|Ti)|[0-9]{9,})$',
-    reason:
-      'It refuses only limits below a gigabyte, e.g. 24 without a unit. Nothing runs in them.',
   },
   ...['0a21568', 'c36184e4'].flatMap(release =>
     ['pipeline-environment', 'new-pipeline'].map(template => ({
@@ -85,6 +61,18 @@ const EXCEPTIONS = [
     reason:
       "It refuses only the new Secret with LiteLLM's master key, which no step may read.",
   })),
+  ...['0a21568', 'c36184e4', '15110028'].flatMap(release => [
+    {
+      change: `${release}: templates/new-pipeline/template.yaml > parameters[] > choices now has the pattern ^(?!\\s*(?=.*, )(.*, )?([0-9]+,[0-9]+(%| [^0-9\\s,])|[1-9][0-9]*,0[0-9]{2}).*\\s*$)(?=[\\s\\S]*[^\\s,])((?!\\{\\{)[\\s\\S])*$`,
+      reason:
+        'It refuses only texts without a choice, and lists whose commas cut a number, as in "0,5 %, 1 %" or "500, 1,000".',
+    },
+    {
+      change: `${release}: templates/pipeline-environment/template.yaml > memory now has the pattern ^(?=.*[1-9])([0-9]+(\\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\\.[0-9]+)?)$`,
+      reason:
+        'It refuses only 0, and less than 100 MB without a unit, e.g. 24. Nothing runs in them.',
+    },
+  ]),
 ];
 
 module.exports = { EXCEPTIONS };

@@ -171,8 +171,8 @@ spec:
                         description: Write each choice on a line of its own. The first one is the default.
                         type: string
                         maxLength: 1000
-                        # Older links have commas instead of lines. In "0,5 %, 1,0 %" they would cut the numbers.
-                        pattern: '^(?!\s*(?=.*, )(?=.*[0-9],[0-9]).*\s*$)(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
+                        # Older links have commas instead of lines. In "0,5 %, 1,0 %" and "1,000, 2,000" they would cut the numbers.
+                        pattern: '^(?!\s*(?=.*, )(.*, )?([0-9]+,[0-9]+(%| [^0-9\s,])|[1-9][0-9]*,0[0-9]{2}).*\s*$)(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
                         errorMessage: { pattern: 'Write each choice on a line of its own, without {{.' }
                         ui:widget: textarea
                         ui:options: { rows: 3 }

@@ -82,7 +82,7 @@ spec:
           description: A run needs up to 5 Gi. Each installed service needs up to 2 Gi. If this is empty, the limit is 24Gi.
           default: 24Gi
           # A large number without a unit is in bytes.
-          pattern: '^(?=.*[1-9])([0-9]+(\.[0-9]+)?(M|Mi|G|Gi|T|Ti)|[0-9]{9,})$'
+          pattern: '^(?=.*[1-9])([0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$'
           errorMessage: &sizeProblem { pattern: 'Enter a size with its unit, without a space, e.g. 24Gi.' }
         pods:
           title: Limit of pods

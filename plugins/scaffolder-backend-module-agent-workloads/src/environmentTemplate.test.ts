@@ -258,6 +258,17 @@ describe('templates/pipeline-environment', () => {
     60_000,
   );
 
+  it.each(['25165824Ki', '24000000k', '24576Mi', '0.5T', '25769803776'])(
+    'takes %s of memory, as c36184e4 did',
+    async memory => {
+      const ajv = new Ajv({ strict: false });
+      const answers = { ...ANSWERS, memory };
+      for (const page of template.spec.parameters)
+        expect(ajv.validate({ type: 'object', ...page }, answers)).toBe(true);
+      expect(await valuesOf(answers)).toMatchObject({ quota: { memory } });
+    },
+  );
+
   it('has only the services that were chosen', async () => {
     const services = async (name: string, answers: JsonObject) =>
       Object.keys(filesOf((await rendered(name, answers)).folder))

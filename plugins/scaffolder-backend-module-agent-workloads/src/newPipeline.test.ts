@@ -128,6 +128,10 @@ describe('the form of templates/new-pipeline', () => {
       { parameters: [{ name: 'x', type: 'choice', choices: '0,5 %, 1,0 %' }] },
     ],
     [
+      'commas between thousands',
+      { parameters: [{ name: 'x', type: 'choice', choices: '500, 1,000' }] },
+    ],
+    [
       'a question without choices',
       { parameters: [{ name: 'x', type: 'choice', choices: ' ,\n' }] },
     ],
@@ -211,10 +215,17 @@ describe('what templates/new-pipeline makes', () => {
       ['small', 'very large'],
     ],
     ['commas between whole numbers', '1,2,3', ['1', '2', '3']],
+    [
+      'commas with and without spaces',
+      '10,20,50, 100',
+      ['10', '20', '50', '100'],
+    ],
+    ['commas between pairs', '10,20, 50,100', ['10', '20', '50', '100']],
+    ['commas between names', 'v1,2x, s3,4k', ['v1', '2x', 's3', '4k']],
   ])('takes choices apart at %s', async (_, choices, expected) => {
-    const { pipeline } = await render({
-      parameters: [{ name: 'size', type: 'choice', choices }],
-    });
+    const parameters = [{ name: 'size', type: 'choice', choices }];
+    expect(isAllowed({ ...ANSWERS, parameters })).toBe(true);
+    const { pipeline } = await render({ parameters });
     expect(pipeline.spec.arguments.parameters).toEqual([
       { name: 'size', enum: expected, value: expected[0] },
     ]);

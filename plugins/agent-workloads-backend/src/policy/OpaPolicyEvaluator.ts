@@ -56,7 +56,7 @@ export class OpaPolicyEvaluator implements PolicyEngine {
     const { result, decision_id: decisionId, provenance } = readEnvelope(text);
     const revision = revisionOf(provenance);
     return {
-      ...readAnswer(result, { mayHaveMore: true }),
+      ...readAnswer(result),
       ...(revision && { revision }),
       ...(decisionId && { decisionId }),
     };

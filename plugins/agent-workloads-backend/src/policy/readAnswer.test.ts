@@ -38,9 +38,54 @@ describe('readAnswer', () => {
     expect(() => readAnswer(answer)).toThrow(why),
   );
 
-  it('accepts more fields of an OPA server', () => {
-    const answer = { verdict: 'allow', revision: '7' };
-    expect(readAnswer(answer, { mayHaveMore: true }).verdict).toBe('allow');
+  const denied = [{ id: 'a', verdict: 'deny', reasons: [] }];
+
+  it.each([
+    ['action', denied],
+    ['Actions', denied],
+    ['actoins', denied],
+    ['action_verdicts', []],
+    ['deniedActions', denied],
+    ['action', { a: 'review' }],
+    ['action', 'deny'],
+  ])('refuses %s: %j, which would let a stopped action pass', (name, value) =>
+    expect(() => readAnswer({ verdict: 'allow', [name]: value })).toThrow(
+      `"${name}". Did you mean "actions"?`,
+    ),
+  );
+
+  it.each([
+    { control: 'SOX-17' },
+    { rule_id: null, obligations: [], metadata: { verdict: 'deny' } },
+    { reason: 'It is small', verdicts: denied },
+    { action: 'log' },
+    { required_actions: ['review'], options: [], transactions: denied },
+    { teams_may_overrule: { reasons: [] } },
+  ])('ignores %j, as c36184e4 did', fields =>
+    expect(readAnswer({ verdict: 'allow', ...fields })).toEqual({
+      verdict: 'allow',
+      reasons: [],
+    }),
+  );
+
+  it('ignores unknown fields in actions and reasons, and misspellings that lose no verdict', () => {
+    const reason = { code: 'a', message: 'b' };
+    const reasons = [{ ...reason, would_pass: 'c', severity: 1 }];
+    const actions = [
+      { id: 'a', verdict: 'allow', verdikt: 'deny', reasons, ticket: 7 },
+      { id: 'b', Verdict: 'allow' },
+    ];
+    expect(readAnswer({ verdict: 'allow', actions, action: denied })).toEqual({
+      verdict: 'allow',
+      reasons: [],
+      actions: [
+        { id: 'a', verdict: 'allow', reasons: [reason] },
+        { id: 'b', verdict: 'review', reasons: [] },
+      ],
+    });
+    expect(readAnswer({ verdict: 'deny', action: denied }).verdict).toBe(
+      'deny',
+    );
   });
 
   it('clips what the custom resource would refuse, and says so', () => {

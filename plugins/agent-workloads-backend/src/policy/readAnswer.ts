@@ -5,6 +5,7 @@ import type {
 import { z } from 'zod';
 import { MOST_PER_DAY } from '../domain/rules/dailyLimits';
 import { TEAM_RULES, type TeamRule } from '../domain/rules/teamRule';
+import { findUnknownFields } from '../domain/rules/unknownFields';
 import { fit } from '../domain/text';
 
 /** The Rego rule that every engine evaluates. */
@@ -62,26 +63,28 @@ const teamRulesSchema = z.record(
   }),
   'Write each rule as pass_alone["name"], with at most 48 of a-z, 0-9 and - in its name',
 );
-/** A misspelled field would limit nothing. */
-const exactSchema = answerSchema
-  .extend({ actions: z.array(actionSchema.strict()).optional() })
-  .strict();
 
 /**
  * Checks an engine's answer, because other people write policies. Throws if it is not a verdict with reasons. Cuts what
- * the custom resource would refuse. The documents of an OPA server may have more fields, e.g. for other programs.
+ * the custom resource would refuse. Ignores unknown fields, unless one is a misspelling that would let more pass.
  */
 export function readAnswer(
   answer: unknown,
-  { mayHaveMore = false }: { mayHaveMore?: boolean } = {},
 ): Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions' | 'teamsMayOverrule'> {
   if (answer === undefined) {
     throw new Error('The policy has no decision for this input');
   }
-  const parsed = (mayHaveMore ? answerSchema : exactSchema).safeParse(answer);
+  const parsed = answerSchema.safeParse(answer);
   if (!parsed.success) {
     throw new Error(
       `The policy's decision is invalid: ${z.prettifyError(parsed.error)}`,
+    );
+  }
+  const typo = findUnknownFields(answer).find(({ isUnsafe }) => isUnsafe);
+  if (typo) {
+    const name = fit(typo.name, MAX_CODE);
+    throw new Error(
+      `The policy's decision is invalid: Unrecognized key: "${name}". Did you mean "${typo.meant}"?`,
     );
   }
   const { verdict, reasons, actions, teamsMayOverrule } = parsed.data;

@@ -352,7 +352,20 @@ describe('POST /schedules/…/runs', () => {
     expect(others.body.total).toBe(0);
   });
 
-  it('says that this minute has a run, and when another one can start', async () => {
+  it('answers a retry without a key with the same run, as c36184e4 did', async () => {
+    await create();
+    const send = () =>
+      request(api.server)
+        .post(`${NIGHTLY}/runs`)
+        .set('Authorization', as('grace'))
+        .send({ generation: 1 })
+        .expect(201);
+    const { name } = (await send()).body;
+    expect((await send()).body.name).toBe(name);
+    expect(api.store.workloads.list()).toHaveLength(1);
+  });
+
+  it('says that the run of this minute has ended, and when another one can start', async () => {
     await create();
     const { name } = (await runNow('the-first-click')).body;
     for (const run of api.store.workloads.list())
@@ -378,11 +391,10 @@ describe('POST /schedules/…/runs', () => {
     release();
     const launched = api.store.workloads.list();
     expect(launched).toHaveLength(1);
-    for (const { status, body } of clicks) {
+    for (const { status, body } of [...clicks, other]) {
       expect(status).toBe(201);
       expect(body.name).toBe(launched[0]?.metadata.name);
     }
-    expect(other.status).toBe(409);
   });
 
   it('does not ask to wait in an environment that is being removed', async () => {

@@ -42,8 +42,8 @@ export class ScheduleRunner {
   }
 
   /**
-   * The same person and key launch only once. Whoever asks becomes the requester of this run. Refuses a second run in
-   * the same minute.
+   * The same person and key launch only once. Whoever asks becomes the requester of this run. A schedule has one run
+   * a minute, so a second call in that minute gets the same run, or a conflict if it has ended.
    */
   async run(
     ref: WorkloadRef,
@@ -87,6 +87,8 @@ export class ScheduleRunner {
       if (isRepeated(existing)) return { store, workload: existing, person };
       // In an environment that is being removed, waiting does not help.
       assertStays(store, namespace);
+      // The key is optional, so this can be a client's retry.
+      if (isRunning(existing)) return { store, workload: existing, person };
       throw minuteTaken(name, now);
     }
   }

@@ -1,0 +1,100 @@
+type Fields = Record<string, unknown>;
+
+/** The fields that the backend reads at each level of a policy's decision. */
+const KNOWN_FIELDS = {
+  decision: ['verdict', 'reasons', 'actions', 'teamsMayOverrule'],
+  action: ['id', 'verdict', 'reasons'],
+  reason: ['code', 'message', 'wouldPass'],
+};
+
+/** A field of a policy's decision that the backend doesn't read. */
+export interface UnknownField {
+  name: string;
+  /** The missing field that it resembles. */
+  meant?: string;
+  /** True if ignoring it could let through what the policy meant to stop. */
+  isUnsafe: boolean;
+}
+
+/** Finds the unknown fields at every level of a decision. */
+export function findUnknownFields(decision: unknown): UnknownField[] {
+  if (!isObject(decision)) return [];
+  const actions = objectsIn(decision.actions);
+  const reasons = [decision, ...actions].flatMap(one => objectsIn(one.reasons));
+  return [
+    ...unknownFieldsOf(decision, 'decision'),
+    ...actions.flatMap(action => unknownFieldsOf(action, 'action')),
+    ...reasons.flatMap(reason => unknownFieldsOf(reason, 'reason')),
+  ];
+}
+
+/** Finds the unknown fields of one object. */
+export function unknownFieldsOf(
+  object: Fields,
+  level: keyof typeof KNOWN_FIELDS,
+): UnknownField[] {
+  const known = KNOWN_FIELDS[level];
+  const missing = known.filter(field => !Object.hasOwn(object, field));
+  return Object.entries(object)
+    .filter(([name]) => !known.includes(name))
+    .map(([name, value]) => {
+      const meant = missing.find(field => resembles(name, value, field));
+      const isUnsafe =
+        (meant === 'actions' &&
+          object.verdict !== 'deny' &&
+          holdsVerdicts(value)) ||
+        // Without its verdict, a denied action would be open to approval.
+        (meant === 'verdict' && value === 'deny');
+      return { name, meant, isUnsafe };
+    });
+}
+
+/** Splits `amount_cents` and `amountCents` into the same words. */
+export function wordsIn(name: string): string[] {
+  return name
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .split(/[^a-z]+/);
+}
+
+function resembles(name: string, value: unknown, field: string): boolean {
+  const words = wordsIn(name);
+  const isLike = (other: string) => isOneEditAway(words.join(''), other);
+  if (field !== 'actions') return isLike(field.toLowerCase());
+  return (
+    ['actions', 'action', 'actionverdicts'].some(isLike) ||
+    // Other names, such as `required_actions`, usually mean something else, so the content has to confirm it.
+    (words.some(word => /^actions?$/.test(word)) &&
+      /"verdict":"(deny|review)"/.test(JSON.stringify(value)))
+  );
+}
+
+/** Tells a list of verdicts from a label such as `"action": "log"`. */
+function holdsVerdicts(value: unknown): boolean {
+  return (
+    (Array.isArray(value) && value.every(isObject)) ||
+    /"(deny|review)"/.test(JSON.stringify(value))
+  );
+}
+
+/** True if the texts differ by at most one letter, or by two swapped neighbors. */
+function isOneEditAway(a: string, b: string): boolean {
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at += 1;
+  const restIsEqual = (skipA: number, skipB: number) =>
+    a.slice(at + skipA) === b.slice(at + skipB);
+  return (
+    restIsEqual(1, 1) ||
+    restIsEqual(1, 0) ||
+    restIsEqual(0, 1) ||
+    (a[at] === b[at + 1] && a[at + 1] === b[at] && restIsEqual(2, 2))
+  );
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function objectsIn(value: unknown): Fields[] {
+  return Array.isArray(value) ? value.filter(isObject) : [];
+}
