@@ -2,18 +2,30 @@ package agent_workloads.gate_test
 
 import data.agent_workloads.gate.decision
 
-proposed(parameters) := {"actions": [{"id": "a", "parameters": parameters}]}
+proposed(value, currency) := {"actions": [{
+	"id": "a",
+	"parameters": {"amount": value, "currency": currency},
+	"amount": {"value": value, "currency": currency},
+}]}
 
-test_a_small_amount_passes if count(decision.actions) == 0 with input as proposed({"amount": 1})
+test_a_small_amount_passes if count(decision.actions) == 0 with input as proposed(1, "EUR")
 
 test_people_decide_about_a_large_amount if {
-	decision.actions[0].verdict == "review" with input as proposed({"amount": 100000})
+	decision.actions[0].verdict == "review" with input as proposed(100000, "EUR")
 }
 
-test_people_decide_if_there_is_no_amount if decision.actions[0].verdict == "review" with input as proposed({})
+test_people_decide_about_another_currency if {
+	decision.actions[0].reasons[0].message == "The amount is not in EUR." with input as proposed(1, "GBP")
+}
+
+test_people_decide_if_the_amount_or_its_currency_is_missing if {
+	every parameters in [{}, {"amount": 1}] {
+		decision.actions[0].verdict == "review" with input as {"actions": [{"id": "a", "parameters": parameters}]}
+	}
+}
 
 test_people_decide_if_the_amount_is_no_number if {
 	every amount in [null, false, true, "5", [5], -5] {
-		decision.actions[0].verdict == "review" with input as proposed({"amount": amount})
+		decision.actions[0].verdict == "review" with input as proposed(amount, "EUR")
 	}
 }

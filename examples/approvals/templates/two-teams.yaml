@@ -35,7 +35,7 @@ spec:
           - id: create
             title: Create a PostgreSQL for ${{ parameters.amount }} EUR a month
             # The policy of the pipeline reads this.
-            parameters: { amount: '${{ parameters.amount }}' }
+            parameters: { amount: '${{ parameters.amount }}', currency: EUR }
             destructive: false
         mode: PolicyThenManual
         approvers: [group:default/platform, group:default/approvers]

@@ -59,6 +59,8 @@ async function main([backend, pipeline, policy, tests]) {
       }`,
     );
   if (answer.problem) throw new Error(answer.problem);
+  for (const warning of answer.warnings ?? [])
+    process.stderr.write(`Warning: ${warning}\n`);
   for (const { name, passed } of answer.tests)
     process.stdout.write(`${passed ? '✔' : '✘'} ${name}\n`);
   process.stdout.write(`${inWords(answer.past)}\n`);

@@ -14,9 +14,10 @@ import { localTime, policyActions } from '../domain/gate/policyInput';
 import type { TermsSettings } from '../domain/gate/terms';
 import { dayIn } from '../domain/rules/days';
 import { nextOrigins, type Edit } from '../domain/rules/origins';
+import { policyWarnings } from '../domain/rules/policyWarnings';
 import { assertIn } from '../permissions';
 import type { PipelineId, RulePasses } from '../rules/RulePasses';
-import type { Callers } from '../workloads/Callers';
+import { assertInteractive, type Callers } from '../workloads/Callers';
 import { frameOf, platformRules } from './askPlatform';
 import type { GateCases } from './GateCases';
 import { policyKeys, readPolicy } from './findPolicy';
@@ -64,14 +65,16 @@ export class AuthorizedPolicies {
 
   async read(
     ref: PipelineRef,
-    { credentials }: Pick<Asked, 'credentials'>,
+    { credentials, signal }: Asked,
   ): Promise<PipelinePolicy> {
-    return this.#read(ref, await seePipeline(this.#options, ref, credentials));
+    const seen = await seePipeline(this.#options, ref, credentials);
+    return this.#read(ref, seen, signal);
   }
 
   async #read(
     ref: PipelineRef,
     { store, editable }: SeenPipeline,
+    signal: AbortSignal,
   ): Promise<PipelinePolicy> {
     const { changes, leftOvers, rego } = this.#options;
     const { policies, found } = await readPolicy(store, keyOf(ref));
@@ -80,9 +83,14 @@ export class AuthorizedPolicies {
     const unanswered = found
       ? []
       : await leftOvers.perhapsFor(store, keyOf(ref), policies);
+    // People must be able to open an invalid policy to correct it. The list of rules reports the error.
+    const decision =
+      text &&
+      (await rego.check({ name: ref.name, text }, signal).catch(() => {}));
     return {
       text,
       tests,
+      ...warningsAbout(text, decision),
       ...(found && 'problem' in found && { problem: found.problem }),
       ...(text !== '' && {
         revision: rego.revisionOf({ name: ref.name, text }),
@@ -120,10 +128,12 @@ export class AuthorizedPolicies {
   ): Promise<PipelinePolicy> {
     const { callers, rego, clock, changes } = this.#options;
     const { credentials, signal } = asked;
-    const { userEntityRef } = await callers.assertPerson(
+    const person = await callers.assertPerson(
       credentials,
       'Only people may change policies',
     );
+    assertInteractive(person, 'save policies or team rules');
+    const { userEntityRef } = person;
     const seen = await seePipeline(this.#options, ref, credentials);
     const { store } = seen;
     assertIn([ref], seen.editable, agentWorkloadPipelineGovernPermission);
@@ -163,7 +173,7 @@ export class AuthorizedPolicies {
       { at, author: userEntityRef, revision, policy: text },
       origins,
     );
-    return this.#read(ref, seen);
+    return this.#read(ref, seen, signal);
   }
 
   /** Who is behind the rules of a pipeline that is gone. They stay behind them in the new one. */
@@ -257,9 +267,10 @@ export class AuthorizedPolicies {
     const policy = { name: keys.text, text: draft.text };
     const tests = { name: keys.tests, text: draft.tests };
     try {
-      await rego.check(policy, signal);
+      const decision = await rego.check(policy, signal);
       const team = await this.teamFacts(ref, draft, { ...asked, store });
       return {
+        ...warningsAbout(draft.text, decision),
         tests: draft.tests.trim()
           ? await runTests(rego, policy, tests, signal)
           : [],
@@ -336,4 +347,12 @@ export class AuthorizedPolicies {
     const { verdict, actionVerdicts = '', reasons } = judged.joined;
     return { verdict, actionVerdicts, reasons, notes: proposalNotes(text) };
   }
+}
+
+function warningsAbout(
+  text: string,
+  decision: unknown,
+): Pick<PolicyTrial, 'warnings'> {
+  const warnings = policyWarnings(text, decision);
+  return warnings.length > 0 ? { warnings } : {};
 }

@@ -51,6 +51,17 @@ export class PolicyChanges {
     );
   }
 
+  /** Deletes older changes. The newest one of each pipeline stays, because its team rules count only with its origins. */
+  async prune(before: Date): Promise<void> {
+    const newest = this.#db('policy_changes')
+      .max('id')
+      .groupBy('cluster_uid', 'namespace', 'pipeline');
+    await this.#db('policy_changes')
+      .where('at', '<', before.toISOString())
+      .whereNotIn('id', newest)
+      .delete();
+  }
+
   /** The pipelines of a cluster that have had team rules. */
   async withTeamRules(clusterUid: string): Promise<PipelineKey[]> {
     return this.#db('policy_changes')

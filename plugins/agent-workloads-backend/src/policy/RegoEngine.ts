@@ -103,9 +103,9 @@ export class RegoEngine {
     );
   }
 
-  /** Rejects if the text is not valid or has no decision. */
-  async check(policy: PolicyText, signal: AbortSignal): Promise<void> {
-    await this.#decisionOf(policy, {}, signal);
+  /** Rejects if the text is not valid or has no decision. Returns its unchecked answer to an empty input. */
+  check(policy: PolicyText, signal: AbortSignal): Promise<unknown> {
+    return this.#decisionOf(policy, {}, signal);
   }
 
   async #decisionOf(

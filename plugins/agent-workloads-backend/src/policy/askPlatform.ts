@@ -3,7 +3,8 @@ import type {
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { localTime } from '../domain/gate/policyInput';
-import { regoRules, type RegoRule } from '../domain/rules/regoRules';
+import type { RegoRule } from '../domain/rules/regoRules';
+import { splitByUsage } from '../domain/rules/ruleUsage';
 import type { PipelineRef } from './seePipeline';
 
 const TERMS = {
@@ -45,12 +46,12 @@ export async function frameOf(
   return teamsMayOverrule;
 }
 
-/** The rules in the text of the platform's policy, or who has them. */
+/** The rules that count in the platform's policy, or who has them. */
 export async function platformRules(
   platform: PolicyEvaluator,
 ): Promise<{ rules: RegoRule[]; server?: string }> {
   const source = (await platform.source?.()) ?? { server: platform.engine };
   return 'text' in source
-    ? { rules: regoRules(source.text) }
+    ? { rules: splitByUsage(source.text).used }
     : { rules: [], ...source };
 }

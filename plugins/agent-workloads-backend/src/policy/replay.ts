@@ -4,7 +4,8 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { reasonsIn } from '../domain/gate/actionVerdicts';
-import { regoRules, type RegoRule } from '../domain/rules/regoRules';
+import type { RegoRule } from '../domain/rules/regoRules';
+import { splitByUsage } from '../domain/rules/ruleUsage';
 import { PASSED_BY } from '../domain/rules/teamRule';
 import { linkOf, type GateCase } from './GateCases';
 import { judgeAgain, type JudgedCase, type TeamFacts } from './judgeAgain';
@@ -42,7 +43,8 @@ export async function replay(
     changed: [],
     waiting: [],
   };
-  const written = { platform, pipeline: regoRules(policy.text), portal: [] };
+  const { used } = splitByUsage(policy.text);
+  const written = { platform, pipeline: used, portal: [] };
   const waiting = new Map<string, Waiting>();
   for await (const judged of judgeAgain(rego, policy, pages, {
     signal,

@@ -124,6 +124,24 @@ it('saves the policy of a pipeline, and records who changed it', async () => {
   ]);
 });
 
+it('saves a policy with an unknown field, and warns when people try, save and open it', async () => {
+  await past(40, 'Approved');
+  const text = `package agent_workloads.gate
+decision := {"verdict": "allow", "reasons": [], "control": "SOX-17"}`;
+  const warnings = [expect.stringContaining('unknown field "control"')];
+  expect((await tryOut({ text })).body).toMatchObject({
+    warnings,
+    past: { verdicts: { allow: { Approved: 1 } } },
+  });
+  const saved = await save({
+    text,
+    tests: '',
+    version: (await read()).version,
+  });
+  expect(saved.body).toMatchObject({ text, warnings });
+  expect(await read()).toMatchObject({ warnings });
+});
+
 it('removes a policy that is saved without text', async () => {
   const first = await save({
     text: limit(100),
@@ -289,6 +307,11 @@ describe('the command agent-workloads-policy', () => {
         '',
       ].join('\n'),
     );
+  });
+
+  it('prints warnings without failing', async () => {
+    const { stderr } = await command(`${limit(100)}\nwarn contains "Large"`);
+    expect(stderr).toContain('Warning: The rule warn has no effect');
   });
 
   it('fails if a test fails or the policy is not valid', async () => {

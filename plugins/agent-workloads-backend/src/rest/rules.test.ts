@@ -43,7 +43,7 @@ const platform = new RegoPolicyEvaluator({
 });
 afterAll(() => Promise.all([rego.stop(), platform.stop()]));
 
-async function start() {
+async function start(requiredClaim?: string) {
   const db = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex: db }));
   const cases = new GateCases(db);
@@ -64,6 +64,7 @@ async function start() {
   const approvalsConfig = approvalsSchema.parse({
     ...{ cluster: 'embedded', namespace: 'demo' },
     governors: ['group:default/risk'],
+    requiredClaim,
   });
   const started = await startApi({
     ...{ db, history: new InMemoryHistory() },
@@ -152,6 +153,99 @@ it('says a rule without a title with the reason that its text gives today', asyn
     message: 'The amount is missing or above 50 EUR.',
     wouldPass: 'An amount of at most 50 EUR.',
   });
+});
+
+it('warns about a rule that nothing reads, and lists it only once decision reads it', async () => {
+  const title = 'Nothing is paid to blocked customers';
+  const text = `${example('policies/amount-limit.rego')}
+# METADATA
+# title: ${title}
+deny contains msg if {
+	some action in input.actions
+	action.parameters.customer == "blocked-1"
+	msg := "This customer is blocked."
+}`;
+  const warnings = async () => (await call('get', '/policy')).body.warnings;
+  await save(text);
+  expect(await warnings()).toEqual([
+    expect.stringMatching(/rule deny has no effect.*"verdict": "deny"/),
+  ]);
+  expect(JSON.stringify(await rules())).not.toContain(title);
+  await save(
+    text.replace(
+      'decision :=',
+      'decision := {"verdict": "deny"} if count(deny) > 0\nelse := by_amount\n\nby_amount :=',
+    ),
+  );
+  expect(await warnings()).toBeUndefined();
+  expect((await rules()).rules).toContainEqual(
+    expect.objectContaining({ title }),
+  );
+});
+
+it.each([
+  [99, 'EUR', 'allow'],
+  [99, 'GBP', 'review'],
+  [90, 'KWD', 'review'],
+  [90, undefined, 'review'],
+])(
+  'judges %d %s with the example Amount limit as %s',
+  async (amount, currency, verdict) => {
+    await decided();
+    jest
+      .spyOn(platform, 'evaluate')
+      .mockResolvedValue({ verdict: 'allow', reasons: [] });
+    const parameters = { amount, currency };
+    const { body } = await call('post', '/policy/trials').send({
+      text: example('policies/amount-limit.rego'),
+      tests: '',
+      proposal: JSON.stringify({
+        actions: [{ id: 'a', title: 'Refund', parameters }],
+      }),
+    });
+    expect(body.proposed.verdict).toBe(verdict);
+  },
+);
+
+it('prunes old changes, and keeps who made the current rules', async () => {
+  const text = example('policies/amount-limit.rego');
+  await save(text, GRACE);
+  await save(`${text}# Newer`);
+  const other = { ...KEY, pipeline: 'other' };
+  const change = { at: '2026-01-01', author: ADA, revision: '', policy: '' };
+  await api.changes.add(api.store.clusterUid, other, change);
+  await api.changes.prune(new Date('2026-06-01'));
+  expect(await api.db('policy_changes')).toHaveLength(3);
+  await api.changes.prune(new Date('2030-01-01'));
+  expect(await api.db('policy_changes')).toHaveLength(2);
+  expect((await rules()).teamRules).toMatchObject([
+    { state: 'counts', people: [GRACE, ADA] },
+  ]);
+});
+
+it('lets no token without the required claim save, change, take or ask for a rule', async () => {
+  await api.stop();
+  api = await start('interactive');
+  await decided();
+  const text = `${example('policies/first-run.rego')}
+pass_alone["old"] := {"until": "2026-12-01", "actions": []}`;
+  const refused = async (sending: PromiseLike<request.Response>) => {
+    const { status, body } = await sending;
+    expect(status).toBe(403);
+    expect(body.error.message).toContain('lacks the claim interactive');
+  };
+  const { version } = (await call('get', '/policy')).body;
+  await refused(call('put', '/policy').send({ text, tests: '', version }));
+  await refused(take());
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  await refused(take());
+  delete api.decisions[GOVERN];
+  await withKubectl(text);
+  await refused(
+    call('post', '/rules/changes').send({ rule: 'old', change: 'remove' }),
+  );
+  expect(await api.db('policy_changes')).toEqual([]);
+  expect(await api.db('rule_requests')).toEqual([]);
 });
 
 it('names the server that has the rules of the platform, and shows their last reasons', async () => {
@@ -326,7 +420,7 @@ it('asks those who may govern, and keeps who proposed the rule behind it', async
   api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
   const asked = await take();
   expect(asked.body).toHaveProperty('request.id');
-  expect((await take()).body).toEqual(asked.body);
+  expect((await take()).body.request.id).toBe(asked.body.request.id);
   expect((await rules()).teamRules).toEqual([]);
 
   const [{ id, request: stored }] = await api.db('rule_requests');

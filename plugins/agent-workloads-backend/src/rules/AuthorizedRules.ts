@@ -20,6 +20,7 @@ import { withLastDay, withoutRule } from '../domain/rules/editRules';
 import { originOf } from '../domain/rules/origins';
 import { regoRules } from '../domain/rules/regoRules';
 import { rulesInWords } from '../domain/rules/rulesInWords';
+import { splitByUsage } from '../domain/rules/ruleUsage';
 import type { TeamRule } from '../domain/rules/teamRule';
 import { RULE_DAYS } from '../domain/rules/writeRule';
 import { messageOf } from '../domain/text';
@@ -75,7 +76,7 @@ export class AuthorizedRules {
     ]);
     if (found && 'problem' in found) problems.add(found.problem);
     const policy = found && 'text' in found ? found : undefined;
-    const own = regoRules(policy?.text ?? '');
+    const own = splitByUsage(policy?.text ?? '').used;
     const written = ofPlatform?.rules ?? [];
     const viewer = person?.userEntityRef.toLowerCase();
     const teamRules =

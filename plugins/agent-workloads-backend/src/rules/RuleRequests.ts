@@ -14,7 +14,7 @@ import type { AuthorizedPolicies } from '../policy/AuthorizedPolicies';
 import type { Asked, PipelineRef } from '../policy/seePipeline';
 import type { ApprovalRequests } from '../requests/ApprovalRequests';
 import { audited } from '../rest/audited';
-import type { Callers } from '../workloads/Callers';
+import { assertInteractive, type Callers } from '../workloads/Callers';
 import { addRule, type NewRule } from './addRule';
 
 interface Options {
@@ -58,10 +58,12 @@ export class RuleRequests {
     { credentials }: Asked,
   ): Promise<AskedApproval> {
     const { db, clock, callers, requests, governors } = this.#options;
-    const { userEntityRef: by } = await callers.assertPerson(
+    const person = await callers.assertPerson(
       credentials,
       'Only people may ask for rules',
     );
+    assertInteractive(person, 'ask for team rules');
+    const { userEntityRef: by } = person;
     const shown = {
       pipeline: `${ref.cluster}/${ref.namespace}/${ref.name}`,
       rule: `${rule.title}, at most ${perDayOf(offer)} a day, until ${

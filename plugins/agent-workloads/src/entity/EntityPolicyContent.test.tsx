@@ -103,6 +103,16 @@ describe('the policy of a pipeline', () => {
     expect(screen.getByText('Revision sha256:1')).toBeVisible();
   });
 
+  it('shows the warnings about the saved policy, and those of a trial', async () => {
+    await open({
+      policy: { ...SAVED, warnings: ['The rule deny has no effect.'] },
+      trial: aTrial({ warnings: ['The field control has no effect.'] }),
+    });
+    expect(await screen.findByText(/rule deny has no effect/)).toBeVisible();
+    await click('Try');
+    expect(await screen.findByText(/control has no effect/)).toBeVisible();
+  });
+
   it('judges a proposal that people paste', async () => {
     const { api } = await open({
       policy: SAVED,

@@ -15,6 +15,7 @@ import { Nothing } from '../shared/Nothing';
 import { LeftOverPolicies } from './LeftOverPolicies';
 import { PolicyChanges } from './PolicyChanges';
 import { PolicyEffect } from './PolicyEffect';
+import { PolicyWarnings } from './PolicyWarnings';
 import { Section } from '../shared/Section';
 import { useText } from '../shared/useText';
 import { POLICY_EXAMPLES } from './policyExamples.generated';
@@ -124,6 +125,7 @@ export const PolicyEditor = (props: {
           {saved.problem}
         </Alert>
       )}
+      <PolicyWarnings warnings={saved.warnings} className={classes.note} />
       {kept.isRestored && (
         <Alert
           severity={isOutdated ? 'warning' : 'info'}

@@ -10,6 +10,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLinks } from '../shared/useLinks';
 import { placeOfProblem, type TextPlace } from './policyProblem';
+import { PolicyWarnings } from './PolicyWarnings';
 import { VERDICT_TONES } from '../shared/tone';
 import { StatusLabel } from '../shared/StatusLabel';
 import { Moment } from '../shared/Times';
@@ -64,12 +65,14 @@ export const PolicyTrialView = (props: {
   onShow(place: TextPlace): void;
 }) => {
   const { trial, environment, onShow } = props;
-  const { problem, tests, past, proposed } = trial;
+  const { problem, warnings, tests, past, proposed } = trial;
+  const classes = useStyles();
   if (problem !== undefined) {
     return <PolicyProblem message={problem} onShow={onShow} />;
   }
   return (
     <>
+      <PolicyWarnings warnings={warnings} className={classes.part} />
       <Tests tests={tests} />
       {past && <Past past={past} environment={environment} />}
       {proposed && <Proposed proposed={proposed} />}

@@ -8,6 +8,7 @@ export const policyMessages = {
   readOnly:
     'You can only read this policy. To change it, you need the permission agentworkload.pipeline.govern.',
   problem: 'Nothing passes the gates of this pipeline',
+  warnings: 'Parts of this policy have no effect',
   empty: {
     unread: 'The portal can’t show this policy',
     unreadText:

@@ -14,7 +14,13 @@ const because = (verdict: PolicyVerdict['verdict'], ...codes: string[]) => ({
   reasons: codes.map(code => ({ code, message: code })),
 });
 
-function passes({ input = {}, platform = {}, trustsUnknown = false }) {
+function overruled({
+  input = {},
+  platform = {},
+  rule = {},
+  frame = {},
+  trustsUnknown = false,
+}) {
   const reasons = ['confidence-low', 'model-reads-internet', 'more'];
   const origin = { people: [], since: '2026-11-01T00:00:00Z' };
   return overrule({
@@ -23,18 +29,61 @@ function passes({ input = {}, platform = {}, trustsUnknown = false }) {
     platform: {
       ...gate.platform,
       ...platform,
-      teamsMayOverrule: { ...FRAME, reasons },
+      teamsMayOverrule: { ...FRAME, reasons, ...frame },
     },
     own: {
       ...because('allow'),
-      rules: [{ name: 'all', actions: ['a'], origin }],
+      rules: [{ name: 'all', actions: ['a'], origin, ...rule }],
     },
-  }).passes.length;
+  });
 }
+const passes = (facts: Parameters<typeof overruled>[0]) =>
+  overruled(facts).passes.length;
+const proposing = (parameters: object) => ({
+  actions: [{ id: 'a', title: 'Refund', parameters }],
+});
 
 it('passes an action without an amount if the frame counts actions', () => {
   expect(passes({})).toBe(1);
 });
+
+it.each([
+  [{ amount_cents: 28000, currency: 'EUR', order: 'SO-1' }, 'team-amount'],
+  [{ price: 280 }, 'team-amount'],
+  [{}, 'team-amount'],
+  [{ amount: 5 }, 'team-amount'],
+  [{ amount: null, currency: 'EUR' }, 'team-amount'],
+  [{ amount: -5, currency: 'EUR' }, 'team-amount'],
+  [{ amount: 5, currency: 'USD' }, 'team-limit'],
+])(
+  'passes no %j by a rule with a daily amount, and says so',
+  (values, code) => {
+    const result = overruled({
+      input: proposing(values),
+      rule: { amountPerDay: { EUR: 300 } },
+      frame: { amountPerDay: { EUR: 500, USD: 500 } },
+    });
+    expect(result.passes).toEqual([]);
+    expect(result.platform.actions).toMatchObject([
+      { id: 'a', verdict: 'review', reasons: [{ code }] },
+    ]);
+  },
+);
+
+it.each([
+  [{ amountCents: 28000 }, 0],
+  [{ total: '280.00', currency_code: 'EUR' }, 0],
+  [{ lines: [{ price: { value: 280, currency: 'EUR' } }] }, 0],
+  [{ shop: 'berlin', currency: 'EUR' }, 1],
+  [{ replicas: 3, percents: 5 }, 1],
+])(
+  "lets no money in %j get around the frame's daily amount",
+  (values, expected) => {
+    const input = proposing(values);
+    expect(passes({ input })).toBe(expected);
+    expect(passes({ input, frame: { amountPerDay: undefined } })).toBe(1);
+  },
+);
 
 it('passes nothing that a page can have told a model, even if the frame names that reason', () => {
   const platform = because('review', 'model-reads-internet');

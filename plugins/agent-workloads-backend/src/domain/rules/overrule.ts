@@ -13,6 +13,7 @@ import type {
 import { whyNoRoom, withPasses, type Spent } from './dailyLimits';
 import { dayIn } from './days';
 import { PASSED_BY, type Pass, type TeamRule } from './teamRule';
+import { wordsIn } from './unknownFields';
 
 /** The verdict of a pipeline's own policy, and its team rules. */
 export interface OwnVerdict extends PolicyVerdict {
@@ -37,6 +38,9 @@ const MORE = 'more';
 
 /** Many people write one thousand as 1.000. */
 const PERHAPS_THOUSANDS = /^[1-9]\d{0,2}\.\d{3}$/;
+
+const NO_AMOUNT =
+  "the daily limit can't count an action without the parameters amount and currency";
 
 /**
  * The only place where a team's rule takes the place of the platform's reasons. Returns the platform's verdict without the
@@ -102,9 +106,11 @@ function ruleFor(
     .map(rule => {
       const pass = { place, rule: rule.name, ...(amount && { amount }) };
       const full = !isFree?.(place) && whyNoRoom(spent, pass, { frame, rule });
+      const uncounted =
+        problem ?? (rule.amountPerDay && !amount ? NO_AMOUNT : undefined);
       const why =
         obstacleOf(rule, facts) ??
-        (problem ? but('amount', problem) : undefined) ??
+        (uncounted ? but('amount', uncounted) : undefined) ??
         (full
           ? but('limit', `there is no room for it today: ${full}`)
           : undefined);
@@ -125,6 +131,9 @@ function amountInFrame(
     return { problem: 'the point in its amount can also mark thousands' };
   if (!amount && (unreadable > 0 || written !== undefined))
     return { problem: 'its amount is not a number with a currency' };
+  const isLimited = Object.keys(amountPerDay).length > 0;
+  if (!amount && isLimited && mentionsMoney(action.parameters))
+    return { problem: NO_AMOUNT };
   if (!amount)
     return actionsPerDay === undefined
       ? { problem: 'the platform lets teams pass only actions with an amount' }
@@ -137,6 +146,21 @@ function amountInFrame(
     : {
         problem: `the platform lets teams pass no amount in ${amount.currency}`,
       };
+}
+
+/** True for a number beside a currency, or in a field such as `amount_cents`, at any depth. */
+function mentionsMoney(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  const fields = Object.entries(value);
+  const has = (name: string, ...words: string[]) =>
+    wordsIn(name).some(word => words.includes(word));
+  const hasCurrency = fields.some(([name]) => has(name, 'currency'));
+  return fields.some(([name, inner]) =>
+    typeof inner === 'object'
+      ? mentionsMoney(inner)
+      : /^-?\d[\d.,]*$/.test(String(inner)) &&
+        (hasCurrency || has(name, 'amount', 'cents')),
+  );
 }
 
 /** True if the platform leaves the action to people, and only for reasons that the frame names. */

@@ -9,6 +9,8 @@ export interface RegoRule {
   first: number;
   last: number;
   name: string;
+  /** Its text without comments. */
+  body: string;
   /** The key of `pass_alone["key"]`. */
   teamRule?: string;
   title?: string;
@@ -21,8 +23,11 @@ export interface RegoRule {
 const MAX_TITLE = 240;
 
 /** Comments and texts may contain brackets. */
-const TOKENS = /#.*|"(?:[^"\\\n]|\\.)*"|`[^`]*`/g;
-const HEAD = /^\s*(?:default\s+)?(?!else\b)([A-Za-z_]\w*)/;
+export const TOKENS = /#.*|"(?:[^"\\\n]|\\.)*"|`[^`]*`/g;
+const HEAD = /^\s*(?:default\s+)?([A-Za-z_]\w*)/;
+/** A rule can continue on the next line without an open bracket. */
+const CONTINUES = /^\s*(else|if|contains|with|in)\b/;
+const UNFINISHED = /([-+*/%&|=<>,]|(?<![\w.])(else|if|contains|not|in|as))$/;
 const KEY = new RegExp(`^\\s*${TEAM_RULES}\\["([^"]+)"\\]`);
 const CODE = /"code"\s*:\s*"([^"\\]+)"/g;
 const COMMENT = /^\s*#/;
@@ -51,7 +56,10 @@ export function regoRules(text: string): RegoRule[] {
   let depth = 0;
   for (const [place, line] of bare.entries()) {
     const current = spans.at(-1);
-    if (depth === 0 && HEAD.test(line))
+    const isContinued =
+      CONTINUES.test(line) ||
+      UNFINISHED.test(bare[current?.last ?? -1]?.trimEnd().slice(-16) ?? '');
+    if (depth === 0 && HEAD.test(line) && !isContinued)
       spans.push({ head: place, last: place });
     else if (current && line.trim() !== '') current.last = place;
     depth += line.split(/[{[(]/).length - line.split(/[}\])]/).length;
@@ -68,6 +76,7 @@ export function regoRules(text: string): RegoRule[] {
       return {
         first: after + (metadata < 0 ? comment : Math.min(metadata, comment)),
         last,
+        body,
         name: HEAD.exec(body)?.[1] ?? '',
         teamRule: KEY.exec(body)?.[1],
         codes: [
