@@ -44,7 +44,7 @@ interface Options {
   live: Pick<LiveWorkloads, 'readNow'>;
   callers: Pick<Callers, 'resolve'>;
   absentApprovers: Pick<AbsentApprovers, 'check'>;
-  portal: Pick<Portal, 'requests'>;
+  portal?: Pick<Portal, 'requests'>;
   clock: Clock;
   settings: TermsSettings;
 }
@@ -193,7 +193,7 @@ export class WorkloadControl {
     await store.deleteWorkload(ref, uid);
     // Tells this apart from a clean-up, which leaves the answer of an ended request as it is.
     if (isRequestId(ref.name))
-      await this.#options.portal.requests.recordDeletion(
+      await this.#options.portal?.requests.recordDeletion(
         ref.name,
         uid,
         caller.by,

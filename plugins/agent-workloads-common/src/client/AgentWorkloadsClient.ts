@@ -2,6 +2,7 @@ import type {
   Approval,
   ApprovalReceipt,
   ApprovalRequest,
+  AskedApproval,
   ArtifactView,
   AttemptView,
   ClusterView,
