@@ -12,6 +12,7 @@ import type {
 } from '../artifacts/AuthorizedArtifacts';
 import type { ApprovalsConfig } from '../config/approvalsConfig';
 import type { Clock } from '../controller/Clock';
+import { gateViews, showSameProposal } from '../domain/gate/unopenedGates';
 import { isRequestId, requestKeyOf } from '../domain/request/requestKey';
 import type { WorkloadRef } from '../permissions/resource';
 import type { Portal } from '../portalActions/Portal';
@@ -19,6 +20,7 @@ import type { AuthorizedWorkloads } from '../workloads/AuthorizedWorkloads';
 import type { LiveWorkloads } from '../workloads/LiveWorkloads';
 import { WorkloadControl } from '../workloads/WorkloadControl';
 import { approvalView, hasResult, isUndecided } from './approvalView';
+import { joinAnswers } from './joinAnswers';
 import type { StoredRequest } from './RequestTable';
 import { serviceCaller } from './serviceCaller';
 
@@ -146,17 +148,28 @@ export class ApprovalAnswers {
     const spec = workload.spec as Pick<AgentWorkloadSpec, 'orchestration'>;
     const key = requestKeyOf({ name: ref.name, workloadUid: uid, spec });
     const isLost = !request && key !== undefined && 'digest' in key;
-    const gate = workload.gateHistory.at(-1);
-    const found = seen.gates().find(one => one.gate.nodeId === gate?.nodeId);
-    const trusted = isLost ? undefined : found?.trusted;
-    const { metadata, delivery } = request ?? {};
-    return {
-      ...approvalView({
-        ...{ workload, gate, portalUrl, isLost },
-        stop: this.#describeStop(workload, request, stoppedBy),
+    const stop = this.#describeStop(workload, request, stoppedBy);
+    const answerAt = async (nodeId: string | undefined) => {
+      const gate = workload.gateHistory.find(one => one.nodeId === nodeId);
+      const found = seen.gates().find(one => one.gate.nodeId === nodeId);
+      const trusted = isLost ? undefined : found?.trusted;
+      return approvalView({
+        ...{ workload, gate, portalUrl, isLost, stop },
         dossier: trusted && (await files.dossierOf(trusted)),
         proposal: trusted && (await files.proposalOf(trusted)),
-      }),
+      });
+    };
+    const first = workload.gateHistory.at(-1)?.nodeId;
+    const parallel = gateViews(files.run).filter(
+      ({ id }) =>
+        first && id !== first && showSameProposal(files.run, first, id),
+    );
+    const { metadata, delivery } = request ?? {};
+    return {
+      ...joinAnswers(
+        await answerAt(first),
+        await Promise.all(parallel.map(({ id }) => answerAt(id))),
+      ),
       ...(metadata && { metadata }),
       ...(delivery?.problem && { webhookProblem: delivery.problem }),
     };

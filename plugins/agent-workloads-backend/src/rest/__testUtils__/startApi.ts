@@ -30,7 +30,7 @@ import {
   TEST_SEALER,
 } from '../../testUtils';
 import { IDLE_PORTAL } from '../../testUtils/idlePortal';
-import { createApi, type ApiOptions } from '../../createApi';
+import { createApi, type Api, type ApiOptions } from '../../createApi';
 import type { ClusterProvisioning } from '../../provisioning';
 import { Members } from '../../approvals/Members';
 import { AbsentApprovers } from '../../workloads/AbsentApprovers';
@@ -176,6 +176,7 @@ export async function startApi(options: {
     publish: jest.fn().mockResolvedValue(undefined),
   };
 
+  const started: Partial<Api> = {};
   const plugin = createBackendPlugin({
     pluginId: 'agent-workloads',
     register: reg =>
@@ -224,6 +225,7 @@ export async function startApi(options: {
             clock,
             validation: VALIDATION,
           });
+          Object.assign(started, api);
           deps.httpRouter.use(api.router);
           api.signals.start();
           api.inventory.start();
@@ -246,6 +248,7 @@ export async function startApi(options: {
     /** For supertest. */
     server: backend.server as unknown as Server,
     stop: () => backend.stop(),
+    actionRunner: started.actionRunner,
     store,
     artifactStore,
     catalog,
