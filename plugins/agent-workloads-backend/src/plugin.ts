@@ -185,6 +185,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           policyTimeoutMs: config.policy.timeoutMs,
           artifactTimeoutMs: timeoutMs,
           gateCases,
+          policyChanges,
           objections: new ObjectionStore(db),
           rulePasses: new RulePasses(db, restores),
           retentionMs: config.history.retentionMs,

@@ -11,6 +11,7 @@ import type { Metrics } from '../metrics/Metrics';
 import type { Notifier } from '../notifications/Notifier';
 import type { Cluster } from '../openCluster';
 import type { GateCases } from '../policy/GateCases';
+import type { PolicyChanges } from '../policy/PolicyChanges';
 import type { Portal } from '../portalActions/Portal';
 import type { RulePasses } from '../rules/RulePasses';
 import type { AbsentApprovers } from '../workloads/AbsentApprovers';
@@ -28,6 +29,7 @@ export interface OperatorOptions {
   sealer: Sealer;
   policy: PolicyEvaluator;
   gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved' | 'prune'>;
+  policyChanges?: Pick<PolicyChanges, 'prune'>;
   rulePasses?: RulePasses;
   objections?: ObjectionStore;
   settings: DomainSettings;

@@ -23,6 +23,7 @@ export function createOperator(options: OperatorOptions): Operator {
       const before = new Date(clock.now().getTime() - retentionMs);
       const deleted = await history.prune(before);
       await gateCases.prune(before);
+      await options.policyChanges?.prune(before);
       await options.rulePasses?.prune(before);
       await options.portal?.requests.prune(before);
       await options.portal?.work.prune(before);
