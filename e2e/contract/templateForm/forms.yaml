@@ -123,7 +123,6 @@ alternatives-and-constants:
         note: { type: 'null', description: Only a text }
         version: { type: string, const: v1 }
         owner: { anyOf: [{ type: string }, { type: 'null' }] }
-        backup: { anyOf: [{ type: 'null' }, { type: string }] }
         mail: { type: string, format: email }
         labels: { type: object, additionalProperties: { type: string } }
         source:

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { build } from 'esbuild';
 import { JSDOM, VirtualConsole } from 'jsdom';
+import { validate } from 'jsonschema';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import {
@@ -35,7 +36,13 @@ function formsIn(folder: string): Array<[string, Form]> {
 }
 
 let window: JSDOM['window'];
-const counts = { inputs: 0, accepted: 0, same: 0, sameIn15110028: 0 };
+const counts = {
+  inputs: 0,
+  refusedByBackend: 0,
+  accepted: 0,
+  same: 0,
+  sameIn15110028: 0,
+};
 
 beforeAll(async () => {
   const { outputFiles } = await build({
@@ -69,15 +76,20 @@ it.each(
       ],
 )('%s gets the same values as in Create', async (_, { pages, values: all }) => {
   for (const values of all ?? sampleValues(pages)) {
-    const inCreate = JSON.parse(
+    const submitted = JSON.parse(
       await window.submitForm(JSON.stringify({ pages, values })),
     );
+    // The scaffolder's backend validates each page again, and refuses some values that its form accepts.
+    const isValid =
+      submitted && pages.every(page => validate(submitted, page).valid);
+    const inCreate = isValid ? submitted : null;
     const checked = checkInput(
       { ...MARKS, title: '', input: {}, form: pages },
       { values },
     );
     const atGate = 'problem' in checked ? null : checked.values;
     counts.inputs++;
+    counts.refusedByBackend += Number(submitted !== inCreate);
     if (inCreate) {
       const legacy = fillLegacyDefaults(values, joinLegacyPages(pages));
       counts.accepted++;

@@ -76,7 +76,7 @@ export class TemplateForm {
       (definition, value) => ({
         ...definition,
         schema: this.#utilsOf(definition.page).retrieveSchema(
-          toLibrarySchema(definition.schema, 'ui:field'),
+          withoutUiKeywords(definition.schema, 'ui:field'),
           value,
         ),
       }),
@@ -103,7 +103,17 @@ function fillDefaults(
 ): Schema {
   let values = start;
   for (let round = 0; round < MAX_ROUNDS; round++) {
-    const filled = { ...values, ...utils.getDefaultFormState(page, values) };
+    // A field of the type `null` only shows a text, and sets itself when it is rendered.
+    const notes = Object.entries(
+      utils.retrieveSchema(page, values).properties ?? {},
+    )
+      .filter(([, field]) => recordIn(field).type === 'null')
+      .map(([name]) => [name, null]);
+    const filled = {
+      ...Object.fromEntries(notes),
+      ...values,
+      ...utils.getDefaultFormState(page, values),
+    };
     const next = JSON.parse(JSON.stringify(keepGiven(given, filled)));
     if (deepEquals(next, values)) return next;
     values = next;
@@ -144,7 +154,7 @@ function visiblePages(pages: readonly Schema[], given: Schema): Schema[] {
     );
     // With empty `properties`, the library would ignore dependencies on the fields of other pages.
     const hasOnlyDependencies = !page.properties && page.dependencies;
-    return toLibrarySchema(
+    return withoutUiKeywords(
       hasOnlyDependencies ? page : { ...page, properties },
     );
   });
@@ -155,13 +165,11 @@ function flagOf(part: unknown): unknown {
   return flag ?? recordIn(ui).featureFlag;
 }
 
-function toLibrarySchema(schema: Schema, keep?: string): Schema {
-  const text = JSON.stringify(schema, (name, value) => {
-    // The library can't merge branches that disagree about a keyword it does not know.
-    if (/^(ui:|enumNames$)/.test(name) && name !== keep) return undefined;
-    // Such a field only shows a text, and sets itself to null when it is rendered.
-    return value?.type === 'null' ? { default: null, ...value } : value;
-  });
+/** The library can't merge branches that disagree about a keyword it does not know. */
+function withoutUiKeywords(schema: Schema, keep?: string): Schema {
+  const text = JSON.stringify(schema, (name, value) =>
+    /^(ui:|enumNames$)/.test(name) && name !== keep ? undefined : value,
+  );
   return JSON.parse(text);
 }
 

@@ -153,7 +153,7 @@ function schemaProblem(
   const clearestFirst = [
     errors.filter(({ isComposite }) => !isComposite).map(({ text }) => text),
     formErrors.map(error => `parameters.values${error}`),
-    errors.map(({ text }) => text),
+    errors.map(({ text }) => `the scaffolder's validation fails: ${text}`),
   ];
   const texts = clearestFirst.find(({ length }) => length > 0) ?? [];
   return summarize(texts.map(text => fit(text, 200)));
