@@ -205,7 +205,9 @@ function describeResults(
   });
   const more = named.length - MAX_NAMED_ACTIONS;
   if (named.length === 0)
-    return isApproved ? undefined : 'The backend had started no action';
+    return isApproved || actions.length === 0
+      ? undefined
+      : 'The backend had started no action';
   const list = named.slice(0, MAX_NAMED_ACTIONS).join(', ');
   return more > 0 ? `${list}, and ${more} more` : list;
 }
