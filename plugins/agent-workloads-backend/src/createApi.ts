@@ -119,6 +119,7 @@ export interface ApiOptions {
 /** The parts of the backend that serve people: the routes, the notifications about changes, and what follows decisions. */
 export interface Api {
   router: Router;
+  answers: Pick<ApprovalAnswers, 'stop'>;
   signals: WorkloadSignals;
   inventory: InventoryEvents;
   webhooks: Webhooks;
@@ -225,6 +226,7 @@ export function createApi(options: ApiOptions): Api {
   });
   return {
     router,
+    answers: services.answers,
     signals: new WorkloadSignals(basis),
     inventory: new InventoryEvents(basis),
     webhooks: new Webhooks(services),

@@ -236,6 +236,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           clusters.forEach(cluster => cluster.start());
         });
         lifecycle.addShutdownHook(async () => {
+          api.answers.stop();
           api.signals.stop();
           api.inventory.stop();
           api.digests.stop();
