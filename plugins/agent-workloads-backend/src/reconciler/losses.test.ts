@@ -207,25 +207,30 @@ describe.each(databases.eachSupportedId())('on %p', database => {
     ]);
   });
 
-  it('starts nothing while the marker is not readable, and says why', async () => {
-    const gate = await aGate();
-    await gate.decide();
-    await gate.settle();
-    await gate.continue({ run: false });
-    gate.api.before = () => Promise.reject(new Error('down'));
-    await expect(gate.run()).rejects.toThrow('reading the Lease');
-    await gate.advance(60_000);
-    await gate.run();
-    await gate.settle();
-    expect(gate.ran).toEqual([]);
-    expect(gate.status()?.message).toContain(
-      "Can't check whether the database was restored",
-    );
-    expect(await metricsOf(gate)).toMatchObject({ waitingActions: 2 });
-    gate.api.before = undefined;
-    await gate.finish();
-    expect(gate.ran).toEqual(['a', 'b']);
-  });
+  it.each(['GET', 'PUT'])(
+    'starts nothing while %s of the marker fails, and says why',
+    async failing => {
+      const gate = await aGate();
+      await gate.decide();
+      await gate.settle();
+      await gate.continue({ run: false });
+      gate.api.before = method =>
+        method === failing && Promise.reject(new Error('down'));
+      for (let tries = 0; tries < 2; tries += 1)
+        await expect(gate.run()).rejects.toThrow('the Lease');
+      await gate.advance(60_000);
+      await gate.run();
+      await gate.settle();
+      expect(gate.ran).toEqual([]);
+      expect(gate.status()?.message).toContain(
+        "Can't check whether the database was restored",
+      );
+      expect(await metricsOf(gate)).toMatchObject({ waitingActions: 2 });
+      gate.api.before = undefined;
+      await gate.finish();
+      expect(gate.ran).toEqual(['a', 'b']);
+    },
+  );
 
   it('fails a request without its content, and blames nobody', async () => {
     const { db, ports } = await aGate();
