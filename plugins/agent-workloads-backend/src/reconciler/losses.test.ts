@@ -113,6 +113,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       await gate.settle();
       await strike();
       expect(await gate.states()).toEqual(UNKNOWN);
+      // The gate's page shows results only for actions that have a description.
+      expect((await gate.files().dossierOf(gate.gate())).uses).toBeDefined();
       expect(await gate.files().results([gate.gate()])).toMatchObject([
         { perhapsDone: ['a', 'b'] },
       ]);

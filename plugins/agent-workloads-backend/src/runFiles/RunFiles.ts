@@ -34,7 +34,11 @@ import {
 } from '../domain/portalActions/work';
 import type { RequestContent } from '../domain/request/requestContent';
 import type { RequestKey } from '../domain/request/requestKey';
-import { findLostWork, withLostWork } from '../domain/restore/lostWork';
+import {
+  findLostWork,
+  placeholderUses,
+  withLostWork,
+} from '../domain/restore/lostWork';
 import type { Portal } from '../portalActions/Portal';
 import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
 import type { StepReport } from '../domain/workload/resultProblems';
@@ -137,7 +141,10 @@ export class RunFiles {
     const lost = findLostWork(dossier, { restoredAt, withoutPeople });
     const work = withLostWork(dossier.work, lost);
     const { actions } = dossierOf(gate, dossier.proposal, work);
-    return { ...dossier, actions, work, lost };
+    // A waiting gate reads its uses again, because approvers need the real ones.
+    const isEndedWithoutRow = !stored && gate.state !== 'Waiting';
+    const uses = isEndedWithoutRow ? placeholderUses(proposal) : dossier.uses;
+    return { ...dossier, actions, uses, work, lost };
   }
 
   async #withWork(

@@ -1,12 +1,19 @@
-import type { Proposal } from '../domain/contract/proposal';
+import type { Proposal, ProposalReading } from '../domain/contract/proposal';
 import { sharedIndexes, type OtherGate } from '../domain/gate/sharedActions';
 import { gateViews, showSameProposal } from '../domain/gate/unopenedGates';
 import { describedProposal, type Uses } from '../domain/portalActions/uses';
-import type { RunFiles } from './RunFiles';
+import type { GateWork } from '../domain/portalActions/work';
+
+/** The part of `RunFiles` that this needs. That class imports this file. */
+interface GateFiles {
+  run: Parameters<typeof gateViews>[0] & Parameters<typeof showSameProposal>[0];
+  proposalAt(nodeId: string): Promise<ProposalReading | undefined>;
+  work(): Promise<GateWork[]>;
+}
 
 /** Reads the other gates of a run that show some of the same actions with `use`. Rejects if the object store does not answer. */
 export async function readOtherGates(
-  files: Pick<RunFiles, 'run' | 'proposalAt' | 'work'>,
+  files: GateFiles,
   gate: { nodeId: string; proposal: Proposal; uses: Uses },
 ): Promise<OtherGate[]> {
   const views = gateViews(files.run).filter(({ id }) => id !== gate.nodeId);

@@ -76,13 +76,13 @@ export function withLostWork(
   return [...work.filter(({ place }) => !places.has(place)), ...lost];
 }
 
-/** Describes actions that Backstage no longer offers, so that their approved gate can end. None of them runs. */
+/** Stands in for lost descriptions of actions, so that a decided gate can end and show its results. None of them runs. */
 export function placeholderUses({ actions }: Proposal): Uses {
   const marks = { readOnly: false, destructive: true, idempotent: false };
   return Object.fromEntries(
     actions.map(one => [
       keyOfUse(one),
-      { ...marks, title: one.title, input: {} },
+      { ...marks, title: one.use ?? '', input: {} },
     ]),
   );
 }
