@@ -18,7 +18,7 @@ catalog:
       rules:
         - allow: [Template]
     - type: file
-      target: ../../e2e/upgrade/download-template.yaml
+      target: ../../e2e/upgrade/*-template.yaml
       rules:
         - allow: [Template]
 

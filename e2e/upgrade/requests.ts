@@ -37,6 +37,12 @@ const REQUESTS = {
       templateAction('database', { name: 'restored' }),
     ],
   },
+  'one-of-two': {
+    title: 'A production store',
+    actions: [templateAction('store', { tier: 'production' })],
+    approvers: ['user:default/adam', 'user:default/petra'],
+    requiredApprovals: 2,
+  },
   'pending-webhook': {
     title: 'Delete the old logs',
     actions: [{ id: 'logs', title: 'Delete 310 GB of logs' }],
@@ -50,8 +56,8 @@ export async function submitRequest(
   idempotencyKey: keyof typeof REQUESTS,
 ): Promise<string> {
   const body = {
-    ...REQUESTS[idempotencyKey],
     approvers: ['user:default/adam'],
+    ...REQUESTS[idempotencyKey],
   };
   const options = { idempotencyKey };
   return (await requester.client.requestApproval(body, options)).id;
@@ -128,7 +134,7 @@ async function useTeamRule(
     throw new Error(`The team rule did not apply: ${message}`);
 }
 
-/** Leaves a waiting request, an action in progress, and a partly used daily limit. */
+/** Leaves a waiting request, one with one of two approvals, an action in progress, and a partly used daily limit. */
 export async function createRequests(
   people: People,
   cluster: EmbeddedApi,
@@ -136,7 +142,11 @@ export async function createRequests(
   const { rita, adam } = people;
   await rita.untilTemplate('database');
   await rita.untilTemplate('download');
+  await rita.untilTemplate('store');
   await submitRequest(rita, 'waiting');
+  await adam.decide(await submitRequest(rita, 'one-of-two'), {
+    decision: 'approve',
+  });
   await submitRequest(rita, 'pending-webhook');
   const id = await submitRequest(rita, 'in-progress');
   await adam.decide(id, { decision: 'approve' });

@@ -24,6 +24,7 @@ import { isEnded } from './stories';
 const RECORDINGS = join(__dirname, 'recordings');
 const FIRST = '0a21568.tar.br';
 const WITHOUT_REQUESTS = [FIRST, 'c36184e4.tar.br'];
+const WITHOUT_STORED_DEFAULTS = '15110028.tar.br';
 /** Of the recordings that don't name theirs. */
 const DEFAULT_PORT_BASE = 24_200;
 const FIRST_ONLY = { excluded: ['T-2', 'T-3', 'T-4', 'T-5'] };
@@ -134,6 +135,31 @@ describe.each(readdirSync(RECORDINGS))('the data of %s', file => {
         [path]: withMoreFiles(path, lasting(updated(answer))),
       });
   });
+
+  // Runs first, so that Petra's only open request in the later tests is that of the template.
+  if (!WITHOUT_REQUESTS.includes(file))
+    it('the second of two approvals runs a template with the values that the first approver saw', async () => {
+      const { petra, rita } = product.people;
+      const values = {
+        tier: 'production',
+        size: 'small',
+        ...(file !== WITHOUT_STORED_DEFAULTS && { backups: true }),
+      };
+      const id = await submitRequest(rita, 'one-of-two');
+      await petra.decide(id, { decision: 'approve' });
+      const { by, actions } = await waitForApproval(
+        rita,
+        id,
+        approval => approval.isEnded,
+      );
+      expect(by).toEqual(['user:default/adam', 'user:default/petra']);
+      expect(actions[0]?.result).toMatchObject({ state: 'done' });
+      expect(actions[0]?.parameters?.values).toEqual(values);
+      const task = await petra.ask(
+        `/scaffolder/v2/tasks/${actions[0]?.result?.task}`,
+      );
+      expect((await task.json()).spec.parameters).toEqual(values);
+    });
 
   // The tests from here to the last one use separate workloads, and mostly wait.
   it.concurrent.each<[string, keyof People, Selection | undefined, string[]]>([
