@@ -30,11 +30,11 @@ async function submitForm(json: string): Promise<string> {
   const { pages, values }: { pages: Values[]; values: Values } =
     JSON.parse(json);
   const container = document.body.appendChild(document.createElement('div'));
-  let outcome: { values: Values | null } | undefined;
+  let outcome: { values: object | null } | undefined;
   const refuse = () => {
     outcome = { values: null };
   };
-  const ReviewStepComponent = ({ formData }: { formData: Values }) => {
+  const ReviewStepComponent = ({ formData }: { formData: object }) => {
     useEffect(() => {
       outcome = { values: formData };
     });

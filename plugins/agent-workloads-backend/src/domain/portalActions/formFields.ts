@@ -4,6 +4,9 @@ import { isRecord } from '../run/nodeShape';
 
 export type Schema = Record<string, unknown>;
 
+const STRUCTURE =
+  /^(\$ref|allOf|anyOf|oneOf|if|then|else|dependencies|backstage:.*)$/;
+
 /** One of the schemas that describe a value in a template's form. */
 export interface Definition {
   schema: Schema;
@@ -106,9 +109,6 @@ export function mergeBranches(
     }),
   };
 }
-
-const STRUCTURE =
-  /^(\$ref|allOf|anyOf|oneOf|if|then|else|dependencies|backstage:.*)$/;
 
 /** The keywords that all schemas share, and all their choices. */
 function commonKeywords(schemas: readonly Schema[]): Schema {

@@ -14,6 +14,11 @@ export interface TemplateFindings {
 /** Fields of a form that put something into the secrets of a task. */
 const SECRET_FIELD = /"ui:field":"Secret"|"requestUserCredentials":/;
 
+const EXPRESSION_START = /\$\{\{|\{%/g;
+/** An access like `['name']`, a string literal, or any other character. */
+const TOKEN =
+  /\[\s*(["'])(\w+)\1\s*\]|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|[^]/g;
+
 export function inspectTemplate(spec: Schema): TemplateFindings {
   const steps = stepsOf(spec);
   const readsUser = expressionsIn([steps, spec.output]).some(namesUser);
@@ -80,21 +85,19 @@ function expressionsIn(value: unknown): string[] {
   if (typeof value === 'object' && value !== null)
     return Object.values(value).flatMap(expressionsIn);
   if (typeof value !== 'string') return [];
-  const start = /\$\{\{|\{%/g;
-  const token =
-    /\[\s*(["'])(\w+)\1\s*\]|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|[^]/gy;
   let code = '';
-  for (let opened; (opened = start.exec(value)); code += ';') {
-    // Braces are counted, because an object literal can contain `}}`.
-    let depth = opened[0] === '{%' ? 1 : 2;
-    token.lastIndex = start.lastIndex;
-    for (let found; depth > 0 && (found = token.exec(value)); ) {
-      const [text, , key, literal] = found;
-      start.lastIndex = token.lastIndex;
-      if (text === '{') depth++;
-      if (text === '}') depth--;
-      if (!literal) code += key ? `.${key}` : text;
-    }
+  // Braces are counted, because an object literal can contain `}}`.
+  let depth = 0;
+  for (let index = 0; index < value.length; ) {
+    const pattern = depth === 0 ? EXPRESSION_START : TOKEN;
+    pattern.lastIndex = index;
+    const found = pattern.exec(value);
+    if (!found) break;
+    index = pattern.lastIndex;
+    const [text, , key, literal] = found;
+    if (literal) continue;
+    depth += text.split('{').length - text.split('}').length;
+    code += key ? `.${key}` : text;
   }
   return [code.replace(/\s+/g, ' ').replace(/ ?\. ?/g, '.')];
 }
