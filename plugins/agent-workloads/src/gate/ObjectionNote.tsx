@@ -1,6 +1,7 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import type {
+  GateLink,
   Objection,
   ProposedAction,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -10,6 +11,7 @@ import { toneColor } from '../shared/toneColors';
 import { useLinks } from '../shared/useLinks';
 import { useText } from '../shared/useText';
 import { useWorkloadRef } from '../shared/useWorkloadRef';
+import { WhenInView } from '../shared/WhenInView';
 import { RequestedChange } from './RequestedChange';
 
 const useStyles = makeStyles(theme => ({
@@ -31,30 +33,22 @@ export const ObjectionNote = (props: {
   const { kind, at, by, comment, parameters, gate } = props.objection;
   const t = useText();
   const classes = useStyles();
-  const links = useLinks();
-  // Objections are per pipeline, so the earlier run is in the same namespace.
-  const { cluster, namespace } = useWorkloadRef();
   return (
     <div className={classes.note}>
       <strong>
-        {by ? <EntityLink entityRef={by} /> : t('gate.objection.someone')}{' '}
+        {by ? (
+          <WhenInView text={by}>
+            <EntityLink entityRef={by} />
+          </WhenInView>
+        ) : (
+          t('gate.objection.someone')
+        )}{' '}
         {t(`gate.objection.${kind}`)}
       </strong>
       {' · '}
-      {gate ? (
-        <Link
-          underline="always"
-          to={links.workload(
-            { cluster, namespace, name: gate.workload, uid: gate.uid },
-            'gate',
-            { attempt: gate.attempt, gate: gate.nodeId },
-          )}
-        >
-          <LocalTime at={at} />
-        </Link>
-      ) : (
-        <LocalTime at={at} />
-      )}
+      <WhenInView text={at}>
+        {gate ? <EarlierGateLink gate={gate} at={at} /> : <LocalTime at={at} />}
+      </WhenInView>
       {comment && (
         <blockquote dir="auto" className={classes.comment}>
           {comment}
@@ -66,3 +60,15 @@ export const ObjectionNote = (props: {
     </div>
   );
 };
+
+function EarlierGateLink({ gate, at }: { gate: GateLink; at: string }) {
+  const { workload: name, uid, attempt, nodeId } = gate;
+  // Objections are per pipeline, so the earlier run is in the same namespace.
+  const run = { ...useWorkloadRef(), name, uid };
+  const to = useLinks().workload(run, 'gate', { attempt, gate: nodeId });
+  return (
+    <Link underline="always" to={to}>
+      <LocalTime at={at} />
+    </Link>
+  );
+}

@@ -28,6 +28,7 @@ import { useResults } from '../shared/useWorkload';
 import { Section } from '../shared/Section';
 import { StatusLabel } from '../shared/StatusLabel';
 import { useText } from '../shared/useText';
+import { WhenInView } from '../shared/WhenInView';
 import { useApproved } from './useApproved';
 
 const useStyles = makeStyles(theme => ({
@@ -151,6 +152,10 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
     shown.of(proposed?.parameters),
     shown.of(runs?.parameters),
   ).filter(isChanged);
+  const runsAs =
+    result?.by === 'policy'
+      ? t('gate.portal.ownRights')
+      : t('gate.portal.rightsOf', { person: result?.by ?? '' });
   return (
     <li className={classes.item}>
       <StatusLabel tone={OUTCOME_TONES[state]}>
@@ -188,13 +193,9 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
       )}
       {result?.by && (
         <span className={classes.quiet}>
-          <RefText
-            text={
-              result.by === 'policy'
-                ? t('gate.portal.ownRights')
-                : t('gate.portal.rightsOf', { person: result.by })
-            }
-          />
+          <WhenInView text={runsAs}>
+            <RefText text={runsAs} />
+          </WhenInView>
         </span>
       )}
       {result?.task && (

@@ -22,11 +22,23 @@ export function useApproved(workload: WorkloadDetail) {
     {
       // Only what the portal runs itself changes after an approval.
       concerns: (uid, data) => uid === workload.uid && hasOwnActions(data),
-      isWaiting: data => !isFinalPhase(workload.phase) && hasOwnActions(data),
+      // The page can learn that the run ended before it has the last results.
+      isWaiting: data =>
+        isFinalPhase(workload.phase)
+          ? hasUnfinishedActions(data)
+          : hasOwnActions(data),
     },
   );
 }
 
 function hasOwnActions(gates: readonly GateDossier[] | null | undefined) {
   return (gates ?? []).some(({ actions }) => actions.some(one => one.portal));
+}
+
+function hasUnfinishedActions(gates: readonly GateDossier[] | null) {
+  return (gates ?? []).some(({ actions }) =>
+    actions.some(({ portal }) =>
+      ['queued', 'running'].includes(portal?.result?.state ?? ''),
+    ),
+  );
 }

@@ -1,19 +1,16 @@
 import type { ReactNode } from 'react';
-import { makeStyles, type Theme } from '@material-ui/core/styles';
+import { makeStyles, useTheme } from '@material-ui/core/styles';
 import type { Tone } from './tone';
 import { toneColor, toneTint } from './toneColors';
 import { ToneIcon } from './ToneIcon';
 
-const useStyles = makeStyles<Theme, { tone: Tone; tinted: boolean }>(theme => ({
+// Styles that depend on props would make a style sheet for each label, and a gate can have thousands.
+const useStyles = makeStyles({
   label: {
     display: 'inline-flex',
     alignItems: 'center',
     gap: 6,
-    color: ({ tone }) => toneColor(theme, tone),
-    background: ({ tone, tinted }) =>
-      tinted ? toneTint(theme, tone) : undefined,
     borderRadius: 12,
-    padding: ({ tinted }) => (tinted ? '2px 10px 2px 8px' : 0),
     fontSize: '0.8125rem',
     fontWeight: 600,
     lineHeight: '20px',
@@ -27,7 +24,7 @@ const useStyles = makeStyles<Theme, { tone: Tone; tinted: boolean }>(theme => ({
     fontWeight: 500,
     '& > svg': { flexShrink: 0, marginTop: 2 },
   },
-}));
+});
 
 /** A state with icon, text and colour. */
 export const StatusLabel = (props: {
@@ -38,9 +35,19 @@ export const StatusLabel = (props: {
   sentence?: boolean;
 }) => {
   const { tone, plain, sentence, children } = props;
-  const classes = useStyles({ tone, tinted: !plain });
+  const classes = useStyles();
+  const theme = useTheme();
   return (
-    <span className={`${classes.label} ${sentence ? classes.sentence : ''}`}>
+    <span
+      className={`${classes.label} ${sentence ? classes.sentence : ''}`}
+      style={{
+        color: toneColor(theme, tone),
+        ...(!plain && {
+          background: toneTint(theme, tone),
+          padding: '2px 10px 2px 8px',
+        }),
+      }}
+    >
       <ToneIcon tone={tone} />
       <span>{children}</span>
     </span>
