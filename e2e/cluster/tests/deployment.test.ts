@@ -172,6 +172,8 @@ afterAll(async () => {
     `secret/${NAME}`,
     'configmap/agent-workloads-ca',
     lease,
+    `${lease}.database`,
+    '--ignore-not-found',
   ]);
   await kubectl(['delete', 'namespace', namespace, '--wait=false']);
   await database?.close();

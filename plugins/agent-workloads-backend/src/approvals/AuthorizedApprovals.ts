@@ -26,6 +26,7 @@ import {
   isChangedBy,
   type WorkItem,
 } from '../domain/portalActions/work';
+import { REQUEST_LOST } from '../domain/restore/lostWork';
 import { fit } from '../domain/text';
 import type { SignIns } from '../portalActions/SignIns';
 import { keyOfGate } from '../portalActions/WorkTable';
@@ -214,6 +215,8 @@ export class AuthorizedApprovals {
     const attempt = await attempts.ofLive(workload, gate.attempt);
     const files = attempt && artifacts.filesOf(attempt, options.signal);
     const { proposal, uses, work } = (await files?.dossierOf(gate)) ?? {};
+    if (!proposal && (await files?.isRequestLost()))
+      throw new NotFoundError(REQUEST_LOST);
     if (!proposal)
       throw new NotFoundError(
         `The proposal of attempt ${gate.attempt} is not there any more. Somebody changed or deleted its file in the object store`,

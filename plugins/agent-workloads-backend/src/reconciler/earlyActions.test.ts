@@ -331,7 +331,7 @@ it('ends a rejected gate when the running action has ended, and says that it ran
   const dossier = await gate.dossier();
   const { resolution: outcome, ...record } = dossier.gate;
   const answer = approvalView({
-    workload: { phase: 'Failed' } as WorkloadDetail,
+    workload: { phase: 'Failed', conditions: [] } as unknown as WorkloadDetail,
     gate: { ...record, outcome, given: [] } as unknown as GateView,
     ...{ dossier, proposal: undefined, portalUrl: '' },
   });
