@@ -7,7 +7,7 @@ import { startPipeline } from './__testUtils__/startPipeline';
 // Plays random decisions and faults over parallel gates, and compares the backend with a model of what people said.
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
-const RUNS = Number(process.env.PROPERTY_RUNS ?? 25);
+const RUNS = Number(process.env.ACTION_SEQUENCES ?? 25);
 const GATES = ['legal', 'finance', 'security'];
 const schema = { type: 'object', properties: { amount: { type: 'number' } } };
 const ACTIONS = [
