@@ -88,6 +88,12 @@ test('an approver asks another one, who sends the proposal back, and approves th
   await adam
     .getByRole('textbox', { name: 'Comment' })
     .fill('Only small refunds, please');
+  await adam
+    .getByRole('region', { name: '5 proposed actions' })
+    .getByRole('listitem')
+    .getByRole('checkbox')
+    .last()
+    .uncheck();
   await adam.getByRole('button', { name: 'Send back' }).click();
   await expect(adam.getByText('You sent it back.')).toBeVisible();
 
@@ -97,6 +103,9 @@ test('an approver asks another one, who sends the proposal back, and approves th
   await expect(
     adam.getByRole('region', { name: '4 proposed actions' }),
   ).toContainText('1 action of the last attempt is gone');
+  await expect(
+    adam.getByText(/excluded this before|Requested: 1 action excluded/),
+  ).toBeVisible();
   await approve(adam, 4);
   await expectDone(adam, 4);
 });

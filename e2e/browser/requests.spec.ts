@@ -115,7 +115,10 @@ test('an AI tool asks for a template, and reads the result', async ({
     ),
   );
   const { tools } = await client.listTools();
-  expect(tools.filter(tool => tool.annotations?.destructiveHint)).toEqual([]);
+  const destructive = tools.filter(tool => tool.annotations?.destructiveHint);
+  expect(destructive.map(({ name }) => name)).toEqual([
+    'agent-workloads.withdraw-approval',
+  ]);
   const call = async (action: string, input: Record<string, unknown>) => {
     const { name = '' } = tools.find(tool => tool.name.endsWith(action)) ?? {};
     const { content } = await client.callTool({ name, arguments: input });
