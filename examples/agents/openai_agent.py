@@ -1,13 +1,16 @@
 """An agent of the OpenAI Agents SDK whose tool needs an approval. Needs: pip install openai-agents"""
 
+import asyncio
 import collections
 import hashlib
 import json
 import os
 import pathlib
 import sys
+import traceback
 
 from agents import Agent, Runner, function_tool, set_default_openai_api, set_tracing_disabled
+from agents.tool_context import ToolContext
 
 
 def refund(customer: str, amount: int):
@@ -29,9 +32,28 @@ def ids(calls: list[dict]):
         yield f"{call['tool']}-{digest}-{seen[text]}"
 
 
+async def act():
+    done = []
+    (agent / "out").mkdir(exist_ok=True)
+    for action in json.loads((agent / "in/approved.json").read_bytes())["actions"]:
+        try:
+            name, arguments = action["parameters"]["tool"], json.dumps(action["parameters"]["arguments"])
+            # The SDK parses the arguments and awaits async tools. By default, it would return an error as a result.
+            tool = function_tool(tools[name], failure_error_function=None)
+            context = ToolContext(None, tool_name=name, tool_call_id=action["id"], tool_arguments=arguments)
+            await tool.on_invoke_tool(context, arguments)
+            done.append({"id": action["id"], "ok": True})
+        except Exception as error:
+            traceback.print_exc()
+            done.append({"id": action["id"], "ok": False, "message": repr(error)[:200]})
+        # Written after each action, so that a crash does not hide what has run.
+        (agent / "out/result.json").write_text(json.dumps({"done": done}))
+    sys.exit(0 if all(result["ok"] for result in done) else 1)
+
+
+set_tracing_disabled(True)
 if sys.argv[1] == "propose":
     set_default_openai_api("chat_completions")
-    set_tracing_disabled(True)
     support = Agent(
         name="Support",
         model="agent-vision",  # as the environment calls it
@@ -47,6 +69,4 @@ if sys.argv[1] == "propose":
     ]
     (agent / "out/proposal.json").write_text(json.dumps({"actions": actions}))
 else:
-    for action in json.loads((agent / "in/approved.json").read_text())["actions"]:
-        call = action["parameters"]
-        tools[call["tool"]](**call["arguments"])
+    asyncio.run(act())
