@@ -23,6 +23,7 @@ nav:
       - how-to/schedules.md
       - how-to/template-approval.md
       - how-to/ask-for-approval.md
+      - how-to/ask-from-ci-and-agents.md
       - how-to/portal-actions.md
       - how-to/connect-an-ai-tool.md
       - how-to/write-a-policy.md

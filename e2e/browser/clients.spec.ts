@@ -1,0 +1,147 @@
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from '@playwright/test';
+import { test } from './clientFixtures';
+import { freshName } from './freshName';
+
+const python = (code: string) => [
+  '-c',
+  `import asyncio, os, sys\nfrom ask_approval import *\n${code}`,
+];
+
+/** Each takes a title as its last argument, and exits with 0 if it may proceed. */
+const CLIENTS = [
+  { name: 'ask-approval.sh', program: 'sh', args: ['-x', 'ask-approval.sh'] },
+  {
+    name: 'ask_approval',
+    program: 'python3',
+    args: python('sys.exit(0 if ask_approval(sys.argv[1]) else 10)'),
+  },
+];
+
+for (const { name, program, args } of CLIENTS) {
+  test.describe(name, () => {
+    test('asks once despite lost responses and a restart, and again in the next run', async ({
+      start,
+      proxy,
+      approver,
+      token,
+    }) => {
+      proxy.faults.POST = ['lose'];
+      proxy.faults.GET = [503, 404];
+      const title = freshName('Deploy "Köln" $(id) `id` \\n %s');
+      const first = start(program, [...args, title]);
+      const [id = ''] = await first.waitForRequests();
+      await approver.decide(id, { decision: 'approve' });
+      expect(await first.exit).toBe(0);
+      expect([...proxy.ids]).toEqual([id]);
+      expect((await approver.client.getApproval(id)).title).toBe(title);
+
+      const second = start(program, [...args, title]);
+      const [nextId = ''] = await second.waitForRequests();
+      await expect.poll(() => proxy.calls.at(-1)).toContain(nextId);
+      expect(String(execFileSync('ps', ['axww']))).not.toContain(token);
+      await approver.decide(nextId, { decision: 'reject', comment: 'No' });
+      expect(await second.exit).toBe(10);
+      expect(first.stdout + first.stderr).not.toContain(token);
+    });
+
+    for (const signal of ['SIGINT', 'SIGTERM'] as const)
+      for (const method of ['POST', 'GET'])
+        test(`withdraws on ${signal} while a ${method} has no response`, async ({
+          start,
+          proxy,
+          approver,
+        }) => {
+          proxy.faults[method] = ['hold'];
+          const client = start(program, [...args, freshName('Deploy')]);
+          await expect.poll(() => proxy.ids.size).toBe(1);
+          await expect.poll(() => proxy.faults[method]).toEqual([]);
+          client.kill(signal);
+          const [id = ''] = proxy.ids;
+          await expect.poll(() => client.stderr).toContain(`Withdrew ${id}`);
+          expect([signal, { SIGINT: 130, SIGTERM: 143 }[signal]]).toContain(
+            await client.exit,
+          );
+          expect(proxy.ids.size).toBe(1);
+          expect((await approver.client.getApproval(id)).isStopped).toBe(true);
+        });
+
+    test('reports why the backend refuses, and follows no redirect', async ({
+      start,
+      proxy,
+    }) => {
+      const refused = start(program, [...args, 'Deploy \u001b[31m']);
+      expect(await refused.exit).toBe(1);
+      expect(refused.stderr).toContain('title has the control character');
+
+      proxy.faults.POST = [302];
+      const redirected = start(program, [...args, 'Deploy']);
+      expect(await redirected.exit).toBe(1);
+      expect(redirected.stderr).toContain('HTTP 302');
+      expect(proxy.calls).toEqual(
+        Array(2).fill('POST /api/agent-workloads/approvals'),
+      );
+    });
+  });
+}
+
+test('ask-approval.sh tells a partial approval, a send-back and a stop apart', async ({
+  start,
+  approver,
+  token,
+  proxy,
+  folder,
+}) => {
+  const file = join(folder, 'request.json');
+  const actions = ['a', 'b'].map(id => ({ id, title: freshName(id) }));
+  writeFileSync(file, JSON.stringify({ title: 'Deploy', actions }));
+  const ask = async () => {
+    const client = start('./ask-approval.sh', ['--file', file]);
+    const [id = ''] = await client.waitForRequests();
+    return { client, id };
+  };
+  const [partial, sentBack, stopped] = await Promise.all([ask(), ask(), ask()]);
+  const comment = 'Later\n::error::no ###[error]no';
+  await approver.decide(partial.id, {
+    decision: 'approve',
+    selection: { excluded: ['b'] },
+  });
+  await approver.decide(sentBack.id, { decision: 'sendBack', comment });
+  await fetch(`${proxy.url}/api/agent-workloads/approvals/${stopped.id}`, {
+    method: 'DELETE',
+    headers: { authorization: `Bearer ${token}` },
+  });
+
+  expect(await partial.client.exit).toBe(13);
+  expect(await sentBack.client.exit).toBe(11);
+  expect(await stopped.client.exit).toBe(14);
+  const { stdout, stderr } = sentBack.client;
+  expect(JSON.parse(stdout).comments[0].text).toBe(comment);
+  expect(stdout + stderr).not.toMatch(/^::|##/m);
+});
+
+test('ask_approval_async renews its token, and withdraws when its task is cancelled', async ({
+  start,
+  approver,
+}) => {
+  const client = start(
+    'python3',
+    python(`
+import signal
+tokens = ["expired"]
+async def main():
+    token = lambda: tokens.pop() if tokens else os.environ["BACKSTAGE_TOKEN"]
+    task = asyncio.create_task(ask_approval_async("Deploy", token=token))
+    asyncio.get_running_loop().add_signal_handler(signal.SIGUSR1, task.cancel)
+    await asyncio.wait([task])
+    print(task.cancelled())
+asyncio.run(main())`),
+  );
+  const [id = ''] = await client.waitForRequests();
+  client.kill('SIGUSR1');
+  expect(await client.exit).toBe(0);
+  expect(client.stdout).toBe('True\n');
+  expect((await approver.client.getApproval(id)).isStopped).toBe(true);
+});

@@ -1,0 +1,202 @@
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { expect } from '@playwright/test';
+import type { Person } from '../Person';
+import { test } from './clientFixtures';
+import { ClientProcess, EXAMPLES } from './ClientProcess';
+import { freshName } from './freshName';
+
+const PACKAGES = ['langgraph==1.3.6', 'openai-agents==0.28.0'];
+const VENV = join(__dirname, '../../.tools/python');
+const PYTHON = join(VENV, 'bin/python');
+const REFUNDS = [
+  { customer: 'Noor', amount: 20 },
+  { customer: 'Sam', amount: 35 },
+];
+
+/** Asks for both refunds with new call ids each time, and then repeats what the tools returned. */
+const model = createServer(async (req, res) => {
+  const { messages } = (await json(req)) as {
+    messages: Array<{ role: string; content: string }>;
+  };
+  const results = messages.filter(({ role }) => role === 'tool');
+  const calls = REFUNDS.map(refund => ({
+    id: freshName('call'),
+    type: 'function',
+    function: { name: 'refund', arguments: JSON.stringify(refund) },
+  }));
+  const reply =
+    results.length > 0
+      ? { content: results.map(({ content }) => content).join('\n') }
+      : { tool_calls: calls };
+  const message = { role: 'assistant', ...reply };
+  res.setHeader('content-type', 'application/json');
+  res.end(JSON.stringify({ id: 'reply', choices: [{ index: 0, message }] }));
+});
+
+const pythonEnv = (folder: string) => ({
+  AGENT_DIR: folder,
+  APPROVED_CALLS_DB: join(folder, 'calls.db'),
+  LANGSMITH_TRACING: 'false',
+  OPENAI_API_KEY: 'unused',
+  OPENAI_BASE_URL: `http://127.0.0.1:${(model.address() as AddressInfo).port}`,
+});
+
+const payments = ({ stdout }: ClientProcess) => stdout.match(/^Paid .*/gm);
+
+// One worker runs this file, so the packages are installed only once.
+test.describe.configure({ mode: 'default' });
+
+test.beforeAll(async () => {
+  execFileSync('python3', ['-m', 'venv', VENV]);
+  execFileSync(PYTHON, [
+    '-m',
+    'pip',
+    'install',
+    '-q',
+    '--no-compile',
+    ...PACKAGES,
+  ]);
+  await once(model.listen(0, '127.0.0.1'), 'listening');
+});
+
+test.afterAll(() => model.close().closeAllConnections());
+
+/** Returns the ids of Noor's and Sam's requests. */
+async function waitForRefunds(client: ClientProcess, approver: Person) {
+  const ids = await client.waitForRequests(2);
+  const { title } = await approver.client.getApproval(ids[0] ?? '');
+  const [noor = '', sam = ''] = title.includes('Noor') ? ids : ids.reverse();
+  return { noor, sam };
+}
+
+for (const example of ['langgraph_refunds.py', 'openai_refunds.py'])
+  test(`${example} asks again only after a cancellation, and pays the edited amount once`, async ({
+    start,
+    proxy,
+    approver,
+    folder,
+  }) => {
+    const run = () => start(PYTHON, [example, 'job-1'], pythonEnv(folder));
+    const cancelled = run();
+    const withdrawn = await cancelled.waitForRequests(2);
+    cancelled.kill('SIGTERM');
+    expect(await cancelled.exit).not.toBe(0);
+    for (const id of withdrawn)
+      expect((await approver.client.getApproval(id)).isStopped).toBe(true);
+
+    const crashed = run();
+    const { noor, sam } = await waitForRefunds(crashed, approver);
+    crashed.kill('SIGKILL');
+    await approver.decide(noor, {
+      decision: 'approve',
+      selection: { edited: { call: { customer: 'Noor', amount: 5 } } },
+    });
+    await approver.decide(sam, {
+      decision: 'approve',
+      selection: { excluded: ['call'] },
+    });
+
+    const resumed = run();
+    expect(await resumed.exit, resumed.stderr).toBe(0);
+    expect(payments(resumed)).toEqual(['Paid 5 EUR to Noor']);
+    expect(resumed.stdout).toContain('State: Excluded');
+
+    const repeated = run();
+    expect(await repeated.exit, repeated.stderr).toBe(0);
+    expect(payments(repeated)).toBeNull();
+    expect(repeated.stdout).toContain('Not run again');
+    expect(proxy.ids.size).toBe(4);
+  });
+
+test('run_if_approved runs nothing that is rejected or sent back', async ({
+  start,
+  approver,
+  folder,
+}) => {
+  const client = start(
+    PYTHON,
+    ['langgraph_refunds.py', 'job-1'],
+    pythonEnv(folder),
+  );
+  const { noor, sam } = await waitForRefunds(client, approver);
+  await approver.decide(noor, { decision: 'reject', comment: 'It arrived' });
+  await approver.decide(sam, { decision: 'sendBack', comment: 'Too much' });
+  expect(await client.exit, client.stderr).toBe(0);
+  expect(payments(client)).toBeNull();
+  expect(client.stdout).toMatch(/Rejected.*It arrived.*\n.*SentBack.*Too much/);
+});
+
+/** Runs both steps of a recipe after changing its source, and approves everything in between. */
+async function runRecipe(
+  folder: string,
+  recipe: string,
+  changes: Array<[from: RegExp, to: string]>,
+) {
+  const file = join(folder, 'recipe.py');
+  let source = readFileSync(join(EXAMPLES, 'agents', recipe), 'utf8');
+  for (const [from, to] of changes) {
+    expect(source).toMatch(from);
+    source = source.replace(from, to);
+  }
+  writeFileSync(file, source);
+  for (const name of ['in', 'out']) mkdirSync(join(folder, name));
+  writeFileSync(join(folder, 'in/request.json'), '{"objective": "Refund"}');
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+
+  const propose = new ClientProcess(
+    PYTHON,
+    [file, 'propose'],
+    pythonEnv(folder),
+  );
+  expect(await propose.exit, propose.stderr).toBe(0);
+  writeFileSync(join(folder, 'in/approved.json'), read('out/proposal.json'));
+  const act = new ClientProcess(PYTHON, [file, 'act'], pythonEnv(folder));
+  const code = await act.exit;
+  return { act, code, done: JSON.parse(read('out/result.json')).done };
+}
+
+test('the OpenAI recipe awaits an async tool, and reports a failing one', async ({
+  folder,
+}) => {
+  const { act, code, done } = await runRecipe(folder, 'openai_agent.py', [
+    [/def refund/, 'async def refund'],
+    [/print\(f"Paid/, 'assert customer != "Noor", "No account"; $&'],
+  ]);
+  expect(payments(act)).toEqual(['Paid 35 EUR to Sam']);
+  expect(done).toMatchObject([
+    { ok: false, message: expect.stringContaining('No account') },
+    { ok: true },
+  ]);
+  expect(code).toBe(1);
+});
+
+test('the LangGraph recipe continues each parallel interrupt, and fails at a later one', async ({
+  folder,
+}) => {
+  const graph = `
+async def fail(state):
+    raise ValueError("No account")
+
+builder = StateGraph(State)
+for id, after in [("T-1", fail), ("T-2", pay), ("T-3", review)]:
+    action = {"id": id, "title": id, "parameters": {"customer": id, "amount": 20}}
+    builder.add_node(id, lambda state, action=action: {"refunds": interrupt([action])})
+    builder.add_node(after).add_edge("__start__", id).add_edge(id, after.__name__)
+graph = builder.compile(checkpointer=InMemorySaver())`;
+  const { act, code, done } = await runRecipe(folder, 'langgraph_agent.py', [
+    [/^graph = .*/m, graph],
+  ]);
+  expect(payments(act)).toEqual(['Paid 20 EUR to T-2']);
+  expect(done).toEqual([
+    { id: 'T-1', ok: false, message: "ValueError('No account')" },
+    { id: 'T-2', ok: true },
+  ]);
+  expect(act.stderr).toContain('T-3 reached a second interrupt()');
+  expect(code).toBe(1);
+});
