@@ -78,7 +78,9 @@ export class AuthorizedObjections {
       return await objections.find(scope, keys, gate.resolution?.at);
     } catch (error) {
       // The gate's verdict says so too, and people must still be able to decide.
-      logger.warn('Failed to read objections', { error: stringifyError(error) });
+      logger.warn('Failed to read objections', {
+        error: stringifyError(error),
+      });
       return new Map();
     }
   }

@@ -123,15 +123,17 @@ function contentOf(
     ...(confidence !== undefined && { confidence }),
     ...(confidenceBasis && { confidenceBasis }),
     questions,
-    actions: actions.map(({ proposed, verdict, reason, before, runs }, index) => ({
-      proposed,
-      ...portalPart(proposed, index, dossier, run),
-      ...(verdict && { verdict }),
-      ...(reason && { reason }),
-      ...(before && { before }),
-      ...(objections[index] && { objection: objections[index] }),
-      ...(runs && { runs }),
-    })),
+    actions: actions.map(
+      ({ proposed, verdict, reason, before, runs }, index) => ({
+        proposed,
+        ...portalPart(proposed, index, dossier, run),
+        ...(verdict && { verdict }),
+        ...(reason && { reason }),
+        ...(before && { before }),
+        ...(objections[index] && { objection: objections[index] }),
+        ...(runs && { runs }),
+      }),
+    ),
   };
 }
 

@@ -38,7 +38,11 @@ const approvedSchema = z
   .strictObject({
     decision: z.literal('approve'),
     by: z.array(z.string()).describe('Users, or the policy.'),
-    comment: z.string().describe('The comments of all approvers, joined with line breaks and cut at 1,024 characters.'),
+    comment: z
+      .string()
+      .describe(
+        'The comments of all approvers, joined with line breaks and cut at 1,024 characters.',
+      ),
     comments: z
       .array(z.strictObject({ by: z.string(), text: z.string() }))
       .optional()

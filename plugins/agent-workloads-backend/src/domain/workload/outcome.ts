@@ -277,7 +277,9 @@ function waitingWords(
   if (working) return [working];
   if (record && isAtWork(gate) && gate.otherGates?.length)
     return [
-      `Gate ${record.name} is approved, and its actions also need ${gate.otherGates
+      `Gate ${
+        record.name
+      } is approved, and its actions also need ${gate.otherGates
         .map(({ name }) => `gate ${name}`)
         .join(' and ')}`,
     ];
