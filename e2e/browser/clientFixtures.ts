@@ -9,7 +9,7 @@ interface Fixtures {
   portal: string;
   /** An empty folder for this test. */
   folder: string;
-  proxy: FaultyProxy;
+  faultyProxy: FaultyProxy;
   token: string;
   approver: Person;
   /** Starts a client that asks as Rita, through the proxy. */
@@ -26,21 +26,21 @@ export const test = base.extend<Fixtures>({
     mkdirSync(outputDir, { recursive: true });
     await use(outputDir);
   },
-  proxy: async ({ portal }, use) => {
+  faultyProxy: async ({ portal }, use) => {
     await aRequester();
-    const proxy = new FaultyProxy(portal);
-    await proxy.start();
-    await use(proxy);
-    proxy.stop();
+    const faultyProxy = new FaultyProxy(portal);
+    await faultyProxy.start();
+    await use(faultyProxy);
+    faultyProxy.stop();
   },
   token: async ({ portal }, use) =>
     use(await signIn(portal, 'user:default/rita')),
   approver: async ({ portal }, use) => use(await Person.signIn(portal, 'adam')),
-  start: async ({ proxy, token }, use) => {
+  start: async ({ faultyProxy, token }, use) => {
     const clients: ClientProcess[] = [];
     await use((program, args, env) => {
       const client = new ClientProcess(program, args, {
-        BACKSTAGE_URL: proxy.url,
+        BACKSTAGE_URL: faultyProxy.url,
         BACKSTAGE_TOKEN: token,
         ...env,
       });

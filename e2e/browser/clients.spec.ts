@@ -24,23 +24,23 @@ for (const { name, program, args } of CLIENTS) {
   test.describe(name, () => {
     test('asks once despite lost responses and a restart, and again in the next run', async ({
       start,
-      proxy,
+      faultyProxy,
       approver,
       token,
     }) => {
-      proxy.faults.POST = ['lose'];
-      proxy.faults.GET = [503, 404];
+      faultyProxy.faults.POST = ['lose', 404];
+      faultyProxy.faults.GET = [503];
       const title = freshName('Deploy "Köln" $(id) `id` \\n %s');
       const first = start(program, [...args, title]);
       const [id = ''] = await first.waitForRequests();
       await approver.decide(id, { decision: 'approve' });
       expect(await first.exit).toBe(0);
-      expect([...proxy.ids]).toEqual([id]);
+      expect([...faultyProxy.ids]).toEqual([id]);
       expect((await approver.client.getApproval(id)).title).toBe(title);
 
       const second = start(program, [...args, title]);
       const [nextId = ''] = await second.waitForRequests();
-      await expect.poll(() => proxy.calls.at(-1)).toContain(nextId);
+      await expect.poll(() => faultyProxy.calls.at(-1)).toContain(nextId);
       expect(String(execFileSync('ps', ['axww']))).not.toContain(token);
       await approver.decide(nextId, { decision: 'reject', comment: 'No' });
       expect(await second.exit).toBe(10);
@@ -51,36 +51,36 @@ for (const { name, program, args } of CLIENTS) {
       for (const method of ['POST', 'GET'])
         test(`withdraws on ${signal} while a ${method} has no response`, async ({
           start,
-          proxy,
+          faultyProxy,
           approver,
         }) => {
-          proxy.faults[method] = ['hold'];
+          faultyProxy.faults[method] = ['hold'];
           const client = start(program, [...args, freshName('Deploy')]);
-          await expect.poll(() => proxy.ids.size).toBe(1);
-          await expect.poll(() => proxy.faults[method]).toEqual([]);
+          await expect.poll(() => faultyProxy.ids.size).toBe(1);
+          await expect.poll(() => faultyProxy.faults[method]).toEqual([]);
           client.kill(signal);
-          const [id = ''] = proxy.ids;
+          const [id = ''] = faultyProxy.ids;
           await expect.poll(() => client.stderr).toContain(`Withdrew ${id}`);
           expect([signal, { SIGINT: 130, SIGTERM: 143 }[signal]]).toContain(
             await client.exit,
           );
-          expect(proxy.ids.size).toBe(1);
+          expect(faultyProxy.ids.size).toBe(1);
           expect((await approver.client.getApproval(id)).isStopped).toBe(true);
         });
 
     test('reports why the backend refuses, and follows no redirect', async ({
       start,
-      proxy,
+      faultyProxy,
     }) => {
       const refused = start(program, [...args, 'Deploy \u001b[31m']);
       expect(await refused.exit).toBe(1);
       expect(refused.stderr).toContain('title has the control character');
 
-      proxy.faults.POST = [302];
+      faultyProxy.faults.POST = [302];
       const redirected = start(program, [...args, 'Deploy']);
       expect(await redirected.exit).toBe(1);
       expect(redirected.stderr).toContain('HTTP 302');
-      expect(proxy.calls).toEqual(
+      expect(faultyProxy.calls).toEqual(
         Array(2).fill('POST /api/agent-workloads/approvals'),
       );
     });
@@ -91,7 +91,7 @@ test('ask-approval.sh tells a partial approval, a send-back and a stop apart', a
   start,
   approver,
   token,
-  proxy,
+  faultyProxy,
   folder,
 }) => {
   const file = join(folder, 'request.json');
@@ -109,10 +109,13 @@ test('ask-approval.sh tells a partial approval, a send-back and a stop apart', a
     selection: { excluded: ['b'] },
   });
   await approver.decide(sentBack.id, { decision: 'sendBack', comment });
-  await fetch(`${proxy.url}/api/agent-workloads/approvals/${stopped.id}`, {
-    method: 'DELETE',
-    headers: { authorization: `Bearer ${token}` },
-  });
+  await fetch(
+    `${faultyProxy.url}/api/agent-workloads/approvals/${stopped.id}`,
+    {
+      method: 'DELETE',
+      headers: { authorization: `Bearer ${token}` },
+    },
+  );
 
   expect(await partial.client.exit).toBe(13);
   expect(await sentBack.client.exit).toBe(11);
@@ -144,4 +147,43 @@ asyncio.run(main())`),
   expect(await client.exit).toBe(0);
   expect(client.stdout).toBe('True\n');
   expect((await approver.client.getApproval(id)).isStopped).toBe(true);
+});
+
+test('run_if_approved runs only approved calls, with their edits, and only once', async ({
+  start,
+  approver,
+  faultyProxy,
+  folder,
+}) => {
+  const program = python(`
+from approved_call import run_if_approved
+async def pay(arguments):
+    print("Paid", arguments["amount"])
+async def main():
+    schema = {"type": "object", "properties": {"amount": {"type": "integer"}}}
+    for amount in (20, 21, 22, 23):
+        print(await run_if_approved("job", "pay", {"amount": amount}, schema, pay))
+asyncio.run(main())`);
+  const env = { APPROVED_CALLS_DB: join(folder, 'calls.db') };
+  const decisions: Array<Parameters<typeof approver.decide>[1]> = [
+    { decision: 'approve', selection: { edited: { call: { amount: 5 } } } },
+    { decision: 'approve', selection: { excluded: ['call'] } },
+    { decision: 'reject', comment: 'It arrived' },
+    { decision: 'sendBack', comment: 'Too much' },
+  ];
+  const first = start('python3', program, env);
+  for (const [index, decision] of decisions.entries()) {
+    const ids = await first.waitForRequests(index + 1);
+    await approver.decide(ids[index] ?? '', decision);
+  }
+  expect(await first.exit, first.stderr).toBe(0);
+  expect(first.stdout.match(/^Paid.*/gm)).toEqual(['Paid 5']);
+  expect(first.stdout).toMatch(
+    /Excluded.*\n.*Rejected.*It arrived.*\n.*SentBack.*Too much/,
+  );
+
+  const second = start('python3', program, env);
+  expect(await second.exit, second.stderr).toBe(0);
+  expect(second.stdout).not.toContain('Paid');
+  expect(faultyProxy.ids.size).toBe(4);
 });

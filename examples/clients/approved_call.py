@@ -39,7 +39,7 @@ async def run_if_approved(
     if result is not None:
         return f"Not run again. {result}"
 
-    title = f"{tool} {text}"[:120]
+    title = f"{tool} {text}" if len(text) <= 120 and text.isprintable() else tool
     action = {"id": "call", "title": tool, "parameters": json.loads(text), "schema": schema}
     try:
         answer = await ask_approval_async(title, actions=[action], key=key, metadata={"job": job})

@@ -37,11 +37,11 @@ call() {
     case $method:$status:$problem in
     *:20[01]:) return 0 ;;
     # A backend that is starting answers 404 without a message.
-    *:000: | POST:5* | GET:5* | DELETE:5* | GET:429:* | *:408: | GET:404: | DELETE:404:) ;;
+    *:000: | POST:5* | GET:5* | DELETE:5* | GET:429:* | *:408: | *:404:) ;;
     *) break ;;
     esac
     [ "$(date +%s)" -lt "$deadline" ] || break
-    log "The backend is unavailable (HTTP $status). Retrying."
+    log "The backend is unavailable, or BACKSTAGE_URL is wrong (HTTP $status). Retrying."
     sleep 2 &
     await
   done

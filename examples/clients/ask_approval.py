@@ -144,8 +144,8 @@ class _Request:
             except urllib.error.HTTPError as error:
                 status, message = error.code, _read_message(error)
                 # A backend that is starting answers 404 without a message.
-                is_busy = method != "POST" and (status == 429 or (status == 404 and not message))
-                is_temporary = status >= 500 or status == 408 or is_busy
+                is_starting = status == 404 and not message
+                is_temporary = is_starting or status >= 500 or status == 408 or (status == 429 and method != "POST")
                 problem = f"HTTP {status}. {message or 'Check the URL and the backend.'}"
             except (OSError, http.client.HTTPException, json.JSONDecodeError) as error:
                 status, problem = None, str(error)

@@ -6,10 +6,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { expect } from '@playwright/test';
+import { test } from '../browser/clientFixtures';
+import { ClientProcess, EXAMPLES } from '../browser/ClientProcess';
+import { freshName } from '../browser/freshName';
 import type { Person } from '../Person';
-import { test } from './clientFixtures';
-import { ClientProcess, EXAMPLES } from './ClientProcess';
-import { freshName } from './freshName';
 
 const PACKAGES = ['langgraph==1.3.6', 'openai-agents==0.28.0'];
 const VENV = join(__dirname, '../../.tools/python');
@@ -49,9 +49,6 @@ const pythonEnv = (folder: string) => ({
 
 const payments = ({ stdout }: ClientProcess) => stdout.match(/^Paid .*/gm);
 
-// One worker runs this file, so the packages are installed only once.
-test.describe.configure({ mode: 'default' });
-
 test.beforeAll(async () => {
   execFileSync('python3', ['-m', 'venv', VENV]);
   execFileSync(PYTHON, [
@@ -78,7 +75,7 @@ async function waitForRefunds(client: ClientProcess, approver: Person) {
 for (const example of ['langgraph_refunds.py', 'openai_refunds.py'])
   test(`${example} asks again only after a cancellation, and pays the edited amount once`, async ({
     start,
-    proxy,
+    faultyProxy,
     approver,
     folder,
   }) => {
@@ -111,26 +108,8 @@ for (const example of ['langgraph_refunds.py', 'openai_refunds.py'])
     expect(await repeated.exit, repeated.stderr).toBe(0);
     expect(payments(repeated)).toBeNull();
     expect(repeated.stdout).toContain('Not run again');
-    expect(proxy.ids.size).toBe(4);
+    expect(faultyProxy.ids.size).toBe(4);
   });
-
-test('run_if_approved runs nothing that is rejected or sent back', async ({
-  start,
-  approver,
-  folder,
-}) => {
-  const client = start(
-    PYTHON,
-    ['langgraph_refunds.py', 'job-1'],
-    pythonEnv(folder),
-  );
-  const { noor, sam } = await waitForRefunds(client, approver);
-  await approver.decide(noor, { decision: 'reject', comment: 'It arrived' });
-  await approver.decide(sam, { decision: 'sendBack', comment: 'Too much' });
-  expect(await client.exit, client.stderr).toBe(0);
-  expect(payments(client)).toBeNull();
-  expect(client.stdout).toMatch(/Rejected.*It arrived.*\n.*SentBack.*Too much/);
-});
 
 /** Runs both steps of a recipe after changing its source, and approves everything in between. */
 async function runRecipe(
