@@ -9,7 +9,8 @@ const PAGE_FOLDERS =
     ' ',
   );
 // tests reach further: they put parts together that the product keeps apart
-const TESTS = '([.]test[.]tsx?$|/__fixtures__/|/testUtils/|/__testUtils__/|/test/)';
+const TESTS =
+  '([.]test[.]tsx?$|/__fixtures__/|/testUtils/|/__testUtils__/|/test/)';
 
 /** Code in `folder` of the backend may import of ours only itself, what is common, and `allowed`. */
 const backendFolder = (name, comment, folder, allowed = []) => ({

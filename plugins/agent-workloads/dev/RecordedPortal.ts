@@ -224,7 +224,10 @@ class Answers {
       const { proposal, judged } = this.#changes;
       const gate = gateHistory.find(one => one.nodeId === nodeId);
       if (!gate) throw notFound(path);
-      return aDossier(gate, proposal, judged);
+      return {
+        ...aDossier(gate, proposal, judged),
+        warnings: this.#changes.warnings,
+      };
     }
     if (kind === 'artifacts' && artifacts) return { items: artifacts };
     if (kind === 'artifacts' && !['Completed', 'Suspended'].includes(phase))

@@ -8,6 +8,7 @@ import { TEAM_RULES, type TeamRule } from '../domain/rules/teamRule';
 import { PolicyWorker, type RegoRequest } from './PolicyWorker';
 import { DECISION, readAnswer, readTeamRules } from './readAnswer';
 import { withDeadline } from './withDeadline';
+import { withSafeSprintf } from './withSafeSprintf';
 
 const DECISION_RULE = `data.${DECISION.replaceAll('/', '.')}`;
 
@@ -90,7 +91,7 @@ export class RegoEngine {
     const data = { agent_workloads: { settings: this.#settings } };
     const request: RegoRequest = {
       // Some editors begin a file with this invisible mark.
-      policies: policies.map(({ name, text }) => ({
+      policies: withSafeSprintf(policies).map(({ name, text }) => ({
         name,
         text: text.replace(/^\ufeff/, ''),
       })),

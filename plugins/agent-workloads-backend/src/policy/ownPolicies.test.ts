@@ -87,6 +87,24 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   await policies.stop();
 });
 
+it.each([
+  ['%d EUR', '901.5 EUR'],
+  ['%.1f EUR', '901.5 EUR'],
+  ['%v of %v', '%v of %v [901.5]'],
+])(
+  'keeps a denial whose message has the format %s',
+  async (format, message) => {
+    const text = `package agent_workloads.gate
+deny contains {"code": "limit", "message": sprintf("${format}", [a.parameters.amount])} if some a in input.actions
+decision := {"verdict": "deny", "reasons": deny} if count(deny) > 0
+else := {"verdict": "allow"}`;
+    const { input } = aCase(901.5, 'Approved');
+    expect(
+      await rego.decide({ name: 'limit.rego', text }, input, signal),
+    ).toMatchObject({ verdict: 'deny', reasons: [{ message }] });
+  },
+);
+
 it('gives no verdict while the portal can not read the policy', async () => {
   const store = new InMemoryClusterStore();
   const unreadable = { 'refunds.rego': 'it is not UTF-8' };

@@ -5,6 +5,7 @@ import { selectionProblem } from '../domain/gate/selection';
 import { editProblem } from '../domain/portalActions/inputProblem';
 import {
   describedProposal,
+  listUserWarnings,
   markedActions,
   type Uses,
 } from '../domain/portalActions/uses';
@@ -188,6 +189,15 @@ describe('the values of a template', () => {
     ]);
   });
 
+  it('pass with a warning if the form hides a password, because approvers see it', async () => {
+    const properties = { name: { type: 'string', 'ui:widget': 'password' } };
+    const { warnings } = await openGate(
+      { parameters: [{ properties }] },
+      store({ name: 'x' }),
+    );
+    expect(warnings).toEqual([expect.stringContaining('has a password field')]);
+  });
+
   it('pass with a warning if only the backend of the scaffolder can read the schema', async () => {
     const properties = {
       name: { type: 'string', required: true },
@@ -349,11 +359,13 @@ describe('the steps of a template', () => {
       false,
     ],
   ])('%j reads the user: %s', async (spec, readsUser) => {
-    const { proposal, uses, warnings = [] } = await openGate(spec, store({}));
+    const { proposal, uses } = await openGate(spec, store({}));
     const { templates } = aBackstage({ store: spec }).registry;
     expect({
       forPolicy: markedActions(proposal, uses)[0]?.readsUser ?? false,
-      warns: warnings.some(text => text.includes('will be the approver')),
+      warns: listUserWarnings(uses).some(text =>
+        text.includes('will be the approver'),
+      ),
       runsAsService: await templates.mayRun(
         TEMPLATE,
         mockCredentials.service(),

@@ -39,10 +39,6 @@ export async function readUses(
     if ('problem' in described) return described;
     const { warning, ...template } = described;
     if (warning) warnings.push(warning);
-    if (template.readsUser)
-      warnings.push(
-        `${template.template} reads "user", which will be the approver who starts it, not the requester. It never runs without a person`,
-      );
     return { ...found, ...template };
   };
   const uses = new Map<string, Use>();

@@ -1,5 +1,5 @@
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mockCredentials } from '@backstage/backend-test-utils';
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { FakeClock } from '../testUtils';
 import { ApprovalAnswers } from './ApprovalAnswers';
 
@@ -25,3 +25,14 @@ it.each(['the client disconnects', 'the backend shuts down'])(
     expect(read).toHaveBeenCalledTimes(1);
   },
 );
+
+it('withdraws nothing once the caller may proceed', async () => {
+  const portal = { requests: { get: async () => undefined } };
+  const options = { portal, auth: mockServices.auth() } as unknown as Options;
+  const answers = new ApprovalAnswers(options);
+  const done = { state: 'Approved', mayProceed: true } as Approval;
+  jest.spyOn(answers, 'ofId').mockResolvedValue(done);
+  const { signal } = new AbortController();
+  const credentials = mockCredentials.user();
+  expect(await answers.withdraw('a', { credentials, signal })).toBe(done);
+});

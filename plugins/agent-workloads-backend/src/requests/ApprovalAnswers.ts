@@ -108,7 +108,8 @@ export class ApprovalAnswers {
   async withdraw(id: string, caller: ReadOptions): Promise<Approval> {
     const { auth, portal } = this.#options;
     const { credentials } = caller;
-    const { workload } = await this.ofId(id, caller);
+    const before = await this.ofId(id, caller);
+    const { workload } = before;
     const request = await portal.requests.get(id);
     const service = auth.isPrincipal(credentials, 'service')
       ? serviceCaller(credentials.principal.subject)
@@ -119,6 +120,8 @@ export class ApprovalAnswers {
           ? `An earlier version stored ${id} without its caller. Repeat the call that made it with the same Idempotency-Key, and then withdraw it`
           : 'A service can withdraw only the requests that it made',
       );
+    // Everything has run, and a client may already be acting on it. Only Argo has not ended the run yet.
+    if (before.mayProceed) return before;
     const stoppedBy = await this.#control
       .withdraw(workload, { credentials, service })
       .catch(error => {

@@ -33,6 +33,7 @@ import { askSame } from '../domain/workload/spec';
 import type { Sealer } from '../integrity/Sealer';
 import { assertListed, clusterNamed } from '../inventory/Clusters';
 import type { Portal } from '../portalActions/Portal';
+import { listUserWarnings } from '../domain/portalActions/uses';
 import { readUses } from '../portalActions/readUses';
 import type { Callers, Person } from '../workloads/Callers';
 import { assertNoProblems } from '../workloads/checkStart';
@@ -277,7 +278,11 @@ export class ApprovalRequests {
       credentials,
     );
     const problems = [...launch.problems, ...(await this.#tooFew(launch))];
-    const warnings = [...launch.warnings, ...(reading.warnings ?? [])];
+    const warnings = [
+      ...launch.warnings,
+      ...(reading.warnings ?? []),
+      ...listUserWarnings(reading.uses),
+    ];
     return { ...launch, problems, warnings, content };
   }
 

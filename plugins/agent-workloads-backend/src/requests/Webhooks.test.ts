@@ -61,7 +61,13 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
       new Webhooks({
         ...{ clusters: new Map(), portal: { requests }, clock },
         ...{ auth: mockServices.auth(), logger: SILENT_LOGGER },
-        answers: { ofId: async () => world.approval as Approval },
+        answers: {
+          ofId: async () =>
+            ({
+              isEnded: world.approval.actions?.length === 0,
+              ...world.approval,
+            } as Approval),
+        },
         approvalsConfig: { webhooks: [{ origin, secret: SECRET, payload }] },
       }).pass('a', new AbortController().signal);
     const wait = async (ms: number) => {
@@ -83,6 +89,23 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
       { id: 'a_decided', type: 'approval.decided', isSigned: true },
     ]);
   });
+
+  it.each([
+    [1_000, ['a_decided']],
+    [HOUR, ['a_decided', 'a_done']],
+  ])(
+    'ends with isEnded if Argo needs %i ms to end the run',
+    async (ms, ids) => {
+      const request = await aRequest();
+      request.approval = { state: 'Approved', actions: [], isEnded: false };
+      await request.wait(0);
+      await request.wait(ms);
+      request.approval.isEnded = true;
+      await request.pass();
+      expect(request.calls.map(({ id }) => id)).toEqual(ids);
+      expect(request.data).toMatchObject({ isEnded: true });
+    },
+  );
 
   it('says later that the actions of the portal have ended', async () => {
     const request = await aRequest();

@@ -35,6 +35,8 @@ interface Failure {
 }
 
 const LOOK_MS = 2_000;
+/** How long `approval.decided` waits for a run without actions to end. */
+const END_WAIT_MS = 15_000;
 const CALL_MS = 15_000;
 const FIRST_RETRY_MS = 5_000;
 const HOUR_MS = 60 * 60_000;
@@ -113,12 +115,20 @@ export class Webhooks {
       throw error;
     }
     const { event } = request.delivery;
-    if (hasHappened(event, approval))
+    if (isAboutToEnd(event, approval) && !(delivery.since && isDue)) {
+      // Argo ends the run within seconds, and then one call says everything.
+      if (!delivery.since)
+        await move({ ...delivery, since: now, due: this.#after(END_WAIT_MS) });
+    } else if (hasHappened(event, approval))
       await this.#try(request, event, approval, signal);
     else if (event === 'approval.stopped' && approval.isEnded) {
       // Nobody can stop it any more.
-      const next = this.#nextDelivery(event, approval);
-      if ((await move(next)) && next.event) await this.pass(id, signal);
+      const isMoved = await move({
+        event: 'approval.done',
+        tries: 0,
+        due: now,
+      });
+      if (isMoved) await this.pass(id, signal);
     } else if (approval.state === 'Failed' && hasResult(approval, ['running']))
       // The workload has ended, so it won't change when the action does.
       await move({ ...delivery, due: this.#after(LOOK_MS) });
@@ -174,7 +184,7 @@ export class Webhooks {
     const canBeStopped = state === 'Approved' && !isEnded;
     if (event === 'approval.decided' && (canBeStopped || mayHaveSeenApproval))
       return { event: 'approval.stopped', tries: 0, due };
-    return event !== 'approval.done' && hasResult(approval)
+    return event !== 'approval.done' && (hasResult(approval) || !isEnded)
       ? { event: 'approval.done', tries: 0, due }
       : { tries: 0 };
   }
@@ -246,6 +256,15 @@ function hasHappened(event: WebhookEvent, approval: Approval): boolean {
   if (event === 'approval.decided') return !isUndecided(approval);
   if (event === 'approval.stopped') return approval.state === 'Failed';
   return approval.isEnded;
+}
+
+function isAboutToEnd(event: WebhookEvent, approval: Approval): boolean {
+  return (
+    event === 'approval.decided' &&
+    !isUndecided(approval) &&
+    !approval.isEnded &&
+    !hasResult(approval)
+  );
 }
 
 /** The header has seconds or an HTTP date. Returns milliseconds from now, and 0 for anything else. */

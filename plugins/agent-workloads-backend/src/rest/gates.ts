@@ -122,6 +122,7 @@ function contentOf(
     ...(summary !== undefined && { summary }),
     ...(confidence !== undefined && { confidence }),
     ...(confidenceBasis && { confidenceBasis }),
+    ...(dossier.warnings && { warnings: [...dossier.warnings] }),
     questions,
     actions: actions.map(
       ({ proposed, verdict, reason, before, runs }, index) => ({

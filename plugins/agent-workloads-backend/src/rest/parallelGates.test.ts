@@ -134,6 +134,19 @@ it('does not wait for a later gate, and does not repeat what that one shows agai
   expect([inputs().length, run.status()?.phase]).toEqual([1, 'Completed']);
 });
 
+it('gives the next attempt the comments of all gates, also if two of them send it back', async () => {
+  const security = { ...LEGAL, name: 'security' };
+  const run = await approvedByLegal([FINANCE, security], { comment: 'Legal' });
+  for (const gate of ['security', 'finance'])
+    await run.decide(gate, { decision: 'sendBack', comment: gate }, 'linus');
+  await portal.settle();
+  expect(run.status()?.attempt).toBe(2);
+  expect(run.file('2-previous')).toMatchObject({
+    comment: 'security',
+    comments: [{ text: 'Legal' }, { text: 'security' }],
+  });
+});
+
 it('starts no shared action early', async () => {
   portal.policy.verdict = 'allow';
   portal.policy.actions = [{ id: 'tell', verdict: 'review', reasons: [] }];

@@ -155,11 +155,11 @@ export class RunFiles {
     if (!stored || 'problem' in stored.reading)
       return dossierOf(gate, proposal);
     const { items: work } = stored;
-    const { uses } = stored.reading;
+    const { uses, warnings } = stored.reading;
     const described = describedProposal(proposal, uses);
     const otherGates = await readOtherGates(this, { ...gate, proposal, uses });
     const items = withSharedItems(work, otherGates);
-    return { ...dossierOf(gate, described, items), uses, otherGates };
+    return { ...dossierOf(gate, described, items), uses, otherGates, warnings };
   }
 
   /** What the portal does after the gates of the run. */

@@ -4964,6 +4964,13 @@ export const spec = {
               "$ref": "#/components/schemas/Question"
             }
           },
+          "warnings": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "About the templates of the actions and their values, e.g. a value that the form would not show."
+          },
           "mayContinue": {
             "type": "boolean",
             "description": "True if approved actions wait, and the caller can let them run."

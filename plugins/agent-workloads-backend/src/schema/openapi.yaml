@@ -1106,6 +1106,7 @@ components:
         confidence: { type: number, minimum: 0, maximum: 1 }
         confidenceBasis: { type: string, enum: [completeness], description: 'What the confidences measure. `completeness`: how complete the data is.' }
         questions: { type: array, items: { $ref: '#/components/schemas/Question' } }
+        warnings: { type: array, items: { type: string }, description: 'About the templates of the actions and their values, e.g. a value that the form would not show.' }
         mayContinue: { type: boolean, description: 'True if approved actions wait, and the caller can let them run.' }
         actions:
           type: array

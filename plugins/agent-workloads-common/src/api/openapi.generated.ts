@@ -1474,6 +1474,8 @@ export interface components {
              */
             confidenceBasis?: "completeness";
             questions: components["schemas"]["Question"][];
+            /** @description About the templates of the actions and their values, e.g. a value that the form would not show. */
+            warnings?: string[];
             /** @description True if approved actions wait, and the caller can let them run. */
             mayContinue?: boolean;
             /** @description In the order of the proposal. */

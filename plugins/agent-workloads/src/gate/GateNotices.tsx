@@ -20,8 +20,9 @@ export const GateNotices = (props: {
   workload: WorkloadDetail;
   gate: GateView;
   steps: readonly NodeView[];
+  warnings?: readonly string[];
 }) => {
-  const { workload, gate, steps } = props;
+  const { workload, gate, steps, warnings = [] } = props;
   const t = useText();
   const links = useLinks();
   const failed = steps.filter(
@@ -37,6 +38,11 @@ export const GateNotices = (props: {
       {gate.policy?.reasons.some(({ code }) => code === LEFT_OVER) && (
         <LeftOverPolicyNotice workload={workload} />
       )}
+      {warnings.map(warning => (
+        <Alert key={warning} severity="warning" style={STYLE}>
+          {warning}
+        </Alert>
+      ))}
       {failed.length > 0 && (
         <Alert severity="warning" style={STYLE}>
           {t('gate.notice.failed', { count: failed.length })}{' '}

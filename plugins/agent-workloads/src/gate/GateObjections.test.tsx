@@ -327,3 +327,9 @@ it('shows the comment of every approver', async () => {
   );
   expect(summary).not.toHaveTextContent(/In May.*In May/);
 });
+
+it('shows approvers the warnings about a template', async () => {
+  const warning = 'Action db: the form does not show host';
+  await renderGate([DATABASE], {}, { warnings: [warning] });
+  expect(await screen.findByText(warning)).toBeVisible();
+});

@@ -174,6 +174,7 @@ export const GatePanel = (props: {
             workload={workload}
             gate={gate}
             steps={attempt.data?.nodes ?? []}
+            warnings={facts?.warnings}
           />
         )}
         {!gate.problem && gate.proposalDigest && (

@@ -34,6 +34,11 @@ const answersSchema = z
   .optional()
   .describe('To the questions of the proposal, by id.');
 
+const commentsSchema = z
+  .array(z.strictObject({ by: z.string(), text: z.string() }))
+  .optional()
+  .describe('Each comment in full, if several approvers wrote one.');
+
 const approvedSchema = z
   .strictObject({
     decision: z.literal('approve'),
@@ -43,10 +48,7 @@ const approvedSchema = z
       .describe(
         'The comments of all approvers, joined with line breaks and cut at 1,024 characters.',
       ),
-    comments: z
-      .array(z.strictObject({ by: z.string(), text: z.string() }))
-      .optional()
-      .describe('Each comment in full, if several approvers wrote one.'),
+    comments: commentsSchema,
     actions: z.array(actionSchema),
     answers: answersSchema,
     portal: portalSchema.describe(
@@ -59,6 +61,7 @@ const previousSchema = z
   .strictObject({
     by: z.array(z.string()),
     comment: z.string().describe('What to do better.'),
+    comments: commentsSchema,
     proposal: proposalSchema.optional(),
     changes: z
       .strictObject({

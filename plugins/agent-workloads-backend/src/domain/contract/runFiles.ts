@@ -1,6 +1,7 @@
 import {
   BUILT_IN_USER_PARAMETERS,
   type AgentWorkload,
+  type GateDecision,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RecordedResolution } from '../gate/resolution';
 import { readSelection } from '../gate/selection';
@@ -115,6 +116,8 @@ export function previousFile(options: {
   resolution: Pick<RecordedResolution, 'by' | 'comment' | 'selection'>;
   proposal: Proposal | undefined;
   work?: readonly WorkItem[];
+  /** At all gates of the attempt. */
+  decisions: readonly GateDecision[];
 }): RunFile[] {
   const { workflowName, mounted, resolution, proposal } = options;
   if (!mounted.has(PREVIOUS)) return [];
@@ -126,9 +129,16 @@ export function previousFile(options: {
     ...(resolution.selection && { changes: readSelection(resolution) }),
     ...portalPart(options.work),
   };
-  const text = JSON.stringify(previous);
+  const comments = options.decisions.flatMap(decision =>
+    decision.comment ? { by: decision.by, text: decision.comment } : [],
+  );
+  const legacyText = JSON.stringify(previous);
+  const text =
+    comments.length > 1
+      ? JSON.stringify({ ...previous, comments })
+      : legacyText;
   const configMap = `${workflowName}-${PREVIOUS}`;
-  return [{ configMap, name: 'previous.json', text }];
+  return [{ configMap, name: 'previous.json', text, legacyText }];
 }
 
 /** `results.json`: what the steps of earlier attempts reported, newest first. Nothing if no step reads it. */

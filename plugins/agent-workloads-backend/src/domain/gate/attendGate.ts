@@ -273,11 +273,18 @@ function filesAfter(
   const proposal = proposalOf(gate.check);
   const files = { mounted: run.mountedFiles, resolution, proposal };
   if (resolution.sentBack) {
+    const decisions = o.gates
+      .flatMap(other => other.decisions)
+      .sort((a, b) => a.at.localeCompare(b.at));
+    const first = decisions.findIndex(one => one.decision === 'sendBack');
+    // The file can't be replaced, so it is written by the gate that was sent back first, with what was said until then.
+    if (!gate.decisions.some(one => one === decisions[first])) return [];
     // If this pass is interrupted, the next one may read the proposal. It could not replace a file without it.
     if (gate.record?.proposalDigest && !proposal) return [];
     return previousFile({
       ...files,
       work: gate.work,
+      decisions: decisions.slice(0, first + 1),
       workflowName: workflowName(o.workload, o.attempt + 1),
     });
   }

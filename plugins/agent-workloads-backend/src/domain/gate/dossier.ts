@@ -37,6 +37,8 @@ export interface Dossier {
   /** The part of `work` that has no record, because the database was lost or restored. */
   lost?: readonly WorkItem[];
   otherGates?: readonly OtherGate[];
+  /** About the templates and their values, from when the gate opened. */
+  warnings?: readonly string[];
 }
 
 /** Joins a gate with its proposal. Before an outcome, the last approval says what would run. */

@@ -73,7 +73,7 @@ function checkTemplateInput(
     .slice(0, MAX_NAMED)
     .map(
       path =>
-        `with these values the form does not show ${path}, so the template may ignore it`,
+        `with these values the form does not show ${path}, so it was not validated, and the template may ignore it`,
     );
   return { values, warnings };
 }

@@ -19,6 +19,10 @@ const EXPRESSION_START = /\$\{\{|\{%/g;
 const TOKEN =
   /\[\s*(["'])(\w+)\1\s*\]|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|[^]/g;
 
+const PASSWORD_FIELD = /"(ui:widget|format)":"password"/;
+const PASSWORD_WARNING =
+  'has a password field. Its value is stored as plain text, and everybody who may read the gate sees it';
+
 export function inspectTemplate(spec: Schema): TemplateFindings {
   const steps = stepsOf(spec);
   const readsUser = expressionsIn([steps, spec.output]).some(namesUser);
@@ -39,7 +43,10 @@ export function inspectTemplate(spec: Schema): TemplateFindings {
   const withToken = steps.filter(needsFullToken);
   const certain = withToken.find(alwaysRuns);
   const step = certain ?? withToken[0];
-  if (!step) return { readsUser };
+  if (!step)
+    return PASSWORD_FIELD.test(JSON.stringify(spec.parameters ?? {}))
+      ? { warning: PASSWORD_WARNING, readsUser }
+      : { readsUser };
   const name = fit(String(step.id ?? step.name ?? step.action), 64);
   const why = `needs the user's full Backstage token in the step ${name}, and a task that starts after an approval has only a limited one`;
   return certain

@@ -147,3 +147,13 @@ function simplified({ properties, items, ...keywords }: Schema): Schema {
     }),
   };
 }
+
+/** For the requester. Approvers read the same beside each action. */
+export function listUserWarnings(uses: Uses): string[] {
+  return Object.values(uses)
+    .filter(({ readsUser }) => readsUser)
+    .map(
+      ({ template }) =>
+        `${template} reads "user", which will be the approver who starts it, not the requester. It never runs without a person`,
+    );
+}

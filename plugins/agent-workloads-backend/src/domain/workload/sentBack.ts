@@ -25,7 +25,9 @@ export function requestNextRound(
   o: Observed,
   { phase, runRequests }: AgentWorkloadStatus,
 ): RunRequest[] | undefined {
-  const sentBack = o.gates.find(({ resolution }) => resolution?.sentBack);
+  const [sentBack] = o.gates
+    .filter(({ resolution }) => resolution?.sentBack)
+    .sort((a, b) => `${a.resolution?.at}`.localeCompare(`${b.resolution?.at}`));
   // Whoever stops a run wants no other one.
   if (!sentBack?.resolution || o.stop || !isFinalPhase(phase))
     return runRequests;

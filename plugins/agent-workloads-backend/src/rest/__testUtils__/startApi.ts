@@ -125,6 +125,7 @@ const userInfoFactory = (calls: string[]) =>
 /** Starts the API on a test backend at 12:10, with a cluster in memory. `decisions` is the permission policy. */
 export async function startApi(options: {
   history: History;
+  clock?: FakeClock;
   settings?: Partial<DomainSettings>;
   /** None by default. */
   provisioning?: ClusterProvisioning;
@@ -137,7 +138,7 @@ export async function startApi(options: {
   /** Only for signed records. */
   signer?: ApiOptions['signer'];
 }) {
-  const clock = new FakeClock('2026-11-23T12:10:00Z');
+  const { clock = new FakeClock('2026-11-23T12:10:00Z') } = options;
   const store = new InMemoryClusterStore({ now: () => clock.now() });
   store.put(aTemplate());
   store.put(anEnvironment());

@@ -20,7 +20,7 @@ import { aBackstage } from '../../portalActions/__testUtils__/aBackstage';
 import { WorkTable } from '../../portalActions/WorkTable';
 import { reconcile } from '../../reconciler/reconcile';
 import { RequestTable } from '../../requests/RequestTable';
-import { aTemplate, aWorkload } from '../../testUtils';
+import { aTemplate, aWorkload, FakeClock } from '../../testUtils';
 import {
   aDagSpec,
   advanceWorkflow,
@@ -47,20 +47,19 @@ export async function startPipeline(knex: Knex) {
   const history = new InMemoryHistory();
   const { registry, actions: offered } = aBackstage();
   offered.list.mockResolvedValue({ actions: [REFUND] });
-  const work = new WorkTable(knex, {
-    now: () => api.clock.now(),
-    schedule: (...args) => api.clock.schedule(...args),
-  });
+  const clock = new FakeClock('2026-11-23T12:10:00Z');
+  const work = new WorkTable(knex, clock);
   const portal = { work, registry, requests: new RequestTable(knex) };
   const api = await startApi({
     history,
+    clock,
     db: knex,
     requests: {
       portal,
       approvalsConfig: approvalsSchema.parse({ withoutPeople: WITHOUT_PEOPLE }),
     },
   });
-  const { store, clock, artifactStore } = api;
+  const { store, artifactStore } = api;
   const policy: Pick<PolicyVerdict, 'verdict' | 'actions'> = {
     verdict: 'review',
   };

@@ -6,6 +6,7 @@ import { checkAgentFiles } from './agentFileRules';
 import { checkAnnotations } from './annotations';
 import { tooLarge } from './bounds';
 import { checkContainers } from './containers';
+import { checkSeveralGates } from './severalGates';
 import { checkDuplicates } from './duplicates';
 import { error, warning, type LintFinding } from './finding';
 import { checkGates } from './gateRules';
@@ -98,6 +99,7 @@ function lintPipeline(
       targetsIn: owner => targets(owner, others),
     }),
     ...checkAgentFiles(pipeline, walk, targetOf),
+    ...checkSeveralGates(pipeline, walk, targetOf),
     ...checkContainers(pipeline),
     ...checkAnnotations(pipeline),
   ];
