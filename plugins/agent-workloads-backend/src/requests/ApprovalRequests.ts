@@ -131,8 +131,9 @@ export class ApprovalRequests {
       webhook: call.request.webhook ?? undefined,
       metadata: call.request.metadata ?? undefined,
     };
-    if (!(await requests.add(row, content, approvalsConfig.maxOpenRequests)))
-      throw this.#open.limitError(caller);
+    // Parallel calls can fill the last places, while decided requests still count. `assertRoom` frees those, or throws.
+    while (!(await requests.add(row, content, approvalsConfig.maxOpenRequests)))
+      await this.#open.assertRoom({ id, caller });
     // Two calls with this key may have come at the same time.
     assertSame(await requests.get(id), callDigest);
     const { uid, isNew } = await this.#create(launch).catch(async error => {

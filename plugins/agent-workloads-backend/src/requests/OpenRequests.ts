@@ -56,12 +56,12 @@ export class OpenRequests {
         if (await this.#isOpen(request)) open += 1;
         else await requests.close(request.id);
       }
-      if (open >= max) throw this.limitError(caller);
+      if (open >= max) throw this.#limitError(caller);
     }
   }
 
   /** Backstage has no error class for 429, and its MCP server shows only the messages of its own classes. */
-  limitError(caller: string): Error {
+  #limitError(caller: string): Error {
     const { maxOpenRequests: max } = this.#options.approvalsConfig;
     const error = new NotAllowedError(
       `Too many open requests: ${caller} has reached the limit of ${max} (agentWorkloads.approvals.maxOpenRequests). Wait for a decision, or withdraw a request`,

@@ -554,6 +554,12 @@ describe('the limit of open requests', () => {
     expect((await ask({}, service('ci'))).status).toBe(201);
   });
 
+  it('does not count ended requests against parallel calls', async () => {
+    for (const { body } of await askMany(2)) await finish(body.id);
+    const statuses = (await askMany(3)).map(({ status }) => status);
+    expect(statuses).toEqual([201, 201, 201]);
+  });
+
   it('frees the places of ended, withdrawn and deleted requests', async () => {
     const [ended, withdrawn, deleted] = (await askMany(3)).map(
       ({ body }) => body,
