@@ -17,6 +17,8 @@ const MANIFESTS = { manifests: [{ apiVersion: 'v1', kind: 'ConfigMap' }] };
 
 /** They change nothing, and CI uses them. */
 const TRIALS = ['lintPipeline', 'tryPolicy'];
+/** A service may withdraw its own request. The tests of requests hold that it can withdraw no other. */
+const OWN_REQUESTS = ['withdrawApproval'];
 /** A valid body for each route that changes something. */
 const BODIES: Record<string, object> = {
   putPolicy: { text: '', tests: '', version: '1' },
@@ -49,7 +51,8 @@ const ROUTES = Object.entries(spec.paths)
         : [],
     ),
   )
-  .filter(({ id, method }) => method !== 'get' && !TRIALS.includes(id));
+  .filter(({ method }) => method !== 'get')
+  .filter(({ id }) => ![...TRIALS, ...OWN_REQUESTS].includes(id));
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {
