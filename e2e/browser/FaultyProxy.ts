@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** `lose` and `hold` let the call reach the backend, and then drop or keep its response. A number is a status to answer with. */
-export type Fault = 'lose' | 'hold' | number;
+/** `lose` and `hold` let the call reach the backend, and then drop or keep its response. A number is a status to answer with, and `page` a body to answer with status 200. */
+export type Fault = 'lose' | 'hold' | number | { page: string };
 
 /** Forwards calls to the backend, and applies the next fault of their method. */
 export class FaultyProxy {
@@ -19,6 +19,10 @@ export class FaultyProxy {
     const fault = this.faults[method]?.shift();
     if (typeof fault === 'number') {
       res.writeHead(fault, { location: `${this.url}/redirected` }).end();
+      return;
+    }
+    if (typeof fault === 'object') {
+      res.end(fault.page);
       return;
     }
     const forwarded = request(

@@ -10,6 +10,8 @@ const python = (code: string) => [
   `import asyncio, os, sys\nfrom ask_approval import *\n${code}`,
 ];
 
+const MAINTENANCE = { page: '<h1>Back soon</h1>' };
+
 /** Each takes a title as its last argument, and exits with 0 if it may proceed. */
 const CLIENTS = [
   { name: 'ask-approval.sh', program: 'sh', args: ['-x', 'ask-approval.sh'] },
@@ -22,14 +24,18 @@ const CLIENTS = [
 
 for (const { name, program, args } of CLIENTS) {
   test.describe(name, () => {
-    test('asks once despite lost responses and a restart, and again in the next run', async ({
+    test('asks once despite lost responses, a restart and maintenance pages, and again in the next run', async ({
       start,
       faultyProxy,
       approver,
       token,
     }) => {
-      faultyProxy.faults.POST = ['lose', 404];
-      faultyProxy.faults.GET = [503];
+      faultyProxy.faults.POST = ['lose', 404, MAINTENANCE];
+      faultyProxy.faults.GET = [
+        503,
+        { page: '' },
+        { page: '{"status": "maintenance"}' },
+      ];
       const title = freshName('Deploy "Köln" $(id) `id` \\n %s');
       const first = start(program, [...args, title]);
       const [id = ''] = await first.waitForRequests();
@@ -47,7 +53,7 @@ for (const { name, program, args } of CLIENTS) {
       expect(first.stdout + first.stderr).not.toContain(token);
     });
 
-    for (const signal of ['SIGINT', 'SIGTERM'] as const)
+    for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'] as const)
       for (const method of ['POST', 'GET'])
         test(`withdraws on ${signal} while a ${method} has no response`, async ({
           start,
@@ -61,12 +67,32 @@ for (const { name, program, args } of CLIENTS) {
           client.kill(signal);
           const [id = ''] = faultyProxy.ids;
           await expect.poll(() => client.stderr).toContain(`Withdrew ${id}`);
-          expect([signal, { SIGINT: 130, SIGTERM: 143 }[signal]]).toContain(
-            await client.exit,
-          );
+          expect([
+            signal,
+            { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 }[signal],
+          ]).toContain(await client.exit);
           expect(faultyProxy.ids.size).toBe(1);
           expect((await approver.client.getApproval(id)).isStopped).toBe(true);
         });
+
+    test('does not claim to have withdrawn a request that had ended', async ({
+      start,
+      faultyProxy,
+      approver,
+    }) => {
+      faultyProxy.faults.GET = ['hold'];
+      faultyProxy.faults.DELETE = [MAINTENANCE];
+      const client = start(program, [...args, freshName('Deploy')]);
+      const [id = ''] = await client.waitForRequests();
+      await approver.decide(id, { decision: 'reject', comment: 'No' });
+      await expect
+        .poll(async () => (await approver.client.getApproval(id)).isEnded)
+        .toBe(true);
+      client.kill('SIGTERM');
+      await client.exit;
+      expect(client.stderr).toContain(`${id} had already ended`);
+      expect(client.stderr).not.toContain('Withdrew');
+    });
 
     test('reports why the backend refuses, and follows no redirect', async ({
       start,

@@ -35,7 +35,11 @@ call() {
     if await; then status=$(cat "$dir/status"); else status=000; fi
     problem=$(show '.error.message | strings' 2>/dev/null) || problem=''
     case $method:$status:$problem in
-    *:20[01]:) return 0 ;;
+    # A maintenance page can have the status 200 too.
+    *:20[01]:*)
+      [ "$(show '[.id, .url] | all(type == "string")' 2>/dev/null)" != true ] || return 0
+      status="$status, but not from the approvals API"
+      ;;
     # A backend that is starting answers 404 without a message.
     *:000: | POST:5* | GET:5* | DELETE:5* | GET:429:* | *:408: | *:404:) ;;
     *) break ;;
@@ -63,7 +67,11 @@ finish() {
     retry_seconds=4 call_seconds=5
     # If the response to the POST is missing, repeating it with the same key returns the id.
     if { [ -n "$id" ] || submit; } && call DELETE "/$id"; then
-      log "Withdrew $id: $(show .message)"
+      if [ "$(show .isStopped)" = true ]; then
+        log "Withdrew $id: $(show .message)"
+      else
+        log "$id had already ended: $(show '{state, message}')"
+      fi
     else
       log "Failed to withdraw the request${id:+ $id}. If it is open, stop it in Backstage."
     fi

@@ -30,6 +30,10 @@ class ApprovalError(Exception):
         self.status = status
 
 
+class _NotTheApi(Exception):
+    """A maintenance page can have the status 200 too."""
+
+
 class Approval(dict[str, Any]):
     """The backend's answer. It is true only if `mayProceed` is, so `if ask_approval(...)` is safe."""
 
@@ -120,8 +124,11 @@ class _Request:
         try:
             # If the response to the POST is missing, repeating it with the same key returns the id.
             self.id = self.id or self.call("POST", "", 4, timeout=5)["id"]
-            self.call("DELETE", f"/{self.id}", 4, timeout=5)
-            log.warning("Withdrew %s", self.id)
+            answer = self.call("DELETE", f"/{self.id}", 4, timeout=5)
+            if answer["isStopped"]:
+                log.warning("Withdrew %s", self.id)
+            else:
+                log.warning("%s had already ended: %s", self.id, answer["state"])
         except Exception as error:
             log.warning("Failed to withdraw %s. If it is open, stop it in Backstage. %s", self.id or "the request", error)
         finally:
@@ -140,14 +147,14 @@ class _Request:
             request = urllib.request.Request(self.url + path, self.body if method == "POST" else None, headers, method=method)
             try:
                 with urllib.request.build_opener(_NoRedirects).open(request, timeout=timeout) as response:
-                    return json.load(response)
+                    return _read_answer(response)
             except urllib.error.HTTPError as error:
                 status, message = error.code, _read_message(error)
                 # A backend that is starting answers 404 without a message.
                 is_starting = status == 404 and not message
                 is_temporary = is_starting or status >= 500 or status == 408 or (status == 429 and method != "POST")
                 problem = f"HTTP {status}. {message or 'Check the URL and the backend.'}"
-            except (OSError, http.client.HTTPException, json.JSONDecodeError) as error:
+            except (OSError, http.client.HTTPException, _NotTheApi) as error:
                 status, problem = None, str(error)
                 is_temporary = not isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError)
             if status == 401 and may_renew:
@@ -162,6 +169,16 @@ class _Request:
             raise ApprovalError(f"{method} /approvals{path} failed: {problem}", status)
 
 
+def _read_answer(response: http.client.HTTPResponse) -> dict[str, Any]:
+    try:
+        answer = json.load(response)
+    except ValueError:
+        answer = None
+    if isinstance(answer, dict) and "id" in answer and "url" in answer:
+        return answer
+    raise _NotTheApi(f"HTTP {response.status}, but not from the approvals API")
+
+
 def _read_message(error: urllib.error.HTTPError) -> str | None:
     try:
         with error:
@@ -171,7 +188,8 @@ def _read_message(error: urllib.error.HTTPError) -> str | None:
 
 
 def _withdraw_and_terminate(signum: int, frame: object) -> None:
-    signal.signal(signum, signal.SIG_IGN)
+    for other in _SIGNALS:
+        signal.signal(other, signal.SIG_IGN)
     for request in list(_open_requests):
         request.withdraw()
     signal.signal(signum, signal.SIG_DFL)
@@ -179,8 +197,11 @@ def _withdraw_and_terminate(signum: int, frame: object) -> None:
 
 
 _open_requests: set[_Request] = set()
-# By default, SIGTERM ends Python without any clean-up. Only the main thread can change that, so it happens on import.
-if threading.current_thread() is threading.main_thread() and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
-    signal.signal(signal.SIGTERM, _withdraw_and_terminate)
+# Windows has no SIGHUP.
+_SIGNALS = [getattr(signal, name) for name in ("SIGTERM", "SIGHUP") if hasattr(signal, name)]
+# By default, these signals end Python without any clean-up. Only the main thread can change that, so it happens on import.
+for _signum in _SIGNALS:
+    if threading.current_thread() is threading.main_thread() and signal.getsignal(_signum) == signal.SIG_DFL:
+        signal.signal(_signum, _withdraw_and_terminate)
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_open_requests.clear)
