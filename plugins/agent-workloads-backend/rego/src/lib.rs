@@ -1,4 +1,7 @@
 //! Evaluates Rego text. `worker.js` is the only caller. It uses each instance once, so nothing is freed.
+mod go_pattern;
+mod regex_builtins;
+
 use regorus::{Engine, Value};
 use serde::{Deserialize, Serialize};
 use std::error::Error;
@@ -33,6 +36,7 @@ fn evaluate(request: &[u8]) -> Result<Value, Box<dyn Error>> {
     let mut engine = Engine::new();
     // As in an OPA server, a function that fails is undefined.
     engine.set_strict_builtin_errors(false);
+    regex_builtins::register(&mut engine)?;
     for Policy { name, text } in request.policies {
         engine.add_policy(name, text)?;
     }
