@@ -330,7 +330,7 @@ export const PAGES: Shown[] = [
     name: 'policy',
     ...POLICY,
     act: tryExample,
-    says: 'All 4 tests passed.',
+    says: 'All 5 tests passed.',
     inDocs: 'policy.png',
   },
 ];
