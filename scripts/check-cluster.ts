@@ -3,11 +3,11 @@
  * JSON.
  *   tsx check-cluster.ts '{"kubeconfig": …, "context": …, "namespaces": […]}'
  */
-import { causeOf } from '../plugins/agent-workloads-backend/src/domain/text';
-import { askWith } from '../plugins/agent-workloads-backend/src/kube/askWith';
-import { KubeHttp } from '../plugins/agent-workloads-backend/src/kube/KubeHttp';
-import { loadKubeConfig } from '../plugins/agent-workloads-backend/src/kube/loadKubeConfig';
-import { checkCluster } from '../plugins/agent-workloads-backend/src/setup/checkCluster';
+import { causeOf } from '../plugins/agent-workloads-backend/src/core/domain/text';
+import { askWith } from '../plugins/agent-workloads-backend/src/core/kube/askWith';
+import { KubeHttp } from '../plugins/agent-workloads-backend/src/core/kube/KubeHttp';
+import { loadKubeConfig } from '../plugins/agent-workloads-backend/src/core/kube/loadKubeConfig';
+import { checkCluster } from '../plugins/agent-workloads-backend/src/features/setup/checkCluster';
 
 async function main() {
   const { kubeconfig, context, namespaces, kubectl } = JSON.parse(

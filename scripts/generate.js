@@ -149,7 +149,7 @@ async function fileSchemas() {
   const { z } = await import('zod');
   const { require: requireTypeScript } = require('tsx/cjs/api');
   const { AGENT_FILES } = requireTypeScript(
-    inRoot(BACKEND, 'src/domain/contract/agentFiles.ts'),
+    inRoot(BACKEND, 'src/core/domain/contract/agentFiles.ts'),
     __filename,
   );
   return Object.fromEntries(
@@ -257,8 +257,8 @@ async function main() {
     ),
     'plugins/agent-workloads/src/policies/policyExamples.generated.ts':
       policyExamples(),
-    [`${BACKEND}/src/config/configKeys.generated.ts`]: await configKeys(),
-    [`${BACKEND}/src/setup/rights.generated.ts`]: portalRights(),
+    [`${BACKEND}/src/core/config/configKeys.generated.ts`]: await configKeys(),
+    [`${BACKEND}/src/features/setup/rights.generated.ts`]: portalRights(),
     ...(await fileSchemas()),
   };
   const isStale = ([file, text]) =>

@@ -11,7 +11,7 @@ const { inRoot, readSettings, root } = require('./lib/settings');
 const { prepare } = require('./lib/toolchain');
 
 const USAGE =
-  'Usage: npm run test:mutation -- FOLDER [TESTS…], e.g. plugins/agent-workloads-backend/src/approvals approvals rest/gates';
+  'Usage: npm run test:mutation -- FOLDER [TESTS…], e.g. plugins/agent-workloads-backend/src/core/api/gates api/gates rest/gates';
 
 /** Returns the folder of the package, and the code in it. */
 function parse([given, ...tests]) {

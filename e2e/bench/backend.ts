@@ -1,5 +1,5 @@
 /* eslint-disable @backstage/no-forbidden-package-imports -- measures the backend's own code in this process */
-export { createApi } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/createApi';
+export { createApi } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/wiring/createApi';
 export { InMemoryHistory } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryHistory';
 export {
   aGate,
@@ -16,21 +16,21 @@ export {
 export {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/permissions';
-export type { GateCase } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/policy/GateCases';
-export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/policy/RegoEngine';
-export { replay } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/policy/replay';
-export { systemClock } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/controller/Clock';
-export { DatabaseHistory } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/history';
-export { KubeGateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/kube/KubeGateResolver';
-export { NoticeLog } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/notifications/NoticeLog';
-export { Notifier } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/notifications/Notifier';
-export { createOperator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/reconciler/createOperator';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/permissions';
+export type { GateCase } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/GateCases';
+export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoEngine';
+export { replay } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/replay';
+export { systemClock } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/runtime/Clock';
+export { DatabaseHistory } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/history';
+export { KubeGateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/KubeGateResolver';
+export { NoticeLog } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/notifications/NoticeLog';
+export { Notifier } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/notifications/Notifier';
+export { createOperator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/reconciler/createOperator';
 export {
   SETTINGS,
   SILENT_LOGGER,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/reconcilerHarness';
-export { KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/kube/kinds';
-export { listWatch } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/kube/listWatch';
-export { Reflector } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/kube/Reflector';
-export { LiveWorkloads } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/workloads/LiveWorkloads';
+export { KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/kinds';
+export { listWatch } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/listWatch';
+export { Reflector } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/Reflector';
+export { LiveWorkloads } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/LiveWorkloads';

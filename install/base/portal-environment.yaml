@@ -1,5 +1,5 @@
 # What the portal may do in an environment. Bound per namespace by a RoleBinding of the environment, or everywhere by
-# the overlay cluster-wide. Each line is a call of plugins/agent-workloads-backend/src/kube.
+# the overlay cluster-wide. Each line is a call of plugins/agent-workloads-backend/src/core/kube.
 # Where it is bound per namespace, delete the workloads of a namespace before the namespace: its deletion may take the
 # binding first, and then nobody may remove the archive finalizers but an administrator.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -4,8 +4,8 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { OpaPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/policy/OpaPolicyEvaluator';
-import { RegoPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/policy/RegoPolicyEvaluator';
+import { OpaPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/OpaPolicyEvaluator';
+import { RegoPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoPolicyEvaluator';
 import {
   policyEngineChecks,
   type PolicyInput,

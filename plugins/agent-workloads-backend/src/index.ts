@@ -14,5 +14,5 @@ export {
   type NamespaceResource,
   type WorkloadRef,
   type WorkloadResource,
-} from './permissions';
-export type { HistoryColumn, HistoryFilter } from './history';
+} from './core/api/permissions';
+export type { HistoryColumn, HistoryFilter } from './core/storage/history';

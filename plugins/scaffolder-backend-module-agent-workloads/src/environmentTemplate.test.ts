@@ -22,16 +22,16 @@ import { createTemplateRenderer } from 'nunjitsu';
 import { parse, stringify } from 'yaml';
 // The backend's own checks, to test the template against them.
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { lintTemplate } from '../../agent-workloads-backend/src/domain/pipeline/lint';
+import { lintTemplate } from '../../agent-workloads-backend/src/core/domain/pipeline/lint';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { environmentForm } from '../../agent-workloads-backend/src/provisioning/environmentForm';
+import { environmentForm } from '../../agent-workloads-backend/src/features/provisioning/environmentForm';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import {
   outOfBounds,
   unsafe,
-} from '../../agent-workloads-backend/src/provisioning/guard';
+} from '../../agent-workloads-backend/src/features/provisioning/guard';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { readManifests } from '../../agent-workloads-backend/src/provisioning/readManifests';
+import { readManifests } from '../../agent-workloads-backend/src/features/provisioning/readManifests';
 import { createEnvironmentValuesAction } from './actions';
 import { readSharedServices } from './environment/sharedServices';
 import { readWorkspace } from './manifests';

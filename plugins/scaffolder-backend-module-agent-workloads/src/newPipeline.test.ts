@@ -12,12 +12,12 @@ import fc from 'fast-check';
 import { parse } from 'yaml';
 // The backend's own lint, which also runs when the template applies the result.
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { lintTemplate } from '../../agent-workloads-backend/src/domain/pipeline/lint';
+import { lintTemplate } from '../../agent-workloads-backend/src/core/domain/pipeline/lint';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import {
   pipelineForm,
   readPipeline,
-} from '../../agent-workloads-backend/src/inventory/pipelineForm';
+} from '../../agent-workloads-backend/src/features/provisioning/pipelineForm';
 
 const TEMPLATE = join(__dirname, '../../../templates/new-pipeline');
 const template = parse(readFileSync(join(TEMPLATE, 'template.yaml'), 'utf8'));

@@ -11,14 +11,14 @@ import {
 import type {
   ArgoWorkflowSpec,
   Workflow,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/run/argo';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
 
 export type {
   ArgoTemplate,
   ArgoWorkflowSpec,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/run/argo';
-export { RegoPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/policy/RegoPolicyEvaluator';
-export { lintTemplate } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/domain/pipeline/lint';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
+export { RegoPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoPolicyEvaluator';
+export { lintTemplate } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/lint';
 
 /** A run that waits at its gate with a proposal of the step `dom`. */
 export async function openGate(

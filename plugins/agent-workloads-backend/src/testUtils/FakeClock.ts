@@ -1,4 +1,4 @@
-import type { Clock } from '../controller/Clock';
+import type { Clock } from '../core/runtime/Clock';
 
 /** Moves only when a test moves it. */
 export class FakeClock implements Clock {

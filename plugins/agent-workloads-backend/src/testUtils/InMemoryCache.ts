@@ -1,5 +1,5 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ObjectCache, ObjectRef } from '../kube/ClusterStore';
+import type { ObjectCache, ObjectRef } from '../core/kube/ClusterStore';
 
 /** A cache that can lag behind, like an informer's. */
 export class InMemoryCache<T extends { metadata: ObjectMeta }>

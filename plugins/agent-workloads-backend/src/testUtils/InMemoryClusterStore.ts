@@ -8,10 +8,10 @@ import {
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import type { KubeEvent } from '../domain/pods/KubeEvent';
-import type { RunFile } from '../domain/contract/runFiles';
-import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
-import { defaultedSpec } from '../domain/workload/spec';
+import type { KubeEvent } from '../core/domain/pods/KubeEvent';
+import type { RunFile } from '../core/domain/contract/runFiles';
+import type { Workflow, WorkflowTemplate } from '../core/domain/run/argo';
+import { defaultedSpec } from '../core/domain/workload/spec';
 import type {
   ClusterStore,
   ConfigMap,
@@ -23,8 +23,8 @@ import type {
   PodLogOptions,
   PolicyCopy,
   PolicyFiles,
-} from '../kube/ClusterStore';
-import { withDecision } from '../kube/withDecision';
+} from '../core/kube/ClusterStore';
+import { withDecision } from '../core/kube/withDecision';
 import { InMemoryCache } from './InMemoryCache';
 import { InMemorySchedules } from './InMemorySchedules';
 import { applyJsonPatch } from './jsonPatch';

@@ -1,5 +1,5 @@
-import type { GateCase, GateCases } from '../policy/GateCases';
-import type { PipelineKey } from '../policy/findPolicy';
+import type { GateCase, GateCases } from '../core/policy/GateCases';
+import type { PipelineKey } from '../core/policy/findPolicy';
 
 /** Past gates of one pipeline. */
 export class InMemoryGateCases

@@ -1,6 +1,6 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRunName } from '../domain/schedule/scheduledNames';
-import { standingOf } from '../domain/workload/standing';
+import { isRunName } from '../core/domain/schedule/scheduledNames';
+import { standingOf } from '../core/domain/workload/standing';
 import type {
   AttemptKey,
   AttemptRecord,
@@ -11,9 +11,13 @@ import type {
   HistoryQuery,
   RunPlace,
   SortColumn,
-} from '../history/History';
-import { decodeCursor, encodeCursor, parseSort } from '../history/cursor';
-import { isStorable } from '../history/storable';
+} from '../core/storage/history/History';
+import {
+  decodeCursor,
+  encodeCursor,
+  parseSort,
+} from '../core/storage/history/cursor';
+import { isStorable } from '../core/storage/history/storable';
 
 /** An archive in memory. It follows the rules of the database, but is lost when the process ends. */
 export class InMemoryHistory implements History {

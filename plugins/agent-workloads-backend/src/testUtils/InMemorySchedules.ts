@@ -4,12 +4,12 @@ import {
   type AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import { scheduleDigest } from '../domain/seals/schedule';
+import { scheduleDigest } from '../core/domain/seals/schedule';
 import type {
   NewSchedule,
   ObjectRef,
   ScheduleStore,
-} from '../kube/ClusterStore';
+} from '../core/kube/ClusterStore';
 import { InMemoryCache } from './InMemoryCache';
 
 /** Schedules in memory with versions, generations and conflicts like the API server's. */

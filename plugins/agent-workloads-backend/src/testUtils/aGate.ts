@@ -2,8 +2,8 @@ import type {
   GateDecision,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { WorkloadSeals } from '../domain/seals/WorkloadSeals';
-import type { SealPlace } from '../integrity/Sealer';
+import { WorkloadSeals } from '../core/domain/seals/WorkloadSeals';
+import type { SealPlace } from '../core/domain/seals/Sealer';
 import { TEST_PLACE, TEST_SEALER } from './testSealer';
 
 /** A waiting gate with a valid seal for `place`. */

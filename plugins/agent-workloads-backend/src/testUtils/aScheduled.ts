@@ -3,7 +3,7 @@ import {
   type AgentWorkload,
   type Phase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { workloadName } from '../domain/schedule/scheduledNames';
+import { workloadName } from '../core/domain/schedule/scheduledNames';
 import { aWorkload } from './aWorkload';
 
 /** A workload that the schedule of `aSchedule()` launched for this time. */

@@ -4,8 +4,11 @@ import {
   LABELS,
   PLATFORM_PARAMETERS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoWorkflowSpec, WorkflowTemplate } from '../domain/run/argo';
-import type { ConfigMap } from '../kube/ClusterStore';
+import type {
+  ArgoWorkflowSpec,
+  WorkflowTemplate,
+} from '../core/domain/run/argo';
+import type { ConfigMap } from '../core/kube/ClusterStore';
 
 /** The spec of a pipeline like visual-analysis-template: scraper → (screenshot ∥ dom) → suspend-gate → synthesis. */
 export function aPipelineSpec(): ArgoWorkflowSpec {

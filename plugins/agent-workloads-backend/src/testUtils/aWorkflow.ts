@@ -10,7 +10,7 @@ import type {
   ArgoParameter,
   ArgoWorkflowStatus,
   Workflow,
-} from '../domain/run/argo';
+} from '../core/domain/run/argo';
 import { aPipelineSpec } from './aTemplate';
 
 /** The stages of the run of `aWorkflow`. */

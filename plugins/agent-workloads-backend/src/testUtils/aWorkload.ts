@@ -5,7 +5,7 @@ import {
   type AgentWorkloadStatus,
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { defaultedSpec } from '../domain/workload/spec';
+import { defaultedSpec } from '../core/domain/workload/spec';
 
 /** A valid workload as the API server returns it, before its first run. Overrides replace whole fields. */
 export function aWorkload(

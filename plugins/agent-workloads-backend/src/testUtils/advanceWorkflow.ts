@@ -1,4 +1,8 @@
-import type { ArgoNode, ArgoWorkflowSpec, Workflow } from '../domain/run/argo';
+import type {
+  ArgoNode,
+  ArgoWorkflowSpec,
+  Workflow,
+} from '../core/domain/run/argo';
 
 /** A task of a DAG. Without `gate`, it is a step. */
 export interface Task {

@@ -1,5 +1,5 @@
-import { approvalsSchema } from '../config/approvalsConfig';
-import type { Portal } from '../portalActions/Portal';
+import { approvalsSchema } from '../core/config/approvalsConfig';
+import type { Portal } from '../core/execution/Portal';
 
 /** The options of a portal that nobody asks to hold or run anything. */
 export const IDLE_PORTAL = {

@@ -1,6 +1,6 @@
 import { verify } from 'node:crypto';
 import type { SignedRecord } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { gateStatement } from '../attestation/gateStatement';
+import type { gateStatement } from '../features/attestation/gateStatement';
 
 /** Checks the signature of a record as DSSE says. Returns the statement, or undefined if the signature is wrong. */
 export function openRecord(

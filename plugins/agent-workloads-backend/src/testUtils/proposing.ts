@@ -3,9 +3,9 @@ import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { Workflow } from '../domain/run/argo';
-import type { DomainSettings } from '../domain/workload/settings';
-import type { Portal } from '../portalActions/Portal';
+import type { Workflow } from '../core/domain/run/argo';
+import type { DomainSettings } from '../core/domain/workload/settings';
+import type { Portal } from '../core/execution/Portal';
 import { aTemplate, NODE_IDS } from './index';
 import { aCluster, launched, RUN } from './reconcilerHarness';
 

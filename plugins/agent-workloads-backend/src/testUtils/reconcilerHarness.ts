@@ -9,12 +9,12 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError } from '@backstage/errors';
-import type { Workflow } from '../domain/run/argo';
-import type { DomainSettings } from '../domain/workload/settings';
-import { specDigest, withChanges } from '../domain/workload/spec';
-import { sealLaunch } from '../domain/seals/launch';
+import type { Workflow } from '../core/domain/run/argo';
+import type { DomainSettings } from '../core/domain/workload/settings';
+import { specDigest, withChanges } from '../core/domain/workload/spec';
+import { sealLaunch } from '../core/domain/seals/launch';
 import { InMemoryHistory } from './InMemoryHistory';
-import { KubeGateResolver } from '../kube/KubeGateResolver';
+import { KubeGateResolver } from '../core/kube/KubeGateResolver';
 import {
   FakeClock,
   InMemoryClusterStore,
@@ -29,9 +29,9 @@ import {
   type RunStage,
 } from './index';
 import { InMemoryGateCases } from './InMemoryGateCases';
-import { PendingPods } from '../reconciler/PendingPods';
-import type { ReconcilerPorts } from '../reconciler/ports';
-import { reconcile } from '../reconciler/reconcile';
+import { PendingPods } from '../core/reconciler/PendingPods';
+import type { ReconcilerPorts } from '../core/reconciler/ports';
+import { reconcile } from '../core/reconciler/reconcile';
 
 /** Discards everything. */
 export const SILENT_LOGGER: LoggerService = {

@@ -1,7 +1,7 @@
-import { HmacSealer } from '../integrity/HmacSealer';
+import { HmacSealer } from '../core/config/integrity/HmacSealer';
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { sealsOf, WorkloadSeals } from '../domain/seals/WorkloadSeals';
-import type { SealPlace } from '../integrity/Sealer';
+import { sealsOf, WorkloadSeals } from '../core/domain/seals/WorkloadSeals';
+import type { SealPlace } from '../core/domain/seals/Sealer';
 
 /** A real sealer with a key for tests. */
 export const TEST_SEALER = new HmacSealer(

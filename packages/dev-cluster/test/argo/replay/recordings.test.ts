@@ -10,7 +10,7 @@ const FIXTURES = join(__dirname, '../../fixtures/argo');
 /** The backend reads some of the same recordings. */
 const SHARED = join(
   __dirname,
-  '../../../../../plugins/agent-workloads-backend/src/domain/__fixtures__',
+  '../../../../../plugins/agent-workloads-backend/src/core/domain/__fixtures__',
 );
 
 /** Recordings that are not replayed as a whole, and why. */

@@ -1,3 +1,0 @@
-export * from './ArtifactStores';
-export * from './AuthorizedArtifacts';
-export * from './S3ArtifactStore';

@@ -1,0 +1,277 @@
+import { Readable } from 'node:stream';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import {
+  ConflictError,
+  NotAllowedError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import {
+  agentWorkloadArtifactReadPermission,
+  agentWorkloadReadPermission,
+  type ArtifactView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { WorkloadRef, WorkloadResource } from '../permissions/resource';
+import type {
+  Allowed,
+  WorkloadPermissions,
+} from '../permissions/WorkloadPermissions';
+import type { Clock } from '../../runtime/Clock';
+import type { Portal } from '../../execution/Portal';
+import { mapLimited } from '../../storage/runFiles/mapLimited';
+import { RunFiles } from '../../storage/runFiles/RunFiles';
+import { storedRunOf } from '../../storage/runFiles/storedRun';
+import type { SeenAttempt } from '../workloads/Attempts';
+import type { AuthorizedWorkloads } from '../workloads/AuthorizedWorkloads';
+import { parseRange, type ByteRange } from './byteRange';
+import { servingOf, type Serving } from './contentTypes';
+import { readAll } from '../../storage/artifacts/readAll';
+import { listShownFiles, type ShownFile } from './listShownFiles';
+import { RecentReads } from './RecentReads';
+import { assertDigest, VerifyingStream } from './VerifyingStream';
+
+/** Files up to this size are checked before the first byte is sent. */
+const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
+/** File lists that one request reads at the same time: a run may have hundreds of steps. */
+const MAX_READS = 8;
+/** Somebody waits for the answer. */
+const TIMEOUT_MS = 30_000;
+
+/** Identifies an attempt. */
+export interface AttemptRef extends WorkloadRef {
+  attempt: number;
+}
+
+/** Identifies a file of an attempt. */
+export interface FileRef extends AttemptRef {
+  nodeId: string;
+  artifact: string;
+  /** Path inside a directory artifact. */
+  file?: string;
+}
+
+/** A file that is ready to send. */
+export interface OpenFile {
+  serving: Serving;
+  /** The name for downloads. */
+  fileName: string;
+  /** Bytes of the whole file. */
+  length: number;
+  /** Set if the client asked for a part. */
+  range?: ByteRange;
+  body: Readable;
+}
+
+interface Options {
+  workloads: Pick<AuthorizedWorkloads, 'seeAttempt'>;
+  permissions: Pick<WorkloadPermissions, 'ask'>;
+  /** The object store of an environment. Undefined if none is configured. */
+  storeOf(ref: WorkloadRef): ArtifactStore | undefined;
+  portal: Pick<Portal, 'requests' | 'work'>;
+  clock: Clock;
+}
+
+/** Who reads, and until when. */
+export interface ReadOptions {
+  credentials: BackstageCredentials;
+  signal: AbortSignal;
+}
+
+/** Throws a NotAllowedError if the caller may not read the artifacts of a workload. */
+export function assertArtifacts(
+  permitted: Allowed,
+  workload: WorkloadResource,
+): void {
+  const { name } = agentWorkloadArtifactReadPermission;
+  if (!permitted.includes(workload))
+    throw new NotAllowedError(
+      `You may not read the artifacts of ${workload.name}. You need the permission ${name}`,
+    );
+}
+
+/** Serves files to callers who may read the workload and its artifacts. */
+export class AuthorizedArtifacts {
+  readonly #options: Options;
+  readonly #recent: RecentReads;
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.#recent = new RecentReads(options.clock);
+  }
+
+  async list(ref: AttemptRef, options: ReadOptions): Promise<ArtifactView[]> {
+    const seen = await this.see(ref, options.credentials);
+    if (!seen.files) {
+      return [];
+    }
+    const store = this.#store(seen, options.signal);
+    const nodeIds = seen.files.artifacts.map(({ nodeId }) => nodeId);
+    const perStep = await mapLimited([...new Set(nodeIds)], MAX_READS, nodeId =>
+      this.#listStep(store, seen, nodeId),
+    );
+    return perStep.flat().map(artifactView);
+  }
+
+  /** Rejects with NotFoundError if the step has no such file. */
+  async open(
+    ref: FileRef,
+    options: ReadOptions & { range?: string },
+  ): Promise<OpenFile> {
+    const seen = await this.see(ref, options.credentials);
+    const store = this.#store(seen, options.signal);
+    const found = await this.#listStep(store, seen, ref.nodeId);
+    const file = found.find(
+      entry => entry.artifact === ref.artifact && entry.file === ref.file,
+    );
+    if (!file) {
+      throw new NotFoundError(
+        `The step has no file ${[ref.artifact, ref.file]
+          .filter(Boolean)
+          .join('/')}`,
+      );
+    }
+    if (file.problem) throw new NotFoundError(file.problem);
+    const range = parseRange(options.range, file.bytes);
+    return {
+      serving: servingOf(file.contentType),
+      fileName: fileNameOf(file),
+      length: file.bytes,
+      ...(range && { range }),
+      body: await this.#body(store, file, range, options.signal),
+    };
+  }
+
+  #listStep(
+    store: ArtifactStore,
+    seen: SeenAttempt,
+    nodeId: string,
+  ): Promise<ShownFile[]> {
+    // A list is outdated as soon as the Workflow's status names other locations.
+    const locations = seen.files?.artifacts
+      .filter(artifact => artifact.nodeId === nodeId)
+      .map(artifact => artifact.key);
+    const key = `list ${seen.view.workflowUid}/${nodeId} ${locations}`;
+    return this.#recent.get(key, endOf(seen), () =>
+      listShownFiles(store, seen, nodeId, AbortSignal.timeout(TIMEOUT_MS)),
+    );
+  }
+
+  /** What the steps of an attempt stored for the portal. */
+  async read(
+    ref: AttemptRef,
+    { credentials, signal }: ReadOptions,
+  ): Promise<{ seen: SeenAttempt; files: RunFiles }> {
+    const seen = await this.see(ref, credentials);
+    return { seen, files: this.filesOf(seen, signal, this.#recent) };
+  }
+
+  /** The same, of an attempt that the request has already found. */
+  filesOf(
+    seen: SeenAttempt,
+    signal: AbortSignal,
+    recent?: RecentReads,
+  ): RunFiles {
+    const { view, files, resource } = seen;
+    const { workflowUid = '' } = view;
+    const run = storedRunOf({
+      ...view,
+      workflowUid,
+      artifacts: files?.artifacts ?? [],
+      bucket: files?.bucket,
+      request: files?.request,
+    });
+    const options = {
+      ...{ signal, timeoutMs: TIMEOUT_MS, portal: this.#options.portal },
+      ...(recent && {
+        // Others may wait for the same answer when this caller gives up.
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+        recall: <T>(key: string, read: () => Promise<T>) =>
+          recent.get(key, endOf(seen), read),
+      }),
+    };
+    return new RunFiles(this.#options.storeOf(resource), run, options);
+  }
+
+  /** An attempt whose files the caller may read. */
+  async see(
+    ref: AttemptRef,
+    credentials: BackstageCredentials,
+  ): Promise<SeenAttempt> {
+    const { permissions, workloads } = this.#options;
+    const { readable, permitted } = await permissions.ask(credentials, {
+      readable: agentWorkloadReadPermission,
+      permitted: agentWorkloadArtifactReadPermission,
+    });
+    const seen = await workloads.seeAttempt(ref, { credentials, readable });
+    assertArtifacts(permitted, seen.resource);
+    return seen;
+  }
+
+  /**
+   * Reads small files completely and checks them before it sends anything. Checks large files while it sends them, and
+   * cuts them off if the digest differs. Can't check a part of a large file, or a file whose digest nobody recorded.
+   */
+  async #body(
+    store: ArtifactStore,
+    file: ShownFile,
+    range: ByteRange | undefined,
+    signal: AbortSignal,
+  ): Promise<Readable> {
+    const { sha256 } = file;
+    if (file.bytes <= MAX_BUFFERED_BYTES) {
+      const { body } = await store.read(file, { signal });
+      const bytes = await readAll(body, file.bytes);
+      if (sha256) assertDigest(bytes, sha256);
+      else if (bytes.length !== file.bytes)
+        throw new ConflictError('Somebody changed this file. Try again');
+      const part = range ? bytes.subarray(range.first, range.last + 1) : bytes;
+      return Readable.from(part.length > 0 ? [part] : []);
+    }
+    if (range) {
+      const header = `bytes=${range.first}-${range.last}`;
+      return (await store.read(file, { signal, range: header })).body;
+    }
+    const { body } = await store.read(file, { signal });
+    if (!sha256) return body;
+    const verified = new VerifyingStream(sha256);
+    body.on('error', error => verified.destroy(error));
+    verified.on('close', () => body.destroy());
+    return body.pipe(verified);
+  }
+
+  #store(seen: SeenAttempt, signal: AbortSignal): ArtifactStore {
+    const { store } = this.filesOf(seen, signal);
+    if (!store) {
+      throw new ServiceUnavailableError(
+        'The portal has no object store. Set agentWorkloads.artifacts.s3 in the config of the portal',
+      );
+    }
+    return store;
+  }
+}
+
+function endOf({ view }: SeenAttempt): { isEnded: boolean } {
+  return { isEnded: view.finishedAt !== undefined };
+}
+
+function artifactView(file: ShownFile): ArtifactView {
+  const { nodeId, step, artifact, bytes, sha256, title, problem } = file;
+  const { contentType, view } = servingOf(file.contentType);
+  return {
+    nodeId,
+    step,
+    artifact,
+    ...(file.file !== undefined && { file: file.file }),
+    contentType,
+    view,
+    bytes,
+    ...(sha256 && { sha256 }),
+    ...(title && { title }),
+    ...(problem && { problem, view: 'download' }),
+  };
+}
+
+function fileNameOf({ file, key }: ShownFile): string {
+  return (file ?? key).split('/').at(-1) ?? 'artifact';
+}

@@ -1,0 +1,169 @@
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import type { Knex } from 'knex';
+import {
+  agentWorkloadReadPermission,
+  type DecidedGate,
+  type GateReport,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Clock } from '../../runtime/Clock';
+import { statisticsBy, statisticsOf } from '../../domain/gate/statistics';
+import type { Clusters } from '../../kube/Clusters';
+import type { NamespacePermissions } from '../permissions';
+import type { WorkloadPermissions } from '../permissions/WorkloadPermissions';
+import {
+  AFTER,
+  NEWEST_FIRST,
+  type GateCase,
+  type GateRow,
+} from '../../policy/GateCases';
+
+const DAY_MS = 86_400_000;
+/** Enough for a busy month. More would take long to add up. */
+const MAX_ENDS = 10_000;
+/** Rows that a page reads at most to find what the caller may see. */
+const MAX_READ = 1_000;
+const PAGE = 25;
+
+interface Options {
+  clusters: Clusters;
+  /** The plugin's database. The reconciler keeps a row of each gate there. */
+  db: Knex;
+  permissions: Pick<WorkloadPermissions, 'ask'>;
+  namespacePermissions: Pick<NamespacePermissions, 'visible'>;
+  clock: Clock;
+}
+
+type Position = Pick<GateCase, 'at' | 'workflowUid' | 'nodeId'>;
+
+function cursorOf({ at, workflowUid, nodeId }: Position): string {
+  return [at, workflowUid, nodeId].join(' ');
+}
+
+function positionOf(cursor: string | undefined): Position | undefined {
+  const [at, workflowUid, nodeId] = cursor?.split(' ') ?? [];
+  return at && workflowUid && nodeId !== undefined
+    ? { at, workflowUid, nodeId }
+    : undefined;
+}
+
+/** Filters of the ended gates. */
+export interface PastGatesQuery {
+  cursor?: string;
+  cluster?: string;
+  namespace?: string;
+  pipeline?: string;
+}
+
+/** Ended gates, for people who may see them. */
+export class PastGates {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** A page of the gates that ended, the newest first. */
+  async list(
+    { cursor, cluster: wanted, ...place }: PastGatesQuery,
+    { credentials }: { credentials: BackstageCredentials },
+  ): Promise<{ items: DecidedGate[]; nextCursor?: string }> {
+    const { readable } = await this.#options.permissions.ask(credentials, {
+      readable: agentWorkloadReadPermission,
+    });
+    const names = this.#clusterNames();
+    const clusters = [...names].flatMap(([uid, name]) =>
+      wanted === undefined || wanted === name ? [uid] : [],
+    );
+    const items: DecidedGate[] = [];
+    let last = positionOf(cursor);
+    for (let read = 0; read < MAX_READ; read += PAGE) {
+      const rows = await this.#rowsAfter(last, clusters, place);
+      for (const { cluster_uid: clusterUid, pipeline, record } of rows) {
+        const { input, ...gate }: GateCase = JSON.parse(record);
+        last = gate;
+        const cluster = names.get(clusterUid);
+        if (cluster === undefined) continue;
+        const { requester } = input;
+        const { objective, owner, namespace, name } = input.workload;
+        const ref = { cluster, namespace, name };
+        if (!readable.includes({ ...ref, owner, requester })) continue;
+        items.push({
+          ...ref,
+          pipeline,
+          objective: objective.slice(0, 200),
+          ...(requester !== undefined && { requester }),
+          uid: gate.workloadUid,
+          nodeId: gate.nodeId,
+          attempt: input.gate.attempt,
+          outcome: gate.outcome,
+          by: gate.by,
+          at: gate.at,
+        });
+        if (items.length === PAGE) return { items, nextCursor: cursorOf(last) };
+      }
+      if (rows.length < PAGE) return { items };
+    }
+    // The id of a gate contains the name of its workload, which the caller may not read.
+    const hidden = last && { ...last, nodeId: '' };
+    return { items, ...(hidden && { nextCursor: cursorOf(hidden) }) };
+  }
+
+  /** How the gates of the last days ended, in the environments that the caller may see. */
+  async report(
+    days: number,
+    { credentials }: { credentials: BackstageCredentials },
+  ): Promise<GateReport> {
+    const { db, namespacePermissions, clock } = this.#options;
+    const visible = await namespacePermissions.visible(credentials);
+    const names = this.#clusterNames();
+    const since = new Date(clock.now().getTime() - days * DAY_MS);
+    const rows: GateRow[] = await db<GateRow>('gate_cases')
+      .where('at', '>=', since.toISOString())
+      .orderBy('at', 'desc')
+      .limit(MAX_ENDS)
+      .select(
+        ...(['cluster_uid', 'namespace', 'pipeline', 'opened_at'] as const),
+        ...(['at', 'outcome', 'by_policy', 'approvers', 'rule'] as const),
+      );
+    const ends = rows.flatMap(row => {
+      const { cluster_uid: uid, namespace, opened_at: openedAt } = row;
+      const cluster = names.get(uid);
+      if (cluster === undefined || !visible.includes({ cluster, namespace }))
+        return [];
+      // SQLite has no booleans.
+      return [{ ...row, openedAt, byPolicy: Boolean(row.by_policy) }];
+    });
+    return {
+      all: statisticsOf('', ends),
+      pipelines: statisticsBy(ends, ({ pipeline }) => pipeline),
+      approvers: statisticsBy(ends, ({ approvers }) => approvers),
+      rules: statisticsBy(ends, ({ rule }) => rule),
+    };
+  }
+
+  /** The newest gates after a position. Several gates can end in the same second. */
+  async #rowsAfter(
+    last: Position | undefined,
+    clusters: string[],
+    place: { namespace?: string; pipeline?: string },
+  ): Promise<GateRow[]> {
+    const rows = this.#options
+      .db<GateRow>('gate_cases')
+      .whereIn('cluster_uid', clusters)
+      .orderBy(NEWEST_FIRST)
+      .limit(PAGE);
+    for (const column of ['namespace', 'pipeline'] as const)
+      if (place[column] !== undefined) rows.where(column, place[column]);
+    if (last) rows.whereRaw(AFTER, [last.at, last.workflowUid, last.nodeId]);
+    return rows;
+  }
+
+  #clusterNames(): Map<string, string> {
+    return new Map(
+      [...this.#options.clusters.values()].map(({ clusterUid, name }) => [
+        clusterUid,
+        name,
+      ]),
+    );
+  }
+}

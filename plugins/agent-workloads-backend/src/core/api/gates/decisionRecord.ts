@@ -1,0 +1,156 @@
+import type {
+  AgentWorkload,
+  DecisionRequest,
+  GateDecision,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ConflictError, InputError } from '@backstage/errors';
+import { canonicalJson, digestOf } from '../../domain/digest';
+import { selectionText } from '../../domain/gate/selection';
+
+/** Limit for a comment in the custom resource and in the gate's output. */
+const MAX_COMMENT_BYTES = 1024;
+const ID_LENGTH = 32;
+
+/** Limits for one selection and for all at a gate, in bytes. The cluster stores at most 1.5 MiB for a workload. */
+const MAX_SELECTION = 8 * 1024;
+const MAX_SELECTIONS = 64 * 1024;
+
+/** Records of a workload before which each decision is possible. The CRD's schema allows 32. */
+const ROOM: Record<DecisionRequest['decision'], number> = {
+  claim: 16,
+  release: 16,
+  withdraw: 20,
+  approve: 30,
+  sendBack: 32,
+  reject: 32,
+};
+
+/** Returns the same id for the same user, gate and key, so that a repeated request is the same decision. */
+export function decisionId(
+  user: string,
+  gate: Pick<WorkloadGate, 'workflowUid' | 'nodeId'>,
+  idempotencyKey: string,
+): string {
+  const { workflowUid, nodeId } = gate;
+  return digestOf({ user, workflowUid, nodeId, idempotencyKey }).slice(
+    'sha256:'.length,
+    'sha256:'.length + ID_LENGTH,
+  );
+}
+
+/** Where somebody decided is no part of the decision. */
+type Chosen = Exclude<keyof DecisionRequest, 'onPage'>;
+
+/** The part of a decision's record that the person chose. */
+export function chosenPart({
+  decision,
+  comment,
+  selection = {},
+  assignee,
+  evidenceDigest,
+}: DecisionRequest): Pick<GateDecision, Chosen> {
+  return {
+    decision,
+    comment: comment?.trim() || undefined,
+    selection: selectionText(selection),
+    assignee: decision === 'claim' ? assignee : undefined,
+    evidenceDigest,
+  } satisfies Record<Chosen, unknown>;
+}
+
+/** Throws if the comment is too long, or if a rejection has none. */
+export function checkComment(request: DecisionRequest): void {
+  const { comment } = chosenPart(request);
+  if (!comment) {
+    if (request.decision === 'reject') {
+      throw new InputError('To reject, write a comment that says why');
+    }
+    if (request.decision === 'sendBack') {
+      throw new InputError('To send back, write what the agent must do better');
+    }
+    return;
+  }
+  const bytes = Buffer.byteLength(comment, 'utf8');
+  if (bytes > MAX_COMMENT_BYTES) {
+    throw new InputError(
+      `The comment has ${bytes} bytes. At most ${MAX_COMMENT_BYTES} are allowed`,
+    );
+  }
+}
+
+/** Returns the recorded decision if the repeated request says the same. Throws a conflict if not. */
+export function checkRepeated(
+  recorded: GateDecision,
+  request: DecisionRequest,
+): GateDecision {
+  const repeated = { ...recorded, ...chosenPart(request) };
+  if (canonicalJson(repeated) !== canonicalJson(recorded)) {
+    throw new ConflictError(
+      'This Idempotency-Key belongs to another decision, which still counts. Use a new key',
+    );
+  }
+  return recorded;
+}
+
+/** Checks the size of a selection. Only approving and sending back a proposal can have one. */
+export function checkSelection(
+  gate: WorkloadGate,
+  { decision, selection = {} }: DecisionRequest,
+): void {
+  const text = selectionText(selection);
+  if (text === undefined) return;
+  if (decision !== 'approve' && decision !== 'sendBack') {
+    throw new InputError('Only approve and sendBack can have a selection');
+  }
+  if (!gate.proposalDigest) {
+    throw new InputError(
+      'You can change a proposal only if the agent wrote it to a file. Approve or reject all of it',
+    );
+  }
+  const bytes = Buffer.byteLength(text, 'utf8');
+  if (bytes > MAX_SELECTION) {
+    throw new InputError(
+      `Your changes have ${bytes} bytes. At most ${MAX_SELECTION} are allowed. Reject, and ask for a smaller proposal`,
+    );
+  }
+  const all = (gate.decisions ?? []).map(one => one.selection ?? '').join('');
+  if (Buffer.byteLength(all, 'utf8') + bytes > MAX_SELECTIONS) {
+    throw new InputError(
+      'The approvers of this gate have changed too much. Confirm the last selection, or reject',
+    );
+  }
+}
+
+/** Keeps room for what ends a gate: a workload has a fixed number of records. */
+export function checkRoom(
+  { status }: Pick<AgentWorkload, 'status'>,
+  { decision }: DecisionRequest,
+): void {
+  const records = (status?.gates ?? []).flatMap(gate => gate.decisions ?? []);
+  if (records.length >= ROOM[decision]) {
+    throw new ConflictError(
+      `This workload has ${records.length} records of decisions, so it has no room for this one. Reject, or stop the run`,
+    );
+  }
+}
+
+/** A decision counts only for the evidence that the person saw. */
+export function checkEvidence(
+  gate: WorkloadGate,
+  request: DecisionRequest,
+): void {
+  if (gate.evidenceDigest !== request.evidenceDigest) {
+    throw new ConflictError(
+      'The evidence of this gate is not the evidence that you saw. Reload the page and look again',
+    );
+  }
+  if (gate.problem && request.decision === 'approve') {
+    throw new ConflictError(`Nobody can approve at this gate. ${gate.problem}`);
+  }
+  if (gate.evidenceChanged && request.decision === 'approve') {
+    throw new ConflictError(
+      'Somebody changed the evidence after the gate opened. You can only reject',
+    );
+  }
+}

@@ -1,0 +1,57 @@
+import {
+  ANNOTATIONS,
+  LABELS,
+  type EnvironmentView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ClusterStore, ConfigMap } from '../../kube/ClusterStore';
+import type { NamespaceRef, NamespaceView } from '../permissions';
+import type { Clusters } from '../../kube/Clusters';
+import { catalogFacts } from './catalogFacts';
+
+/** The environments that the caller may see: namespaces with the ConfigMap of platform parameters. */
+export function listEnvironments(
+  clusters: Clusters,
+  where: { cluster?: string },
+  { visible, launchable }: NamespaceView,
+): EnvironmentView[] {
+  return [...clusters.values()]
+    .filter(({ name }) => where.cluster === undefined || name === where.cluster)
+    .flatMap(store =>
+      store.environments
+        .list()
+        .map(configMap => environmentView(store, configMap)),
+    )
+    .filter(environment => visible.includes(environment))
+    .map(view => ({ ...view, mayLaunch: launchable.includes(view) }))
+    .sort((a, b) => idOf(a).localeCompare(idOf(b), 'en'));
+}
+
+export function environmentView(
+  store: ClusterStore,
+  { metadata, data }: Pick<ConfigMap, 'metadata' | 'data'>,
+): Omit<EnvironmentView, 'mayLaunch'> {
+  const { namespace, annotations } = metadata;
+  const description = annotations?.[ANNOTATIONS.description];
+  const { owner, system, external } = catalogFacts(metadata);
+  return {
+    cluster: store.name,
+    namespace,
+    title: annotations?.[ANNOTATIONS.title] || namespace,
+    ...(description && { description }),
+    ...(owner && { owner }),
+    ...(system && { system }),
+    ...(data?.bucket && { bucket: data.bucket }),
+    ...(external && { external }),
+    pipelines: store.templates
+      .list(namespace)
+      .filter(
+        ({ metadata: { labels } }) => labels?.[LABELS.pipeline] === 'true',
+      )
+      .map(({ metadata: { name } }) => name)
+      .sort(),
+  };
+}
+
+function idOf({ cluster, namespace }: NamespaceRef): string {
+  return `${cluster}/${namespace}`;
+}

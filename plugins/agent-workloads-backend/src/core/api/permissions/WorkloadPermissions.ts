@@ -1,0 +1,101 @@
+import type {
+  BackstageCredentials,
+  PermissionsService,
+} from '@backstage/backend-plugin-api';
+import { NotFoundError } from '@backstage/errors';
+import {
+  AuthorizeResult,
+  type PolicyDecision,
+  type ResourcePermission,
+} from '@backstage/plugin-permission-common';
+import {
+  createConditionAuthorizer,
+  createConditionTransformer,
+  type PermissionRuleset,
+} from '@backstage/plugin-permission-node';
+import type { HistoryFilter } from '../../storage/history/History';
+import { ask } from './ask';
+import { toResourceRef, type WorkloadResource } from './resource';
+
+/** A permission for workloads. */
+export type WorkloadPermission = ResourcePermission<'agent-workload'>;
+
+/** The workloads for which a caller has a permission: as a test, and as a filter for the archive. */
+export interface Allowed {
+  includes(workload: WorkloadResource): boolean;
+  /** Undefined if all are allowed. */
+  filter: HistoryFilter | undefined;
+}
+
+/** Matches no row. */
+const NOTHING: HistoryFilter = { anyOf: [] };
+
+/** The only place that asks the permission framework about workloads. Lists and single reads use the same decision. */
+export class WorkloadPermissions {
+  readonly #permissions: PermissionsService;
+  readonly #isAllowed: (
+    decision: PolicyDecision,
+    workload: WorkloadResource | undefined,
+  ) => boolean;
+  readonly #transform;
+
+  constructor(options: {
+    permissions: PermissionsService;
+    rules: PermissionRuleset<WorkloadResource, HistoryFilter, 'agent-workload'>;
+  }) {
+    this.#permissions = options.permissions;
+    this.#isAllowed = createConditionAuthorizer(options.rules);
+    this.#transform = createConditionTransformer(options.rules);
+  }
+
+  /** The workloads for which the caller has each of the permissions. */
+  ask<Name extends string>(
+    credentials: BackstageCredentials,
+    asked: Record<Name, WorkloadPermission>,
+  ): Promise<Record<Name, Allowed>> {
+    return ask(this.#permissions, credentials, asked, decision => {
+      const judge = (workload: WorkloadResource) =>
+        this.#isAllowed(decision, workload);
+      return {
+        includes:
+          decision.result === AuthorizeResult.CONDITIONAL
+            ? onceEach(judge)
+            : judge,
+        filter: this.#filterOf(decision),
+      };
+    });
+  }
+
+  #filterOf(decision: PolicyDecision): HistoryFilter | undefined {
+    switch (decision.result) {
+      case AuthorizeResult.ALLOW:
+        return undefined;
+      case AuthorizeResult.CONDITIONAL:
+        return this.#transform(decision.conditions);
+      default:
+        return NOTHING;
+    }
+  }
+}
+
+/** Caches the answers of a request: a list asks several times about each workload. */
+function onceEach(judge: (workload: WorkloadResource) => boolean) {
+  const answers = new WeakMap<WorkloadResource, boolean>();
+  return (workload: WorkloadResource): boolean => {
+    const answer = answers.get(workload) ?? judge(workload);
+    answers.set(workload, answer);
+    return answer;
+  };
+}
+
+/** The same error for missing workloads and for those that the caller may not see. */
+export function noSuchWorkload(
+  workload: Parameters<typeof toResourceRef>[0],
+): NotFoundError {
+  const which = workload.uid ? ` with the uid ${workload.uid}` : '';
+  return new NotFoundError(
+    `There is no workload ${toResourceRef(
+      workload,
+    )}${which}, or you may not see it`,
+  );
+}

@@ -1,0 +1,161 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  isFinalPhase,
+  type DecisionRequest,
+  type GateDossier,
+  type Objection,
+  type PortalAction,
+  type ProposedAction,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Router } from 'express';
+import type { Dossier } from '../../domain/gate/dossier';
+import { findUse } from '../../domain/portalActions/uses';
+import { currentItem, resultOf } from '../../domain/portalActions/work';
+import { decisionView } from '../workloads/gateView';
+import type { Routes } from './handlers';
+import { Readers } from './Readers';
+import { attemptRef, workloadRef } from './requests';
+
+/** Shows gates, and takes decisions of people. */
+export function addGateRoutes(router: Router, routes: Routes): void {
+  const { approvals, artifacts, continuations, reminders, workloads } = routes;
+  const { cases, change, objections, read } = routes;
+  const readers = new Readers();
+  router.get(
+    '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
+    read(async (req, caller, res) => {
+      readers.add(caller.credentials, res);
+      const { nodeId } = req.params;
+      const ref = attemptRef(req);
+      const { seen, files } = await artifacts.read(ref, caller);
+      const found = seen.gates().find(({ gate }) => gate.nodeId === nodeId);
+      const { gateHistory, phase, pipeline } = await workloads.get(ref, caller);
+      const gate = gateHistory.find(view => view.nodeId === nodeId);
+      if (!found || !gate)
+        throw new NotFoundError(
+          `The attempt ${ref.attempt} of ${ref.name} has no gate ${nodeId}`,
+        );
+      const dossier = await files.dossierOf(found.trusted ?? found.gate);
+      const isEnded = isFinalPhase(phase);
+      const mayContinue =
+        !isEnded &&
+        currentItem(dossier.work?.filter(item => !item.otherGate) ?? [])
+          ?.state === 'waiting' &&
+        (await continuations.mayContinue(seen.resource, found, caller));
+      const objected = await objections.list(
+        { ...ref, pipeline: pipeline.name },
+        dossier,
+        caller.credentials,
+      );
+      return {
+        gate,
+        ...contentOf(dossier, objected, { isEnded }),
+        ...(mayContinue && { mayContinue }),
+      } satisfies GateDossier;
+    }),
+  );
+
+  router.post(
+    '/workloads/:cluster/:namespace/:name/gates/:nodeId/decisions',
+    change(req => {
+      const { nodeId = '' } = req.params;
+      const gate = { ...workloadRef(req), nodeId };
+      const body: DecisionRequest = req.body;
+      const idempotencyKey = req.get('Idempotency-Key') ?? '';
+      return {
+        eventId: 'gate-decide',
+        severityLevel: 'high',
+        meta: { decision: body.decision },
+        act: async caller => {
+          const request = { ...body, idempotencyKey };
+          const decision = await approvals.decide(gate, request, caller);
+          // The decision counts already. Without the mark, it is only no example for a rule.
+          if (body.onPage && body.decision === 'approve')
+            await cases.markOnPage(decision).catch(() => {});
+          return decisionView(decision);
+        },
+        resultMeta: ({ id, by }) => ({ decisionId: id, by }),
+        status: 201,
+      };
+    }),
+  );
+
+  router.post(
+    '/workloads/:cluster/:namespace/:name/gates/:nodeId/continuations',
+    change(req => {
+      const gate = { ...workloadRef(req), nodeId: req.params.nodeId ?? '' };
+      return {
+        eventId: 'gate-continue',
+        severityLevel: 'high',
+        act: caller => continuations.continue(gate, caller),
+      };
+    }),
+  );
+
+  router.post(
+    '/workloads/:cluster/:namespace/:name/gates/:nodeId/reminders',
+    change(req => {
+      const { nodeId = '' } = req.params;
+      return {
+        eventId: 'gate-remind',
+        severityLevel: 'low',
+        act: caller => reminders.send({ ...workloadRef(req), nodeId }, caller),
+      };
+    }),
+  );
+}
+
+function contentOf(
+  dossier: Dossier,
+  objections: ReadonlyArray<Objection | undefined>,
+  run: { isEnded: boolean },
+): Omit<GateDossier, 'gate'> {
+  const { proposal, actions } = dossier;
+  const {
+    summary,
+    confidence,
+    confidenceBasis,
+    questions = [],
+  } = proposal ?? {};
+  return {
+    isReadable: proposal !== undefined,
+    ...(summary !== undefined && { summary }),
+    ...(confidence !== undefined && { confidence }),
+    ...(confidenceBasis && { confidenceBasis }),
+    ...(dossier.warnings && { warnings: [...dossier.warnings] }),
+    questions,
+    actions: actions.map(
+      ({ proposed, verdict, reason, before, runs }, index) => ({
+        proposed,
+        ...portalPart(proposed, index, dossier, run),
+        ...(verdict && { verdict }),
+        ...(reason && { reason }),
+        ...(before && { before }),
+        ...(objections[index] && { objection: objections[index] }),
+        ...(runs && { runs }),
+      }),
+    ),
+  };
+}
+
+function portalPart(
+  action: ProposedAction,
+  index: number,
+  { uses = {}, work = [], otherGates = [] }: Dossier,
+  run: { isEnded: boolean },
+): { portal?: PortalAction } {
+  const use = findUse(action, uses);
+  if (!use) return {};
+  const item = work.find(one => one.action.id === action.id);
+  const sharing = otherGates.filter(({ indexes }) => indexes.has(index));
+  return {
+    portal: {
+      title: use.title,
+      ...(use.template && { template: use.template }),
+      ...(use.readsUser && { readsUser: true }),
+      ...(sharing.length > 0 && { otherGates: sharing.map(one => one.name) }),
+      ...(item && { result: resultOf(item, run) }),
+      ...(item?.isEarly && item.state !== 'notDone' && { isEarly: true }),
+    },
+  };
+}

@@ -1,0 +1,22 @@
+import type { Router } from 'express';
+import type { PastGatesQuery } from '../gates/PastGates';
+import type { Routes } from './handlers';
+import { queryOf } from './requests';
+
+/** How gates ended. */
+export function addPastGateRoutes(
+  router: Router,
+  { pastGates, read }: Routes,
+): void {
+  router.get(
+    '/gates/decided',
+    read((req, caller) => pastGates.list(queryOf<PastGatesQuery>(req), caller)),
+  );
+
+  router.get(
+    '/gates/report',
+    read((req, caller) =>
+      pastGates.report(queryOf<{ days: number }>(req).days, caller),
+    ),
+  );
+}

@@ -1,0 +1,32 @@
+import { createValidatedOpenApiRouterFromGeneratedEndpointMap } from '@backstage/backend-openapi-utils';
+import { json, type Router } from 'express';
+import { spec } from '../../../schema/openapi.generated';
+import { readApprovalBody } from '../../../features/requests/readApprovalBody';
+
+/** Enough for the largest body that the document allows: manifests, and a proposal with two policies. */
+const BODY_LIMIT = '2mb';
+
+/**
+ * Refuses requests that do not match openapi.yaml, and serves that document. It takes a quarter of a second to make, so
+ * tests share one.
+ */
+export function createValidation({ responses = false } = {}): Router {
+  // No route uses the types that Backstage derives from the document, and they triple the time of a type check.
+  const router: unknown = createValidatedOpenApiRouterFromGeneratedEndpointMap<
+    Record<string, never>
+  >(spec, {
+    middleware: [
+      readApprovalBody(BODY_LIMIT),
+      json({
+        limit: BODY_LIMIT,
+        // Programs that cut a text can leave half an emoji, which no digest can have.
+        reviver: (_key, value) =>
+          typeof value === 'string'
+            ? value.replace(/\p{Cs}/gu, '\ufffd')
+            : value,
+      }),
+    ],
+    validatorOptions: { validateResponses: responses },
+  });
+  return router as Router;
+}

@@ -1,0 +1,196 @@
+import { randomUUID } from 'node:crypto';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { ConflictError, InputError } from '@backstage/errors';
+import {
+  ANNOTATIONS,
+  API_VERSION,
+  KIND,
+  type AgentWorkload,
+  type LaunchPreview,
+  type LaunchRequest,
+  writeYaml,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Clock } from '../../runtime/Clock';
+import { launcherOf } from '../../domain/seals/launch';
+import type { Sealer } from '../../domain/seals/Sealer';
+import { templateOf } from '../../kube/templates';
+import type { ClusterObjects } from '../../kube/ClusterObjects';
+import type { ClusterStore } from '../../kube/ClusterStore';
+import { lackingFor } from '../../../features/provisioning/checkEnvironment';
+import type { Person } from './Callers';
+import { assertNoProblems } from './checkStart';
+import { createWorkload } from './createWorkload';
+import { defaultName, launchIdOf } from './launchSpec';
+import {
+  prepareLaunch,
+  type LaunchOptions,
+  type PreparedLaunch,
+} from './prepareLaunch';
+
+interface Options extends LaunchOptions {
+  sealer: Sealer;
+  clock: Clock;
+  /** By cluster. Without an account, nobody knows what the cluster lacks. */
+  accounts: ReadonlyMap<string, { provisioning?: { objects: ClusterObjects } }>;
+}
+
+interface Launch extends PreparedLaunch {
+  id: string;
+  person: Person;
+}
+
+/** A workload that was just launched, and by whom. */
+export interface Launched {
+  store: ClusterStore;
+  workload: AgentWorkload;
+  person: Person;
+}
+
+/** Creates workloads for people. Takes the requester from the credentials and seals it. */
+export class Launcher {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Rejects a workload that can't run, with all reasons. The same person and key launch only once. */
+  async launch(
+    request: LaunchRequest,
+    credentials: BackstageCredentials,
+    key?: string,
+  ): Promise<Launched> {
+    const launch = await this.#prepare(request, credentials, key);
+    const workload = await this.#once(launch, async () => {
+      assertNoProblems(launch.problems, "The workload can't be launched");
+      return this.#create(launch, { dryRun: false });
+    });
+    return { store: launch.store, workload, person: launch.person };
+  }
+
+  /** Runs the same checks and a dry run on the API server. Creates nothing. */
+  async preview(
+    request: LaunchRequest,
+    credentials: BackstageCredentials,
+    key?: string,
+  ): Promise<LaunchPreview> {
+    const launch = await this.#prepare(request, credentials, key);
+    const [refused, lacking] = await Promise.all([
+      this.#dryRun(launch),
+      this.#lacking(launch),
+    ]);
+    const { namespace, name } = launch.workload.metadata;
+    return {
+      name,
+      manifest: writeYaml({
+        apiVersion: API_VERSION,
+        kind: KIND,
+        metadata: { name, namespace },
+        spec: launch.workload.spec,
+      }),
+      terms: launch.terms,
+      problems: [
+        ...launch.problems.map(({ field, message }) => ({ field, message })),
+        ...refused,
+      ],
+      warnings: [...launch.warnings, ...lacking],
+    };
+  }
+
+  async #prepare(
+    request: LaunchRequest,
+    credentials: BackstageCredentials,
+    key: string = randomUUID(),
+  ): Promise<Launch> {
+    const person = await this.#options.callers.assertPerson(
+      credentials,
+      'Only people may launch workloads here, or services for a person. Apply the resource to the cluster instead',
+    );
+    const { userEntityRef: by } = person;
+    const { cluster, namespace, pipeline } = request;
+    const id = launchIdOf({ by, cluster, namespace, key });
+    const name = request.name || defaultName(pipeline.name, id);
+    const named = { ...request, name };
+    const launch = await prepareLaunch(
+      this.#options,
+      named,
+      person,
+      credentials,
+    );
+    return { ...launch, id, person };
+  }
+
+  /** After an error, looks for the workload: an earlier try may have created it and lost the response. */
+  async #once(
+    launch: Launch,
+    create: () => Promise<AgentWorkload>,
+  ): Promise<AgentWorkload> {
+    try {
+      return await create();
+    } catch (error) {
+      const { namespace, name } = launch.workload.metadata;
+      const existing = await launch.store.readWorkload({ namespace, name });
+      if (existing && this.#hasCreated(launch, existing)) {
+        return existing;
+      }
+      if (existing && ConflictError.is(error)) {
+        throw new ConflictError(
+          `The workload ${name} already exists in the namespace ${namespace}. Choose another name`,
+        );
+      }
+      throw error;
+    }
+  }
+
+  /** Anybody who edits workloads can copy the id. The seal proves the requester and the spec. */
+  #hasCreated(
+    { id, by, store, workload }: Launch,
+    existing: AgentWorkload,
+  ): boolean {
+    const { name, annotations } = existing.metadata;
+    if (annotations?.[ANNOTATIONS.launchId] !== id) {
+      return false;
+    }
+    const asked = { ...existing, spec: workload.spec };
+    const requester = launcherOf(this.#options.sealer, store.clusterUid, asked);
+    if (requester.kind !== 'known' || requester.by !== by) {
+      throw new ConflictError(
+        `This Idempotency-Key has already launched the workload ${name} with other content. Use a new key for another launch`,
+      );
+    }
+    return true;
+  }
+
+  async #lacking({ store, workload }: Launch): Promise<string[]> {
+    const pipeline = templateOf(store, workload);
+    const account = this.#options.accounts.get(store.name)?.provisioning;
+    const { namespace } = workload.metadata;
+    return pipeline
+      ? lackingFor(pipeline, account?.objects, namespace, store)
+      : [];
+  }
+
+  async #dryRun(launch: Launch): Promise<LaunchPreview['problems']> {
+    try {
+      await this.#once(launch, () => this.#create(launch, { dryRun: true }));
+      return [];
+    } catch (error) {
+      if (ConflictError.is(error)) {
+        return [{ field: 'name', message: error.message }];
+      }
+      if (InputError.is(error)) {
+        return [{ message: error.message }];
+      }
+      throw error;
+    }
+  }
+
+  #create(
+    { id, store, by, workload: { metadata, spec } }: Launch,
+    { dryRun }: { dryRun: boolean },
+  ): Promise<AgentWorkload> {
+    const annotations = { [ANNOTATIONS.launchId]: id };
+    const workload = { metadata: { ...metadata, annotations }, spec };
+    return createWorkload(store, workload, { ...this.#options, by, dryRun });
+  }
+}

@@ -1,0 +1,304 @@
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
+import {
+  agentWorkloadReadPermission,
+  type AgentWorkloadStatus,
+  type RequestResult,
+  type RunAgainRequest,
+  type RunRequest,
+  type StopRequest,
+  type StopRunRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Clock } from '../../runtime/Clock';
+import { digestOf } from '../../domain/digest';
+import type { TermsSettings } from '../../domain/gate/terms';
+import {
+  nextSpec,
+  answerRunAgain,
+  answerStop,
+  type Answer,
+} from '../../domain/workload/runAgain';
+import { isRequestId } from '../../domain/request/requestKey';
+import { specDigest, withChanges } from '../../domain/workload/spec';
+import { stopOf } from '../../domain/workload/stop';
+import { templateOf } from '../../kube/templates';
+import { stopWorkflow } from '../../kube/stopWorkflow';
+import type { WorkloadRef } from '../permissions/resource';
+import type { Portal } from '../../execution/Portal';
+import type { AbsentApprovers } from './AbsentApprovers';
+import {
+  assertPerson,
+  type Callers,
+  type CallerWith,
+  type CallOptions,
+} from './Callers';
+import { assertNoProblems, checkStart } from './checkStart';
+import type { LiveWorkload, LiveWorkloads } from './LiveWorkloads';
+import { assertStays } from './prepareLaunch';
+import { CONTROL, missing, neededFor } from './runControls';
+
+/** The reconciler writes the status often. More conflicts in a row have another cause. */
+const MAX_TRIES = 6;
+
+interface Options {
+  live: Pick<LiveWorkloads, 'readNow'>;
+  callers: Pick<Callers, 'resolve'>;
+  absentApprovers: Pick<AbsentApprovers, 'check'>;
+  portal?: Pick<Portal, 'requests'>;
+  clock: Clock;
+  settings: TermsSettings;
+}
+
+type Action = keyof typeof CONTROL;
+
+/** A person who wants to do something, and what they may do with workloads. */
+interface Controller extends CallerWith<'readable' | Action> {
+  by: string;
+  action: Action;
+}
+
+/** An answer, and the status that records it. */
+interface Step {
+  answer: Answer;
+  status: AgentWorkloadStatus;
+  message: string;
+  /** How to end the current run at once. If that fails, the reconciler does it a moment later. */
+  end?: StopRunRequest['strategy'];
+}
+
+/**
+ * Runs workloads again, stops and deletes them for people. Records sealed requests in the status, because a tool that
+ * applies resources from Git would revert changes of the spec. The reconciler does the rest.
+ */
+export class WorkloadControl {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async runAgain(
+    ref: WorkloadRef,
+    request: RunAgainRequest,
+    { credentials }: CallOptions,
+  ): Promise<RequestResult> {
+    const caller = await this.#find(credentials, 'runAgain');
+    const read = () => this.#read(ref, caller);
+    return this.#record(read, async found => {
+      const { stored, requests } = found;
+      const answer = answerRunAgain(stored, requests, request.attempt);
+      const status = { ...stored.status };
+      const message = 'The next attempt starts in a moment';
+      if (answer.kind !== 'record') return { answer, status, message };
+      assertMay(found, caller, answer);
+      const next = await this.#requestRun(found, request, {
+        by: caller.by,
+        attempt: answer.attempt,
+      });
+      const current = requests.filter(one => one.attempt === status.attempt);
+      status.runRequests = [...current, next];
+      if (!answer.endsCurrent) return { answer, status, message };
+      const end = 'Stop';
+      status.stopRequest = this.#requestStop(found, caller, {
+        attempt: request.attempt,
+        strategy: end,
+      });
+      return { answer, status, message, end };
+    });
+  }
+
+  /** Ends the Workflow itself too: an approval that is on its way then fails, because it is for an older version. */
+  async stop(
+    ref: WorkloadRef,
+    request: StopRunRequest,
+    { credentials }: CallOptions,
+  ): Promise<RequestResult> {
+    const caller = await this.#find(credentials, 'stop');
+    return this.#record(
+      () => this.#read(ref, caller),
+      async found => this.#prepareStop(found, caller, request),
+    );
+  }
+
+  /**
+   * Stops the workload of a request. `service` is set if that service made the request. A person must be its requester,
+   * or have the permission to stop it. Returns who stopped it, or undefined if nobody did so in time.
+   */
+  async withdraw(
+    ref: WorkloadRef,
+    { credentials, service }: CallOptions & { service?: string },
+  ): Promise<string | undefined> {
+    const { callers, live } = this.#options;
+    const caller = await callers.resolve(credentials, {
+      readable: agentWorkloadReadPermission,
+      stop: CONTROL.stop,
+    });
+    const by =
+      service ??
+      assertPerson(caller, 'Sign in to withdraw a request').userEntityRef;
+    let earlier: string | undefined;
+    const { changed } = await this.#record(
+      () => live.readNow(ref, caller),
+      async found => {
+        const { resource, stopRequest } = found;
+        const isOwn = service !== undefined || resource.requester === by;
+        if (!isOwn && !caller.stop.includes(resource))
+          throw new NotAllowedError(
+            `${missing(CONTROL.stop)}, and somebody else made the request`,
+          );
+        earlier = stopRequest?.by;
+        const request = { attempt: 1, strategy: 'Stop' } as const;
+        return this.#prepareStop(found, { by }, request);
+      },
+    );
+    return changed ? by : earlier;
+  }
+
+  #prepareStop(
+    found: LiveWorkload,
+    caller: Pick<Controller, 'by'>,
+    { attempt: seen, strategy }: StopRunRequest,
+  ): Step {
+    const { stored, requests } = found;
+    const answer = answerStop(stored, requests, {
+      seen,
+      strategy,
+      stop: stopOf(stored, seen, found.stopRequest),
+    });
+    const stopRequest = this.#requestStop(found, caller, {
+      attempt: seen,
+      strategy,
+    });
+    return {
+      answer,
+      status: { ...stored.status, stopRequest },
+      message: `Attempt ${seen} ends in a moment`,
+      end: strategy,
+    };
+  }
+
+  async delete(
+    ref: WorkloadRef,
+    uid: string,
+    { credentials }: CallOptions,
+  ): Promise<RequestResult> {
+    const caller = await this.#find(credentials, 'delete');
+    const { store, stored } = await this.#read(ref, caller);
+    if (stored.metadata.uid !== uid)
+      return settled(
+        `The workload was deleted already. Another one has the name ${ref.name} now, and it was not deleted`,
+      );
+    if (stored.metadata.deletionTimestamp)
+      return settled('The workload is being deleted already');
+    await store.deleteWorkload(ref, uid);
+    // Tells this apart from a clean-up, which leaves the answer of an ended request as it is.
+    if (isRequestId(ref.name))
+      await this.#options.portal?.requests.recordDeletion(
+        ref.name,
+        uid,
+        caller.by,
+      );
+    const message =
+      'The workload is being deleted. Its attempts and artifacts stay in the archive';
+    return { changed: true, message };
+  }
+
+  /** Finds the person, and what they may do. */
+  async #find(
+    credentials: BackstageCredentials,
+    action: Action,
+  ): Promise<Controller> {
+    const caller = await this.#options.callers.resolve(credentials, {
+      readable: agentWorkloadReadPermission,
+      ...CONTROL,
+    });
+    const { userEntityRef: by } = assertPerson(
+      caller,
+      'Only people do this, or services on their behalf; change the resource in the cluster instead',
+    );
+    return { ...caller, by, action };
+  }
+
+  async #read(ref: WorkloadRef, caller: Controller): Promise<LiveWorkload> {
+    const found = await this.#options.live.readNow(ref, caller);
+    assertMay(found, caller);
+    return found;
+  }
+
+  /** Writes only to the version that was checked. After a conflict, checks again. */
+  async #record(
+    read: () => Promise<LiveWorkload>,
+    prepare: (found: LiveWorkload) => Promise<Step>,
+  ): Promise<RequestResult> {
+    for (let tries = 1; ; tries += 1) {
+      const found = await read();
+      const { answer, status, message, end } = await prepare(found);
+      if (answer.kind === 'settled') return settled(answer.message);
+      if (answer.kind === 'refused') throw new ConflictError(answer.message);
+      try {
+        await found.store.replaceStatus(found.stored, status);
+      } catch (error) {
+        if (!ConflictError.is(error) || tries === MAX_TRIES) throw error;
+        continue;
+      }
+      const run = found.stored.status?.argoWorkflow;
+      if (run && end) await stopWorkflow(found.store, run, end).catch(() => {});
+      return { changed: true, message };
+    }
+  }
+
+  #requestStop(
+    { seals }: LiveWorkload,
+    { by }: Pick<Controller, 'by'>,
+    stop: StopRunRequest,
+  ): StopRequest {
+    const at = this.#options.clock.now().toISOString();
+    return seals.sealStopRequest({ ...stop, by, at });
+  }
+
+  /** Checks the spec of the next attempt, and seals the request for it. */
+  async #requestRun(
+    { store, stored, requests, seals }: LiveWorkload,
+    request: RunAgainRequest,
+    { by, attempt }: { by: string; attempt: number },
+  ): Promise<RunRequest> {
+    const { namespace, name } = stored.metadata;
+    assertStays(store, namespace);
+    const shown = nextSpec(stored, requests);
+    if (specDigest(shown) !== request.specDigest)
+      throw new ConflictError(
+        'The spec of the workload was changed since you looked at it. Reload the page, and look at what would run',
+      );
+    const spec = withChanges(shown, request.changes);
+    const workload = { metadata: { namespace, name }, spec };
+    const template = templateOf(store, workload);
+    const run = { store, by, workload, template };
+    const { problems } = await checkStart(run, this.#options);
+    assertNoProblems(problems, "The workload can't run again");
+    const last = requests.find(one => one.attempt === stored.status?.attempt);
+    const changes = { ...last?.changes, ...request.changes };
+    const at = this.#options.clock.now().toISOString();
+    return seals.sealRunRequest({
+      id: digestOf({ attempt, by, at }).slice(-32),
+      attempt,
+      ...(Object.keys(changes).length > 0 && { changes }),
+      specDigest: specDigest(spec),
+      by,
+      at,
+    });
+  }
+}
+
+function assertMay(
+  { resource }: LiveWorkload,
+  caller: Controller,
+  answer?: Answer,
+): void {
+  for (const action of neededFor(caller.action, answer))
+    if (!caller[action].includes(resource))
+      throw new NotAllowedError(missing(CONTROL[action]));
+}
+
+function settled(message: string): RequestResult {
+  return { changed: false, message };
+}

@@ -1,0 +1,106 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import {
+  aWorkload,
+  FakeClock,
+  InMemoryClusterStore,
+  TEST_SEALER,
+} from '../../../testUtils';
+import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
+import { Audience } from './Audience';
+import { LiveWorkloads } from './LiveWorkloads';
+import { WorkloadSignals } from './WorkloadSignals';
+
+const MARKETING = 'group:default/marketing';
+const { uid } = aWorkload().metadata;
+
+function start() {
+  const clock = new FakeClock();
+  const store = new InMemoryClusterStore();
+  const clusters = new Map([[store.name, store]]);
+  const audience = new Audience(clock);
+  const publish = jest.fn().mockResolvedValue(undefined);
+  const live = {
+    clusters,
+    sealer: TEST_SEALER,
+    history: new InMemoryHistory(),
+  };
+  new WorkloadSignals({
+    clusters,
+    live: new LiveWorkloads(live),
+    audience,
+    signals: { publish },
+    clock,
+    logger: mockServices.logger.mock(),
+  }).start();
+  return {
+    audience,
+    clock,
+    store,
+    /** This person opens a list, and may read what the group owns, or everything. */
+    look(name: string, group?: string) {
+      const all = { includes: () => true, filter: undefined };
+      const userEntityRef = `user:default/${name}`;
+      audience.add({
+        person: { userEntityRef, ownershipEntityRefs: [] },
+        readable: {
+          ...all,
+          includes: ({ owner }) => !group || owner === group,
+        },
+        decidable: all,
+      });
+    },
+    /** Who hears of a change, and what. */
+    async heard(owner?: string) {
+      publish.mockClear();
+      store.put(aWorkload({ spec: { owner } }));
+      store.put(aWorkload({ spec: { owner } }));
+      await clock.advance(1_000);
+      return publish.mock.calls.map(([{ recipients, message }]) => [
+        recipients.entityRef ?? recipients.type,
+        message,
+      ]);
+    },
+  };
+}
+
+it('tells browsers about changes, and not about what it finds at its start', async () => {
+  const { store, look, heard } = start();
+  look('ada');
+  store.workloads.synced = false;
+  expect(await heard()).toEqual([]);
+  store.workloads.synced = true;
+  expect(await heard()).toEqual([[['user:default/ada'], { uid }]]);
+});
+
+it('tells only people who look at workloads now, and may read this one', async () => {
+  const { clock, look, heard } = start();
+  expect(await heard()).toEqual([]);
+  look('ada', MARKETING);
+  look('grace');
+  const both = ['user:default/ada', 'user:default/grace'];
+  expect(await heard(MARKETING)).toEqual([[both, { uid }]]);
+  expect(await heard('group:default/risk')).toEqual([
+    [['user:default/grace'], { uid }],
+  ]);
+  await clock.advance(40_000);
+  look('ada', MARKETING);
+  await clock.advance(40_000);
+  expect(await heard(MARKETING)).toEqual([[['user:default/ada'], { uid }]]);
+});
+
+it('tells all pages once more than 100 people look', async () => {
+  const { look, heard } = start();
+  for (let i = 0; i < 101; i++) look(`person-${i}`);
+  expect(await heard()).toEqual([['broadcast', { uid }]]);
+});
+
+it('survives a workload that it can not judge', async () => {
+  const { audience, look, heard } = start();
+  look('ada');
+  const judge = jest.spyOn(audience, 'of').mockImplementation(() => {
+    throw new Error('a broken rule');
+  });
+  expect(await heard()).toEqual([]);
+  judge.mockRestore();
+  expect(await heard()).toEqual([[['user:default/ada'], { uid }]]);
+});

@@ -1,0 +1,96 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  LABELS,
+  SIGNAL_CHANNEL,
+  type AgentWorkload,
+  type WorkloadSignal,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { SignalsService } from '@backstage/plugin-signals-node';
+import type { Clock } from '../../runtime/Clock';
+import type { Clusters } from '../../kube/Clusters';
+import type { WorkloadResource } from '../permissions/resource';
+import type { Audience } from './Audience';
+import type { LiveWorkloads } from './LiveWorkloads';
+
+/** A run changes many times a second. Pages need only a few updates a second. */
+const THROTTLE_MS = 300;
+/** Backstage compares each recipient with each open page. For more people, a message to all pages is less work. */
+const MAX_RECIPIENTS = 100;
+
+interface Options {
+  clusters: Clusters;
+  live: Pick<LiveWorkloads, 'see'>;
+  audience: Audience;
+  signals: SignalsService;
+  clock: Clock;
+  logger: LoggerService;
+}
+
+/**
+ * Tells the browsers of those who may see a workload that it changed. Sends only the uid: they fetch the rest with their own
+ * permissions.
+ */
+export class WorkloadSignals {
+  readonly #options: Options;
+  readonly #pending = new Map<string, () => void>();
+  #unsubscribe: Array<() => void> = [];
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  start(): void {
+    const { clusters, live } = this.#options;
+    this.#unsubscribe = [...clusters.values()].flatMap(store => {
+      const { workloads, workflows } = store;
+      const hint = (workload: AgentWorkload) =>
+        this.#hint(workload.metadata.uid, () => live.see(store, workload));
+      return [
+        // The first list of a namespace is no news.
+        workloads.onChange(workload => {
+          if (workloads.listed(workload.metadata.namespace)) hint(workload);
+        }),
+        workflows.onChange(({ metadata: { labels, namespace = '' } }) => {
+          const name = labels?.[LABELS.workload];
+          const workload = name && workloads.get({ namespace, name });
+          if (workload && workflows.listed(namespace)) hint(workload);
+        }),
+      ];
+    });
+  }
+
+  stop(): void {
+    this.#unsubscribe.forEach(unsubscribe => unsubscribe());
+    this.#pending.forEach(cancel => cancel());
+    this.#unsubscribe = [];
+    this.#pending.clear();
+  }
+
+  /** Throttled: one signal per workload and interval. */
+  #hint(uid: string, see: () => { resource: WorkloadResource }): void {
+    const { audience, clock, logger, signals } = this.#options;
+    if (this.#pending.has(uid) || audience.isEmpty) {
+      return;
+    }
+    const message: WorkloadSignal = { uid };
+    const publish = async () => {
+      const people = audience.of(see().resource);
+      if (people.length === 0) return;
+      await signals.publish({
+        recipients:
+          people.length > MAX_RECIPIENTS
+            ? { type: 'broadcast' }
+            : { type: 'user', entityRef: people },
+        channel: SIGNAL_CHANNEL,
+        message,
+      });
+    };
+    const hint = () => {
+      this.#pending.delete(uid);
+      publish().catch(error =>
+        logger.debug('A signal was not sent', { error }),
+      );
+    };
+    this.#pending.set(uid, clock.schedule(hint, THROTTLE_MS));
+  }
+}

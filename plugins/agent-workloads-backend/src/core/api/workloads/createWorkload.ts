@@ -1,0 +1,45 @@
+import {
+  ANNOTATIONS,
+  ARCHIVE_FINALIZER,
+  type AgentWorkload,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Clock } from '../../runtime/Clock';
+import { sealLaunch } from '../../domain/seals/launch';
+import type { Sealer } from '../../domain/seals/Sealer';
+import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
+
+/** Creates a workload, with the sealed name of whoever asked for it. `by` is undefined if the portal knows nobody. */
+export function createWorkload(
+  store: ClusterStore,
+  { metadata, spec }: NewWorkload,
+  options: {
+    by: string | undefined;
+    dryRun: boolean;
+    sealer: Sealer;
+    clock: Clock;
+  },
+): Promise<AgentWorkload> {
+  const { by, dryRun, sealer, clock } = options;
+  const create = (annotations = metadata.annotations) =>
+    store.createWorkload(
+      {
+        // Otherwise the reconciler adds the finalizer with a write of its own.
+        metadata: { ...metadata, annotations, finalizers: [ARCHIVE_FINALIZER] },
+        spec,
+      },
+      { dryRun },
+    );
+  if (by === undefined) return create();
+  const { clusterUid } = store;
+  const at = clock.now().toISOString();
+  return create({
+    ...metadata.annotations,
+    [ANNOTATIONS.requestedBy]: sealLaunch(sealer, {
+      ...metadata,
+      clusterUid,
+      spec,
+      by,
+      at,
+    }),
+  });
+}

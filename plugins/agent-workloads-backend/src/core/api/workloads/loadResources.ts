@@ -1,0 +1,22 @@
+import type { History } from '../../storage/history/History';
+import { parseResourceRef, type WorkloadResource } from '../permissions';
+import type { LiveWorkloads } from './LiveWorkloads';
+import { archivedResourceOf } from './SeenWorkload';
+
+/** Loads workloads for conditions that the permission framework evaluates itself. */
+export function loadResources(
+  refs: readonly string[],
+  { live, history }: { live: LiveWorkloads; history: History },
+): Promise<Array<WorkloadResource | undefined>> {
+  return Promise.all(
+    refs.map(async text => {
+      const ref = parseResourceRef(text);
+      if (!ref || !live.knows(ref.cluster)) {
+        return undefined;
+      }
+      const found = live.find(ref);
+      const record = found ? undefined : await history.findByName(ref);
+      return found?.resource ?? (record && archivedResourceOf(record));
+    }),
+  );
+}

@@ -1,0 +1,77 @@
+import { randomBytes, randomUUID } from 'node:crypto';
+import {
+  constants,
+  copyFileSync,
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname } from 'node:path';
+import { isError } from '@backstage/errors';
+import type { KeyConfig } from '../readConfig';
+import { MIN_KEY_LENGTH } from './HmacSealer';
+
+/**
+ * Returns the key for seals. Stores a generated key in a file that only this account can read: with another key, all
+ * earlier seals would be invalid.
+ */
+export function loadKey(config: KeyConfig): string {
+  const key = readKey(config, 'integrity', () =>
+    randomBytes(32).toString('hex'),
+  );
+  if ('keyFile' in config && key.length < MIN_KEY_LENGTH)
+    throw new Error(
+      `The integrity key ${config.keyFile} has fewer than ${MIN_KEY_LENGTH} characters. Use a longer key (agentWorkloads.integrity)`,
+    );
+  return key;
+}
+
+/** Returns the key of a section of the config. Creates its file with a new key, if the config says so. */
+export function readKey(
+  config: KeyConfig,
+  section: 'integrity' | 'signing',
+  newKey: () => string,
+): string {
+  if ('key' in config) return config.key;
+  const { keyFile, generate } = config;
+  if (generate) createOnce(keyFile, newKey);
+  try {
+    return readFileSync(keyFile, 'utf8').trim();
+  } catch (error) {
+    throw new Error(
+      `The portal can't read the ${section} key ${keyFile}. Create it, or set agentWorkloads.${section}.generate: true`,
+      { cause: error },
+    );
+  }
+}
+
+/** If two portals start together, one publishes its key, and both read that one. */
+function createOnce(keyFile: string, newKey: () => string): void {
+  if (existsSync(keyFile)) return;
+  mkdirSync(dirname(keyFile), { recursive: true, mode: 0o700 });
+  const draft = `${keyFile}.${randomUUID()}`;
+  try {
+    writeFileSync(draft, `${newKey()}\n`, {
+      mode: 0o600,
+    });
+    publish(draft, keyFile);
+  } catch (error) {
+    if (!isError(error) || error.code !== 'EEXIST') throw error;
+  } finally {
+    rmSync(draft, { force: true });
+  }
+}
+
+/** Never replaces a file. A link shows the whole key at once. */
+function publish(draft: string, keyFile: string): void {
+  try {
+    linkSync(draft, keyFile);
+  } catch (error) {
+    if (isError(error) && error.code === 'EEXIST') throw error;
+    // This file system has no hard links. A portal that reads the copy too early refuses the short key and stops.
+    copyFileSync(draft, keyFile, constants.COPYFILE_EXCL);
+  }
+}

@@ -1,0 +1,273 @@
+import { randomUUID } from 'node:crypto';
+import { hostname } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
+import type { Config } from '@backstage/config';
+import { InputError } from '@backstage/errors';
+import { z } from 'zod';
+import { checkFloor, type ApprovalFloor } from '../domain/gate/floor';
+import {
+  MAX_GATE_SECONDS,
+  MIN_GATE_SECONDS,
+} from '../domain/pipeline/gateSeconds';
+import type { DomainSettings } from '../domain/workload/settings';
+import { MIN_KEY_LENGTH } from './integrity/HmacSealer';
+import { approvalsSchema } from './approvalsConfig';
+import { clusterSchema } from './clusterConfig';
+import {
+  file,
+  flag,
+  httpUrl,
+  isHttpUrl,
+  numberFrom,
+  PLUGIN_SOURCES,
+  ROOT,
+  text,
+} from './configValues';
+import { policySchema } from './policyConfig';
+import { provisioningSchema } from './provisioningConfig';
+
+export type { ClusterConfig } from './clusterConfig';
+
+const DAY_SECONDS = 24 * 60 * 60;
+const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+
+/** A key, or the file that has it. */
+export type KeyConfig =
+  | { key: string }
+  | { keyFile: string; generate: boolean };
+
+const keySchema = <Key extends z.ZodType<string>>(key: Key) =>
+  z
+    .object({ key: key.optional(), keyFile: file.optional(), generate: flag })
+    .refine(
+      section => section.key !== undefined || section.keyFile !== undefined,
+      'must have key, or keyFile with the path of a key',
+    )
+    .transform(
+      ({ key: value, keyFile = '', generate }): KeyConfig =>
+        value === undefined ? { keyFile, generate } : { key: value },
+    );
+
+/** The object store. */
+export interface S3Config {
+  /** Absent for AWS itself. */
+  endpoint?: string;
+  region: string;
+  /** Absent: the AWS SDK finds them, e.g. from the pod's identity. */
+  credentials?: { accessKeyId: string; secretAccessKey: string };
+  forcePathStyle: boolean;
+}
+
+const s3Schema = z
+  .object({
+    endpoint: httpUrl.optional(),
+    region: text.default('us-east-1'),
+    accessKeyId: text.optional(),
+    secretAccessKey: text.optional(),
+    forcePathStyle: flag,
+  })
+  .refine(
+    ({ accessKeyId, secretAccessKey }) => !accessKeyId === !secretAccessKey,
+    'must have both accessKeyId and secretAccessKey, or none of them',
+  )
+  .transform(
+    ({ accessKeyId, secretAccessKey, ...s3 }): S3Config => ({
+      ...s3,
+      ...(accessKeyId &&
+        secretAccessKey && { credentials: { accessKeyId, secretAccessKey } }),
+    }),
+  );
+
+const sectionSchema = z
+  .object({
+    clusters: z
+      .array(clusterSchema, 'must be a list of clusters')
+      .min(1, 'must contain at least one cluster')
+      .refine(
+        clusters =>
+          new Set(clusters.map(({ name }) => name)).size === clusters.length,
+        'must have a different name for each cluster',
+      ),
+    /** Empty means all, unless `namespaceSelector` is set. */
+    namespaces: z
+      .array(text.regex(LABEL, 'must be the name of a namespace'))
+      .default([]),
+    /** The API server checks the rest. */
+    namespaceSelector: text
+      .regex(
+        /^[-\w./=!,() ]+$/,
+        'must be a label selector, e.g. agent-workloads.io/environment=true',
+      )
+      .optional(),
+    instance: text.regex(LABEL, 'must be a DNS label').default('default'),
+    clusterTemplates: flag,
+    defaults: z
+      .object({
+        approvers: z.array(text).default([]),
+        gateSeconds: numberFrom(MIN_GATE_SECONDS, MAX_GATE_SECONDS).optional(),
+        ttlSecondsAfterCompletion: numberFrom(0, 365 * DAY_SECONDS).optional(),
+      })
+      .prefault({}),
+    approvalFloor: z
+      .custom<ApprovalFloor>()
+      .superRefine((floor, { addIssue }) => {
+        for (const { key, message } of checkFloor(floor))
+          addIssue({ code: 'custom', path: key ? [key] : [], message });
+      })
+      .default({}),
+    unknownRequester: z
+      .enum(
+        ['allow', 'twoApprovers', 'refuse'],
+        'must be one of allow, twoApprovers, refuse',
+      )
+      .default('twoApprovers'),
+    integrity: keySchema(
+      text.min(
+        MIN_KEY_LENGTH,
+        `must have at least ${MIN_KEY_LENGTH} characters, e.g. from \`openssl rand -hex 32\``,
+      ),
+    ).prefault({}),
+    signing: z
+      .preprocess(
+        // Backstage leaves an empty section if the variable for the key is not set.
+        section => (isDeepStrictEqual(section, {}) ? undefined : section),
+        z
+          .intersection(
+            keySchema(text),
+            z.object({ retiredKeys: z.array(text).default([]) }),
+          )
+          .optional(),
+      )
+      .optional(),
+    approvals: approvalsSchema.prefault({}),
+    policy: policySchema.prefault({}),
+    provisioning: provisioningSchema.prefault({}),
+    artifacts: z
+      .object({
+        timeoutMs: numberFrom(100, 120_000).default(10_000),
+        /** URL with `{service}` and `{namespace}`. */
+        environmentEndpoint: text
+          .refine(
+            url => isHttpUrl(url.replace(/\{(service|namespace)\}/g, 'x')),
+            'must be an http(s) URL, e.g. http://{service}.{namespace}.svc:9000',
+          )
+          .optional(),
+        s3: s3Schema.optional(),
+      })
+      .prefault({}),
+    history: z
+      .object({
+        retention: z
+          .object({ days: numberFrom(1, 36_500).optional() })
+          .prefault({}),
+      })
+      .prefault({}),
+    reconciler: z
+      .object({
+        concurrency: numberFrom(1, 64).default(4),
+        leaderElection: flag.unwrap().default(true),
+        // The same for all portals, so that portals of one cluster find each other.
+        leaseNamespace: text.default('agent-workloads-system'),
+        longestHoldSeconds: numberFrom(60, 90 * DAY_SECONDS).default(
+          7 * DAY_SECONDS,
+        ),
+      })
+      .prefault({}),
+  })
+  .refine(
+    ({ namespaces, namespaceSelector }) =>
+      namespaceSelector === undefined || namespaces.length === 0,
+    {
+      path: ['namespaceSelector'],
+      message: "can't be set together with namespaces. Remove one of them",
+    },
+  )
+  .superRefine(({ defaults, reconciler }, { addIssue }) => {
+    const most = longestGate(reconciler);
+    if ((defaults.gateSeconds ?? 0) > most)
+      addIssue({
+        code: 'custom',
+        path: ['defaults', 'gateSeconds'],
+        message: `must be a number from ${MIN_GATE_SECONDS} to ${most}`,
+      });
+  });
+
+/** A run ends after its longest time at gates, so no gate can wait longer. */
+function longestGate({ longestHoldSeconds }: { longestHoldSeconds: number }) {
+  return Math.min(MAX_GATE_SECONDS, longestHoldSeconds);
+}
+
+/** Reads the same keys as Backstage's auth backend, where the stable key replaces the experimental one. */
+function isOAuthEnabled(root: Config): boolean {
+  const metadataDocuments = root.has('auth.clientIdMetadataDocuments')
+    ? 'clientIdMetadataDocuments'
+    : 'experimentalClientIdMetadataDocuments';
+  return [metadataDocuments, 'experimentalDynamicClientRegistration'].some(
+    key => root.getOptionalBoolean(`auth.${key}.enabled`),
+  );
+}
+
+/** Reads and checks the whole section. Throws with the path of each wrong value and what is expected. */
+export function readConfig(root: Config) {
+  const { success, data, error } = sectionSchema.safeParse(root.get(ROOT), {
+    error: issue =>
+      issue.code === 'invalid_type'
+        ? `must be of the type ${issue.expected}`
+        : undefined,
+  });
+  if (!success)
+    throw new InputError(
+      error.issues
+        .map(({ path, message }) => {
+          const at = z.core.toDotPath([ROOT, ...path]);
+          return `Config ${at} ${message}`;
+        })
+        .join('. '),
+    );
+  const { defaults, history, instance, reconciler, ...others } = data;
+  const { approvalFloor, unknownRequester, ...section } = others;
+  const { timeZone, ...policy } = section.policy;
+  const { days } = history.retention;
+  const settings: DomainSettings = {
+    instance,
+    approvalFloor,
+    defaultApprovers: defaults.approvers,
+    unknownRequester,
+    longestHoldSeconds: reconciler.longestHoldSeconds,
+    ttlSecondsAfterCompletion: defaults.ttlSecondsAfterCompletion,
+    timeZone,
+    withoutPeople: section.approvals.withoutPeople,
+  };
+  return {
+    ...section,
+    approvals: { ...section.approvals, isOAuthEnabled: isOAuthEnabled(root) },
+    policy,
+    history: { retentionMs: days && days * DAY_SECONDS * 1000 },
+    reconciler: {
+      concurrency: reconciler.concurrency,
+      leaderElection: reconciler.leaderElection,
+      lease: {
+        namespace: reconciler.leaseNamespace,
+        name: `agent-workloads-${instance}`,
+      },
+      /**
+       * The name of this replica in elections. A restarted replica must be a new candidate, but in a container it keeps
+       * its hostname and process id.
+       */
+      identity: `${hostname()}-${randomUUID()}`,
+    },
+    /** The plugins whose actions Backstage lists. */
+    pluginSources: root.getOptionalStringArray(PLUGIN_SOURCES) ?? [],
+    /** The address of this portal. */
+    portalUrl: root.getOptionalString('app.baseUrl') ?? 'no known address',
+    /** How long a gate waits for people, if somebody launches in the portal and names no other time. */
+    gateSeconds:
+      defaults.gateSeconds ??
+      Math.min(3 * DAY_SECONDS, longestGate(reconciler)),
+    settings,
+  };
+}
+
+/** Everything under `agentWorkloads`, checked. No other code reads Config. */
+export type AgentWorkloadsConfig = ReturnType<typeof readConfig>;
+export type SigningConfig = NonNullable<AgentWorkloadsConfig['signing']>;

@@ -1,0 +1,30 @@
+import { aWorkflow, NODE_IDS } from '../../../testUtils';
+import type { ArgoNode } from '../run/argo';
+import { readWorkflow, type Run } from '../run/readWorkflow';
+import { modelReadsInternet } from './evidence';
+
+/** A run in which `scraper` reaches the internet, and `dom` reaches a model. */
+function runWithModelStep(phase: ArgoNode['phase']): Run {
+  const run = readWorkflow(aWorkflow('waiting'), { prefix: 'runs/' });
+  const dom = run.nodes[NODE_IDS.dom];
+  if (!dom) throw new Error('The run has no step dom');
+  return {
+    ...run,
+    nodes: { ...run.nodes, [dom.id]: { ...dom, phase } },
+    reach: { internet: new Set(['scraper']), model: new Set(['dom']) },
+  };
+}
+
+it.each([
+  ['Succeeded', true],
+  ['Failed', true],
+  ['Skipped', false],
+  ['Omitted', false],
+] as const)(
+  'with a model step that is %s, modelReadsInternet is %s',
+  (phase, expected) => {
+    expect(modelReadsInternet(runWithModelStep(phase), NODE_IDS.gate)).toBe(
+      expected,
+    );
+  },
+);

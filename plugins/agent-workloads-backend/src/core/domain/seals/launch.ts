@@ -1,0 +1,121 @@
+import {
+  ANNOTATIONS,
+  type AgentWorkload,
+  type AgentWorkloadSpec,
+  type RunRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Sealer } from './Sealer';
+import { askerOf } from '../workload/runAgain';
+import { specDigest, withChanges } from '../workload/spec';
+
+/** Longest time between a launch and the creation of its object. Beyond that, the annotation is a copy. */
+export const MAX_AGE_MS = 5 * 60_000;
+/** Increase this when the sealed content changes. */
+const VERSION = 1;
+
+/** The requester of an attempt. */
+export type Requester =
+  | { kind: 'known'; by: string }
+  /** Nobody asked the portal for this attempt. */
+  | { kind: 'unknown' }
+  /** A person asked for this attempt, and the spec was changed since. */
+  | { kind: 'outdated'; message: string }
+  /** The workload has an annotation, but its seal is invalid. */
+  | { kind: 'forged'; message: string };
+
+/** What identifies a launch before the API server gives the object its uid. */
+export interface LaunchIdentity {
+  clusterUid: string;
+  namespace: string;
+  name: string;
+  spec: AgentWorkloadSpec;
+  by: string;
+  /** ISO time of the launch. */
+  at: string;
+}
+
+const sealed = (launch: LaunchIdentity) => ({
+  version: VERSION,
+  name: launch.name,
+  by: launch.by,
+  at: launch.at,
+  spec: specDigest(launch.spec),
+});
+
+const place = (launch: Pick<LaunchIdentity, 'clusterUid' | 'namespace'>) => ({
+  clusterUid: launch.clusterUid,
+  namespace: launch.namespace,
+  workloadUid: '',
+});
+
+/** Returns the annotation `requested-by` for a launch through the portal. */
+export function sealLaunch(sealer: Sealer, launch: LaunchIdentity): string {
+  const mac = sealer.seal('requester', place(launch), sealed(launch));
+  const { by, at } = launch;
+  return JSON.stringify({ version: VERSION, by, at, mac });
+}
+
+/** Finds the requester of a further attempt among the requests that the portal recorded. */
+export function requesterAmong(
+  requests: readonly RunRequest[],
+  workload: AgentWorkload,
+  attempt: number,
+): Requester {
+  const request = requests.find(asked => asked.attempt === attempt);
+  if (!request) return { kind: 'unknown' };
+  const { by, changes } = request;
+  if (specDigest(withChanges(workload.spec, changes)) !== request.specDigest)
+    return {
+      kind: 'outdated',
+      message: `Somebody changed spec after ${askerOf(
+        request,
+      )} asked for attempt ${attempt}. Check spec, and run the workload again`,
+    };
+  return by === undefined ? { kind: 'unknown' } : { kind: 'known', by };
+}
+
+/** Reads from its annotation who launched a workload. */
+export function launcherOf(
+  sealer: Sealer,
+  clusterUid: string,
+  workload: AgentWorkload,
+): Requester {
+  const { annotations, namespace, name, creationTimestamp } = workload.metadata;
+  const text = annotations?.[ANNOTATIONS.requestedBy];
+  if (text === undefined) return { kind: 'unknown' };
+  const said = parseAnnotation(text);
+  if (!said) return forged("the portal can't read it");
+  if (said.version !== VERSION)
+    return forged(
+      `it has version ${said.version}, but this portal reads version ${VERSION}`,
+    );
+  const launch = { clusterUid, namespace, name, spec: workload.spec, ...said };
+  if (!sealer.holds('requester', place(launch), sealed(launch), said.mac))
+    return forged(
+      'its seal is wrong. Somebody forged or copied it, or changed spec after the launch',
+    );
+  const age = Date.parse(creationTimestamp) - Date.parse(said.at);
+  if (!(Math.abs(age) <= MAX_AGE_MS))
+    return forged('its time does not match the creation of the workload');
+  return { kind: 'known', by: said.by };
+}
+
+function forged(why: string): Requester {
+  return {
+    kind: 'forged',
+    message: `The annotation ${ANNOTATIONS.requestedBy} is not valid: ${why}`,
+  };
+}
+
+function parseAnnotation(
+  text: string,
+): { version: unknown; by: string; at: string; mac: string } | undefined {
+  try {
+    const { version, by, at, mac } = JSON.parse(text) ?? {};
+    return [by, at, mac].every(part => typeof part === 'string')
+      ? { version, by, at, mac }
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}

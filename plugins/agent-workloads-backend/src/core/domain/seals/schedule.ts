@@ -1,0 +1,131 @@
+import {
+  ANNOTATIONS,
+  type AgentWorkloadSchedule,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { SealPlace, Sealer } from './Sealer';
+import { digestOf } from '../digest';
+import { isRecord } from '../run/nodeShape';
+import { askedFields } from '../workload/spec';
+
+/** The person who last changed a schedule in the portal, and when. */
+export interface ScheduleRequester {
+  by: string;
+  at: string;
+}
+
+/** What a person is about to write. A new schedule has no uid yet. */
+export interface ScheduleChangeIdentity extends ScheduleRequester {
+  clusterUid: string;
+  namespace: string;
+  name: string;
+  uid: string;
+  /** The `metadata.generation` that the write makes. */
+  generation: number;
+  spec: AgentWorkloadSchedule['spec'];
+}
+
+/** Longest time between the seal and the creation of a schedule. Beyond that, the annotation is a copy. */
+const MAX_AGE_MS = 5 * 60_000;
+const FIRST_GENERATION = 1;
+
+/** Every field with its default in the CRD's schema. `undefined`: no default. */
+const DEFAULTS = {
+  schedule: undefined,
+  timeZone: 'Etc/UTC',
+  concurrencyPolicy: 'Allow',
+  startingDeadlineSeconds: undefined,
+  suspend: false,
+  successfulWorkloadsHistoryLimit: 3,
+  failedWorkloadsHistoryLimit: 3,
+  workloadTemplate: undefined,
+} as const satisfies Record<
+  keyof Required<AgentWorkloadSchedule['spec']>,
+  unknown
+>;
+
+/** Digest of what a schedule asks for. It is the same with and without the schema's defaults. */
+export function scheduleDigest(spec: AgentWorkloadSchedule['spec']): string {
+  return digestOf(askedFields(spec, DEFAULTS));
+}
+
+const placeOf = (
+  change: Pick<ScheduleChangeIdentity, 'clusterUid' | 'namespace' | 'uid'>,
+): SealPlace => ({
+  clusterUid: change.clusterUid,
+  namespace: change.namespace,
+  workloadUid: change.uid,
+});
+
+const contentOf = (change: Omit<ScheduleChangeIdentity, 'uid'>) => ({
+  name: change.name,
+  generation: change.generation,
+  spec: scheduleDigest(change.spec),
+  by: change.by,
+  at: change.at,
+});
+
+/** Returns the annotation `requested-by` for a change in the portal. It is written together with the spec. */
+export function sealScheduleRequester(
+  sealer: Sealer,
+  change: ScheduleChangeIdentity,
+): string {
+  const { by, at, generation } = change;
+  const mac = sealer.seal(
+    'schedule-requester',
+    placeOf(change),
+    contentOf(change),
+  );
+  return JSON.stringify({ by, at, generation, mac });
+}
+
+/**
+ * Finds the requester of a schedule's workloads. Undefined if anybody changed the schedule outside the portal since:
+ * each change raises the generation.
+ */
+export function scheduleRequesterOf(
+  sealer: Sealer,
+  clusterUid: string,
+  { metadata, spec }: AgentWorkloadSchedule,
+): ScheduleRequester | undefined {
+  const said = parseAnnotation(metadata.annotations?.[ANNOTATIONS.requestedBy]);
+  if (!said || said.generation !== metadata.generation) return undefined;
+  const { namespace, name, uid, creationTimestamp } = metadata;
+  const { by, at, generation, mac } = said;
+  const content = contentOf({
+    clusterUid,
+    namespace,
+    name,
+    generation,
+    spec,
+    by,
+    at,
+  });
+  const holds = (sealedUid: string) =>
+    sealer.holds(
+      'schedule-requester',
+      placeOf({ clusterUid, namespace, uid: sealedUid }),
+      content,
+      mac,
+    );
+  const age = Math.abs(Date.parse(creationTimestamp) - Date.parse(at));
+  const isCreation = generation === FIRST_GENERATION && age <= MAX_AGE_MS;
+  return holds(uid) || (isCreation && holds('')) ? { by, at } : undefined;
+}
+
+function parseAnnotation(
+  text = '',
+): (ScheduleRequester & { generation: number; mac: string }) | undefined {
+  try {
+    const said: unknown = JSON.parse(text);
+    if (!isRecord(said)) return undefined;
+    const { by, at, generation, mac } = said;
+    return typeof by === 'string' &&
+      typeof at === 'string' &&
+      typeof generation === 'number' &&
+      typeof mac === 'string'
+      ? { by, at, generation, mac }
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}

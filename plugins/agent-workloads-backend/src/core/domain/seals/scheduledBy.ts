@@ -1,0 +1,72 @@
+import {
+  ANNOTATIONS,
+  type AgentWorkload,
+  type AgentWorkloadSpec,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { z } from 'zod';
+import type { SealPlace, Sealer } from './Sealer';
+import { specDigest } from '../workload/spec';
+import { MAX_AGE_MS } from './launch';
+
+/** A workload that a schedule launches. It has no uid yet, so its name, spec and time identify it. */
+interface ScheduledLaunch {
+  clusterUid: string;
+  namespace: string;
+  name: string;
+  spec: AgentWorkloadSpec;
+  scheduleUid: string;
+  /** ISO time of the launch. */
+  at: string;
+}
+
+const annotationSchema = z.object({
+  uid: z.string(),
+  at: z.string(),
+  mac: z.string(),
+});
+
+/** Returns the annotation `scheduled-by`. The schedule's label proves nothing, because anybody can add it. */
+export function sealScheduledBy(
+  sealer: Sealer,
+  launch: ScheduledLaunch,
+): string {
+  const mac = sealer.seal('scheduled-by', placeOf(launch), contentOf(launch));
+  return JSON.stringify({ uid: launch.scheduleUid, at: launch.at, mac });
+}
+
+/** The uid of the schedule that launched a workload. Undefined if the annotation is missing or copied, or the spec was edited. */
+export function verifyScheduledBy(
+  sealer: Sealer,
+  clusterUid: string,
+  { metadata, spec }: AgentWorkload,
+): string | undefined {
+  const claim = parseAnnotation(
+    metadata.annotations?.[ANNOTATIONS.scheduledBy],
+  );
+  if (!claim) return undefined;
+  const { uid: scheduleUid, at, mac } = claim;
+  const launch = { ...metadata, clusterUid, spec, scheduleUid, at };
+  const age = Math.abs(Date.parse(metadata.creationTimestamp) - Date.parse(at));
+  return age <= MAX_AGE_MS &&
+    sealer.holds('scheduled-by', placeOf(launch), contentOf(launch), mac)
+    ? scheduleUid
+    : undefined;
+}
+
+function placeOf({ clusterUid, namespace }: ScheduledLaunch): SealPlace {
+  return { clusterUid, namespace, workloadUid: '' };
+}
+
+function contentOf({ name, spec, scheduleUid, at }: ScheduledLaunch): object {
+  return { name, spec: specDigest(spec), scheduleUid, at };
+}
+
+function parseAnnotation(
+  text = '',
+): z.infer<typeof annotationSchema> | undefined {
+  try {
+    return annotationSchema.parse(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}

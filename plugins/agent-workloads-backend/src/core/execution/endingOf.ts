@@ -1,0 +1,27 @@
+import type { WorkItem } from '../domain/portalActions/work';
+import { isRecord } from '../domain/run/nodeShape';
+import type { Invoked } from './BackstageActions';
+import type { Ending } from '../storage/WorkTable';
+
+const MAX_OUTPUT_BYTES = 16 * 1024;
+
+/** What the answer of an action means. */
+export function endingOf({ action, by }: WorkItem, invoked: Invoked): Ending {
+  if (invoked.kind === 'done') {
+    const { output } = invoked;
+    if (action.template === undefined)
+      return Buffer.byteLength(JSON.stringify(output) ?? '') > MAX_OUTPUT_BYTES
+        ? { state: 'done', message: 'Its answer is too large to keep' }
+        : { state: 'done', output };
+    return isRecord(output) && typeof output.taskId === 'string'
+      ? { state: 'running', task: output.taskId }
+      : { state: 'perhapsDone', message: 'The scaffolder named no task' };
+  }
+  const { kind, message } = invoked;
+  if (kind === 'failed') return { state: 'failed', message };
+  if (kind === 'refused')
+    return { state: 'waiting', message: `${by} may not run it: ${message}` };
+  return action.idempotent
+    ? { state: 'waiting', message: `It gave no clear answer: ${message}` }
+    : { state: 'perhapsDone', message };
+}

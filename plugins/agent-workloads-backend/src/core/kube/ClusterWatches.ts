@@ -1,0 +1,170 @@
+import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { Clock } from '../runtime/Clock';
+import type { Namespace, ObjectCache } from './storedObjects';
+import { FoundNamespaces } from './FoundNamespaces';
+import type { KubeHttp } from './KubeHttp';
+import { KINDS, type KindInfo } from './kinds';
+import { listWatch } from './listWatch';
+import { NamespacedCache } from './NamespacedCache';
+import { Reflector } from './Reflector';
+
+export interface ClusterWatchesOptions {
+  /** Empty means all, unless `namespaceSelector` is set. */
+  namespaces: readonly string[];
+  /** Label selector of the namespaces. */
+  namespaceSelector?: string;
+  http: KubeHttp;
+  clock: Clock;
+  logger: LoggerService;
+}
+
+interface Watch {
+  start(): void;
+  stop(): Promise<void>;
+}
+
+/** One kind in all watched namespaces. */
+interface View {
+  open(namespace: string): Watch;
+  close(namespace: string): void;
+}
+
+/** All watches of a cluster: one per kind and namespace, or one per kind for all namespaces. */
+export class ClusterWatches {
+  readonly #options: ClusterWatchesOptions;
+  readonly #found: FoundNamespaces | undefined;
+  readonly #views: View[] = [];
+  readonly #everywhere: Watch[] = [];
+  readonly #watches = new Map<string, Watch[]>();
+  readonly #stopping = new Set<Promise<unknown>>();
+  readonly #listeners = new Set<(namespace: string) => void>();
+
+  constructor(options: ClusterWatchesOptions) {
+    this.#options = options;
+    const { namespaceSelector: labelSelector } = options;
+    if (labelSelector === undefined) return;
+    this.#found = new FoundNamespaces({
+      source: listWatch<Namespace>(
+        options.http,
+        { ...KINDS.namespaces, labelSelector },
+        undefined,
+      ),
+      clock: options.clock,
+      onError: this.#warn(KINDS.namespaces, ''),
+      onCome: namespace => this.#come(namespace),
+      onLeave: namespace => this.#leave(namespace),
+    });
+  }
+
+  get all(): boolean {
+    return !this.#found && this.#options.namespaces.length === 0;
+  }
+
+  get names(): readonly string[] {
+    return this.#found?.names ?? this.#options.namespaces;
+  }
+
+  has(namespace: string): boolean {
+    if (this.#found) return this.#found.has(namespace);
+    return this.all || this.#options.namespaces.includes(namespace);
+  }
+
+  onNamespaceChange(listener: (namespace: string) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Watches a kind in the watched namespaces. */
+  namespaced<T extends { metadata: ObjectMeta }>(
+    kind: KindInfo,
+  ): ObjectCache<T> {
+    if (this.all) return this.clusterWide(kind);
+    const cache = new NamespacedCache<T>(this.#found);
+    const view: View = {
+      open: namespace => {
+        const reflector = this.#reflector<T>(kind, namespace);
+        cache.add(namespace, reflector);
+        return reflector;
+      },
+      close: namespace => cache.remove(namespace),
+    };
+    this.#views.push(view);
+    // Before the start: `synced` must be false until all are listed.
+    if (!this.#found)
+      for (const namespace of this.#options.namespaces)
+        this.#everywhere.push(view.open(namespace));
+    return cache;
+  }
+
+  /** Watches a kind in the whole cluster. */
+  clusterWide<T extends { metadata: ObjectMeta }>(
+    kind: KindInfo,
+  ): ObjectCache<T> {
+    const reflector = this.#reflector<T>(kind, undefined);
+    this.#everywhere.push(reflector);
+    return reflector;
+  }
+
+  start(): void {
+    this.#everywhere.forEach(watch => watch.start());
+    this.#found?.start();
+  }
+
+  async stop(): Promise<void> {
+    await this.#found?.stop();
+    const watches = [
+      ...this.#everywhere,
+      ...[...this.#watches.values()].flat(),
+    ];
+    await Promise.all([
+      ...watches.map(watch => watch.stop()),
+      ...this.#stopping,
+    ]);
+  }
+
+  #come(namespace: string): void {
+    const watches = this.#views.map(view => view.open(namespace));
+    this.#watches.set(namespace, watches);
+    watches.forEach(watch => watch.start());
+    this.#tell(namespace);
+  }
+
+  /** Only stops the watches: the objects may still exist. */
+  #leave(namespace: string): void {
+    const watches = this.#watches.get(namespace) ?? [];
+    this.#watches.delete(namespace);
+    const stopped = Promise.all(watches.map(watch => watch.stop()));
+    this.#stopping.add(stopped);
+    void stopped.finally(() => this.#stopping.delete(stopped));
+    this.#views.forEach(view => view.close(namespace));
+    this.#tell(namespace);
+  }
+
+  #tell(namespace: string): void {
+    for (const listener of this.#listeners) listener(namespace);
+  }
+
+  #reflector<T extends { metadata: ObjectMeta }>(
+    kind: KindInfo,
+    namespace: string | undefined,
+  ): Reflector<T> {
+    return new Reflector<T>({
+      source: listWatch<T>(this.#options.http, kind, namespace),
+      clock: this.#options.clock,
+      onError: this.#warn(kind, namespace ?? ''),
+    });
+  }
+
+  #warn({ kind, isNew }: KindInfo, namespace: string) {
+    const { logger } = this.#options;
+    let lastError = '';
+    return (problem: unknown, retryInMs: number) => {
+      const error = String(problem);
+      // An older installation may stay for months, and its other kinds work.
+      const level = isNew && error === lastError ? 'debug' : 'warn';
+      lastError = error;
+      logger[level]('watch failed', { kind, namespace, retryInMs, error });
+    };
+  }
+}

@@ -1,0 +1,39 @@
+import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
+import type { ClusterStore } from './ClusterStore';
+
+/** The clusters in config, by name. */
+export type Clusters = ReadonlyMap<string, ClusterStore>;
+
+export function clusterNamed<Cluster>(
+  clusters: ReadonlyMap<string, Cluster>,
+  name: string,
+): Cluster {
+  const cluster = clusters.get(name);
+  if (!cluster) {
+    const names = [...clusters.keys()].join(', ') || 'none';
+    throw new NotFoundError(
+      `There is no cluster "${name}". Choose one of these: ${names}`,
+    );
+  }
+  return cluster;
+}
+
+/** Throws if the caches do not have the namespace yet: a missing object may exist. */
+export function assertListed(store: ClusterStore, namespace: string): void {
+  const { workloads, templates, environments } = store;
+  const caches = [workloads, templates, environments];
+  const watched = store.watches(namespace);
+  const listed = caches.every(cache =>
+    watched ? cache.listed(namespace) : cache.synced,
+  );
+  if (listed) return;
+  const problem = caches.map(cache => cache.problemIn(namespace)).find(Boolean);
+  if (problem && caches.every(cache => cache.synced)) {
+    throw new ServiceUnavailableError(
+      `The portal can't read the namespace "${namespace}" of the cluster "${store.name}": ${problem}. The portal tries again by itself. If this lasts, ask an administrator of the cluster to give the portal access`,
+    );
+  }
+  throw new ServiceUnavailableError(
+    `The cluster "${store.name}" has not answered the portal yet. Try again in a moment. If this lasts, an administrator can read the log of the portal`,
+  );
+}

@@ -1,0 +1,457 @@
+import { PassThrough, pipeline, type Readable } from 'node:stream';
+import { isDeepStrictEqual } from 'node:util';
+import type {
+  AgentWorkload,
+  AgentWorkloadStatus,
+  GateDecision,
+  ObjectMeta,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  API_VERSION,
+  LABELS,
+  POLICIES_CONFIGMAP,
+  KIND,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
+import type { Clock } from '../runtime/Clock';
+import type { KubeEvent } from '../domain/pods/KubeEvent';
+import type { RunFile } from '../domain/contract/runFiles';
+import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
+import {
+  HydratedWorkflows,
+  type ReadHydrated,
+} from './argoServer/HydratedWorkflows';
+import type {
+  ConfigMap,
+  EventTarget,
+  NewEvent,
+  NewWorkload,
+  ObjectCache,
+  ObjectRef,
+  ObjectStoreCredentials,
+  PodLogOptions,
+  PolicyCopy,
+  PolicyFiles,
+} from './storedObjects';
+import { ClusterWatches } from './ClusterWatches';
+import { EventRecorder } from './EventRecorder';
+import { causeOf } from '../domain/text';
+import { isFailedPatchTest, translateError } from './errors';
+import { ExecutorFilter } from './ExecutorFilter';
+import { KubeApi } from './KubeApi';
+import type { KubeHttp } from './KubeHttp';
+import { KubeScheduleStore, type ScheduleStore } from './KubeScheduleStore';
+import { KINDS, pathOf } from './kinds';
+import { LastLines } from './LastLines';
+import { listEvents } from './listEvents';
+import {
+  OBJECT_STORE_SECRET,
+  objectStoreCredentials,
+  type Secret,
+} from './objectStoreCredentials';
+import { podLogError } from './podLogError';
+import { policyFiles } from './policyFiles';
+import { withDecision } from './withDecision';
+
+export interface ClusterStoreOptions {
+  name: string;
+  /** Empty means all, unless `namespaceSelector` is set. */
+  namespaces: readonly string[];
+  /** Label selector of the namespaces. */
+  namespaceSelector?: string;
+  clusterTemplates: boolean;
+  http: KubeHttp;
+  lease: { readonly problem: string | undefined };
+  /** Reads runs whose nodes are not in their Workflow. */
+  readHydrated?: ReadHydrated;
+  clock: Clock;
+  logger: LoggerService;
+}
+
+/** Kustomize makes a new one for each change, and does not delete the old ones. */
+const MAX_COPIES = 10;
+const IDENTITY_RETRY_MS = 2_000;
+/** Only Argo itself writes to their logs. */
+const ARGO_CONTAINERS: ReadonlySet<string> = new Set(['init', 'wait']);
+/** After a step has ended, Argo writes a few lines for each of its outputs. */
+const ARGO_LINES = 200;
+
+/**
+ * One cluster: cached reads, and the few writes that the portal needs. All writes are conditional.
+ * Errors are those of `@backstage/errors`: NotFoundError, ConflictError (somebody wrote first, or the name is taken),
+ * InputError (400 and 422, with the API server's text and field paths), ServiceUnavailableError, and ForwardedError
+ * (the portal's own account lacks a permission).
+ */
+export class KubeClusterStore {
+  /** The cluster's name in config. */
+  readonly name: string;
+  readonly workloads: ObjectCache<AgentWorkload>;
+  /** Only Workflows with the portal's labels. */
+  readonly workflows: ObjectCache<Workflow>;
+  readonly templates: ObjectCache<WorkflowTemplate>;
+  /** Only if config allows ClusterWorkflowTemplates. */
+  readonly clusterTemplates?: ObjectCache<WorkflowTemplate>;
+  /** ConfigMaps named ENVIRONMENT_CONFIGMAP. */
+  readonly environments: ObjectCache<ConfigMap>;
+  /** Workloads run without it: clusters with an older installation have no schedules. */
+  readonly schedules: ScheduleStore;
+
+  readonly #options: ClusterStoreOptions;
+  readonly #http: KubeHttp;
+  readonly #api: KubeApi;
+  readonly #events: EventRecorder;
+  readonly #watches: ClusterWatches;
+  #hydrated: HydratedWorkflows | undefined;
+  #clusterUid: string | undefined;
+  #problem: string | undefined;
+  #stopped = false;
+  #cancel: (() => void) | undefined;
+
+  constructor(options: ClusterStoreOptions) {
+    this.#options = options;
+    this.#http = options.http;
+    this.#api = new KubeApi(options.http);
+    this.#events = new EventRecorder(
+      options.http,
+      options.clock,
+      options.logger,
+    );
+    this.name = options.name;
+    const watches = new ClusterWatches(options);
+    this.#watches = watches;
+    this.workloads = watches.namespaced(KINDS.workloads);
+    this.workflows = this.#withNodes(watches.namespaced(KINDS.workflows));
+    this.templates = watches.namespaced(KINDS.templates);
+    this.environments = watches.namespaced(KINDS.environments);
+    this.schedules = new KubeScheduleStore(
+      watches.namespaced(KINDS.schedules),
+      this.#api,
+    );
+    if (options.clusterTemplates)
+      this.clusterTemplates = watches.clusterWide(KINDS.clusterTemplates);
+  }
+
+  /** Why the cluster has not answered yet. Undefined as soon as it has. */
+  get problem(): string | undefined {
+    return this.#problem;
+  }
+
+  /** Why the portal may not write to this cluster, e.g. because another portal holds it. */
+  get writeProblem(): string | undefined {
+    return this.#options.lease.problem;
+  }
+
+  /** The watched namespaces at the moment. Empty if all are watched. */
+  get namespaces(): readonly string[] {
+    return this.#watches.names;
+  }
+
+  /** Whether the portal watches all namespaces. */
+  get watchesAll(): boolean {
+    return this.#watches.all;
+  }
+
+  watches(namespace: string): boolean {
+    return this.#watches.has(namespace);
+  }
+
+  /** Called when the portal starts or stops watching a namespace. Unwatched objects are not cached, but may exist. */
+  onNamespaceChange(listener: (namespace: string) => void): () => void {
+    return this.#watches.onNamespaceChange(listener);
+  }
+
+  /** All records and seals contain it, so nothing can start before it is known. */
+  get clusterUid(): string {
+    if (this.#clusterUid === undefined)
+      throw new ServiceUnavailableError(
+        `Cluster ${this.name} has not answered yet. An administrator can read the log of the portal`,
+      );
+    return this.#clusterUid;
+  }
+
+  /** Returns at once. Caches set `synced` when they are filled. */
+  start(): void {
+    void this.#identify();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    this.#cancel?.();
+    this.#hydrated?.stop();
+    await this.#watches.stop();
+    await this.#events.flush();
+  }
+
+  /** Live reads, for decisions that need more than a cache miss. */
+  namespaceExists(namespace: string): Promise<boolean> {
+    return this.#api.namespaceExists(namespace);
+  }
+
+  /** The credentials of an environment's steps for its object store. NotFoundError says what is missing. */
+  async readObjectStoreCredentials(
+    namespace: string,
+  ): Promise<ObjectStoreCredentials> {
+    const ref = { namespace, name: OBJECT_STORE_SECRET };
+    const secret = await this.#api.read<Secret>(KINDS.secrets, ref);
+    return objectStoreCredentials(secret, ref);
+  }
+
+  async readWorkload(ref: ObjectRef): Promise<AgentWorkload | undefined> {
+    return this.#api.read(KINDS.workloads, ref);
+  }
+
+  async readTemplate(ref: ObjectRef): Promise<WorkflowTemplate | undefined> {
+    return this.#api.read(KINDS.templates, ref);
+  }
+
+  /** The stored object. It lacks nodes that Argo keeps in its database. */
+  async readWorkflow(ref: ObjectRef): Promise<Workflow | undefined> {
+    return this.#api.read(KINDS.workflows, ref);
+  }
+
+  /** NotFoundError if there is no such pod, or if its container has not started. */
+  async openPodLog(
+    pod: ObjectRef,
+    { container, follow, tail, signal }: PodLogOptions,
+  ): Promise<Readable> {
+    const isFiltered = !ARGO_CONTAINERS.has(container);
+    // A step that still runs has no lines of Argo at its end.
+    const isCut = isFiltered && !follow && tail !== undefined;
+    const lines = isCut ? tail + ARGO_LINES : tail;
+    const query = {
+      container,
+      follow: String(follow),
+      tailLines: lines?.toString(),
+    };
+    const path = pathOf(KINDS.pods, { ...pod, subresource: 'log' });
+    try {
+      const log = await this.#http.open({ path, query, signal });
+      if (!isFiltered) return log;
+      const end = isCut ? new LastLines(tail) : new PassThrough();
+      // The reader gets the error.
+      return pipeline(log, new ExecutorFilter(), end, () => {});
+    } catch (error) {
+      signal.throwIfAborted();
+      throw podLogError(error, pod);
+    }
+  }
+
+  /** What Kubernetes and Argo reported about these objects, in no order. In a busy namespace, only about the first ones. */
+  listEvents(
+    namespace: string,
+    about: readonly EventTarget[],
+    signal: AbortSignal,
+  ): Promise<KubeEvent[]> {
+    return listEvents(this.#http, namespace, about, signal);
+  }
+
+  createWorkload(
+    { metadata, spec }: NewWorkload,
+    options: { dryRun: boolean },
+  ): Promise<AgentWorkload> {
+    return this.#api.create(KINDS.workloads, { metadata, spec }, options);
+  }
+
+  /**
+   * Creates an immutable ConfigMap with one file. It is deleted with the workload. Returns false if the ConfigMap exists
+   * with other content.
+   */
+  async createFile(
+    { metadata }: AgentWorkload,
+    { configMap, name, text, legacyText = text }: RunFile,
+  ): Promise<boolean> {
+    const { namespace, uid } = metadata;
+    const ref = { namespace, name: configMap };
+    const data = { [name]: text };
+    const owner = { apiVersion: API_VERSION, kind: KIND, uid };
+    try {
+      await this.#api.create(KINDS.configMaps, {
+        metadata: {
+          ...ref,
+          labels: { [LABELS.workload]: metadata.name },
+          ownerReferences: [{ ...owner, name: metadata.name }],
+        },
+        immutable: true,
+        data,
+      });
+      return true;
+    } catch (error) {
+      if (!ConflictError.is(error)) throw error;
+      const existing = await this.#api.read<ConfigMap>(KINDS.configMaps, ref);
+      // A full quota answers in the same way. The next pass tries again.
+      if (!existing) throw error;
+      return [text, legacyText].some(accepted =>
+        isDeepStrictEqual(existing.data, { [name]: accepted }),
+      );
+    }
+  }
+
+  /** A live read of the policies of an environment's pipelines. */
+  async readPolicies(namespace: string): Promise<PolicyFiles> {
+    const configMap = await this.#api.read<ConfigMap>(KINDS.configMaps, {
+      namespace,
+      name: POLICIES_CONFIGMAP,
+    });
+    return {
+      ...policyFiles(configMap ?? {}),
+      version: configMap?.metadata.resourceVersion ?? '',
+    };
+  }
+
+  /** Policies in ConfigMaps with a longer name, as Kustomize makes them. Nobody reads them as policies. */
+  async findPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
+    const names = await this.#api.listNames(KINDS.configMaps, namespace, {
+      // Without the files of runs.
+      labelSelector: `!${LABELS.workload}`,
+    });
+    const copies = names.filter(name =>
+      name.startsWith(`${POLICIES_CONFIGMAP}-`),
+    );
+    return Promise.all(
+      copies.slice(0, MAX_COPIES).map(async name => {
+        const configMap = await this.#api.read<ConfigMap>(KINDS.configMaps, {
+          namespace,
+          name,
+        });
+        return { configMap: name, ...policyFiles(configMap ?? {}) };
+      }),
+    );
+  }
+
+  /** Changes some of the files; null removes one. ConflictError if the version is not the newest. */
+  async changePolicies(
+    namespace: string,
+    files: Record<string, string | null>,
+    version: string,
+  ): Promise<void> {
+    const at = { namespace, name: POLICIES_CONFIGMAP };
+    if (version === '') {
+      // Only a merge patch may contain null.
+      const texts = Object.entries(files).filter(([, text]) => text !== null);
+      const data = Object.fromEntries(texts);
+      await this.#api.create(KINDS.configMaps, { metadata: at, data });
+      return;
+    }
+    // No ConfigMap has the same file twice.
+    const binaryData = Object.fromEntries(
+      Object.keys(files).map(file => [file, null]),
+    );
+    const metadata = { resourceVersion: version };
+    const patch = { metadata, data: files, binaryData };
+    await this.#api.merge(KINDS.configMaps, at, patch);
+  }
+
+  /** ConflictError if the name exists. */
+  createWorkflow(manifest: object): Promise<Workflow> {
+    return this.#api.create(KINDS.workflows, manifest as Workflow);
+  }
+
+  /** Replaces the status if the resourceVersion is still that of `seen`. */
+  replaceStatus(
+    seen: AgentWorkload,
+    status: AgentWorkloadStatus,
+  ): Promise<AgentWorkload> {
+    return this.#api.replace(KINDS.workloads, { ...seen, status }, 'status');
+  }
+
+  /** Appends to `status.gates[…].decisions` if the resourceVersion is still that of `seen`. */
+  async appendDecision(
+    seen: AgentWorkload,
+    gate: { workflowUid: string; nodeId: string },
+    decision: GateDecision,
+  ): Promise<AgentWorkload> {
+    return this.replaceStatus(seen, withDecision(seen, gate, decision));
+  }
+
+  /** JSON Patch (RFC 6902) on a Workflow. Put `test` operations first. A failed test is a ConflictError. */
+  async patchWorkflow(
+    ref: ObjectRef,
+    patch: readonly object[],
+  ): Promise<Workflow> {
+    try {
+      return await this.#http.request<Workflow>({
+        method: 'PATCH',
+        path: pathOf(KINDS.workflows, ref),
+        contentType: 'application/json-patch+json',
+        body: patch,
+      });
+    } catch (error) {
+      if (isFailedPatchTest(error))
+        throw new ConflictError(`Workflow ${ref.name} was changed`, error);
+      throw translateError(error, `changing Workflow ${ref.name}`);
+    }
+  }
+
+  /** Replaces a Workflow if its resourceVersion is still that of `workflow`. */
+  replaceWorkflow(workflow: Workflow): Promise<Workflow> {
+    return this.#api.replace(KINDS.workflows, workflow);
+  }
+
+  async setFinalizers(
+    kind: 'AgentWorkload' | 'Workflow',
+    seen: { metadata: ObjectMeta },
+    finalizers: readonly string[],
+  ): Promise<void> {
+    const { uid, resourceVersion } = seen.metadata;
+    const info = kind === 'Workflow' ? KINDS.workflows : KINDS.workloads;
+    const patch = { metadata: { uid, resourceVersion, finalizers } };
+    await this.#api.merge(info, seen.metadata, patch);
+  }
+
+  deleteWorkload(ref: ObjectRef, uid: string): Promise<void> {
+    return this.#api.remove(KINDS.workloads, ref, uid);
+  }
+
+  /** Best effort: logs an Event that it can't write, and never throws. */
+  recordEvent(
+    about: { apiVersion: string; kind: string; metadata: ObjectMeta },
+    event: NewEvent,
+  ): void {
+    this.#events.record(about, event);
+  }
+
+  /** Adds nodes to the runs that the API server shows without them. */
+  #withNodes(workflows: ObjectCache<Workflow>): ObjectCache<Workflow> {
+    const { readHydrated: read, clock, logger } = this.#options;
+    if (!read) return workflows;
+    this.#hydrated = new HydratedWorkflows({
+      workflows,
+      read,
+      clock,
+      onError: (workflow, error, retryInMs) =>
+        logger.warn('nodes were not read from the Argo server', {
+          workflow,
+          error,
+          retryInMs,
+        }),
+    });
+    return this.#hydrated;
+  }
+
+  async #identify(): Promise<void> {
+    const { clock, logger, name } = this.#options;
+    try {
+      const system = await this.#http.request<{ metadata: ObjectMeta }>({
+        path: '/api/v1/namespaces/kube-system',
+      });
+      if (this.#stopped) return;
+      this.#clusterUid = system.metadata.uid;
+      this.#problem = undefined;
+      this.#watches.start();
+    } catch (error) {
+      const problem = `The cluster does not answer: ${causeOf(
+        error,
+      )}. The portal tries again. An administrator can check agentWorkloads.clusters`;
+      // It tries every few seconds.
+      if (problem !== this.#problem)
+        logger.warn('cluster does not answer', { cluster: name, problem });
+      this.#problem = problem;
+      if (!this.#stopped)
+        this.#cancel = clock.schedule(
+          () => void this.#identify(),
+          IDENTITY_RETRY_MS,
+        );
+    }
+  }
+}

@@ -1,0 +1,185 @@
+import { ServiceUnavailableError } from '@backstage/errors';
+import type { Clock } from '../runtime/Clock';
+import type {
+  ClusterObjects,
+  KubeObject,
+  NewObject,
+  WriteOptions,
+} from './ClusterObjects';
+import { KubeApiError } from './errors';
+import { hasStatus, KubeApi, queryOf } from './KubeApi';
+import type { KubeHttp, KubeRequest } from './KubeHttp';
+import { pathOf, type KindInfo } from './kinds';
+
+interface ResourceList {
+  resources: Array<{ name: string; kind: string; namespaced: boolean }>;
+}
+
+interface Options {
+  http: KubeHttp;
+  cluster: string;
+  /** The identity of the portal's cluster. The provisioner's account must belong to the same cluster. */
+  clusterUid: () => string;
+  clock: Clock;
+}
+
+/** Kinds come and go with CustomResourceDefinitions. */
+const DISCOVERY_MS = 60_000;
+const PAGE = '500';
+
+/** Objects of any kind in a cluster with an API server. */
+export class KubeObjects extends KubeApi implements ClusterObjects {
+  readonly #cluster: string;
+  readonly #clock: Clock;
+  readonly #discovered = new Map<
+    string,
+    { kinds: KindInfo[]; until: number }
+  >();
+
+  constructor(options: Options) {
+    super(verified(options), error =>
+      error instanceof KubeApiError || ServiceUnavailableError.is(error)
+        ? error
+        : new ServiceUnavailableError(
+            `The API server of cluster ${options.cluster} does not answer`,
+            error,
+          ),
+    );
+    this.#cluster = options.cluster;
+    this.#clock = options.clock;
+  }
+
+  async kindOf({
+    apiVersion,
+    kind,
+  }: {
+    apiVersion: string;
+    kind: string;
+  }): Promise<KindInfo | undefined> {
+    const kinds = await this.#discover(apiVersion);
+    return kinds.find(info => info.kind === kind);
+  }
+
+  async list(
+    kind: KindInfo,
+    {
+      namespace,
+      ...selectors
+    }: { namespace: string; labelSelector?: string; fieldSelector?: string },
+  ): Promise<KubeObject[]> {
+    const objects: KubeObject[] = [];
+    let next: string | undefined;
+    do {
+      const page: { items: KubeObject[]; metadata?: { continue?: string } } =
+        await this.call<typeof page>(`listing ${kind.plural}`, {
+          path: pathOf(kind, { namespace }),
+          query: { ...selectors, limit: PAGE, continue: next },
+        }).catch(error => {
+          if (hasStatus(error, 404)) return { items: [] };
+          throw error;
+        });
+      // List items have no apiVersion and kind.
+      const { apiVersion } = kind;
+      objects.push(
+        ...page.items.map(item => ({ ...item, apiVersion, kind: kind.kind })),
+      );
+      next = page.metadata?.continue || undefined;
+    } while (next);
+    return objects;
+  }
+
+  apply(
+    kind: KindInfo,
+    manifest: NewObject,
+    options: WriteOptions,
+  ): Promise<KubeObject> {
+    const { namespace, name } = manifest.metadata;
+    return this.call(`applying ${kind.kind} ${name}`, {
+      method: 'PATCH',
+      path: pathOf(kind, { namespace, name }),
+      query: { ...queryOf(options), force: String(options.force ?? false) },
+      // JSON is valid YAML.
+      contentType: 'application/apply-patch+yaml',
+      body: manifest,
+    });
+  }
+
+  async may(resourceAttributes: {
+    verb: string;
+    group: string;
+    resource: string;
+    namespace: string;
+  }): Promise<boolean | undefined> {
+    const answer = await this.#question<{ status?: { allowed?: boolean } }>({
+      method: 'POST',
+      path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+      body: {
+        apiVersion: 'authorization.k8s.io/v1',
+        kind: 'SelfSubjectAccessReview',
+        spec: { resourceAttributes },
+      },
+    });
+    return answer && answer.status?.allowed === true;
+  }
+
+  async #discover(apiVersion: string): Promise<KindInfo[]> {
+    const cached = this.#discovered.get(apiVersion);
+    const now = this.#clock.now().getTime();
+    if (cached && cached.until > now) return cached.kinds;
+    const root = apiVersion.includes('/') ? '/apis/' : '/api/';
+    const resourceList = await this.#question<ResourceList>({
+      path: root + apiVersion.split('/').map(encodeURIComponent).join('/'),
+    });
+    const kinds = (resourceList?.resources ?? [])
+      // Names with a slash are subresources.
+      .filter(({ name }) => !name.includes('/'))
+      .map(({ name, kind, namespaced }) => ({
+        apiVersion,
+        kind,
+        plural: name,
+        namespaced,
+      }));
+    // Do not cache a missing kind: it may appear soon, e.g. while somebody applies install/.
+    if (kinds.length > 0)
+      this.#discovered.set(apiVersion, { kinds, until: now + DISCOVERY_MS });
+    return kinds;
+  }
+
+  /** For requests that every account may send. Undefined if the cluster does not know them. */
+  async #question<T>(request: KubeRequest): Promise<T | undefined> {
+    try {
+      return await this.call<T>('asking', request);
+    } catch (error) {
+      if (hasStatus(error, 404)) return undefined;
+      if (!(error instanceof KubeApiError)) throw error;
+      throw new ServiceUnavailableError(
+        `Cluster ${this.#cluster} refuses the provisioner's account (${
+          error.statusCode
+        } ${
+          error.message
+        }). Its token may have expired. Renew it in agentWorkloads.clusters[].provisioner`,
+      );
+    }
+  }
+}
+
+/** Sends nothing to another cluster than the portal's. */
+function verified({ http, cluster, clusterUid }: Options) {
+  let isVerified = false;
+  return {
+    async request<T>(request: KubeRequest): Promise<T> {
+      if (!isVerified) {
+        const expected = clusterUid();
+        const system = await http.request<KubeObject>({
+          path: '/api/v1/namespaces/kube-system',
+        });
+        if (system.metadata.uid !== expected)
+          throw new ServiceUnavailableError(
+            `The provisioner's account of cluster ${cluster} belongs to another cluster. Correct agentWorkloads.clusters[].provisioner`,
+          );
+        isVerified = true;
+      }
+      return http.request<T>(request);
+    },
+  };
+}

@@ -1,0 +1,80 @@
+import type { GateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { ClusterConfig } from '../config/readConfig';
+import type { Clock } from '../runtime/Clock';
+import { ArgoServerGateResolver, connectArgoServer } from './argoServer';
+import { askWith } from './askWith';
+import { KubeClusterStore } from './KubeClusterStore';
+import { KubeHttp } from './KubeHttp';
+import { KubeLease } from './KubeLease';
+import { KubeMarker } from './KubeMarker';
+import { KubeGateResolver } from './KubeGateResolver';
+import { loadKubeConfig } from './loadKubeConfig';
+import { watchesOf, type PortalMark } from './PortalMark';
+
+/** A cluster that is ready to start. */
+export interface ClusterConnection {
+  store: KubeClusterStore;
+  resolver: GateResolver;
+  /** Elects the replica that reconciles this cluster. */
+  lease: KubeLease;
+  marker: KubeMarker;
+  /** Asks the API server. Changes nothing, so it needs no lease. */
+  ask: ReturnType<typeof askWith>;
+}
+
+export interface ConnectOptions {
+  cluster: ClusterConfig;
+  /** Empty means all, unless `namespaceSelector` is set. */
+  namespaces: readonly string[];
+  /** Label selector of the namespaces. */
+  namespaceSelector?: string;
+  clusterTemplates: boolean;
+  /** Name and namespace of the Lease. */
+  lease: { namespace: string; name: string };
+  /** Keeps the portal out of a cluster that another portal holds. Without it, the portal does not check. */
+  mark?: Omit<PortalMark, 'watches'>;
+  clock: Clock;
+  logger: LoggerService;
+}
+
+/** Does not connect yet. If the portal can't read the credentials, the cluster does not answer until it can. */
+export function connectCluster(options: ConnectOptions): ClusterConnection {
+  const { cluster, mark, ...rest } = options;
+  const { name, argoServer } = cluster;
+  const logger = options.logger.child({ cluster: name });
+  const load = () => loadKubeConfig(cluster);
+  const lease = new KubeLease({
+    http: new KubeHttp(load),
+    cluster: name,
+    at: options.lease,
+    mark: mark && { ...mark, watches: watchesOf(options) },
+    logger,
+  });
+  const beforeWrite = mark && (() => lease.assertMayWrite());
+  const http = new KubeHttp(load, { beforeWrite });
+  const server = argoServer && connectArgoServer(name, argoServer, load);
+  const store = new KubeClusterStore({
+    ...rest,
+    name,
+    http,
+    lease,
+    logger,
+    readHydrated: server && ((ref, uid) => server.read(ref, uid)),
+  });
+  const offloaded = server && new ArgoServerGateResolver(server);
+  return {
+    store,
+    resolver:
+      offloaded && argoServer?.resolveGates === 'all'
+        ? offloaded
+        : new KubeGateResolver(store, { offloaded }),
+    lease,
+    marker: new KubeMarker({
+      http,
+      at: options.lease,
+      assertOwner: async () => beforeWrite?.(),
+    }),
+    ask: askWith(new KubeHttp(load)),
+  };
+}

@@ -1,0 +1,60 @@
+import type { KubeConfig } from '@kubernetes/client-node';
+import type { ClusterConfig } from '../config/readConfig';
+import type { Clock } from '../runtime/Clock';
+import type { ProvisionerAccess } from '../config/clusterConfig';
+import type { ClusterObjects } from './ClusterObjects';
+import type { ClusterStore } from './ClusterStore';
+import { KubeHttp } from './KubeHttp';
+import { KubeObjects } from './KubeObjects';
+import { loadKubeConfig } from './loadKubeConfig';
+
+/** Prepares the provisioner's account for a cluster. Undefined if config has none. Does not connect yet. */
+export function connectProvisioner(
+  cluster: ClusterConfig,
+  options: {
+    store: Pick<ClusterStore, 'clusterUid'>;
+    /** Checked before each write. */
+    lease?: { assertMayWrite(): Promise<void> };
+    clock: Clock;
+  },
+): ClusterObjects | undefined {
+  const { store, lease, clock } = options;
+  if (!cluster.provisioner) return undefined;
+  const { provisioner } = cluster;
+  const http = new KubeHttp(() => configOf(cluster, provisioner), {
+    beforeWrite: lease && (() => lease.assertMayWrite()),
+  });
+  return new KubeObjects({
+    http,
+    cluster: cluster.name,
+    clusterUid: () => store.clusterUid,
+    clock,
+  });
+}
+
+/** The provisioner's account. Tokens are for the API server of the portal's account. */
+function configOf(
+  cluster: ClusterConfig,
+  access: ProvisionerAccess,
+): KubeConfig {
+  if (access.kind === 'kubeconfig')
+    return loadKubeConfig({ name: cluster.name, access });
+  const config = loadKubeConfig(cluster);
+  const server = config.getCurrentCluster();
+  if (!server)
+    throw new Error(
+      `The kubeconfig of cluster ${cluster.name} has no current context with a cluster. Correct agentWorkloads.clusters`,
+    );
+  config.loadFromClusterAndUser(server, {
+    name: 'provisioner',
+    ...(access.kind === 'token'
+      ? { token: access.token }
+      : {
+          authProvider: {
+            name: 'tokenFile',
+            config: { tokenFile: access.path },
+          },
+        }),
+  });
+  return config;
+}

@@ -1,0 +1,28 @@
+import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkflowTemplate } from '../domain/run/argo';
+import type { TemplateLookup } from '../domain/pipeline/walkPipeline';
+import type { ClusterStore } from './ClusterStore';
+
+/** Finds the templates that a workload in this namespace may use. */
+export function templateLookup(
+  store: ClusterStore,
+  namespace: string,
+): TemplateLookup {
+  return (name, clusterScope) =>
+    clusterScope
+      ? store.clusterTemplates?.get({ namespace: '', name })
+      : store.templates.get({ namespace, name });
+}
+
+/** The template that a workload refers to. */
+export function templateOf(
+  store: ClusterStore,
+  workload: {
+    spec: AgentWorkload['spec'];
+    metadata: { namespace: string };
+  },
+): WorkflowTemplate | undefined {
+  const { name, kind } = workload.spec.orchestration.workflowTemplateRef;
+  const lookup = templateLookup(store, workload.metadata.namespace);
+  return lookup(name, kind === 'ClusterWorkflowTemplate');
+}

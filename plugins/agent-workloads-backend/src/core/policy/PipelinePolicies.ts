@@ -1,0 +1,91 @@
+import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { Clock } from '../runtime/Clock';
+import { originOf } from '../domain/rules/origins';
+import type { OwnVerdict } from '../domain/rules/overrule';
+import type { ClusterStore } from '../kube/ClusterStore';
+import { readPolicy, type PipelineKey } from './findPolicy';
+import { leftOverReason, type LeftOverPolicies } from './LeftOverPolicies';
+import type { PolicyChanges } from './PolicyChanges';
+import type { RegoEngine } from './RegoEngine';
+
+/** An unused thread ends after this time. */
+const IDLE_MS = 60_000;
+
+interface Options {
+  store: Pick<
+    ClusterStore,
+    | 'readPolicies'
+    | 'findPolicyCopies'
+    | 'clusterUid'
+    | 'templates'
+    | 'clusterTemplates'
+  >;
+  leftOvers: Pick<LeftOverPolicies, 'perhapsFor'>;
+  changes: Pick<PolicyChanges, 'newest'>;
+  openEngine(): RegoEngine;
+  clock: Clock;
+}
+
+/**
+ * Evaluates the policies that the owners of pipelines write. Each environment has its own thread, so a policy that does
+ * not end can only delay gates of the same environment.
+ */
+export class PipelinePolicies {
+  readonly #options: Options;
+  readonly #engines = new Map<string, { rego: RegoEngine; rest(): void }>();
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /**
+   * Undefined if the pipeline has no policy. Rejects if it has one that the portal can't use. Reads the text each time, so
+   * changes apply at once.
+   */
+  async evaluate(
+    key: PipelineKey,
+    input: PolicyInput,
+    { signal }: { signal: AbortSignal },
+  ): Promise<OwnVerdict | undefined> {
+    const { leftOvers, store, changes } = this.#options;
+    const { policies, found } = await readPolicy(store, key);
+    if (!found) {
+      const leftOver = await leftOvers.perhapsFor(store, key, policies);
+      return leftOver.length > 0
+        ? { verdict: 'review', reasons: [leftOverReason(leftOver)] }
+        : undefined;
+    }
+    if ('problem' in found) throw new Error(found.problem);
+    const rego = this.#engineOf(key.namespace);
+    const verdict = await rego.decide(found, input, signal);
+    const rules = await rego.teamRules(found, input, signal);
+    if (rules.length === 0) return verdict;
+    const last = await changes.newest(store.clusterUid, key);
+    return {
+      ...verdict,
+      rules: rules.map(rule => ({
+        ...rule,
+        origin: originOf(last, found.text, rule.name),
+      })),
+    };
+  }
+
+  async stop(): Promise<void> {
+    const engines = [...this.#engines.values()];
+    this.#engines.clear();
+    engines.forEach(({ rest }) => rest());
+    await Promise.all(engines.map(({ rego }) => rego.stop()));
+  }
+
+  #engineOf(namespace: string): RegoEngine {
+    const running = this.#engines.get(namespace);
+    running?.rest();
+    const rego = running?.rego ?? this.#options.openEngine();
+    const rest = this.#options.clock.schedule(() => {
+      this.#engines.delete(namespace);
+      void rego.stop();
+    }, IDLE_MS);
+    this.#engines.set(namespace, { rego, rest });
+    return rego;
+  }
+}

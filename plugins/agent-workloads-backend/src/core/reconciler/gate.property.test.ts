@@ -1,0 +1,511 @@
+import type {
+  AgentWorkload,
+  AgentWorkloadStatus,
+  GateDecision,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import {
+  ConflictError,
+  NotAllowedError,
+  NotFoundError,
+} from '@backstage/errors';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { mockCredentials } from '@backstage/backend-test-utils';
+import * as fc from 'fast-check';
+import { AuthorizedApprovals } from '../api/gates';
+import type { Workflow } from '../domain/run/argo';
+import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import type { ClusterStore } from '../kube/ClusterStore';
+import { KubeGateResolver } from '../kube/KubeGateResolver';
+import {
+  FakeClock,
+  InMemoryClusterStore,
+  InMemoryGateCases,
+  NODE_IDS,
+  TEST_SEALER,
+  aTemplate,
+  aWorkflow,
+  anEnvironment,
+} from '../../testUtils';
+import { InMemoryCache } from '../../testUtils/InMemoryCache';
+import {
+  KEY,
+  RUN,
+  SETTINGS,
+  SILENT_LOGGER,
+  launched,
+} from '../../testUtils/reconcilerHarness';
+import type { CallerWith } from '../api/workloads/Callers';
+import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
+import { WorkloadControl } from '../api/workloads/WorkloadControl';
+import { PendingPods } from './PendingPods';
+import type { ReconcilerPorts } from './ports';
+import { reconcile } from './reconcile';
+
+/** 1,000 in every test run. `GATE_SEQUENCES=100000` tests more, and `GATE_SEED=…` repeats a failure. */
+const SEQUENCES = Number(process.env.GATE_SEQUENCES ?? 1_000);
+const SEED = process.env.GATE_SEED;
+const DAY_MS = 24 * 60 * 60_000;
+
+const [RISK, LEGAL, BOARD] = ['risk', 'legal', 'board'].map(
+  name => `group:default/${name}`,
+) as [string, string, string];
+
+/** The first person launched the workload. The last one can decide only after an escalation. */
+const PEOPLE = {
+  ada: [RISK],
+  grace: [RISK, LEGAL],
+  linus: [RISK],
+  joan: [BOARD],
+};
+type Person = keyof typeof PEOPLE;
+const NAMES = Object.keys(PEOPLE) as Person[];
+type Terms = Pick<WorkloadGate['terms'], 'mode' | 'requiredApprovals'> & {
+  onTimeout: 'Reject' | 'Escalate';
+  mustInclude: string[];
+};
+
+const eitherReplica = fc.constantFrom(0 as const, 1 as const);
+
+/** One event. Several can happen at the same time. */
+const event = fc.oneof(
+  fc.record({
+    /** In a killed pass, the process dies at its first write. */
+    do: fc.constantFrom('pass' as const, 'killed pass' as const),
+    replica: eitherReplica,
+  }),
+  fc.record({
+    do: fc.constant('vote' as const),
+    by: fc.constantFrom(...NAMES),
+    decision: fc.constantFrom(
+      'approve' as const,
+      'approve' as const,
+      'approve' as const,
+      'withdraw' as const,
+      'withdraw' as const,
+      'claim' as const,
+      'reject' as const,
+      'sendBack' as const,
+    ),
+  }),
+  fc.record({ do: fc.constant('stop' as const) }),
+);
+type Event = typeof event extends fc.Arbitrary<infer T> ? T : never;
+
+const TAMPERING = {
+  'edits the spec': (o: Objects) => {
+    o.workload.spec.objective = 'Delete the shop';
+  },
+  'undoes the edit': (o: Objects) => {
+    o.workload.spec.objective = launched().spec.objective;
+  },
+  'replaces a step': (o: Objects) => {
+    o.workflow.spec.entrypoint = 'delete-the-shop';
+  },
+  'undoes the replacement': (o: Objects) => {
+    delete o.workflow.spec.entrypoint;
+  },
+  'forges an approval': (o: Objects) => {
+    for (const gate of o.status.gates ?? []) {
+      gate.state = 'Approved';
+      gate.reason = 'Approved by user:default/grace';
+    }
+  },
+  'erases the votes': (o: Objects) => {
+    o.status.gates = [];
+  },
+};
+
+const step = fc.oneof(
+  {
+    weight: 5,
+    arbitrary: fc.record({
+      at: fc.constant('the same time' as const),
+      events: fc.array(event, { minLength: 1, maxLength: 4 }),
+    }),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.record({
+      at: fc.constant('the clock' as const),
+      jumpMs: fc.integer({ min: -10 * 60_000, max: 20 * 60_000 }),
+    }),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.record({
+      at: fc.constant('the cache' as const),
+      replica: eitherReplica,
+      lags: fc.boolean(),
+    }),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.record({
+      at: fc.constant('the policy' as const),
+      says: fc.constantFrom(
+        'allow' as const,
+        'deny' as const,
+        'review' as const,
+        'nothing' as const,
+      ),
+    }),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.record({
+      at: fc.constant('the cluster' as const),
+      somebody: fc.constantFrom(
+        ...(Object.keys(TAMPERING) as Array<keyof typeof TAMPERING>),
+      ),
+    }),
+  },
+);
+
+/** Copies that the test may tamper with. */
+interface Objects {
+  workload: AgentWorkload;
+  status: AgentWorkloadStatus;
+  workflow: Workflow;
+}
+
+class Killed extends Error {}
+
+/** The cluster as one replica sees it, with its own caches and slow calls. */
+function viewOf(store: InMemoryClusterStore, scheduler: fc.Scheduler) {
+  const caches = {
+    workloads: new InMemoryCache<AgentWorkload>(),
+    workflows: new InMemoryCache<Workflow>(),
+  };
+  store.workloads.onChange((...change) => caches.workloads.receive(...change));
+  store.workflows.onChange((...change) => caches.workflows.receive(...change));
+  let killed = false;
+  const calls =
+    /^(read|patch|replace|append|create|setFinalizers|deleteWorkflow)/;
+  const view = new Proxy<ClusterStore>(store, {
+    get(target, name) {
+      if (name === 'workloads' || name === 'workflows') return caches[name];
+      const value: unknown = Reflect.get(target, name, target);
+      if (typeof value !== 'function') return value;
+      if (!calls.test(String(name))) return value.bind(target);
+      return async (...args: unknown[]) => {
+        await scheduler.schedule(Promise.resolve(), String(name));
+        if (killed && !String(name).startsWith('read')) throw new Killed();
+        return value.apply(target, args);
+      };
+    },
+  });
+  const releases: Array<() => void> = [];
+  return {
+    view,
+    kill: (is: boolean) => {
+      killed = is;
+    },
+    lag(lags: boolean) {
+      releases.splice(0).forEach(release => release());
+      if (lags) releases.push(caches.workloads.hold(), caches.workflows.hold());
+    },
+  };
+}
+
+/** A workload at its gate, two replicas of the portal, and the people. */
+async function atGate(scheduler: fc.Scheduler, terms: Terms) {
+  const clock = new FakeClock();
+  const store = new InMemoryClusterStore({ now: () => clock.now() });
+  const history = new InMemoryHistory();
+  const policy: { says: PolicyVerdict['verdict'] | 'nothing' } = {
+    says: 'review',
+  };
+  const replicas = [
+    viewOf(store, scheduler),
+    viewOf(store, scheduler),
+  ] as const;
+  store.put(aTemplate());
+  store.put(anEnvironment());
+  const portsOf = ({ view }: (typeof replicas)[number]): ReconcilerPorts => ({
+    store: view,
+    pendingPods: new PendingPods(),
+    resolver: new KubeGateResolver(view),
+    policy: {
+      engine: 'test',
+      async evaluate() {
+        await scheduler.schedule(Promise.resolve(), 'the policy');
+        if (policy.says === 'nothing') throw new Error('no answer');
+        return { verdict: policy.says, reasons: [] };
+      },
+    },
+    gateCases: new InMemoryGateCases(),
+    history,
+    sealer: TEST_SEALER,
+    settings: SETTINGS,
+    clock,
+    logger: SILENT_LOGGER,
+    policyTimeoutMs: 1000,
+    artifactTimeoutMs: 1000,
+  });
+  const [first, second] = replicas;
+  const ports = [portsOf(first), portsOf(second)] as const;
+  const { signal } = new AbortController();
+  const pass = async (replica: 0 | 1) => {
+    try {
+      await reconcile(ports[replica], KEY, signal);
+    } catch (error) {
+      if (!ConflictError.is(error) && !(error instanceof Killed)) throw error;
+    }
+  };
+  /** Runs passes until one writes nothing. */
+  const settle = async () => {
+    replicas.forEach(replica => replica.lag(false));
+    for (let count = -1; count !== store.writes.length; ) {
+      count = store.writes.length;
+      await scheduler.waitFor(pass(0));
+    }
+  };
+  const all = { includes: () => true, filter: undefined };
+  const unused = () => {
+    throw new Error('no gate has a proposal');
+  };
+  const parts = {
+    live: new LiveWorkloads({
+      clusters: new Map([[store.name, replicas[1].view]]),
+      sealer: TEST_SEALER,
+      history,
+    }),
+    callers: {
+      async resolve<Name extends string>(
+        { principal }: BackstageCredentials,
+        asked: Record<Name, object>,
+      ): Promise<CallerWith<Name>> {
+        const { userEntityRef } = principal as { userEntityRef: string };
+        const name = userEntityRef.split('/')[1] as Person;
+        const person = { userEntityRef, ownershipEntityRefs: PEOPLE[name] };
+        const names = Object.keys(asked) as Name[];
+        return {
+          person,
+          ...Object.fromEntries(names.map(one => [one, all])),
+        } as CallerWith<Name>;
+      },
+    },
+    clock,
+    // Only gates with a proposal need it.
+    attempts: { ofLive: async () => undefined },
+    artifacts: { filesOf: unused },
+    members: { groupsOf: async () => [RISK] },
+  };
+  const approvals = new AuthorizedApprovals({
+    ...parts,
+    signIns: { keep() {}, forget() {} },
+  });
+  const control = new WorkloadControl({
+    ...parts,
+    absentApprovers: { check: async () => [] },
+    settings: SETTINGS,
+  });
+  store.put(
+    launched({
+      spec: {
+        approval: { ...terms, approvers: [RISK], escalateTo: [BOARD] },
+      },
+    }),
+  );
+  await settle();
+  const created = store.workflows.get(RUN);
+  if (!created) throw new Error('there is no Workflow');
+  const { status } = aWorkflow('waiting');
+  store.put<Workflow>({
+    ...created,
+    status: JSON.parse(
+      JSON.stringify(status).replaceAll('workflow-uid-1', created.metadata.uid),
+    ),
+  });
+  await settle();
+  const gate = () => store.workloads.get(KEY)?.status?.gates?.[0];
+  const opened = gate();
+  if (!opened) throw new Error('there is no gate');
+  return {
+    clock,
+    gate,
+    node: () => store.workflows.get(RUN)?.status?.nodes?.[NODE_IDS.gate],
+    pass,
+    policy,
+    replicas,
+    settle,
+    store,
+    stop: () =>
+      control.stop(
+        { ...KEY, cluster: store.name },
+        { attempt: 1, strategy: 'Stop' },
+        { credentials: mockCredentials.user('user:default/ada') },
+      ),
+    vote: (by: Person, decision: GateDecision['decision'], key: string) =>
+      approvals.decide(
+        { ...KEY, cluster: store.name, nodeId: opened.nodeId },
+        {
+          decision,
+          comment: 'why',
+          evidenceDigest: opened.evidenceDigest,
+          idempotencyKey: key,
+        },
+        { credentials: mockCredentials.user(`user:default/${by}`), signal },
+      ),
+  };
+}
+
+/** States in which a gate may end after these recorded decisions. */
+function statesFor(
+  { mode, requiredApprovals, mustInclude }: Terms,
+  recorded: readonly GateDecision[],
+  { policyAllowed }: { policyAllowed: boolean },
+): RegExp {
+  const approvers = new Set<string>();
+  for (const { by, decision } of recorded) {
+    if (decision === 'reject' || decision === 'sendBack') return /^Rejected$/;
+    if (decision === 'approve') approvers.add(by);
+    if (decision === 'withdraw') approvers.delete(by);
+  }
+  const enough =
+    approvers.size >= requiredApprovals &&
+    !approvers.has('user:default/ada') &&
+    (mustInclude.length === 0 || approvers.has('user:default/grace'));
+  const byPolicy =
+    approvers.size === 0 && policyAllowed && mode === 'PolicyThenManual';
+  return enough || byPolicy
+    ? /^(Approved|Rejected|TimedOut)$/
+    : /^(Rejected|TimedOut)$/;
+}
+
+function ignoreRefusal(error: unknown): void {
+  const isRefusal =
+    ConflictError.is(error) ||
+    NotAllowedError.is(error) ||
+    NotFoundError.is(error) ||
+    error instanceof Killed;
+  if (!isRefusal) throw error;
+}
+
+type AtGate = Awaited<ReturnType<typeof atGate>>;
+
+async function tamper(at: AtGate, somebody: keyof typeof TAMPERING) {
+  // The archive lacks decisions that no pass has seen yet, so nobody could restore them.
+  await at.settle();
+  const workload = at.store.workloads.get(KEY);
+  const workflow = at.store.workflows.get(RUN);
+  if (!workload?.status || !workflow) return;
+  const copy = structuredClone({ workload, workflow });
+  const status = copy.workload.status ?? {};
+  TAMPERING[somebody]({ ...copy, status });
+  at.store.put({ ...copy.workload, status });
+  at.store.put(copy.workflow);
+}
+
+it('resolves a gate once, by its terms, and counts every decision that it acknowledged', async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      fc.scheduler(),
+      fc.record<Terms>({
+        mode: fc.constantFrom('PolicyThenManual', 'Manual'),
+        requiredApprovals: fc.constantFrom(1, 2),
+        onTimeout: fc.constantFrom('Reject', 'Escalate'),
+        mustInclude: fc.constantFrom([], [LEGAL]),
+      }),
+      fc.array(step, { maxLength: 10 }),
+      async (scheduler, terms, steps) => {
+        const at = await atGate(scheduler, terms);
+        const recorded: Array<{ by: Person; decision: string }> = [];
+        let votes = 0;
+        let ends = 0;
+        let allowed = false;
+        let replaced = false;
+        let stopped = false;
+        let approvedAfterStop = false;
+        let before = at.node()?.phase;
+        at.store.workflows.onChange(workflow => {
+          const after = workflow.status?.nodes?.[NODE_IDS.gate]?.phase;
+          if (before === 'Running' && after !== 'Running') {
+            ends += 1;
+            approvedAfterStop ||= stopped && after === 'Succeeded';
+            replaced ||=
+              after === 'Succeeded' && workflow.spec.entrypoint !== undefined;
+          }
+          before = after;
+        });
+        const happen = async (happening: Event) => {
+          if (happening.do === 'stop') {
+            await at.stop().catch(ignoreRefusal);
+            stopped ||= at.store.workflows.get(RUN)?.spec.shutdown === 'Stop';
+            return;
+          }
+          if (happening.do !== 'vote') {
+            const { replica } = happening;
+            at.replicas[replica].kill(happening.do === 'killed pass');
+            await at.pass(replica);
+            at.replicas[replica].kill(false);
+            return;
+          }
+          const { by, decision } = happening;
+          try {
+            votes += 1;
+            await at.vote(by, decision, `key-${votes}`);
+            recorded.push({ by, decision });
+          } catch (error) {
+            ignoreRefusal(error);
+          }
+        };
+        for (const one of steps) {
+          if (one.at === 'the clock') await at.clock.advance(one.jumpMs);
+          else if (one.at === 'the cache')
+            at.replicas[one.replica].lag(one.lags);
+          else if (one.at === 'the cluster') await tamper(at, one.somebody);
+          else if (one.at === 'the policy') {
+            at.policy.says = one.says;
+            allowed = allowed || one.says === 'allow';
+          } else await scheduler.waitFor(Promise.all(one.events.map(happen)));
+        }
+        at.policy.says = 'review';
+        await at.settle();
+        // The second day is for a gate that escalates.
+        for (let day = 0; day < 2; day += 1) {
+          await at.clock.advance(DAY_MS);
+          await at.settle();
+        }
+
+        const gate = at.gate();
+        const decisions = gate?.decisions ?? [];
+        const escalatedAt = Date.parse(gate?.escalation?.at ?? '') || Infinity;
+        expect({
+          ends: ends <= 1,
+          approvedWithReplacedSteps: replaced,
+          approvedAfterStop,
+          state: gate?.state,
+          early: decisions.filter(
+            ({ by, at: when }) =>
+              by === 'user:default/joan' && Date.parse(when) < escalatedAt,
+          ),
+          lost: recorded.filter(({ by, decision }) =>
+            decisions.every(
+              one =>
+                one.by !== `user:default/${by}` || one.decision !== decision,
+            ),
+          ),
+        }).toEqual({
+          ends: true,
+          approvedWithReplacedSteps: false,
+          approvedAfterStop: false,
+          // Argo would end the gate of a stopped run. There is none here.
+          state: expect.stringMatching(
+            stopped
+              ? /./
+              : statesFor(terms, decisions, { policyAllowed: allowed }),
+          ),
+          early: [],
+          lost: [],
+        });
+      },
+    ),
+    {
+      numRuns: SEQUENCES,
+      ...(SEED !== undefined && { seed: Number(SEED) }),
+    },
+  );
+}, 3_600_000);

@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  PrometheusExporter,
+  PrometheusSerializer,
+} from '@opentelemetry/exporter-prometheus';
+import { MeterProvider } from '@opentelemetry/sdk-metrics';
+import { parse } from 'yaml';
+import { launched, waitingCluster } from '../../../testUtils/reconcilerHarness';
+import { Metrics } from './Metrics';
+
+const read = (name: string) =>
+  parse(
+    readFileSync(
+      join(__dirname, '../../../../../../install/monitoring', name),
+      'utf8',
+    ),
+  );
+
+it('exports each metric for which the shipped dashboard and alerts ask', async () => {
+  const exporter = new PrometheusExporter({ preventServerStart: true });
+  const provider = new MeterProvider({ readers: [exporter] });
+  const metrics = new Metrics(provider.getMeter('test'));
+  const cluster = await waitingCluster(launched(), { metrics });
+  metrics.watch({
+    clusters: [cluster],
+    health: () => [
+      { cluster: 'embedded', healthy: true, leading: true, backlog: 0 },
+    ],
+    now: () => new Date(),
+  });
+  metrics.watchDatabase(async () => [
+    {
+      ...{ cluster: 'embedded', failingWebhooks: 0, restores: 0 },
+      ...{ waitingActions: 0, unknownActions: 0 },
+    },
+  ]);
+  await cluster.decide();
+  await cluster.settle();
+  cluster.argo('succeeded');
+  await cluster.settle();
+  const { resourceMetrics } = await exporter.collect();
+  const served =
+    new PrometheusSerializer().serialize(resourceMetrics).match(/^\w+/gm) ?? [];
+  // The OpenTelemetry Collector adds the unit. Prometheus 3 can keep the names as they are.
+  const withUnits = served.map(name =>
+    name.replace(/oldest|decided/, '$&_seconds'),
+  );
+  const unchanged = resourceMetrics.scopeMetrics
+    .flatMap(scope => scope.metrics)
+    .map(({ descriptor: { name } }) =>
+      name.replace('decided', 'decided_bucket'),
+    );
+
+  const queries = [
+    ...read('alerts.yaml').spec.groups[0].rules,
+    ...read('dashboard.json').panels.flatMap(
+      ({ targets }: { targets: object[] }) => targets,
+    ),
+  ].map(({ expr }) => expr);
+  expect(queries.length).toBeGreaterThan(10);
+  const unanswered = queries.filter(query => {
+    const name = new RegExp(`^${/__name__=~"(.*?)"/.exec(query)?.[1]}$`);
+    return [served, withUnits, unchanged].some(
+      names => !names.some(each => name.test(each)),
+    );
+  });
+  expect(unanswered).toEqual([]);
+});

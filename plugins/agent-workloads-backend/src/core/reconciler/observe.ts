@@ -1,0 +1,189 @@
+import {
+  ANNOTATIONS,
+  ARCHIVE_FINALIZER,
+  ENVIRONMENT_CONFIGMAP,
+  runPrefix,
+  type AgentWorkload,
+  type GateTerms,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { pipelineApproval } from '../domain/gate/floor';
+import { readGates } from '../domain/gate/observedGates';
+import { effectiveTerms } from '../domain/gate/terms';
+import { preflight } from '../domain/pipeline/preflight';
+import { requestKeyOf } from '../domain/request/requestKey';
+import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
+import { currentAttempt } from '../domain/run/attempts';
+import { readWorkflow, type Run } from '../domain/run/readWorkflow';
+import { scopeOf } from '../domain/run/scope';
+import { sealsOf } from '../domain/seals/WorkloadSeals';
+import type { Observed } from '../domain/workload/observed';
+import { askSame, defaultedSpec, withChanges } from '../domain/workload/spec';
+import { stageOf } from '../domain/workload/stage';
+import { stopOf, stoppedBeforeStart } from '../domain/workload/stop';
+import { templateLookup, templateOf } from '../kube/templates';
+import type { ObjectRef } from '../kube/ClusterStore';
+import { checkResults } from './checkResults';
+import { begunAttempt, findRun, workflowsOf } from './findRun';
+import { filesOf } from './gateEvidence';
+import { gatherAtGates } from './gatherAtGates';
+import type { ReconcilerPorts } from './ports';
+import { failedBefore, readGateRecords } from './readArchive';
+
+/** For a run without valid sealed terms. Otherwise a person could break the seal to get other terms. */
+const NOBODY_APPROVES: Partial<GateTerms> = {
+  mode: 'Manual',
+  approvers: [],
+  allowSelfApproval: false,
+  onTimeout: 'Reject',
+};
+
+/** Reads caches and clock once. Reads live only where a cache miss would end a workload. Asks the policy if needed. */
+export async function observe(
+  ports: ReconcilerPorts,
+  key: ObjectRef,
+  signal: AbortSignal,
+): Promise<Observed | undefined> {
+  const { store, history, settings } = ports;
+  const workload = store.workloads.get(key);
+  if (!workload) return undefined;
+  const seals = sealsOf(ports.sealer, store.clusterUid, workload);
+  const asked = seals.readRequests(workload.status);
+  const { requests } = asked;
+  const attempt =
+    begunAttempt(store, workload, seals) ??
+    currentAttempt(
+      workload,
+      requests.map(request => request.attempt),
+    );
+  const request = requests.find(one => one.attempt === attempt);
+  const stop = stopOf(workload, attempt, asked.stopRequest);
+  const found = await findRun(store, workload, seals, attempt);
+  const { start } = found;
+  const { attempt: _attempt, shutdown, ...present } = workload.spec;
+  const edited = withChanges(present, request?.changes);
+  const spec = defaultedSpec({ ...(start?.spec ?? edited), shutdown });
+  const started = { ...workload, spec };
+  const template = templateOf(store, workload);
+  const run = found.workflow && readRun(found.workflow, started, template);
+  const requester = seals.requesterOf(started, attempt, asked);
+  const rules = effectiveTerms({
+    spec,
+    pipelineFloor: pipelineApproval(template).floor,
+    settings,
+    requester: requester.kind === 'known' ? requester.by : undefined,
+  });
+  const stage = stageOf({ workload, attempt, run });
+  const records = await readGateRecords(history, workload, seals, {
+    attempt,
+    run,
+  });
+  const environment = store.environments.get({
+    namespace: key.namespace,
+    name: ENVIRONMENT_CONFIGMAP,
+  });
+  const marks = environment?.metadata.annotations;
+  const facts: Observed = {
+    now: ports.clock.now(),
+    cluster: store.name,
+    seals,
+    settings,
+    workload,
+    spec,
+    // Without its seal, nobody knows what the run started with.
+    specChanged: run !== undefined && !(start && askSame(start.spec, edited)),
+    requester,
+    requests,
+    attempt,
+    feedback: request?.feedback,
+    stop,
+    template,
+    environment: environment?.data,
+    ...(marks?.[ANNOTATIONS.removing] && {
+      removedBy: marks[ANNOTATIONS.removedBy],
+    }),
+    lookup: templateLookup(store, key.namespace),
+    ...rules,
+    ...(start && { terms: start.terms }),
+    ...(run && !start && { terms: { ...rules.terms, ...NOBODY_APPROVES } }),
+    stage,
+    problems: [],
+    run,
+    nameTaken: found.nameTaken,
+    gates: readGates({ records: records.gates, run, attempt, seals }),
+    archivedGates: records.archived,
+    archiveIsBehind: records.archiveIsBehind,
+    held: workflowsOf(store, workload).filter(({ metadata }) =>
+      metadata.finalizers?.includes(ARCHIVE_FINALIZER),
+    ),
+    tampered: [
+      ...asked.tampered,
+      ...records.restored,
+      ...(requester.kind === 'forged' ? [requester.message] : []),
+      ...(run && !start
+        ? [`what Workflow ${run.name} started with has no valid seal`]
+        : []),
+    ],
+  };
+  return { ...facts, ...(await readOutside(ports, facts, signal)) };
+}
+
+/** Reads what is in no cache: the archive, the files of steps, the answers of policies, and events of pods. */
+async function readOutside(
+  ports: ReconcilerPorts,
+  facts: Observed,
+  signal: AbortSignal,
+): Promise<Partial<Observed>> {
+  const { store, history } = ports;
+  const { run, stage, seals, attempt, stop, spec } = facts;
+  const workload = { ...facts.workload, spec };
+  return {
+    ...(stage === 'ended' &&
+      run &&
+      !run.ended && { retried: await isRunning(store, run) }),
+    ...(stage === 'new' && {
+      continues: await failedBefore(history, seals, attempt),
+      problems: [
+        ...stoppedBeforeStart(stop, attempt),
+        ...preflight({ ...facts, workload }),
+      ],
+    }),
+    ...(run?.request &&
+      stage !== 'ended' && {
+        isRequestLost: await filesOf(ports, {
+          observed: facts,
+          run,
+          signal,
+        }).isRequestLost(),
+      }),
+    gates: await gatherAtGates(ports, facts, signal),
+    ...(await ports.pendingPods.explain(ports, facts, signal)),
+    resultProblems: await checkResults(ports, facts, signal),
+  };
+}
+
+/** Reads the Workflow itself, because a cache can be older than the status. */
+async function isRunning(
+  store: ReconcilerPorts['store'],
+  { namespace, name, uid }: Run,
+): Promise<boolean> {
+  const live = await store.readWorkflow({ namespace, name });
+  return (
+    live?.metadata.uid === uid &&
+    !live.metadata.deletionTimestamp &&
+    !live.status?.finishedAt
+  );
+}
+
+/** Reads a Workflow. Includes only artifacts of this workload. */
+function readRun(
+  workflow: Workflow,
+  workload: AgentWorkload,
+  template: WorkflowTemplate | undefined,
+): Run {
+  const { name, uid: workloadUid } = workload.metadata;
+  return readWorkflow(workflow, {
+    template: template?.spec,
+    prefix: runPrefix(scopeOf(workload), workflow.metadata.uid),
+    request: requestKeyOf({ name, workloadUid, spec: workload.spec }),
+  });
+}

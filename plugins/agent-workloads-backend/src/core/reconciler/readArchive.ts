@@ -1,0 +1,54 @@
+import type {
+  AgentWorkload,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  keepDecisions,
+  restoreDecisions,
+  type RestoredGates,
+} from '../domain/gate/restoreDecisions';
+import type { Run } from '../domain/run/readWorkflow';
+import type { WorkloadSeals } from '../domain/seals/WorkloadSeals';
+import type { History } from '../storage/history/History';
+
+/** More failures in a row are not worth a longer parameter. */
+const MAX_CONTINUED = 10;
+
+/** Uids of the Workflows that failed since the last success, newest first. */
+export async function failedBefore(
+  history: History,
+  { place }: WorkloadSeals,
+  attempt: number,
+): Promise<string[]> {
+  if (attempt === 1) return [];
+  const earlier = await history.attemptsOf(place);
+  const success = earlier.findIndex(({ phase }) => phase === 'Completed');
+  return earlier
+    .slice(0, success === -1 ? undefined : success)
+    .flatMap(({ workflow }) => (workflow ? [workflow.uid] : []))
+    .slice(0, MAX_CONTINUED);
+}
+
+/** Reads gate records from the status. Restores removed decisions and old outcomes from the archive. */
+export async function readGateRecords(
+  history: History,
+  { status }: AgentWorkload,
+  seals: WorkloadSeals,
+  { attempt, run }: { attempt: number; run: Run | undefined },
+): Promise<RestoredGates & { archived?: WorkloadGate[] }> {
+  const gates = status?.gates ?? [];
+  const mayHaveGates = gates.length > 0 || Boolean(run?.gates.length);
+  if (!mayHaveGates || status?.attempt !== attempt)
+    return { gates, restored: [], archiveIsBehind: false };
+  const archived = await history.get({ ...seals.place, attempt });
+  const before = archived?.status.gates ?? [];
+  const restored = restoreDecisions(gates, before, (gate, decision) =>
+    seals.hasRecorded(gate, decision),
+  );
+  return {
+    ...restored,
+    ...(archived?.ended && {
+      archived: keepDecisions(before, restored.gates),
+    }),
+  };
+}

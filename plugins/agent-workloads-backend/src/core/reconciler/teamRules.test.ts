@@ -1,0 +1,265 @@
+import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { ALL_RULES } from '../domain/rules/dailyLimits';
+import { DatabaseHistory } from '../storage/history';
+import { PipelinePolicies } from '../policy/PipelinePolicies';
+import { PolicyChanges } from '../policy/PolicyChanges';
+import { RegoEngine } from '../policy/RegoEngine';
+import { RegoPolicyEvaluator } from '../policy/RegoPolicyEvaluator';
+import { RulePasses } from '../../features/policies/RulePasses';
+import { DOM, proposing } from '../../testUtils/proposing';
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+const KEY = { namespace: 'demo', pipeline: 'visual-analysis-template' };
+const FRAME = {
+  reasons: ['confidence-low', 'action-confidence-low'],
+  amountPerDay: { EUR: 100 },
+};
+const TEXT = `package agent_workloads.gate
+
+decision := {"verdict": "allow"}
+
+# METADATA
+# title: Everything passes
+pass_alone["all"] := {"actions": [action.id | some action in input.actions]}
+`;
+const DAY: [string, string] = ['2026-11-23', '2026-11-23'];
+
+const refund = (amount: unknown, more = {}) => ({
+  ...{ id: `refund-${amount}`, title: 'Refund', destructive: false },
+  ...{ parameters: { amount, currency: 'EUR' }, ...more },
+});
+
+const running: Array<{ stop(): Promise<void> }> = [];
+afterEach(() => Promise.all(running.splice(0).map(part => part.stop())));
+
+/** A gate with the shipped policy, at which the agent is 90 % sure, and a team rule that wants to pass everything. */
+async function aGate({
+  actions = [refund(12)] as object[],
+  proposal = {},
+  frame = FRAME as TeamFrame | null,
+  text = TEXT,
+  saved = undefined as string | undefined,
+  people = ['user:default/petra'],
+  since = '2026-11-01T00:00:00.000Z',
+  spent = [] as Array<[day: string, value: string]>,
+  timeZone = 'UTC',
+} = {}) {
+  const knex = await databases.init('SQLITE_3');
+  await DatabaseHistory.create(mockServices.database({ knex }));
+  const written = JSON.stringify({ confidence: 0.9, actions, ...proposal });
+  const options = { mode: 'PolicyThenManual' as const, settings: { timeZone } };
+  const cluster = await proposing(written, DOM, 1, undefined, options);
+  const { store, ports, clock } = cluster;
+  const { version } = await store.readPolicies(KEY.namespace);
+  await store.changePolicies(
+    KEY.namespace,
+    { [`${KEY.pipeline}.rego`]: text },
+    version,
+  );
+  const changes = new PolicyChanges(knex);
+  await changes.add(
+    store.clusterUid,
+    KEY,
+    {
+      at: since,
+      author: 'user:default/petra',
+      revision: '',
+      policy: saved ?? text,
+    },
+    { all: { people, since } },
+  );
+  const passes = new RulePasses(knex);
+  const pipeline = { ...KEY, clusterUid: store.clusterUid };
+  for (const [day, value] of spent)
+    await passes.count(
+      { ...pipeline, day, workflowUid: day + value, nodeId: 'gate' },
+      {
+        passes: [
+          { place: 0, rule: 'other', amount: { value, currency: 'EUR' } },
+        ],
+        link: { workload: 'other', attempt: 1, nodeId: 'gate', at: day },
+      },
+    );
+  const timeoutMs = 30_000;
+  const settings = frame ? { teams_may_overrule: frame } : {};
+  const shipped = new RegoPolicyEvaluator({ settings, timeoutMs });
+  const own = new PipelinePolicies({
+    ...{ store, changes, clock },
+    leftOvers: { perhapsFor: async () => [] },
+    openEngine: () => new RegoEngine({ timeoutMs }),
+  });
+  running.push(shipped, own);
+  Object.assign(ports, {
+    policy: shipped,
+    pipelinePolicies: own,
+    rulePasses: passes,
+  });
+  ports.policyTimeoutMs = timeoutMs;
+  await cluster.settle();
+  return {
+    ...cluster,
+    codes: () => cluster.gate()?.policy?.reasons?.map(({ code }) => code),
+    counted: async (days = DAY) =>
+      (await passes.spentBetween(pipeline, days))
+        .get(ALL_RULES)
+        ?.sums.map(one => one.value),
+  };
+}
+
+it('passes a small refund that the platform leaves to people, names the rule, and counts it once', async () => {
+  const { gate, counted, settle } = await aGate();
+  expect(gate()).toMatchObject({
+    state: 'Approved',
+    resolution: { by: ['policy'], comment: 'Team rule: Everything passes' },
+  });
+  await settle();
+  expect(await counted()).toEqual(['12']);
+});
+
+it.each([
+  ['without a frame', { frame: null }, 'confidence-low'],
+  [
+    'for a reason that the frame does not name',
+    { actions: [refund(12, { destructive: true })] },
+    'destructive-action',
+  ],
+  [
+    'for a requester who is behind the rule',
+    { people: ['user:default/ada'] },
+    'team-requester',
+  ],
+  [
+    'with a text from outside the portal',
+    { saved: `${TEXT}# older` },
+    'confidence-low',
+  ],
+  [
+    'that opened before somebody saved the rule',
+    { since: '2026-11-23T12:09:00.000Z' },
+    'team-later',
+  ],
+  [
+    'after the last day of the rule',
+    { text: TEXT.replace('{"actions"', '{"until": "2026-11-22", "actions"') },
+    'team-ended',
+  ],
+  ['above the limit of the frame', { actions: [refund(100.01)] }, 'team-limit'],
+  [
+    'above the limit of the rule',
+    {
+      text: TEXT.replace(
+        '{"actions"',
+        '{"amountPerDay": {"EUR": 11}, "actions"',
+      ),
+    },
+    'team-limit',
+  ],
+  [
+    'after other gates have used the limit',
+    { spent: [[DAY[0], '88.01']] },
+    'team-limit',
+  ],
+  [
+    'with an amount that can be 1 or 1,000',
+    { actions: [refund('1.000')] },
+    'team-amount',
+  ],
+  ['with a negative amount', { actions: [refund(-5)] }, 'team-amount'],
+  [
+    'with an amount that is not readable',
+    { actions: [refund('1.000,00')] },
+    'team-amount',
+  ],
+  [
+    'in another currency',
+    { actions: [refund(1, { parameters: { amount: 1, currency: 'USD' } })] },
+    'team-amount',
+  ],
+  [
+    'with an amount without a currency',
+    {
+      actions: [refund(1, { parameters: { amount: 1 } })],
+      frame: { ...FRAME, actionsPerDay: 5 },
+    },
+    'team-amount',
+  ],
+  [
+    'without an amount, if the frame counts only money',
+    { actions: [refund(1, { parameters: {} })] },
+    'team-amount',
+  ],
+  [
+    'with a question',
+    { proposal: { questions: [{ id: 'q', text: 'Why?', type: 'string' }] } },
+    'question',
+  ],
+  [
+    'that the own decision leaves to people',
+    { text: TEXT.replace('"allow"', '"review"') },
+    'confidence-low',
+  ],
+  [
+    'with a misspelled limit',
+    { text: TEXT.replace('{"actions"', '{"perDay": 5, "actions"') },
+    'engine-unavailable',
+  ],
+])('passes nothing at a gate %s', async (_, facts, code) => {
+  const { gate, codes, counted } = await aGate(facts as object);
+  expect(gate()?.state).toBe('Waiting');
+  expect(codes()).toContain(code);
+  expect(await counted()).toEqual('spent' in facts ? ['88.01'] : []);
+});
+
+it('names the limit that has no room', async () => {
+  const { gate } = await aGate({ spent: [[DAY[0], '90']] });
+  expect(gate()?.policy?.reasons?.[1]?.message).toContain(
+    'the platform allows this pipeline 100.00 EUR a day',
+  );
+});
+
+it('names only the denial if a rule passes all other actions', async () => {
+  const denial =
+    '"actions": [{"id": "refund-5", "verdict": "deny", "reasons": [{"code": "no", "message": "No."}]}]';
+  const text = TEXT.replace('"allow"', `"allow", ${denial}`);
+  const { gate, codes } = await aGate({
+    text,
+    actions: [refund(5), refund(12)],
+  });
+  expect(gate()).toMatchObject({
+    state: 'Waiting',
+    policy: { actionVerdicts: 'da' },
+  });
+  expect(codes()).toEqual(['no', 'rule:all']);
+});
+
+it('counts exactly, and by the day in the time zone of the portal', async () => {
+  const full = await aGate({
+    actions: [refund(0.1), refund(0.2)],
+    spent: [[DAY[0], '99.7']],
+  });
+  expect(full.gate()?.state).toBe('Approved');
+  const later = await aGate({
+    spent: [[DAY[0], '100']],
+    timeZone: 'Pacific/Auckland',
+  });
+  expect(later.gate()?.state).toBe('Approved');
+  expect(await later.counted(['2026-11-24', '2026-11-24'])).toEqual(['12']);
+});
+
+it.each([
+  ['approve', undefined, ['90']],
+  ['approve', '{"excluded":["refund-40"]}', ['50']],
+  ['reject', undefined, []],
+] as const)(
+  'takes no room while a gate waits, and counts what runs if people %s with %s',
+  async (decision, selection, sums) => {
+    const actions = [refund(40), refund(70), refund(50)];
+    const { gate, counted, decide, settle } = await aGate({ actions });
+    expect(gate()?.policy?.actionVerdicts).toBe('ara');
+    expect(await counted()).toEqual([]);
+    await decide({ decision, selection, comment: 'Seen' });
+    await settle();
+    expect(await counted()).toEqual(sums);
+  },
+);

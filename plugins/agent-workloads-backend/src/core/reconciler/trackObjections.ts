@@ -1,0 +1,93 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PolicyAction } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { stringifyError } from '@backstage/errors';
+import type { ObjectionScope } from '../storage/ObjectionStore';
+import { dossierOf, runsIn } from '../domain/gate/dossier';
+import { standingVotes } from '../domain/gate/judgeGate';
+import {
+  findObjections,
+  isObjecting,
+  OBJECTED,
+  objectionKey,
+  OBJECTIONS_UNREADABLE,
+  type ObjectedActions,
+} from '../domain/gate/objections';
+import type { Observed } from '../domain/workload/observed';
+import { filesOf, type GateInPass } from './gateEvidence';
+import type { ReconcilerPorts } from './ports';
+
+/**
+ * Records what people object to at a waiting gate. This happens before the gate ends, so the agent can't propose an action
+ * again in between. Rejects if the database does not answer.
+ */
+export async function recordObjections(
+  ports: ReconcilerPorts,
+  seen: GateInPass,
+): Promise<void> {
+  const { objections, logger } = ports;
+  const { observed, gate } = seen;
+  const { record, trusted, decisions } = gate;
+  if (!objections || !trusted || record?.state !== 'Waiting') return;
+  if (!record.proposalDigest || !decisions.some(isObjecting)) return;
+  // People must be able to reject while the bucket is unavailable.
+  const dossier = await filesOf(ports, seen)
+    .dossierOf(record)
+    .catch(() => undefined);
+  if (!dossier?.proposal) {
+    logger.warn('Failed to record objections: the proposal is not readable', {
+      gate: gate.nodeId,
+    });
+    return;
+  }
+  const { name: workload, uid } = observed.workload.metadata;
+  const { attempt, nodeId } = record;
+  const found = findObjections(decisions, dossier.proposal.actions);
+  for (const objection of found.values())
+    objection.gate = { workload, uid, attempt, nodeId, at: objection.at };
+  await objections.add(scopeOf(observed, record), found);
+}
+
+/** Undefined if the policy alone may approve all of these actions. */
+export async function findObjectedActions(
+  { objections, logger }: ReconcilerPorts,
+  observed: Observed,
+  gate: WorkloadGate,
+  actions: readonly PolicyAction[],
+): Promise<ObjectedActions | undefined> {
+  // In the mode Policy, the gate would wait for people who have no vote.
+  if (!objections || gate.terms.mode === 'Policy' || actions.length === 0)
+    return undefined;
+  const keys = actions.map(objectionKey);
+  try {
+    const found = await objections.find(scopeOf(observed, gate), keys);
+    const ids = actions.flatMap(({ id }, index) =>
+      found.has(keys[index] ?? '') ? id : [],
+    );
+    return ids.length > 0 ? { ids, reason: OBJECTED } : undefined;
+  } catch (error) {
+    logger.warn('Failed to read objections', { error: stringifyError(error) });
+    return { ids: actions.map(({ id }) => id), reason: OBJECTIONS_UNREADABLE };
+  }
+}
+
+/** Clears the objections to the actions that people have just approved, in the form in which they run. */
+export async function clearObjections(
+  { objections }: ReconcilerPorts,
+  observed: Observed,
+  gate: Required<Pick<WorkloadGate, 'decisions'>> & WorkloadGate,
+  actions: PolicyAction[],
+): Promise<void> {
+  const last = standingVotes(gate).approvals.at(-1);
+  if (gate.resolution?.state !== 'Approved' || !last) return;
+  const keys = runsIn(dossierOf(gate, { actions })).map(objectionKey);
+  await objections?.clear(scopeOf(observed, gate), keys, last.at);
+}
+
+function scopeOf(
+  { seals, spec }: Observed,
+  { workflowUid, nodeId, openedAt }: WorkloadGate,
+): ObjectionScope {
+  const { clusterUid, namespace } = seals.place;
+  const pipeline = spec.orchestration.workflowTemplateRef.name;
+  return { clusterUid, namespace, pipeline, workflowUid, nodeId, openedAt };
+}

@@ -1,0 +1,136 @@
+import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ServiceUnavailableError } from '@backstage/errors';
+import { InMemoryClusterStore } from '../../../testUtils/InMemoryClusterStore';
+import { startS3 } from './__testUtils__/startS3';
+import { ArtifactStores } from './ArtifactStores';
+import { S3ArtifactStore } from './S3ArtifactStore';
+
+const LOCATION = { bucket: 'team-a', key: 'runs/report.md' };
+const signal = new AbortController().signal;
+
+const anEnvironment = (namespace: string, data: Record<string, string>) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap' as const,
+  metadata: {
+    namespace,
+    name: ENVIRONMENT_CONFIGMAP,
+    uid: 'u',
+    creationTimestamp: '2026-11-23T12:00:00Z',
+    resourceVersion: '1',
+  },
+  data,
+});
+
+let s3: Awaited<ReturnType<typeof startS3>>;
+/** The path of each request, and the access key that signed it. */
+let requests: string[];
+beforeEach(async () => {
+  requests = [];
+  s3 = await startS3(({ url, headers }, res) => {
+    const [, key] = /Credential=(\w+)/.exec(headers.authorization ?? '') ?? [];
+    requests.push(`${key} ${url?.split('?')[0]}`);
+    res.end('report');
+  });
+});
+afterEach(() => {
+  jest.restoreAllMocks();
+  s3.close();
+});
+
+/** An environment whose ConfigMap names this endpoint. */
+function setUp(endpoint = 'http://minio:9000') {
+  const cluster = new InMemoryClusterStore({ namespaces: ['team-a'] });
+  cluster.put(anEnvironment('team-a', { s3_endpoint: endpoint }));
+  const setKey = (accessKeyId: string) =>
+    cluster.objectStoreCredentials.set('team-a', {
+      accessKeyId,
+      secretAccessKey: 'secret',
+    });
+  setKey('first');
+  const shared = { read: jest.fn(), list: jest.fn() };
+  const stores = new ArtifactStores({
+    shared,
+    environmentEndpoint: `${s3.url}/{service}.{namespace}`,
+  });
+  const read = () => stores.of(cluster, 'team-a')?.read(LOCATION, { signal });
+  return { cluster, read, setKey, shared, stores };
+}
+
+it('reads from the portal’s store what lies in a store that the environment only uses', async () => {
+  const { read, shared } = setUp('https://s3.example.com');
+  await read();
+  expect(shared.read).toHaveBeenCalledTimes(1);
+  expect(requests).toEqual([]);
+});
+
+it('reads from the environment’s own store, at the address that config says, as its steps', async () => {
+  const { cluster, read, shared, stores } = setUp('http://minio:6666');
+  await read();
+  expect(shared.read).not.toHaveBeenCalled();
+  expect(requests).toEqual(['first /minio.team-a/team-a/runs/report.md']);
+  expect(await stores.secretsOf(cluster, 'team-a')).toEqual(['secret']);
+  stores.close();
+});
+
+it.each([undefined, 'https://s3.eu-west-1.amazonaws.com'])(
+  'asks AWS in the region of each environment, with the endpoint %s',
+  own => {
+    const cluster = new InMemoryClusterStore({ namespaces: [] });
+    const shared = new S3ArtifactStore({
+      endpoint: own,
+      region: 'eu-west-1',
+      forcePathStyle: false,
+    });
+    const stores = new ArtifactStores({
+      shared,
+      environmentEndpoint: undefined,
+    });
+    const storeIn = (namespace: string, region: string) => {
+      const endpoint = 'https://s3.amazonaws.com';
+      cluster.put(
+        anEnvironment(namespace, { s3_endpoint: endpoint, s3_region: region }),
+      );
+      return stores.of(cluster, namespace);
+    };
+    expect(storeIn('a', 'eu-west-1')).toBe(shared);
+    const other = storeIn('b', 'us-east-2');
+    expect(other).not.toBe(shared);
+    expect(storeIn('c', 'us-east-2')).toBe(other);
+    shared.close();
+  },
+);
+
+it('says what to set if the portal does not know their address', async () => {
+  const { cluster, shared } = setUp();
+  const stores = new ArtifactStores({ shared, environmentEndpoint: undefined });
+  await expect(
+    stores.of(cluster, 'team-a')?.read(LOCATION, { signal }),
+  ).rejects.toThrow('Set agentWorkloads.artifacts.environmentEndpoint');
+});
+
+it('reads the credentials once for many files, and again after a minute', async () => {
+  const { cluster, read, setKey, stores } = setUp();
+  const asked = jest.spyOn(cluster, 'readObjectStoreCredentials');
+  await Promise.all([read(), read(), read()]);
+  setKey('second');
+  await read();
+  expect(asked).toHaveBeenCalledTimes(1);
+  const later = Date.now() + 61_000;
+  jest.spyOn(Date, 'now').mockReturnValue(later);
+  await read();
+  expect(requests.map(request => request.split(' ')[0])).toEqual([
+    ...['first', 'first', 'first', 'first'],
+    'second',
+  ]);
+  stores.close();
+});
+
+it('takes no file for missing because the Secret is, and tries again', async () => {
+  const { cluster, read, setKey, stores } = setUp();
+  cluster.objectStoreCredentials.clear();
+  await expect(read()).rejects.toThrow(ServiceUnavailableError);
+  setKey('late');
+  await read();
+  expect(requests).toEqual(['late /minio.team-a/team-a/runs/report.md']);
+  stores.close();
+});

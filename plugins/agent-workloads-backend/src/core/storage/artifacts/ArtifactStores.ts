@@ -1,0 +1,113 @@
+import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import {
+  ForwardedError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import { ownObjectStore } from '../../domain/pipeline/ownObjectStore';
+import { messageOf } from '../../domain/text';
+import type { ClusterStore } from '../../kube/ClusterStore';
+import { S3ArtifactStore } from './S3ArtifactStore';
+
+/** The AWS SDK reads credentials again five minutes before they expire. Those of a Secret can change at any time. */
+const EXPIRY_MS = 6 * 60_000;
+/** The most clients to keep. Each has its own connections, which end when nobody uses them. */
+const MAX_CLIENTS = 100;
+
+interface Options {
+  /** The portal's own object store. */
+  shared: ArtifactStore | undefined;
+  /**
+   * The URL of environments' own object stores, with `{service}` and `{namespace}`. Never take it from an environment's
+   * ConfigMap: its authors could send the portal anywhere.
+   */
+  environmentEndpoint: string | undefined;
+}
+
+/** Finds the object store of each environment: the portal's or its own. */
+export class ArtifactStores {
+  readonly #options: Options;
+  readonly #own = new Map<string, S3ArtifactStore>();
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Undefined if none is configured. */
+  of(cluster: ClusterStore, namespace: string): ArtifactStore | undefined {
+    const { shared, environmentEndpoint } = this.#options;
+    const { service, region } = placeOf(cluster, namespace);
+    if (service === undefined)
+      return shared instanceof S3ArtifactStore
+        ? shared.inRegion(region)
+        : shared;
+    if (environmentEndpoint === undefined) return unreachable(namespace);
+    const key = [cluster.name, namespace, service, region].join('/');
+    const store =
+      this.#own.get(key) ??
+      new S3ArtifactStore({
+        endpoint: environmentEndpoint
+          .replaceAll('{service}', service)
+          .replaceAll('{namespace}', namespace),
+        region: region ?? 'us-east-1',
+        forcePathStyle: true,
+        credentials: () => readCredentials(cluster, namespace),
+      });
+    // The first one was not used for the longest time. Downloads may still use it, so it stays open.
+    this.#own.delete(key);
+    this.#own.set(key, store);
+    const [oldest] = this.#own.keys();
+    if (this.#own.size > MAX_CLIENTS && oldest) this.#own.delete(oldest);
+    return store;
+  }
+
+  /** The secrets of an environment's own object store. The portal's own store is in config. */
+  async secretsOf(cluster: ClusterStore, namespace: string): Promise<string[]> {
+    const { environmentEndpoint } = this.#options;
+    const { service } = placeOf(cluster, namespace);
+    if (service === undefined || environmentEndpoint === undefined) return [];
+    try {
+      const found = await cluster.readObjectStoreCredentials(namespace);
+      return [found.secretAccessKey];
+    } catch (error) {
+      // What the portal can't read, it doesn't know.
+      if (NotFoundError.is(error) || error instanceof ForwardedError) return [];
+      throw error;
+    }
+  }
+
+  close(): void {
+    this.#own.forEach(store => store.close());
+    this.#own.clear();
+  }
+}
+
+/** Where an environment stores its files. `service` only if it has its own object store. */
+function placeOf(cluster: ClusterStore, namespace: string) {
+  const environment = cluster.environments.get({
+    namespace,
+    name: ENVIRONMENT_CONFIGMAP,
+  });
+  const { s3_endpoint: endpoint, s3_region: region } = environment?.data ?? {};
+  return { service: ownObjectStore(endpoint, namespace), region };
+}
+
+/** The credentials of the environment's steps. Without them, its files are not missing, but out of reach. */
+async function readCredentials(cluster: ClusterStore, namespace: string) {
+  try {
+    const found = await cluster.readObjectStoreCredentials(namespace);
+    return { ...found, expiration: new Date(Date.now() + EXPIRY_MS) };
+  } catch (error) {
+    throw new ServiceUnavailableError(messageOf(error), error);
+  }
+}
+
+function unreachable(namespace: string): ArtifactStore {
+  const refuse = async () => {
+    throw new ServiceUnavailableError(
+      `The environment ${namespace} has its own object store, but the portal does not know its address. Set agentWorkloads.artifacts.environmentEndpoint in the config of the portal`,
+    );
+  };
+  return { read: refuse, list: refuse };
+}

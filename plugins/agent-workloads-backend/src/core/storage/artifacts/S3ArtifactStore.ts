@@ -1,0 +1,175 @@
+import { Readable } from 'node:stream';
+import {
+  GetObjectCommand,
+  ListObjectsV2Command,
+  S3Client,
+  type S3ClientConfig,
+  type _Object,
+} from '@aws-sdk/client-s3';
+import {
+  ForwardedError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import type {
+  ArtifactLocation,
+  ArtifactObject,
+  ArtifactStore,
+  ListedArtifact,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { S3Config } from '../../config/readConfig';
+import { certificateAdvice } from '../../domain/certificateAdvice';
+import { placeInRegion } from './awsEndpoint';
+
+const CONNECT_TIMEOUT_MS = 3_000;
+/** Without data for this time, the store counts as unavailable. */
+const IDLE_TIMEOUT_MS = 20_000;
+
+/** Objects in one answer. S3 allows no more. */
+const PAGE = 1000;
+
+type S3Options = Omit<S3Config, 'credentials'> &
+  Pick<S3ClientConfig, 'credentials'>;
+
+/** Reads artifacts from an S3 store. */
+export class S3ArtifactStore implements ArtifactStore {
+  readonly #client: S3Client;
+  readonly #where: string;
+  readonly #options: S3Options;
+  /** Clients for the other regions of AWS. */
+  readonly #elsewhere = new Map<string, S3ArtifactStore>();
+
+  constructor(options: S3Options) {
+    this.#options = options;
+    this.#where = options.endpoint ?? `AWS S3 in ${options.region}`;
+    this.#client = new S3Client({
+      ...options,
+      maxAttempts: 2,
+      // Stores other than AWS do not support newer checksums. The caller checks digests.
+      requestChecksumCalculation: 'WHEN_REQUIRED',
+      responseChecksumValidation: 'WHEN_REQUIRED',
+      requestHandler: {
+        connectionTimeout: CONNECT_TIMEOUT_MS,
+        socketTimeout: IDLE_TIMEOUT_MS,
+      },
+    });
+  }
+
+  async read(
+    { bucket, key }: ArtifactLocation,
+    { signal, range }: { signal: AbortSignal; range?: string },
+  ): Promise<ArtifactObject> {
+    const command = new GetObjectCommand({
+      Bucket: bucket,
+      Key: key,
+      Range: range,
+    });
+    try {
+      const answer = await this.#client.send(command, { abortSignal: signal });
+      const contentLength = answer.ContentLength ?? 0;
+      const total = /\/([0-9]+)$/.exec(answer.ContentRange ?? '')?.[1];
+      return {
+        body: answer.Body instanceof Readable ? answer.Body : Readable.from([]),
+        contentLength,
+        totalLength: total === undefined ? contentLength : Number(total),
+        ...(answer.ContentRange && { contentRange: answer.ContentRange }),
+      };
+    } catch (error) {
+      signal.throwIfAborted();
+      throw this.#translate(error, { bucket, key });
+    }
+  }
+
+  async list(
+    { bucket, key }: ArtifactLocation,
+    { signal, limit }: { signal: AbortSignal; limit: number },
+  ): Promise<ListedArtifact[]> {
+    const listed = async (prefix: string, most: number) => {
+      const found: ListedArtifact[] = [];
+      let token: string | undefined;
+      do {
+        const command = new ListObjectsV2Command({
+          Bucket: bucket,
+          Prefix: prefix,
+          MaxKeys: Math.min(most - found.length, PAGE),
+          ContinuationToken: token,
+        });
+        const page = await this.#client.send(command, { abortSignal: signal });
+        found.push(...(page.Contents ?? []).flatMap(listedArtifact));
+        token = page.NextContinuationToken;
+      } while (token !== undefined && found.length < most);
+      return found;
+    };
+    try {
+      const below = await listed(`${key}/`, limit);
+      if (below.length > 0) return below;
+      // Keys are sorted, so the exact one comes first.
+      return (await listed(key, 1)).filter(object => object.key === key);
+    } catch (error) {
+      signal.throwIfAborted();
+      throw this.#translate(error, { bucket, key });
+    }
+  }
+
+  /** The same account in another region. */
+  inRegion(region = ''): S3ArtifactStore {
+    const { endpoint, region: own } = this.#options;
+    const place = placeInRegion(endpoint, region);
+    if (!place || (place.endpoint === endpoint && region === own)) return this;
+    const known = this.#elsewhere.get(region);
+    const store = known ?? new S3ArtifactStore({ ...this.#options, ...place });
+    this.#elsewhere.set(region, store);
+    return store;
+  }
+
+  close(): void {
+    this.#elsewhere.forEach(store => store.close());
+    this.#client.destroy();
+  }
+
+  #translate(error: unknown, { bucket, key }: ArtifactLocation): Error {
+    // It says why there are no credentials.
+    if (error instanceof ServiceUnavailableError) return error;
+    const { name, $metadata } = error as {
+      name?: string;
+      $metadata?: { httpStatusCode?: number };
+    };
+    const status = $metadata?.httpStatusCode;
+    // Versity S3 Gateway answers with 404 if it does not know the account.
+    const isRefusal = name === 'NoSuchBucket' || name === 'InvalidAccessKeyId';
+    if (name === 'NoSuchKey' || (status === 404 && !isRefusal)) {
+      return new NotFoundError(`There is no object ${key} in ${bucket}`);
+    }
+    if (status !== undefined && status < 500 && status !== 429) {
+      // The portal's credentials or config are wrong, not the caller's request.
+      return new ForwardedError(
+        `The object store ${
+          this.#where
+        } refused to read ${key} from ${bucket}. ${
+          name === 'NoSuchBucket'
+            ? 'There is no such bucket. The Job agent-workloads-prepare of the environment creates it'
+            : 'Check agentWorkloads.artifacts.s3, and that its account may read and list objects'
+        }`,
+        new Error(`${name} (HTTP ${status})`),
+      );
+    }
+    return new ServiceUnavailableError(
+      `The object store ${this.#where} ${
+        certificateAdvice(error) ?? 'does not answer. Try again'
+      }`,
+      error,
+    );
+  }
+}
+
+/** Some tools create an empty object for a folder. It is no file. */
+function listedArtifact({
+  Key: key,
+  Size: bytes = 0,
+  ETag: tag = '',
+  LastModified: time,
+}: _Object): ListedArtifact[] {
+  if (key === undefined || key.endsWith('/')) return [];
+  // A step can choose a content with the same tag, but not the time.
+  return [{ key, bytes, version: `${tag} ${time?.toISOString()}` }];
+}

@@ -1,0 +1,283 @@
+import type { DatabaseService } from '@backstage/backend-plugin-api';
+import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import DataLoader from 'dataloader';
+import type { Knex } from 'knex';
+import { standingOf } from '../../domain/workload/standing';
+import {
+  decodeCursor,
+  encodeCursor,
+  parseSort,
+  type SortOrder,
+} from './cursor';
+import { applyFilter } from './filterSql';
+import type {
+  AttemptKey,
+  AttemptRecord,
+  HistoryPage,
+  HistoryQuery,
+  RunPlace,
+} from './records';
+import { migrate } from './migrate';
+import { isStorable, toStorable } from './storable';
+
+const TABLE = 'attempts';
+const KEY = ['cluster_uid', 'workload_uid', 'attempt'];
+
+export interface AttemptRow {
+  cluster_uid: string;
+  workload_uid: string;
+  attempt: number;
+  cluster: string;
+  namespace: string;
+  name: string;
+  owner: string | null;
+  requester: string | null;
+  pipeline: string;
+  /** A `WorkloadState`. */
+  phase: string;
+  /** What people see instead. */
+  standing: string | null;
+  ended: boolean;
+  newest: boolean;
+  created_at: string;
+  finished_at: string | null;
+  search: string;
+  record: string;
+}
+
+const COLUMNS = {
+  created: 'created_at',
+  name: 'name',
+  owner: 'owner',
+  pipeline: 'pipeline',
+  state: 'phase',
+  // Ended runs have no waiting gates.
+  deadline: 'created_at',
+} as const satisfies Record<SortOrder['column'], keyof AttemptRow>;
+
+/** SQL expression to sort by. A missing owner counts as an empty text. Indexes need the plain columns. */
+const sortKey = (column: SortOrder['column']) =>
+  column === 'owner' ? "coalesce(owner, '')" : COLUMNS[column];
+
+/** The archive in the plugin's database, with one row per attempt. It outlives the objects in the cluster. */
+export class DatabaseHistory {
+  readonly #db: Knex;
+  /** After a start, thousands of runs are read. Those of one moment share a query. */
+  readonly #reads = new DataLoader(
+    (keys: readonly AttemptKey[]) => this.#getAll(keys),
+    { cache: false, maxBatchSize: 100, batchScheduleFn: setImmediate },
+  );
+
+  private constructor(db: Knex) {
+    this.#db = db;
+  }
+
+  /** Migrates the schema, unless Backstage's config skips migrations. */
+  static async create(database: DatabaseService): Promise<DatabaseHistory> {
+    const db = await database.getClient();
+    if (!database.migrations?.skip) await migrate(db);
+    return new DatabaseHistory(db);
+  }
+
+  /** Idempotent. A running attempt never replaces an ended one. */
+  async upsert(record: AttemptRecord): Promise<void> {
+    await this.#db.transaction(async tx => {
+      const insert = tx<AttemptRow>(TABLE).insert(rowOf(record));
+      const merge = insert.onConflict(KEY).merge();
+      // A pass with old data must not overwrite a stored end.
+      await (record.ended ? merge : merge.where(`${TABLE}.ended`, false));
+      const workload = {
+        cluster_uid: record.clusterUid,
+        workload_uid: record.workloadUid,
+      };
+      const newest = await tx<AttemptRow>(TABLE)
+        .where(workload)
+        .orderBy('attempt', 'desc')
+        .first('attempt');
+      const attempts = tx<AttemptRow>(TABLE).where(workload);
+      await attempts.clone().update({ newest: false });
+      await attempts
+        .clone()
+        .where({ attempt: newest?.attempt ?? record.attempt })
+        .update({ newest: true });
+    });
+  }
+
+  get(key: AttemptKey): Promise<AttemptRecord | undefined> {
+    return this.#reads.load(key);
+  }
+
+  async #getAll(
+    keys: readonly AttemptKey[],
+  ): Promise<Array<AttemptRecord | undefined>> {
+    const textOf = (key: AttemptKey) =>
+      JSON.stringify([key.clusterUid, key.workloadUid, key.attempt]);
+    const rows = await this.#db<AttemptRow>(TABLE).whereIn(
+      KEY,
+      keys.map(key => [key.clusterUid, key.workloadUid, key.attempt]),
+    );
+    const records = new Map(
+      rows.map(recordOf).map(record => [textOf(record), record]),
+    );
+    return keys.map(key => records.get(textOf(key)));
+  }
+
+  /** Newest attempt first. */
+  async attemptsOf(
+    workload: Pick<AttemptKey, 'clusterUid' | 'workloadUid'>,
+  ): Promise<AttemptRecord[]> {
+    const rows = await this.#db<AttemptRow>(TABLE)
+      .where({
+        cluster_uid: workload.clusterUid,
+        workload_uid: workload.workloadUid,
+      })
+      .orderBy('attempt', 'desc');
+    return rows.map(recordOf);
+  }
+
+  /**
+   * Returns the newest attempt. If several workloads had this name, uses the one that was created last. Callers may pass
+   * an object with more fields, e.g. a file. The query must use only these.
+   */
+  async findByName({
+    cluster,
+    namespace,
+    name,
+    uid,
+  }: {
+    cluster: string;
+    namespace: string;
+    name: string;
+    uid?: string;
+  }): Promise<AttemptRecord | undefined> {
+    const workload = {
+      cluster,
+      namespace,
+      name,
+      ...(uid && { workload_uid: uid }),
+    };
+    if (!Object.values(workload).every(isStorable)) return undefined;
+    const row = await this.#db<AttemptRow>(TABLE)
+      .where({ ...workload, newest: true })
+      .orderBy('created_at', 'desc')
+      .first();
+    return row && recordOf(row);
+  }
+
+  async list(query: HistoryQuery): Promise<HistoryPage> {
+    const sort = parseSort(query.sort);
+    const matches = this.#db<AttemptRow>(TABLE).where({ newest: true });
+    if (query.filter) applyFilter(matches, query.filter);
+    const count = await matches.clone().count({ total: '*' }).first();
+    const from = decodeCursor(query.cursor, sort);
+    const page = matches.clone();
+    if (from) page.whereRaw(...afterCursor(sort, from));
+    const direction = sort.descending ? 'desc' : 'asc';
+    const rows: AttemptRow[] = await page
+      .orderByRaw(`${sortKey(sort.column)} ${direction}`)
+      .orderBy('workload_uid', direction)
+      .limit(query.limit + 1);
+    const items = rows.slice(0, query.limit);
+    const last = items.at(-1);
+    return {
+      items: items.map(recordOf),
+      total: Number(count?.total ?? 0),
+      ...(last &&
+        rows.length > items.length && {
+          nextCursor: encodeCursor(sort, {
+            value: last[COLUMNS[sort.column]] ?? '',
+            key: last.workload_uid,
+          }),
+        }),
+    };
+  }
+
+  /** Distinct places of everything that `list` would find, at most `limit`. */
+  async places({
+    filter,
+    limit,
+  }: Pick<HistoryQuery, 'filter' | 'limit'>): Promise<RunPlace[]> {
+    const matches = this.#db<AttemptRow>(TABLE).where({ newest: true });
+    if (filter) applyFilter(matches, filter);
+    const rows = await matches
+      .distinct('cluster', 'namespace', 'owner', 'pipeline')
+      .limit(limit);
+    return rows.map(({ owner, ...place }) => ({
+      ...place,
+      ...(owner && { owner }),
+    }));
+  }
+
+  /** Attempts without a stored end of the workloads with this name. */
+  async unended(of: {
+    cluster: string;
+    workload: { namespace: string; name: string };
+  }): Promise<AttemptRecord[]> {
+    const rows = await this.#db<AttemptRow>(TABLE)
+      .where({ cluster: of.cluster, ...of.workload, ended: false })
+      .orderBy(['workload_uid', 'attempt']);
+    return rows.map(recordOf);
+  }
+
+  /** The names of all workloads in a cluster that have such attempts. */
+  async unendedNames(
+    cluster: string,
+  ): Promise<Array<Pick<AttemptRecord, 'namespace' | 'name'>>> {
+    return this.#db<AttemptRow>(TABLE)
+      .where({ cluster, ended: false })
+      .distinct('namespace', 'name');
+  }
+
+  /** Deletes ended attempts that finished before this time. Returns how many. */
+  async prune(finishedBefore: Date): Promise<number> {
+    return this.#db<AttemptRow>(TABLE)
+      .where({ ended: true })
+      .andWhere('finished_at', '<', finishedBefore.toISOString())
+      .delete();
+  }
+}
+
+/** SQL condition for all rows after the last row of the previous page. */
+function afterCursor(
+  { column, descending }: SortOrder,
+  from: { value: string; key: string },
+): [string, string[]] {
+  const than = descending ? '<' : '>';
+  return [
+    `(${sortKey(column)}, workload_uid) ${than} (?, ?)`,
+    [from.value, from.key],
+  ];
+}
+
+function rowOf(record: AttemptRecord): AttemptRow {
+  const { state, standing = null } = standingOf({
+    ...record.status,
+    phase: record.phase,
+  });
+  return {
+    cluster_uid: record.clusterUid,
+    workload_uid: record.workloadUid,
+    attempt: record.attempt,
+    cluster: record.cluster,
+    namespace: record.namespace,
+    name: record.name,
+    // Entity refs ignore case. Filters use lower case.
+    owner: record.owner?.toLowerCase() ?? null,
+    requester: record.requester?.toLowerCase() ?? null,
+    pipeline: record.pipeline.name,
+    phase: state,
+    standing,
+    ended: record.ended,
+    newest: true,
+    created_at: record.createdAt,
+    finished_at: record.finishedAt ?? null,
+    search: toStorable(
+      toSearchText(`${record.name}\n${record.spec.objective}`),
+    ),
+    record: JSON.stringify(record),
+  };
+}
+
+function recordOf(row: AttemptRow): AttemptRecord {
+  return JSON.parse(row.record);
+}

@@ -1,0 +1,599 @@
+import { resolvePackagePath } from '@backstage/backend-plugin-api';
+import { TestDatabases, mockServices } from '@backstage/backend-test-utils';
+import type { WorkloadCondition } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Knex } from 'knex';
+import { DatabaseHistory } from './DatabaseHistory';
+import type { AttemptRecord, History, HistoryFilter } from './History';
+import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
+
+const aRecord = (overrides: Partial<AttemptRecord> = {}): AttemptRecord => ({
+  cluster: 'embedded',
+  clusterUid: 'c1',
+  workloadUid: 'w1',
+  attempt: 1,
+  namespace: 'demo',
+  name: 'competitors',
+  owner: 'group:default/research',
+  requester: 'user:default/ada',
+  pipeline: { name: 'visual-analysis-template', kind: 'WorkflowTemplate' },
+  phase: 'Completed',
+  ended: true,
+  createdAt: '2026-11-23T12:00:00Z',
+  finishedAt: '2026-11-23T12:15:00Z',
+  jobId: 'competitors',
+  prefix: 'runs',
+  spec: {
+    objective: 'Compare prices by 100%',
+    orchestration: {
+      workflowTemplateRef: { name: 'visual-analysis-template' },
+    },
+  },
+  status: { phase: 'Completed', gates: [] },
+  nodes: [],
+  artifacts: [],
+  ...overrides,
+});
+
+const key = { clusterUid: 'c1', workloadUid: 'w1', attempt: 1 };
+
+/** The same tests for every implementation. */
+function describeHistory(open: () => Promise<History>) {
+  let history: History;
+  beforeEach(async () => {
+    history = await open();
+  });
+
+  const names = async (filter: HistoryFilter) =>
+    (await history.list({ filter, limit: 10, sort: 'name' })).items.map(
+      ({ name }) => name,
+    );
+
+  it('gives back what was stored', async () => {
+    await history.upsert(aRecord());
+    expect(await history.get(key)).toEqual(aRecord());
+    expect(await history.get({ ...key, attempt: 2 })).toBeUndefined();
+  });
+
+  it('replaces an attempt, and never an end by something earlier', async () => {
+    await history.upsert(aRecord({ phase: 'Running', ended: false }));
+    await history.upsert(aRecord());
+    await history.upsert(aRecord({ phase: 'Suspended', ended: false }));
+    expect((await history.get(key))?.phase).toBe('Completed');
+    expect((await history.list({ limit: 5 })).total).toBe(1);
+  });
+
+  it('lists the newest attempt of a workload, and all of them when asked', async () => {
+    await history.upsert(aRecord({ attempt: 2, phase: 'Failed' }));
+    await history.upsert(aRecord());
+    expect(
+      (await history.list({ limit: 5 })).items.map(({ attempt }) => attempt),
+    ).toEqual([2]);
+    expect(
+      (await history.attemptsOf(key)).map(({ attempt }) => attempt),
+    ).toEqual([2, 1]);
+  });
+
+  it('finds the last workload of a name', async () => {
+    await history.upsert(aRecord());
+    await history.upsert(
+      aRecord({ workloadUid: 'w2', createdAt: '2026-11-24T12:00:00Z' }),
+    );
+    const ref = { cluster: 'embedded', namespace: 'demo', name: 'competitors' };
+    expect((await history.findByName(ref))?.workloadUid).toBe('w2');
+    for (const uid of ['w1', 'w2', undefined])
+      expect(
+        (await history.findByName({ ...ref, uid: uid ?? 'w3' }))?.workloadUid,
+      ).toBe(uid);
+    expect(
+      await history.findByName({ ...ref, namespace: 'other' }),
+    ).toBeUndefined();
+  });
+
+  it('finds the workload of one of its files, whichever attempt that is of', async () => {
+    await history.upsert(aRecord());
+    await history.upsert(aRecord({ attempt: 2 }));
+    const file = { attempt: 1, nodeId: 'n', artifact: 'a', file: undefined };
+    const ref = { cluster: 'embedded', namespace: 'demo', name: 'competitors' };
+    const found = await history.findByName({ ...ref, ...file });
+    expect(found?.attempt).toBe(2);
+  });
+
+  it('finds the runs of a schedule, and nothing with a similar name', async () => {
+    const runs = ['report-29923560', 'report-29923561'];
+    const others = [
+      'weekly-report-29923560',
+      'report-x-29923560',
+      'report-20261222',
+      'report-2992356',
+      'report',
+    ];
+    for (const name of [...runs, ...others])
+      await history.upsert(aRecord({ name, workloadUid: name }));
+    expect(await names({ schedule: 'report' })).toEqual(runs);
+    expect(await names({ schedule: 'report\0' })).toEqual([]);
+  });
+
+  describe('with three workloads', () => {
+    beforeEach(async () => {
+      await history.upsert(
+        aRecord({
+          name: 'alpha',
+          workloadUid: 'w1',
+          createdAt: '2026-11-23T12:00:01Z',
+        }),
+      );
+      await history.upsert(
+        aRecord({
+          name: 'beta',
+          workloadUid: 'w2',
+          createdAt: '2026-11-23T12:00:01Z',
+          owner: undefined,
+          phase: 'Failed',
+        }),
+      );
+      await history.upsert(
+        aRecord({
+          name: 'gamma',
+          workloadUid: 'w3',
+          createdAt: '2026-11-23T12:00:03Z',
+          namespace: 'other',
+          requester: undefined,
+        }),
+      );
+    });
+
+    it.each([
+      'created',
+      '-created',
+      'name',
+      '-name',
+      'owner',
+      '-owner',
+      'pipeline',
+      '-pipeline',
+      'state',
+      '-state',
+    ] as const)('pages through %s without gaps or repeats', async sort => {
+      const whole = await history.list({ sort, limit: 10 });
+      const paged: string[] = [];
+      let cursor: string | undefined;
+      do {
+        const page = await history.list({ sort, limit: 1, cursor });
+        expect(page.total).toBe(3);
+        paged.push(...page.items.map(({ name }) => name));
+        cursor = page.nextCursor;
+      } while (cursor);
+      expect(paged).toEqual(whole.items.map(({ name }) => name));
+      expect(new Set(paged).size).toBe(3);
+    });
+
+    it('sorts the newest first unless told otherwise', async () => {
+      expect((await history.list({ limit: 1 })).items[0]?.name).toBe('gamma');
+    });
+
+    it('knows owners and requesters however their refs are written', async () => {
+      await history.upsert(
+        aRecord({
+          name: 'delta',
+          workloadUid: 'w4',
+          owner: 'group:default/Secret',
+          requester: 'user:default/Eve',
+        }),
+      );
+      const owned: HistoryFilter = {
+        column: 'owner',
+        values: ['group:default/secret'],
+      };
+      expect(await names(owned)).toEqual(['delta']);
+      expect(await names({ not: owned })).not.toContain('delta');
+      expect(
+        await names({ column: 'requester', values: ['user:default/eve'] }),
+      ).toEqual(['delta']);
+    });
+
+    it.each<[string, HistoryFilter, string[]]>([
+      ['a value', { column: 'namespace', values: ['other'] }, ['gamma']],
+      [
+        'several values',
+        { column: 'state', values: ['Failed', 'Completed'] },
+        ['alpha', 'beta', 'gamma'],
+      ],
+      ['no value at all', { column: 'owner', values: [] }, []],
+      [
+        'a pipeline',
+        { column: 'pipeline', values: ['visual-analysis-template'] },
+        ['alpha', 'beta', 'gamma'],
+      ],
+      [
+        'the time of their launch',
+        { createdSince: '2026-11-23T12:00:02Z' },
+        ['gamma'],
+      ],
+      [
+        'launches before a time',
+        { createdUntil: '2026-11-23T12:00:01Z' },
+        ['alpha', 'beta'],
+      ],
+      [
+        'their end, at that very time too',
+        { finishedSince: '2026-11-23T12:15:00Z' },
+        ['alpha', 'beta', 'gamma'],
+      ],
+      [
+        'no end since',
+        { not: { finishedSince: '2026-11-23T12:15:01Z' } },
+        ['alpha', 'beta', 'gamma'],
+      ],
+      ['text in the objective', { text: 'PRICES' }, ['alpha', 'beta', 'gamma']],
+      ['text in the name', { text: 'amm' }, ['gamma']],
+      [
+        'text with a wildcard in it',
+        { text: '100%' },
+        ['alpha', 'beta', 'gamma'],
+      ],
+      ['text that is a wildcard', { text: '_eta' }, []],
+      [
+        'all of some',
+        {
+          allOf: [
+            { column: 'namespace', values: ['demo'] },
+            { column: 'state', values: ['Failed'] },
+          ],
+        },
+        ['beta'],
+      ],
+      [
+        'any of some',
+        {
+          anyOf: [
+            { column: 'name', values: ['alpha'] },
+            { column: 'state', values: ['Failed'] },
+          ],
+        },
+        ['alpha', 'beta'],
+      ],
+      ['all of none', { allOf: [] }, ['alpha', 'beta', 'gamma']],
+      ['any of none', { anyOf: [] }, []],
+      [
+        'not a value, where some have none',
+        { not: { column: 'owner', values: ['group:default/research'] } },
+        ['beta'],
+      ],
+      [
+        'not no value',
+        { not: { column: 'owner', values: [] } },
+        ['alpha', 'beta', 'gamma'],
+      ],
+      ['an injection', { column: 'name', values: ["x') or 1=1 --"] }, []],
+      ['text that no row can hold', { text: 'a\0' }, []],
+      ['a value that no row can hold', { column: 'name', values: ['a\0'] }, []],
+      [
+        'not a value that no row can hold',
+        { not: { column: 'name', values: ['alpha', 'a\0'] } },
+        ['beta', 'gamma'],
+      ],
+    ])('filters by %s', async (_what, filter, want) => {
+      expect(await names(filter)).toEqual(want);
+    });
+
+    it('refuses a cursor of another list', async () => {
+      const { nextCursor } = await history.list({ sort: 'name', limit: 1 });
+      await expect(
+        history.list({ sort: '-name', limit: 1, cursor: nextCursor }),
+      ).rejects.toMatchObject({ name: 'InputError' });
+      await expect(
+        history.list({ limit: 1, cursor: 'rubbish' }),
+      ).rejects.toMatchObject({ name: 'InputError' });
+      const withNul = Buffer.from('["-created","a\\u0000","w"]');
+      await expect(
+        history.list({ limit: 1, cursor: withNul.toString('base64url') }),
+      ).rejects.toMatchObject({ name: 'InputError' });
+    });
+  });
+
+  it('calls a run that its gate ended rejected', async () => {
+    const at = '2026-11-23T12:15:00Z';
+    const ended = (reason: string): Partial<AttemptRecord> => ({
+      name: reason,
+      workloadUid: reason,
+      phase: 'Failed',
+      status: {
+        conditions: [
+          {
+            type: 'Succeeded',
+            status: 'False',
+            reason,
+            message: 'Over',
+            lastTransitionTime: at,
+          },
+        ],
+      },
+    });
+    for (const reason of [
+      'RunFailed',
+      'Stopped',
+      'GateRejected',
+      'GateTimedOut',
+    ])
+      await history.upsert(aRecord(ended(reason)));
+    expect(await names({ column: 'state', values: ['Rejected'] })).toEqual([
+      'GateRejected',
+      'GateTimedOut',
+    ]);
+    expect(await names({ column: 'state', values: ['Failed'] })).toEqual([
+      'RunFailed',
+      'Stopped',
+    ]);
+    expect(await names({ column: 'shown', values: ['Failed'] })).toEqual([
+      'RunFailed',
+    ]);
+    expect(
+      await names({ column: 'shown', values: ['Stopped', 'Expired'] }),
+    ).toEqual(['GateTimedOut', 'Stopped']);
+  });
+
+  it('tells where runs ran and for whom, each combination once', async () => {
+    await history.upsert(aRecord());
+    await history.upsert(aRecord({ workloadUid: 'w2' }));
+    await history.upsert(
+      aRecord({ workloadUid: 'w3', namespace: 'other', owner: undefined }),
+    );
+    const place = {
+      cluster: 'embedded',
+      pipeline: 'visual-analysis-template',
+    };
+    const places = await history.places({ limit: 10 });
+    expect(places).toHaveLength(2);
+    expect(places).toEqual(
+      expect.arrayContaining([
+        { ...place, namespace: 'demo', owner: 'group:default/research' },
+        { ...place, namespace: 'other' },
+      ]),
+    );
+    expect(await history.places({ limit: 1 })).toHaveLength(1);
+  });
+
+  it('keeps an objective with a NUL, and finds the rest of its text', async () => {
+    const { spec } = aRecord();
+    const odd = aRecord({ spec: { ...spec, objective: 'Compare\0prices' } });
+    await history.upsert(odd);
+    expect(await history.get(key)).toEqual(odd);
+    expect(await names({ text: 'prices' })).toEqual(['competitors']);
+  });
+
+  it('finds é in both of its forms, and also as e', async () => {
+    const { spec } = aRecord();
+    for (const objective of ['Caf\u00e9', 'Cafe\u0301'])
+      await history.upsert(
+        aRecord({ workloadUid: objective, spec: { ...spec, objective } }),
+      );
+    for (const text of ['caf\u00c9', 'CAFE\u0301', 'cafe'])
+      expect(await names({ text })).toHaveLength(2);
+  });
+
+  it('finds words that stand on two lines', async () => {
+    const { spec } = aRecord();
+    const objective = 'Each night\ncheck 100 % of the prices';
+    await history.upsert(aRecord({ spec: { ...spec, objective } }));
+    expect(await names({ text: 'night check 100 % of' })).toHaveLength(1);
+    expect(await names({ text: 'night_check' })).toHaveLength(0);
+  });
+
+  it('finds nothing under a name that no row can hold', async () => {
+    const ref = { cluster: 'embedded', namespace: 'demo', name: 'a\0' };
+    expect(await history.findByName(ref)).toBeUndefined();
+  });
+
+  it('knows the attempts whose end is not stored', async () => {
+    const running = { phase: 'Running', ended: false } as const;
+    await history.upsert(aRecord());
+    await history.upsert(aRecord({ attempt: 2, ...running }));
+    await history.upsert(
+      aRecord({ workloadUid: 'w2', name: 'other', ...running }),
+    );
+    await history.upsert(
+      aRecord({ workloadUid: 'w3', cluster: 'elsewhere', ...running }),
+    );
+    const found = async (of: Parameters<History['unended']>[0]) =>
+      (await history.unended(of)).map(
+        ({ workloadUid, attempt }) => `${workloadUid}/${attempt}`,
+      );
+    const workload = { namespace: 'demo', name: 'competitors' };
+    expect(await history.unendedNames('embedded')).toEqual([
+      workload,
+      { ...workload, name: 'other' },
+    ]);
+    expect(await found({ cluster: 'embedded', workload })).toEqual(['w1/2']);
+  });
+
+  it('prunes what ended long ago, and nothing that runs', async () => {
+    await history.upsert(aRecord());
+    await history.upsert(
+      aRecord({
+        workloadUid: 'w2',
+        phase: 'Running',
+        ended: false,
+        finishedAt: undefined,
+      }),
+    );
+    expect(await history.prune(new Date('2026-11-23T12:15:00Z'))).toBe(0);
+    expect(await history.prune(new Date('2026-11-23T12:15:01Z'))).toBe(1);
+    expect(
+      (await history.list({ limit: 5 })).items.map(
+        ({ workloadUid }) => workloadUid,
+      ),
+    ).toEqual(['w2']);
+  });
+}
+
+describe('InMemoryHistory', () => {
+  describeHistory(async () => new InMemoryHistory());
+});
+
+const MIGRATIONS = resolvePackagePath(
+  '@agent-workloads/backstage-plugin-agent-workloads-backend',
+  'migrations',
+);
+
+/** How the database executes a query. PostgreSQL sorts small tables, unless an index makes that unnecessary. */
+async function planOf(
+  knex: Knex,
+  { sql, bindings }: Partial<Knex.Sql> = {},
+): Promise<string> {
+  const isPostgres = knex.client.config.client === 'pg';
+  return knex.transaction(async tx => {
+    if (isPostgres)
+      for (const way of ['seqscan', 'bitmapscan', 'sort'])
+        await tx.raw(`set local enable_${way} = off`);
+    const explain = isPostgres ? 'explain' : 'explain query plan';
+    const text = sql?.replace(/\$\d+/g, '?');
+    return JSON.stringify(
+      await tx.raw(`${explain} ${text}`, [...(bindings ?? [])]),
+    );
+  });
+}
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
+  let shared: Knex;
+  beforeAll(async () => {
+    shared = await databases.init(id);
+  });
+  describeHistory(async () => {
+    const database = mockServices.database({ knex: shared });
+    const history = await DatabaseHistory.create(database);
+    await shared('attempts').del();
+    return history;
+  });
+
+  it.each(['first', 'next'])(
+    'reads the %s page in the order of an index',
+    async page => {
+      const knex = await databases.init(id);
+      const database = mockServices.database({ knex });
+      const history = await DatabaseHistory.create(database);
+      for (let count = 0; count < 3; count += 1)
+        await history.upsert(aRecord({ workloadUid: `w${count}` }));
+      const { nextCursor } = await history.list({ limit: 1 });
+      const queries: Knex.Sql[] = [];
+      knex.on('query', query => queries.push(query));
+      const filter = { column: 'state', values: ['Completed'] } as const;
+      const cursor = page === 'next' ? nextCursor : undefined;
+      await history.list({ filter, cursor, limit: 25 });
+      const read = queries.find(({ sql }) => sql.includes('order by'));
+      const plan = await planOf(knex, read);
+      expect(plan).toMatch(/attempts_page_idx/);
+      expect(plan).not.toMatch(/sort|temp b-tree/i);
+    },
+  );
+
+  it('reads with one query what is asked at one moment', async () => {
+    const knex = await databases.init(id);
+    const history = await DatabaseHistory.create(
+      mockServices.database({ knex }),
+    );
+    const keys = ['w1', 'w2', 'w3'].map(workloadUid => ({
+      ...key,
+      workloadUid,
+    }));
+    for (const each of keys.slice(1)) await history.upsert(aRecord(each));
+    const queries = jest.fn();
+    knex.on('query', queries);
+    const found = await Promise.all(keys.map(each => history.get(each)));
+    expect(found.map(one => one?.workloadUid)).toEqual([undefined, 'w2', 'w3']);
+    expect(queries).toHaveBeenCalledTimes(1);
+  });
+
+  it('finds the accents that older versions stored', async () => {
+    const knex = await databases.init(id);
+    const database = mockServices.database({ knex });
+    const history = await DatabaseHistory.create(database);
+    await history.upsert(aRecord());
+    for (const search of ['caf\u00e9', 'cafe\u0301']) {
+      await knex('attempts').update({ search });
+      const { total } = await history.list({
+        filter: { text: 'CAF\u00c9' },
+        limit: 1,
+      });
+      expect(total).toBe(1);
+    }
+  });
+
+  it('calls old runs rejected that their gate ended', async () => {
+    const knex = await databases.init(id);
+    const database = mockServices.database({ knex });
+    const history = await DatabaseHistory.create(database);
+    const reasons = ['GateRejected', 'GateTimedOut', 'Said "GateRejected"'];
+    for (const reason of reasons)
+      await history.upsert(
+        aRecord({
+          name: reason,
+          workloadUid: reason,
+          phase: 'Failed',
+        }),
+      );
+    for (const reason of reasons)
+      await knex('attempts')
+        .where({ name: reason })
+        .update({ record: JSON.stringify({ reason }) });
+    await knex.migrate.down({
+      directory: MIGRATIONS,
+      name: '20261217_rejected.js',
+    });
+    await knex.migrate.latest({ directory: MIGRATIONS });
+    const rejected = await knex('attempts').where({ phase: 'Rejected' });
+    expect(rejected.map(({ name }) => name).sort()).toEqual([
+      'GateRejected',
+      'GateTimedOut',
+    ]);
+  });
+
+  it('gives old runs the words that new ones get', async () => {
+    const knex = await databases.init(id);
+    const database = mockServices.database({ knex });
+    const history = await DatabaseHistory.create(database);
+    const runs: Array<
+      [AttemptRecord['phase'], WorkloadCondition['type'], string]
+    > = [
+      ['Failed', 'Succeeded', 'RunFailed'],
+      ['Failed', 'Succeeded', 'Stopped'],
+      ['Failed', 'Succeeded', 'Deleted'],
+      ['Failed', 'Succeeded', 'GateRejected'],
+      ['Failed', 'Succeeded', 'GateTimedOut'],
+      ['Completed', 'ResultDiffers', 'ResultDiffers'],
+    ];
+    for (const [phase, type, reason] of runs)
+      await history.upsert(
+        aRecord({
+          workloadUid: reason,
+          phase,
+          status: {
+            conditions: [
+              {
+                type,
+                status: 'False',
+                reason,
+                message: '"reason":"Stopped"',
+                lastTransitionTime: '2026-11-23T12:15:00Z',
+              },
+            ],
+          },
+        }),
+      );
+    const words = () =>
+      knex('attempts')
+        .select('workload_uid', 'standing')
+        .orderBy('workload_uid');
+    const before = await words();
+    await knex.migrate.down({
+      directory: MIGRATIONS,
+      name: '20261222_standing.js',
+    });
+    await knex.migrate.latest({ directory: MIGRATIONS });
+    expect(await words()).toEqual(before);
+    expect(before).toContainEqual({
+      workload_uid: 'GateTimedOut',
+      standing: 'Expired',
+    });
+  });
+});

@@ -1,0 +1,97 @@
+import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Knex } from 'knex';
+import type { HistoryColumn, HistoryFilter } from './records';
+import { FIRST_MINUTE } from '../../domain/schedule/scheduledNames';
+import { isStorable } from './storable';
+
+/** Database column for each column of a filter. */
+const COLUMN_OF: Record<HistoryColumn, string> = {
+  cluster: 'cluster',
+  namespace: 'namespace',
+  name: 'name',
+  owner: 'owner',
+  requester: 'requester',
+  pipeline: 'pipeline',
+  state: 'phase',
+  shown: 'coalesce(standing, phase)',
+};
+
+/** Adds a filter to a query. Passes values only as bindings. */
+export function applyFilter(
+  query: Knex.QueryBuilder,
+  filter: HistoryFilter,
+): void {
+  if ('allOf' in filter)
+    query.andWhere(group => {
+      // An empty `allOf` matches every row. An empty `anyOf` matches none.
+      group.whereRaw('1 = 1');
+      for (const part of filter.allOf)
+        group.andWhere(inner => applyFilter(inner, part));
+    });
+  else if ('anyOf' in filter)
+    query.andWhere(group => {
+      group.whereRaw('1 = 0');
+      for (const part of filter.anyOf)
+        group.orWhere(inner => applyFilter(inner, part));
+    });
+  else if ('not' in filter)
+    query.andWhere(group =>
+      // A row without a value is in no list, so it matches every negated list.
+      group.whereRaw('1 = 1').whereNot(inner => applyFilter(inner, filter.not)),
+    );
+  else if ('createdSince' in filter)
+    query.where('created_at', '>=', filter.createdSince);
+  else if ('createdUntil' in filter)
+    query.where('created_at', '<=', filter.createdUntil);
+  else if ('finishedSince' in filter)
+    query.whereRaw("coalesce(finished_at, '') >= ?", [filter.finishedSince]);
+  else if ('schedule' in filter && !isStorable(filter.schedule)) nothing(query);
+  else if ('schedule' in filter)
+    // The condition of `isRunName`, in words that all databases know.
+    query.whereRaw(
+      "rtrim(name, '0123456789') = ? and length(name) = ? and substr(name, ?) >= ?",
+      [
+        `${filter.schedule}-`,
+        filter.schedule.length + 9,
+        filter.schedule.length + 2,
+        String(FIRST_MINUTE),
+      ],
+    );
+  else if ('text' in filter && !isStorable(filter.text)) nothing(query);
+  else if ('text' in filter) hasText(query, filter.text);
+  else isOneOf(query, filter.column, filter.values.filter(isStorable));
+}
+
+function isOneOf(
+  query: Knex.QueryBuilder,
+  column: HistoryColumn,
+  values: readonly string[],
+): void {
+  if (values.length === 0) nothing(query);
+  else
+    query.whereRaw(
+      `coalesce(${COLUMN_OF[column]}, '') in (${values
+        .map(() => '?')
+        .join(', ')})`,
+      [...values],
+    );
+}
+
+function hasText(query: Knex.QueryBuilder, text: string): void {
+  const escaped = text.toLowerCase().replace(/[\\%_]/g, '\\$&');
+  // Older versions stored accents and line ends as people wrote them. `_` stands for one sign.
+  const older = escaped.replace(/\s+/g, '_');
+  const forms = new Set([
+    toSearchText(escaped),
+    older.normalize('NFC'),
+    older.normalize('NFD'),
+  ]);
+  query.andWhere(group => {
+    for (const form of forms)
+      group.orWhereRaw("search like ? escape '\\'", [`%${form}%`]);
+  });
+}
+
+function nothing(query: Knex.QueryBuilder): void {
+  query.whereRaw('1 = 0');
+}

@@ -1,0 +1,115 @@
+import type {
+  AgentWorkloadSpec,
+  AgentWorkloadStatus,
+  NodeView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RunArtifact } from '../../domain/run/RunArtifact';
+import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
+export interface AttemptKey {
+  clusterUid: string;
+  workloadUid: string;
+  attempt: number;
+}
+
+/** An artifact of a step. The environment knows its bucket. */
+export type ArchivedArtifact = RunArtifact;
+
+/** One attempt of a workload. It stays readable after the workload and its Workflow are deleted. */
+export interface AttemptRecord extends AttemptKey {
+  /** The cluster's name in the config when the row was written. */
+  cluster: string;
+  namespace: string;
+  name: string;
+  owner?: string;
+  /** Undefined if unknown. */
+  requester?: string;
+  pipeline: {
+    name: string;
+    kind: 'WorkflowTemplate' | 'ClusterWorkflowTemplate';
+  };
+  phase: Phase;
+  /** True if the run has ended, with or without success. */
+  ended: boolean;
+  /** `creationTimestamp` of the workload. */
+  createdAt: string;
+  startedAt?: string;
+  finishedAt?: string;
+  jobId: string;
+  /** First part of the artifacts' keys. */
+  prefix: string;
+  /** Undefined if no environment named one. */
+  bucket?: string;
+  workflow?: { name: string; uid: string };
+  spec: AgentWorkloadSpec;
+  /** Snapshot with the gates and their decisions. */
+  status: AgentWorkloadStatus;
+  nodes: NodeView[];
+  artifacts: ArchivedArtifact[];
+}
+
+/** Columns that a filter can name. @public */
+export type HistoryColumn =
+  | 'cluster'
+  | 'namespace'
+  | 'name'
+  | 'owner'
+  | 'requester'
+  | 'pipeline'
+  | 'state'
+  /** The word that people see. */
+  | 'shown';
+
+/**
+ * A boolean expression over columns, e.g. from permission conditions. Owners and requesters must be in lower case.
+ * @public
+ */
+export type HistoryFilter =
+  | { column: HistoryColumn; values: readonly string[] }
+  /** Text in the name or the objective. Ignores case. */
+  | { text: string }
+  /** Runs of the schedule with this name. */
+  | { schedule: string }
+  /** Times in the API server's format. */
+  | { createdSince: string }
+  | { createdUntil: string }
+  | { finishedSince: string }
+  | { allOf: readonly HistoryFilter[] }
+  | { anyOf: readonly HistoryFilter[] }
+  | { not: HistoryFilter };
+
+/** Columns that lists can be sorted by. */
+export type SortColumn =
+  | 'created'
+  | 'name'
+  | 'owner'
+  | 'pipeline'
+  | 'state'
+  | 'deadline';
+
+/** A dash in front reverses the order. */
+export type HistorySort = SortColumn | `-${SortColumn}`;
+
+export interface HistoryQuery {
+  filter?: HistoryFilter;
+  sort?: HistorySort;
+  /** Cursor from the previous page. An invalid one causes an InputError. */
+  cursor?: string;
+  limit: number;
+}
+
+/** Where runs were, and for whom. */
+export interface RunPlace {
+  cluster: string;
+  namespace: string;
+  owner?: string;
+  pipeline: string;
+}
+
+export interface HistoryPage {
+  /** The newest attempt of each workload. */
+  items: AttemptRecord[];
+  nextCursor?: string;
+  /** Number of matches on all pages. */
+  total: number;
+}

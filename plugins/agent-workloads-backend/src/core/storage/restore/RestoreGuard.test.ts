@@ -1,0 +1,108 @@
+import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { DatabaseHistory } from '../history';
+import { FakeClock } from '../../../testUtils';
+import { SILENT_LOGGER } from '../../../testUtils/reconcilerHarness';
+import { aMarker, backUp, lose } from './__testUtils__/restorableDatabase';
+import { RestoreGuard } from './RestoreGuard';
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+describe.each(databases.eachSupportedId())('RestoreGuard on %p', database => {
+  async function start() {
+    const db = await databases.init(database);
+    await DatabaseHistory.create(mockServices.database({ knex: db }));
+    const clock = new FakeClock();
+    const [a, b] = [aMarker(), aMarker()];
+    const store = { name: 'a', clusterUid: 'uid-a' };
+    const clusters = [
+      { store, marker: a.marker },
+      { store: { name: 'b', clusterUid: 'uid-b' }, marker: b.marker },
+    ];
+    const replica = () =>
+      new RestoreGuard({ db, clusters, clock, logger: SILENT_LOGGER });
+    const record = (cluster = 'a') =>
+      replica().record(cluster, async () => true);
+    const restored = async () => {
+      const guard = replica();
+      const found: string[] = [];
+      guard.onRestore(cluster => found.push(cluster));
+      for (const name of ['a', 'b']) await guard.check(name);
+      return found;
+    };
+    return { db, clock, api: a.api, store, replica, record, restored };
+  }
+
+  it('sees no restore in a first start, a crash between the two writes, or a changed cluster', async () => {
+    const { api, store, record, restored } = await start();
+    expect(await restored()).toEqual([]);
+    const { lease: older } = api;
+    api.before = method => method === 'PUT' && Promise.reject(new Error('x'));
+    await expect(record()).rejects.toThrow('agent-workloads-default.database');
+    api.before = undefined;
+    expect(await restored()).toEqual([]);
+    for (const change of [
+      () => (api.lease = older),
+      () => (api.lease = undefined),
+      () => (store.clusterUid = 'rebuilt'),
+    ]) {
+      expect(await record()).toBe(true);
+      change();
+      expect(await restored()).toEqual([]);
+    }
+  });
+
+  it('sees no restore while replicas write at the same time', async () => {
+    const { replica, restored } = await start();
+    const guards = [replica(), replica(), replica()];
+    const results = await Promise.allSettled(
+      guards.flatMap(guard =>
+        Array.from({ length: 10 }, () => guard.record('a', async () => true)),
+      ),
+    );
+    expect(results).toContainEqual({ status: 'fulfilled', value: true });
+    expect(await restored()).toEqual([]);
+  });
+
+  it('detects a restore in the clusters where something was lost, and a loss in all', async () => {
+    const { db, record, restored } = await start();
+    await restored();
+    const restore = await backUp(db);
+    await record('b');
+    await restore();
+    expect(await restored()).toEqual(['b']);
+    await lose(db);
+    expect(await restored()).toEqual(['a', 'b']);
+  });
+
+  it('detects a restore of an idle backend through its heartbeat', async () => {
+    const { db, clock, replica, restored } = await start();
+    await restored();
+    const restore = await backUp(db);
+    const guard = replica();
+    guard.start();
+    await clock.advance(15_000);
+    await guard.stop();
+    await restore();
+    expect(await restored()).toEqual(['a', 'b']);
+  });
+
+  it('allows no effect whose record was lost while the marker was on its way', async () => {
+    const { db, api, record, restored } = await start();
+    await restored();
+    const restore = await backUp(db);
+    api.before = async method => {
+      if (method !== 'PUT') return;
+      api.before = undefined;
+      await restore();
+      // Another replica takes the same number.
+      await record();
+    };
+    await expect(record()).rejects.toThrow('at the same time');
+  });
+
+  it('trusts no database if the marker is not valid', async () => {
+    const { api, record } = await start();
+    await record();
+    delete api.lease?.metadata.annotations;
+    await expect(record()).rejects.toThrow('has no valid annotation');
+  });
+});

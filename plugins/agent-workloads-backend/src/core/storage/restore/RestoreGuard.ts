@@ -1,0 +1,221 @@
+import { randomUUID } from 'node:crypto';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import { ServiceUnavailableError } from '@backstage/errors';
+import type { Knex } from 'knex';
+import type { Clock } from '../../runtime/Clock';
+import { repeat } from '../../runtime/repeat';
+import { compareMarkers, type Marker } from '../../domain/restore/marker';
+import { messageOf } from '../../domain/text';
+import type { ClusterStore } from '../../kube/ClusterStore';
+import type { MarkerStore } from '../../kube/KubeMarker';
+import { markWorkUnknown } from './markWorkUnknown';
+
+interface GuardedCluster {
+  store: Pick<ClusterStore, 'name' | 'clusterUid'>;
+  marker: MarkerStore;
+}
+
+interface Options {
+  db: Knex;
+  clusters: readonly GuardedCluster[];
+  clock: Clock;
+  logger: LoggerService;
+}
+
+interface Row {
+  cluster_uid: string;
+  /** PostgreSQL returns a string. */
+  sequence: number | string;
+  token: string;
+  cluster: string | null;
+  restored_at: string | null;
+}
+
+/** Also reveals restores that lost no action, but e.g. requests or objections. */
+const HEARTBEAT_MS = 15_000;
+const MAX_TRIES = 8;
+
+/**
+ * Detects that the database was lost or restored from a backup. The record of an irreversible effect advances a marker
+ * in the same transaction, and the effect waits until the cluster has that marker. So a database that lacks the record of
+ * an effect always has an older marker than the cluster.
+ */
+export class RestoreGuard {
+  readonly #options: Options;
+  /** By cluster. The writes of one replica take turns, so that only other replicas cause conflicts. */
+  readonly #lastWrite = new Map<string, Promise<unknown>>();
+  /** By cluster: the last restore that the listeners know of. */
+  readonly #announced = new Map<string, string>();
+  readonly #listeners = new Set<(cluster: string) => void>();
+  #stops: Array<() => void> = [];
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  start(): void {
+    const { clusters, clock, logger } = this.#options;
+    this.#stops = clusters.map(({ store: { name: cluster } }) =>
+      repeat(clock, HEARTBEAT_MS, () =>
+        this.record(cluster, async () => true).catch(error =>
+          logger.warn('Failed to advance the restore marker', {
+            cluster,
+            error: messageOf(error),
+          }),
+        ),
+      ),
+    );
+  }
+
+  async stop(): Promise<void> {
+    this.#stops.forEach(stop => stop());
+    await Promise.allSettled(this.#lastWrite.values());
+  }
+
+  /** Calls the listener after a restore, whichever replica detected it. Returns a function that unsubscribes. */
+  onRestore(listener: (cluster: string) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Resolves when the records of this cluster can be trusted. If it finds a restore, it corrects them first. */
+  async check(name: string): Promise<void> {
+    const cluster = this.#find(name);
+    // Nothing starts in a cluster that was removed from the config.
+    if (cluster) await this.#sync(cluster).catch(explain);
+  }
+
+  /** When a restore was last detected. Call `check` first. */
+  async restoredAt(
+    clusterUid: string,
+    db = this.#options.db,
+  ): Promise<string | undefined> {
+    return (await this.#row(clusterUid, db).first())?.restored_at ?? undefined;
+  }
+
+  /**
+   * Writes the record of an effect. The effect may happen only if this returns true, as `write` did. After a rejection,
+   * the record may exist nevertheless.
+   */
+  record(
+    name: string,
+    write: (transaction: Knex) => Promise<boolean>,
+  ): Promise<boolean> {
+    const advance = () => this.#advance(name, write).catch(explain);
+    const last = this.#lastWrite.get(name) ?? Promise.resolve();
+    const result = last.then(advance, advance);
+    this.#lastWrite.set(name, result);
+    return result;
+  }
+
+  async #advance(
+    name: string,
+    write: (transaction: Knex) => Promise<boolean>,
+  ): Promise<boolean> {
+    const cluster = this.#find(name);
+    if (!cluster) throw new Error(`The config has no cluster ${name}`);
+    const { clusterUid } = cluster.store;
+    for (let tries = 0; tries < MAX_TRIES; tries += 1) {
+      const { marker, version } = await this.#sync(cluster);
+      const next = markerAfter(marker);
+      const isWritten = await this.#options.db.transaction(
+        async transaction => {
+          const changed = await this.#row(clusterUid, transaction)
+            .where({ token: marker.token })
+            .update(next);
+          return changed > 0 ? write(transaction) : undefined;
+        },
+      );
+      if (isWritten === undefined) continue;
+      if (await cluster.marker.write(clusterUid, next, version))
+        return isWritten;
+      // Another replica may have copied it. Any other marker may belong to a database without this record.
+      const now = await cluster.marker.read(clusterUid);
+      if (now.marker?.token === next.token) return isWritten;
+      break;
+    }
+    throw new Error('Another replica changed the marker at the same time');
+  }
+
+  /** Returns the marker as soon as the cluster and the database have the same one. */
+  async #sync(
+    cluster: GuardedCluster,
+  ): Promise<{ marker: Marker; version?: string }> {
+    const { clusterUid } = cluster.store;
+    for (let tries = 0; tries < MAX_TRIES; tries += 1) {
+      const { marker, version } = await cluster.marker.read(clusterUid);
+      const row = await this.#row(clusterUid).first();
+      const stored = row && {
+        sequence: Number(row.sequence),
+        token: row.token,
+      };
+      const state = compareMarkers({ cluster: marker, database: stored });
+      if (row?.restored_at) this.#announce(cluster.store.name, row.restored_at);
+      if (state === 'restored') await this.#recover(cluster, marker, stored);
+      else if (!stored) await this.#insert(clusterUid, markerAfter(undefined));
+      else if (state === 'inSync') return { marker: stored, version };
+      else await cluster.marker.write(clusterUid, stored, version);
+    }
+    throw new Error('Other replicas keep changing the marker');
+  }
+
+  async #recover(
+    { store: { name, clusterUid } }: GuardedCluster,
+    marker: Marker | undefined,
+    stored: Marker | undefined,
+  ): Promise<void> {
+    const { db, clock, logger } = this.#options;
+    const restoredAt = clock.now().toISOString();
+    const expected = stored ?? markerAfter(undefined);
+    const unknownActions = await db.transaction(async transaction => {
+      if (!stored) await this.#insert(clusterUid, expected, transaction);
+      const changed = await this.#row(clusterUid, transaction)
+        .where({ token: expected.token })
+        .update({
+          ...markerAfter(marker),
+          cluster: name,
+          restored_at: restoredAt,
+        });
+      // Otherwise another replica was first.
+      return changed > 0
+        ? markWorkUnknown(transaction, name, restoredAt)
+        : undefined;
+    });
+    if (unknownActions !== undefined)
+      logger.error(
+        'The database was lost or restored from a backup. Actions that may have started since then will not run, and team rules approve nothing more today. See "Restore the database" in the production guide',
+        { cluster: name, unknownActions },
+      );
+  }
+
+  #announce(cluster: string, restoredAt: string): void {
+    if (this.#announced.get(cluster) === restoredAt) return;
+    this.#announced.set(cluster, restoredAt);
+    this.#listeners.forEach(listener => listener(cluster));
+  }
+
+  async #insert(clusterUid: string, marker: Marker, db = this.#options.db) {
+    await db<Row>('restore_markers')
+      .insert({ cluster_uid: clusterUid, ...marker })
+      .onConflict('cluster_uid')
+      .ignore();
+  }
+
+  #row(clusterUid: string, db = this.#options.db) {
+    return db<Row>('restore_markers').where({ cluster_uid: clusterUid });
+  }
+
+  #find(name: string): GuardedCluster | undefined {
+    return this.#options.clusters.find(({ store }) => store.name === name);
+  }
+}
+
+function markerAfter(marker: Marker | undefined): Marker {
+  return { sequence: (marker?.sequence ?? 0) + 1, token: randomUUID() };
+}
+
+function explain(error: unknown): never {
+  throw new ServiceUnavailableError(
+    `Can't check whether the database was restored: ${messageOf(error)}`,
+  );
+}

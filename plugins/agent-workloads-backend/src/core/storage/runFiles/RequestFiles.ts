@@ -1,0 +1,80 @@
+import { createHash } from 'node:crypto';
+import { Readable } from 'node:stream';
+import type {
+  ArtifactLocation,
+  ArtifactObject,
+  ArtifactStore,
+  ListedArtifact,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { NotFoundError } from '@backstage/errors';
+import {
+  contentOfParts,
+  type RequestContent,
+} from '../../domain/request/requestContent';
+import { ASK, type RequestKey } from '../../domain/request/requestKey';
+import type { RequestTable } from '../../../features/requests/RequestTable';
+
+/** Stands where other runs name the bucket of their environment. */
+export const REQUEST_BUCKET = 'portal';
+
+const PATH = new RegExp(
+  `^(.*/${ASK}/)(proposal\\.json|evidence(?:/[^/]+)?)$`,
+  's',
+);
+
+/** The files of one request, for everything that reads the files of steps. They are small, so nobody asks for ranges. */
+export class RequestFiles implements ArtifactStore {
+  readonly #key: RequestKey;
+  readonly #table: Pick<RequestTable, 'contentOf'> | undefined;
+  #content: Promise<RequestContent | undefined> | undefined;
+
+  constructor(
+    key: RequestKey,
+    table: Pick<RequestTable, 'contentOf'> | undefined,
+  ) {
+    this.#key = key;
+    this.#table = table;
+  }
+
+  /** Undefined if the portal has stored no such request for this workload. */
+  content(): Promise<RequestContent | undefined> {
+    const key = this.#key;
+    this.#content ??= Promise.resolve(
+      'text' in key ? contentOfParts(key.text) : this.#table?.contentOf(key),
+    );
+    return this.#content;
+  }
+
+  async list({ key }: ArtifactLocation): Promise<ListedArtifact[]> {
+    return [...(await this.#filesAt(key))].map(([found, bytes]) => ({
+      key: found,
+      bytes: bytes.length,
+      version: createHash('sha256').update(bytes).digest('hex'),
+    }));
+  }
+
+  async read({ key }: ArtifactLocation): Promise<ArtifactObject> {
+    const bytes = (await this.#filesAt(key)).get(key);
+    if (!bytes) throw new NotFoundError('The request has no such file');
+    const { length } = bytes;
+    const body = Readable.from([bytes]);
+    return { body, contentLength: length, totalLength: length };
+  }
+
+  /** The file with this key, or the files below it. */
+  async #filesAt(key: string): Promise<Map<string, Buffer>> {
+    const [, folder] = PATH.exec(key) ?? [];
+    const content = await this.content();
+    if (folder === undefined || !content) return new Map();
+    const files: Array<[string, Buffer]> = [
+      [`${folder}proposal.json`, Buffer.from(content.proposal)],
+      ...content.evidence.map(([name, base64]): [string, Buffer] => [
+        `${folder}evidence/${name}`,
+        Buffer.from(base64, 'base64'),
+      ]),
+    ];
+    return new Map(
+      files.filter(([found]) => found === key || found.startsWith(`${key}/`)),
+    );
+  }
+}

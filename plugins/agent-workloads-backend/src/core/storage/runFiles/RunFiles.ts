@@ -1,0 +1,305 @@
+import type {
+  NodeView,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import {
+  MAX_PROPOSAL_BYTES,
+  parseProposal,
+  type Proposal,
+  type ProposalReading,
+} from '../../domain/contract/proposal';
+import { parseResult, RESULT } from '../../domain/contract/result';
+import { digestOf } from '../../domain/digest';
+import { dossierOf, type Dossier } from '../../domain/gate/dossier';
+import {
+  artifactsBefore,
+  DIGEST_VERSION,
+  DIGEST_VERSIONS,
+  evidenceDigest,
+  evidenceOf,
+  proposalsBefore,
+  runInVersion,
+  type DigestVersion,
+  type Evidence,
+  type EvidenceSource,
+  type StoredFile,
+} from '../../domain/gate/evidence';
+import { withSharedItems } from '../../domain/gate/sharedActions';
+import { describedProposal, hasUses } from '../../domain/portalActions/uses';
+import {
+  reportOf,
+  type GateWork,
+  type WorkItem,
+} from '../../domain/portalActions/work';
+import type { RequestContent } from '../../domain/request/requestContent';
+import type { RequestKey } from '../../domain/request/requestKey';
+import {
+  findLostWork,
+  placeholderUses,
+  withLostWork,
+} from '../../domain/restore/lostWork';
+import type { Portal } from '../../execution/Portal';
+import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
+import type { StepReport } from '../../domain/workload/resultProblems';
+import { mapLimited } from './mapLimited';
+import { readFile, type NoText } from './readFile';
+import { readOtherGates } from './readOtherGates';
+import { readStepFiles } from './readStepFiles';
+
+/** If a run has more files before a gate, nobody could look at them. */
+const MAX_BEFORE_GATE = 5000;
+/** A run has at most 8 gates. More steps have nothing to report. */
+const MAX_REPORTS = 16;
+const PARALLEL = 8;
+const END_OF_TIME = '9999-12-31T00:00:00Z';
+
+/** What the portal knows of a run's files: from the live Workflow, or from the archive. */
+export interface StoredRun extends EvidenceSource {
+  graph: readonly NodeView[];
+  /** Undefined if the namespace is not an environment. */
+  bucket: string | undefined;
+  /** Set if the portal holds the files. */
+  request?: RequestKey;
+}
+
+interface RunFilesOptions {
+  signal: AbortSignal;
+  timeoutMs: number;
+  portal?: Pick<Portal, 'requests' | 'work' | 'withoutPeople'>;
+  /** Answers with an earlier read of the same file, if a page asks again. */
+  recall?<T>(key: string, read: () => Promise<T>): Promise<T>;
+}
+
+/**
+ * The only reader of what the steps of a run stored for the portal. Three names have a meaning: `proposal`, `evidence` and
+ * `result`. Each function rejects if the object store does not answer, because an outage must not look like a missing
+ * file.
+ */
+export class RunFiles {
+  /** The object store, or the portal for the files of a request. */
+  readonly store: ArtifactStore | undefined;
+  readonly run: StoredRun;
+  readonly #options: RunFilesOptions;
+
+  constructor(
+    store: ArtifactStore | undefined,
+    run: StoredRun,
+    options: RunFilesOptions,
+  ) {
+    const { request } = run;
+    this.store = request
+      ? new RequestFiles(request, options.portal?.requests)
+      : store;
+    this.run = request ? { ...run, bucket: REQUEST_BUCKET } : run;
+    this.#options = options;
+  }
+
+  /** What the agent proposes at a gate, or why nobody can read it. Undefined if no step before the gate has a proposal. */
+  async proposalAt(nodeId: string): Promise<ProposalReading | undefined> {
+    const [first, second] = proposalsBefore(this.run, nodeId);
+    if (!first) return undefined;
+    if (second)
+      return {
+        problem: `The steps ${first.step} and ${second.step} both have a proposal, but only one step before a gate can have one. Remove the output artifact "proposal" from the other step, and run the workload again`,
+      };
+    const unusable = (what: string, todo: string): ProposalReading => ({
+      problem: `The portal can't use the file proposal.json of the step ${first.step}: ${what}. ${todo}, and run the workload again`,
+    });
+    const correct = 'Correct the program of the step';
+    const text = await this.#read(first.key);
+    if (text === undefined)
+      return unusable(
+        'the portal has no object store for this environment',
+        "Ask an administrator to add it to the portal's config",
+      );
+    if (typeof text !== 'string')
+      return 'packed' in text
+        ? unusable(
+            'it is packed',
+            'Add "archive: { none: {} }" to the output artifact',
+          )
+        : unusable(whyNoText(text), correct);
+    const reading = parseProposal(text);
+    return 'problem' in reading ? unusable(reading.problem, correct) : reading;
+  }
+
+  /** A gate with its proposal. */
+  async dossierOf(gate: WorkloadGate): Promise<Dossier> {
+    const proposal = await this.proposalOf(gate);
+    if (!proposal || !hasUses(proposal)) return dossierOf(gate, proposal);
+    const { portal } = this.#options;
+    const checkRestore = gate.resolution !== undefined;
+    const stored = (
+      await portal?.work.ofRun(this.run.uid, { checkRestore })
+    )?.find(({ nodeId }) => nodeId === gate.nodeId);
+    const dossier = await this.#withWork(gate, proposal, stored);
+    // Every such gate gets a row when it opens. So without one, the database has lost it.
+    const restoredAt = stored ? stored.restoredAt : END_OF_TIME;
+    if (!portal || !restoredAt) return dossier;
+    const { withoutPeople } = portal;
+    const lost = findLostWork(dossier, { restoredAt, withoutPeople });
+    const work = withLostWork(dossier.work, lost);
+    const { actions } = dossierOf(gate, dossier.proposal, work);
+    // A waiting gate reads its uses again, because approvers need the real ones.
+    const isEndedWithoutRow = !stored && gate.state !== 'Waiting';
+    const uses = isEndedWithoutRow ? placeholderUses(proposal) : dossier.uses;
+    return { ...dossier, actions, uses, work, lost };
+  }
+
+  async #withWork(
+    gate: WorkloadGate,
+    proposal: Proposal,
+    stored: GateWork | undefined,
+  ): Promise<Dossier> {
+    if (!stored || 'problem' in stored.reading)
+      return dossierOf(gate, proposal);
+    const { items: work } = stored;
+    const { uses, warnings } = stored.reading;
+    const described = describedProposal(proposal, uses);
+    const otherGates = await readOtherGates(this, { ...gate, proposal, uses });
+    const items = withSharedItems(work, otherGates);
+    return { ...dossierOf(gate, described, items), uses, otherGates, warnings };
+  }
+
+  /** What the portal does after the gates of the run. */
+  async work(): Promise<GateWork[]> {
+    return (await this.#options.portal?.work.ofRun(this.run.uid)) ?? [];
+  }
+
+  /** The same for one gate whose proposal has actions with `use`. */
+  async workAt(nodeId: string): Promise<GateWork> {
+    const problem =
+      'The database of the portal has lost what it knew about these actions. Run the workload again';
+    const found = (await this.work()).find(one => one.nodeId === nodeId);
+    return found ?? { nodeId, reading: { problem }, items: [] };
+  }
+
+  /** True for a request whose content the database does not have. */
+  async isRequestLost(): Promise<boolean> {
+    return this.store instanceof RequestFiles && !(await this.store.content());
+  }
+
+  /** What a request says about the template that asks. Undefined for other runs. */
+  async asked(): Promise<RequestContent['outputs'] | undefined> {
+    return this.store instanceof RequestFiles
+      ? (await this.store.content())?.outputs
+      : undefined;
+  }
+
+  /** The proposal that people and the policy judged at a gate. Undefined if nobody can read it any more. */
+  async proposalOf({
+    nodeId,
+    proposalDigest,
+  }: {
+    nodeId: string;
+    proposalDigest?: string;
+  }): Promise<Proposal | undefined> {
+    if (proposalDigest === undefined) return undefined;
+    const reading = await this.proposalAt(nodeId);
+    return reading &&
+      'proposal' in reading &&
+      digestOf(reading.proposal) === proposalDigest
+      ? reading.proposal
+      : undefined;
+  }
+
+  /** What the portal and the steps say that they have done. For `gates`, it also has the actions whose records were lost. */
+  async results(gates: readonly WorkloadGate[] = []): Promise<StepReport[]> {
+    const files = this.run.artifacts.filter(
+      ({ artifact }) => artifact === RESULT,
+    );
+    const ofSteps = await mapLimited(
+      files.slice(0, MAX_REPORTS),
+      PARALLEL,
+      async ({ nodeId, step, key }) => {
+        const text = (await this.#read(key)) ?? { missing: true };
+        const result =
+          typeof text === 'string'
+            ? parseResult(text)
+            : { done: [], problem: whyNoText(text) };
+        return { nodeId, step, result };
+      },
+    );
+    const lost = new Map<string, readonly WorkItem[]>();
+    for (const gate of gates)
+      lost.set(gate.nodeId, (await this.dossierOf(gate)).lost ?? []);
+    const stored = new Map(
+      (await this.work()).map(({ nodeId, items }) => [nodeId, items]),
+    );
+    const ofPortal = [...new Set([...stored.keys(), ...lost.keys()])].flatMap(
+      nodeId =>
+        reportOf({
+          nodeId,
+          items: withLostWork(stored.get(nodeId), lost.get(nodeId) ?? []),
+        }),
+    );
+    return [...ofPortal, ...ofSteps];
+  }
+
+  /** What people and the policy see at a gate. A gate of an older version has its own rules. */
+  async evidenceAt(
+    { nodeId, pipelineDigest }: { nodeId: string; pipelineDigest?: string },
+    version: DigestVersion = DIGEST_VERSION,
+  ): Promise<{ evidence: Evidence; files: StoredFile[] }> {
+    const { bucket } = this.run;
+    const run = runInVersion(
+      { ...this.run, ...(pipelineDigest && { pipelineDigest }) },
+      version,
+    );
+    const files =
+      this.store && bucket !== undefined
+        ? await readStepFiles(this.store, {
+            ...this.#options,
+            bucket,
+            artifacts: artifactsBefore(run, nodeId),
+            limit: MAX_BEFORE_GATE,
+            version,
+          })
+        : [];
+    if (files.length > MAX_BEFORE_GATE)
+      throw new Error(
+        `its steps stored more than ${MAX_BEFORE_GATE} files. Pack those that nobody reads at the gate`,
+      );
+    const proposal = await this.proposalAt(nodeId);
+    return { evidence: evidenceOf(run, nodeId, files, proposal), files };
+  }
+
+  /** What people saw at a gate. `seen` is missing if somebody changed it since. */
+  async seenAt(gate: WorkloadGate): Promise<{
+    seen?: Awaited<ReturnType<RunFiles['evidenceAt']>>;
+    /** True if there is a proposal, also if nobody can read it. */
+    hasProposal: boolean;
+  }> {
+    let hasProposal = false;
+    for (const version of DIGEST_VERSIONS) {
+      const seen = await this.evidenceAt(gate, version);
+      hasProposal ||= seen.evidence.proposal !== undefined;
+      if (evidenceDigest(seen.evidence) === gate.evidenceDigest)
+        return { seen, hasProposal };
+    }
+    return { hasProposal };
+  }
+
+  /** Undefined without an object store. */
+  async #read(key: string): Promise<string | NoText | undefined> {
+    const store = this.store;
+    const { bucket, uid } = this.run;
+    if (!store || bucket === undefined) return undefined;
+    const { recall = (_key, read) => read(), ...options } = this.#options;
+    return recall(`${uid} ${key}`, () =>
+      readFile(
+        store,
+        { bucket, key },
+        { ...options, maxBytes: MAX_PROPOSAL_BYTES },
+      ),
+    );
+  }
+}
+
+function whyNoText(file: NoText): string {
+  if ('problem' in file) return file.problem;
+  if ('tooLarge' in file)
+    return `it has more than ${MAX_PROPOSAL_BYTES / 1024} KiB`;
+  return 'missing' in file ? 'its file is gone' : 'it is packed with gzip';
+}

@@ -1,0 +1,40 @@
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { RunArtifact } from '../../domain/run/RunArtifact';
+import { mapLimited } from './mapLimited';
+
+const PARALLEL = 8;
+
+/** A stored file of an artifact. */
+export interface ListedFile extends RunArtifact {
+  /** Path inside a directory artifact. */
+  file?: string;
+  bytes: number;
+  /** Another text after every write of the file. */
+  version: string;
+}
+
+/** Asks the store for the files of artifacts that no file list describes. Stops after about `limit` files: a step can store millions. */
+export async function listFiles(
+  store: ArtifactStore,
+  options: {
+    bucket: string;
+    artifacts: readonly RunArtifact[];
+    limit: number;
+    signal: AbortSignal;
+  },
+): Promise<ListedFile[]> {
+  const { bucket, artifacts, limit, signal } = options;
+  let left = limit;
+  const found = await mapLimited(artifacts, PARALLEL, async artifact => {
+    const key = artifact.key.replace(/\/$/, '');
+    if (left <= 0) return [];
+    const objects = await store.list({ bucket, key }, { signal, limit: left });
+    left -= objects.length;
+    return objects.map(object => ({
+      ...artifact,
+      ...object,
+      ...(object.key !== key && { file: object.key.slice(key.length + 1) }),
+    }));
+  });
+  return found.flat();
+}

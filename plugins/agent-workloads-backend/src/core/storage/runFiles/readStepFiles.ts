@@ -1,0 +1,101 @@
+import type { ManifestEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { DigestVersion, StoredFile } from '../../domain/gate/evidence';
+import type { RunArtifact } from '../../domain/run/RunArtifact';
+import { FILE_LIST, parseFileList, parseFileListOfOldGate } from './fileList';
+import { listFiles } from './listFiles';
+import { mapLimited } from './mapLimited';
+import { readFile } from './readFile';
+
+/** No step writes a larger file list. */
+const MAX_BYTES = 1024 * 1024;
+/** A loop has thousands of steps. Their lists must not fill the portal's memory. */
+const MAX_TOTAL = 32 * 1024 * 1024;
+/** One after the other, the lists of a long loop would take longer than a pass may. */
+const PARALLEL = 8;
+
+/**
+ * Finds what steps stored: the files that their lists describe, and the objects of all other artifacts. Returns a little
+ * more than `limit` files if there are more. Rejects if the store does not answer.
+ */
+export async function readStepFiles(
+  store: ArtifactStore,
+  options: {
+    bucket: string;
+    artifacts: readonly RunArtifact[];
+    limit: number;
+    version: DigestVersion;
+    signal: AbortSignal;
+    timeoutMs?: number;
+  },
+): Promise<StoredFile[]> {
+  const { bucket, artifacts, limit, version, signal, timeoutMs } = options;
+  const parse = version === 3 ? parseFileList : parseFileListOfOldGate;
+  const lists = artifacts.filter(({ artifact }) => artifact === FILE_LIST);
+  let total = 0;
+  const described = await mapLimited(lists, PARALLEL, async list => {
+    const file = await readFile(
+      store,
+      { bucket, key: list.key },
+      { signal, timeoutMs, maxBytes: MAX_BYTES },
+    );
+    const text = typeof file === 'string' ? file : '';
+    total += text.length;
+    if (total > MAX_TOTAL)
+      throw new Error(
+        `the file lists of its ${lists.length} steps are larger than ${MAX_TOTAL} characters together`,
+      );
+    return [list.nodeId, parse(text)] as const;
+  });
+  const entries = new Map(
+    described.flatMap(([nodeId, found]) => (found ? [[nodeId, found]] : [])),
+  );
+  const isDescribed = ({ nodeId, artifact }: RunArtifact) => {
+    const list = entries.get(nodeId);
+    if (!list) return false;
+    // Older gates know only what the lists describe.
+    return (
+      version < 3 ||
+      artifact === FILE_LIST ||
+      list.some(entry => entry.artifact === artifact)
+    );
+  };
+  const listed = await listFiles(store, {
+    bucket,
+    artifacts: artifacts.filter(artifact => !isDescribed(artifact)),
+    limit: limit + 1,
+    signal:
+      timeoutMs === undefined
+        ? signal
+        : AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
+  });
+  return [
+    ...[...entries].flatMap(([nodeId, list]) =>
+      list.flatMap(entry => fileOf(nodeId, entry, artifacts)),
+    ),
+    ...listed,
+  ];
+}
+
+/** Nothing if the step has no such artifact. */
+function fileOf(
+  nodeId: string,
+  { artifact: name, ...entry }: ManifestEntry,
+  artifacts: readonly RunArtifact[],
+): StoredFile[] {
+  const stored = artifacts.find(
+    one => one.nodeId === nodeId && one.artifact === name,
+  );
+  if (!stored) return [];
+  const { key } = stored;
+  return [
+    {
+      ...stored,
+      ...entry,
+      key:
+        entry.file === undefined
+          ? key
+          : `${key.replace(/\/$/, '')}/${entry.file}`,
+    },
+  ];
+}

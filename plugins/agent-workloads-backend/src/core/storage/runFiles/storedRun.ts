@@ -1,0 +1,61 @@
+import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RunArtifact } from '../../domain/run/RunArtifact';
+import {
+  archivedRequestOf,
+  type RequestKey,
+} from '../../domain/request/requestKey';
+import type { AttemptRecord } from '../history/History';
+import type { StoredRun } from './RunFiles';
+
+/** A run as the archive and the pages know it. That is enough to read what people saw at its gates. */
+export function storedRunOf({
+  workflowUid,
+  attempt,
+  nodes,
+  artifacts,
+  bucket,
+  request,
+}: {
+  workflowUid: string;
+  attempt: number;
+  nodes: readonly NodeView[];
+  artifacts: RunArtifact[];
+  bucket?: string;
+  request?: RequestKey;
+}): StoredRun {
+  return {
+    uid: workflowUid,
+    attempt,
+    // Each gate has its own.
+    pipelineDigest: '',
+    nodes: Object.fromEntries(nodes.map(node => [node.id, node])),
+    graph: nodes,
+    gates: nodes.filter(({ type }) => type === 'Suspend'),
+    artifacts,
+    bucket,
+    request,
+    outputs: Object.fromEntries(
+      nodes
+        .filter(({ outputs }) => outputs)
+        .map(({ displayName, outputs = [] }) => [
+          displayName,
+          {
+            outputs: Object.fromEntries(
+              outputs.flatMap(({ name, value }) =>
+                value === undefined ? [] : [[name, value]],
+              ),
+            ),
+          },
+        ]),
+    ),
+  };
+}
+
+/** The same, of an attempt in the archive. */
+export function archivedRunOf(
+  record: AttemptRecord,
+  workflowUid: string,
+): StoredRun {
+  const request = archivedRequestOf(record);
+  return storedRunOf({ ...record, workflowUid, request });
+}

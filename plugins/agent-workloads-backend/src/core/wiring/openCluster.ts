@@ -1,0 +1,104 @@
+import type { GateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { AgentWorkloadsConfig, ClusterConfig } from '../config/readConfig';
+import type { Clock } from '../runtime/Clock';
+import type { LeasePort } from '../runtime/LeaderLease';
+import { connectCluster, connectProvisioner, type ClusterStore } from '../kube';
+import type { MarkerStore } from '../kube/KubeMarker';
+import type { LeftOverPolicies } from '../policy/LeftOverPolicies';
+import { PipelinePolicies } from '../policy/PipelinePolicies';
+import type { PolicyChanges } from '../policy/PolicyChanges';
+import { RegoEngine } from '../policy/RegoEngine';
+import type { Ask } from '../kube/Ask';
+import {
+  createProvisioning,
+  type ClusterProvisioning,
+} from '../../features/provisioning';
+
+/** Time for a pipeline's own policy, with the start of its thread. */
+const PIPELINE_POLICY_MS = 3_000;
+
+/** Everything that the portal has for one cluster. */
+export interface Cluster {
+  store: ClusterStore;
+  /** Elects the replica that reconciles. Without it, this replica reconciles. */
+  lease?: LeasePort;
+  resolver: GateResolver;
+  /** Asks the API server what the portal's account may do. */
+  ask?: Ask;
+  /** Without them, only the platform's policy counts. */
+  pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
+  /** Absent if config has no provisioner's account for the cluster. */
+  provisioning?: ClusterProvisioning;
+}
+
+/** A cluster that the portal watches from `start` to `stop`. */
+export interface OpenCluster extends Cluster {
+  marker: MarkerStore;
+  start(): void;
+  stop(): Promise<void>;
+}
+
+/** Reads credentials but does not connect yet. */
+export function openCluster(
+  cluster: ClusterConfig,
+  config: AgentWorkloadsConfig,
+  options: {
+    keyFingerprint: string;
+    leftOvers: LeftOverPolicies;
+    changes: PolicyChanges;
+    clock: Clock;
+    logger: LoggerService;
+  },
+): OpenCluster {
+  const { clock, logger } = options;
+  const { store, lease, marker, resolver, ask } = connectCluster({
+    cluster,
+    namespaces: config.namespaces,
+    namespaceSelector: config.namespaceSelector,
+    clusterTemplates: config.clusterTemplates,
+    lease: config.reconciler.lease,
+    mark: {
+      instance: config.settings.instance,
+      keyFingerprint: options.keyFingerprint,
+      url: config.portalUrl,
+    },
+    clock,
+    logger,
+  });
+  const { settings } = config.policy;
+  const pipelinePolicies = new PipelinePolicies({
+    store,
+    leftOvers: options.leftOvers,
+    changes: options.changes,
+    openEngine: () =>
+      new RegoEngine({ settings, timeoutMs: PIPELINE_POLICY_MS }),
+    clock,
+  });
+  const objects = connectProvisioner(cluster, { store, lease, clock });
+  const provisioning =
+    objects &&
+    createProvisioning({
+      objects,
+      config: config.provisioning,
+      sharedValues: config.provisioning.sharedServices.find(
+        shared => shared.cluster === cluster.name,
+      )?.values,
+      clock,
+      logger: logger.child({ cluster: cluster.name }),
+    });
+  return {
+    store,
+    lease,
+    marker,
+    resolver,
+    ask,
+    pipelinePolicies,
+    provisioning,
+    start: () => store.start(),
+    async stop() {
+      await store.stop();
+      await pipelinePolicies.stop();
+    },
+  };
+}

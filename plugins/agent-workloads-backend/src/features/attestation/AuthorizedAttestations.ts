@@ -1,0 +1,146 @@
+import {
+  ConflictError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import type {
+  SignedRecord,
+  SigningKey,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  AttemptRef,
+  AuthorizedArtifacts,
+  ReadOptions,
+} from '../../core/api/artifacts/AuthorizedArtifacts';
+import type { Clock } from '../../core/runtime/Clock';
+import { nodesBefore } from '../../core/domain/gate/evidence';
+import { begunEarly } from '../../core/domain/portalActions/work';
+import { toSeconds } from '../../core/domain/time';
+import { POLICY } from '../../core/domain/gate/judgeGate';
+import type { RecordedResolution } from '../../core/domain/gate/resolution';
+import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
+import type { SeenAttempt } from '../../core/api/workloads/Attempts';
+import { gateStatement, type Subject } from './gateStatement';
+import { hashFiles } from './hashFiles';
+import { proveEvidence, type ProvenEvidence } from './proveEvidence';
+import type { Signer } from './Signer';
+
+interface Options {
+  /** Undefined if the config has no key. */
+  signer: Signer | undefined;
+  artifacts: Pick<AuthorizedArtifacts, 'see' | 'filesOf'>;
+  clock: Clock;
+}
+
+/** Signs the records of decided gates, for callers who may read the workload and its artifacts. */
+export class AuthorizedAttestations {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Empty if the config has no key. */
+  get keys(): readonly SigningKey[] {
+    return this.#options.signer?.keys ?? [];
+  }
+
+  /** Throws a ConflictError if the portal can't prove all of the record. */
+  async sign(
+    ref: AttemptRef & { nodeId: string },
+    { credentials, signal }: ReadOptions,
+  ): Promise<SignedRecord> {
+    const { artifacts, clock, signer } = this.#options;
+    const seen = await artifacts.see(ref, credentials);
+    if (!signer)
+      throw new ServiceUnavailableError(
+        'The portal has no key to sign records with. Set agentWorkloads.signing in the config of the portal',
+      );
+    const { gate, resolution } = decidedGate(seen, ref);
+    const stored = artifacts.filesOf(seen, signal);
+    const proven = await this.#prove(stored, seen, gate, signal);
+    const results = await stored.results([gate]);
+    const { items: own } = await stored.workAt(gate.nodeId);
+    const { work: items = own } = await stored.dossierOf(gate);
+    const early = begunEarly(items).map(({ action }) => action.id);
+    const nodes = Object.fromEntries(
+      seen.view.nodes.map(node => [node.id, node]),
+    );
+    const { cluster, namespace, name } = seen.resource;
+    return signer.sign(
+      gateStatement({
+        workload: { cluster, namespace, name, uid: seen.workloadUid },
+        gate,
+        resolution,
+        ...proven,
+        work: items,
+        reported: {
+          at: toSeconds(clock.now()),
+          runFinishedAt: seen.view.finishedAt,
+          results: results
+            .filter(
+              ({ nodeId }) =>
+                nodeId === gate.nodeId ||
+                nodesBefore({ nodes }, nodeId).has(gate.nodeId),
+            )
+            .map(({ result, ...step }) => ({ ...step, ...result })),
+          ...(early.length > 0 && { early }),
+        },
+      }),
+    );
+  }
+
+  async #prove(
+    stored: RunFiles,
+    seen: SeenAttempt,
+    gate: WorkloadGate,
+    signal: AbortSignal,
+  ): Promise<ProvenEvidence & { files: Subject[] }> {
+    const { store } = stored;
+    const source = { files: stored, attempt: seen, gate };
+    const proven = await proveEvidence(source);
+    if (!proven.evidence) return { ...proven, files: [] };
+    const { bucket, prefix = '' } = seen.files ?? {};
+    const from = { store, bucket, prefix, signal };
+    const { files, hasRead } = await hashFiles(proven.evidence, from);
+    // Somebody may have replaced a file before the portal read it.
+    return { ...(hasRead ? await proveEvidence(source) : proven), files };
+  }
+}
+
+/** Throws unless the portal recorded the outcome, and nobody changed a part of the record. */
+function decidedGate(
+  seen: SeenAttempt,
+  { nodeId, attempt }: { nodeId: string; attempt: number },
+): { gate: WorkloadGate; resolution: RecordedResolution } {
+  const found = seen
+    .gates()
+    .find(({ gate }) => gate.nodeId === nodeId && gate.attempt === attempt);
+  if (!found)
+    throw new NotFoundError(
+      `The attempt ${attempt} of ${seen.resource.name} has no gate ${nodeId}`,
+    );
+  const { gate: stored, trusted: gate } = found;
+  const refuse = (why: string) =>
+    new ConflictError(
+      `The portal can't sign the record of the gate ${stored.name}, because ${why}`,
+    );
+  if (stored.state === 'Waiting')
+    throw refuse('it still waits. Try again when it is decided');
+  const { decisions = [], resolution } = gate ?? {};
+  const voters = new Set([POLICY, ...decisions.map(({ by }) => by)]);
+  const isWhole =
+    decisions.length === (stored.decisions ?? []).length &&
+    Boolean(resolution) === Boolean(stored.resolution) &&
+    resolution?.by.every(by => voters.has(by)) !== false;
+  if (!gate || !isWhole)
+    throw refuse('somebody other than the portal changed the record');
+  if (resolution?.state !== stored.state)
+    throw refuse(
+      `neither people nor the policy decided there: ${
+        stored.reason ?? stored.state
+      }`,
+    );
+  return { gate, resolution };
+}

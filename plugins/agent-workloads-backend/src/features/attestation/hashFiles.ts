@@ -1,0 +1,53 @@
+import { createHash } from 'node:crypto';
+import { NotFoundError } from '@backstage/errors';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+import type { Evidence } from '../../core/domain/gate/evidence';
+import { subjectOf, type Subject } from './gateStatement';
+
+const PARALLEL = 8;
+/** Files without a checksum are read for one. More would take minutes. */
+const MAX_BYTES = 64 * 1024 * 1024;
+
+/**
+ * The files of the evidence with their checksums. If a step has no file list, the portal reads its files. The caller then
+ * has to check that they are still those of the evidence.
+ */
+export async function hashFiles(
+  { artifacts }: Evidence,
+  from: {
+    store: ArtifactStore | undefined;
+    bucket: string | undefined;
+    /** Removed from the names. */
+    prefix: string;
+    signal: AbortSignal;
+  },
+): Promise<{ files: Subject[]; hasRead: boolean }> {
+  const { store, bucket, prefix, signal } = from;
+  let left = MAX_BYTES;
+  let hasRead = false;
+  const all = artifacts.flatMap(({ key, files }) =>
+    files.map(({ file, ...rest }) => ({
+      ...rest,
+      key: file === undefined ? key : `${key.replace(/\/$/, '')}/${file}`,
+    })),
+  );
+  const found = await mapLimited(all, PARALLEL, async entry => {
+    const { key, bytes, sha256 } = entry;
+    const name = key.startsWith(prefix) ? key.slice(prefix.length) : key;
+    if (sha256) return [subjectOf(name, sha256)];
+    if (!store || bucket === undefined || bytes > left) return [];
+    left -= bytes;
+    hasRead = true;
+    const hash = createHash('sha256');
+    try {
+      const { body } = await store.read({ bucket, key }, { signal });
+      for await (const chunk of body) hash.update(chunk);
+    } catch (error) {
+      if (NotFoundError.is(error)) return [];
+      throw error;
+    }
+    return [subjectOf(name, hash.digest('hex'))];
+  });
+  return { files: found.flat(), hasRead };
+}

@@ -1,0 +1,36 @@
+import type { Router } from 'express';
+import type { Routes } from '../../core/api/rest/handlers';
+import { Readers } from '../../core/api/rest/Readers';
+import { attemptRef } from '../../core/api/rest/requests';
+
+/** Signed records of gates, and the keys to verify them with. */
+export function addAttestationRoutes(
+  router: Router,
+  { attestations, openRecorded, read }: Routes,
+): void {
+  // Each may read all evidence of a gate.
+  const readers = new Readers({ all: 10 });
+  router.get(
+    '/signing-keys',
+    read(() => ({ items: attestations.keys })),
+  );
+
+  router.get(
+    '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId/attestation',
+    async (req, res) => {
+      const { nodeId } = req.params;
+      const ref = { ...attemptRef(req), nodeId };
+      const event = { eventId: 'gate-attestation-read', meta: { ...ref } };
+      const record = await openRecorded([req, res], event, caller => {
+        readers.add(caller.credentials, res);
+        return attestations.sign(ref, caller);
+      });
+      const name = `${nodeId}.sigstore.json`.replace(/[^-\w.]/g, '_');
+      res.set({
+        'Cache-Control': 'private, no-store',
+        'Content-Disposition': `attachment; filename="${name}"`,
+      });
+      res.json(record);
+    },
+  );
+}

@@ -1,0 +1,176 @@
+import { pipeline, Readable } from 'node:stream';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { NotAllowedError, NotFoundError } from '@backstage/errors';
+import {
+  agentWorkloadLogReadPermission,
+  agentWorkloadReadPermission,
+  isSafeKey,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { AttemptRef } from '../../core/api/artifacts';
+import { findTry, type StepTry } from '../../core/domain/run/stepLog';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
+import type { SeenAttempt } from '../../core/api/workloads/Attempts';
+import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
+import { LogMask } from './LogMask';
+import { readPodLog } from './readPodLog';
+import { openStoredLog } from './storedLog';
+
+/** A silent step sends no headers. People must not wait for them. */
+const SILENCE_MS = 2_000;
+
+/** Identifies the log of a step. */
+export interface LogRef extends AttemptRef {
+  nodeId: string;
+  container: string;
+}
+
+export interface LogOptions {
+  credentials: BackstageCredentials;
+  signal: AbortSignal;
+  follow: boolean;
+  tail?: number;
+}
+
+interface Options {
+  workloads: Pick<AuthorizedWorkloads, 'seeAttempt'>;
+  permissions: Pick<WorkloadPermissions, 'ask'>;
+  clusters: ReadonlyMap<string, ClusterStore>;
+  storeOf(ref: WorkloadRef): ArtifactStore | undefined;
+  secretsOf(ref: WorkloadRef): Promise<string[]>;
+}
+
+type Open = () => Promise<Readable>;
+
+/** Serves the logs of steps, without secrets, to callers who may read them. */
+export class AuthorizedLogs {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Rejects with NotFoundError if the step has no log. */
+  async open(ref: LogRef, options: LogOptions): Promise<Readable> {
+    const { seen, step } = await this.#see(ref, options.credentials);
+    const secrets = await this.#options.secretsOf(ref);
+    const log = await this.#openRaw(ref, seen, step, options);
+    // The reader gets the error.
+    return pipeline(log, new LogMask(secrets), () => {});
+  }
+
+  async #see(
+    ref: LogRef,
+    credentials: BackstageCredentials,
+  ): Promise<{ seen: SeenAttempt; step: StepTry }> {
+    const { permissions, workloads } = this.#options;
+    const { readable, permitted } = await permissions.ask(credentials, {
+      readable: agentWorkloadReadPermission,
+      permitted: agentWorkloadLogReadPermission,
+    });
+    const attempt = await workloads.seeAttempt(ref, { credentials, readable });
+    if (!permitted.includes(attempt.resource)) {
+      throw new NotAllowedError(
+        `You may not read logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,
+      );
+    }
+    const step = findTry(attempt.view, ref.nodeId);
+    if (!step) {
+      throw new NotFoundError(
+        `Attempt ${ref.attempt} of ${ref.name} has no started step ${ref.nodeId}`,
+      );
+    }
+    return { seen: attempt, step };
+  }
+
+  /** The stored log of an ended step is complete. Kubernetes keeps only the last megabytes of a pod's log. */
+  async #openRaw(
+    ref: LogRef,
+    seen: SeenAttempt,
+    step: StepTry,
+    options: LogOptions,
+  ): Promise<Readable> {
+    const stored = this.#storedLog(ref, seen, step, options);
+    const pod = seen.view.archived
+      ? undefined
+      : () => this.#openPod(ref, step, options);
+    const ways = step.ended ? [stored, pod] : [pod, stored];
+    const [first, second] = ways.filter(way => way !== undefined);
+    if (!first) throw noLog(step);
+    try {
+      return await first();
+    } catch (error) {
+      options.signal.throwIfAborted();
+      // The first error says more: the second way is only a fallback.
+      const fallback = await second?.().catch(() => undefined);
+      if (fallback) return fallback;
+      throw NotFoundError.is(error) && step.ended ? noLog(step) : error;
+    }
+  }
+
+  /** Undefined if Argo has stored no log. */
+  #storedLog(
+    ref: LogRef,
+    { files }: SeenAttempt,
+    step: StepTry,
+    options: Pick<LogOptions, 'tail' | 'signal'>,
+  ): Open | undefined {
+    const store = this.#options.storeOf(ref);
+    const { bucket, prefix = '', artifacts = [] } = files ?? {};
+    const log = artifacts.find(
+      ({ nodeId, artifact, key }) =>
+        (nodeId === step.nodeId || nodeId === ref.nodeId) &&
+        artifact === `${ref.container}-logs` &&
+        isSafeKey(key, prefix),
+    );
+    return store && bucket && log
+      ? () => openStoredLog(store, { bucket, key: log.key }, options)
+      : undefined;
+  }
+
+  async #openPod(
+    ref: LogRef,
+    { podName, ended }: StepTry,
+    options: LogOptions,
+  ): Promise<Readable> {
+    const { signal } = options;
+    const follow = options.follow && !ended;
+    const cluster = this.#options.clusters.get(ref.cluster);
+    if (!cluster) throw new NotFoundError(`No cluster ${ref.cluster}`);
+    const place = { namespace: ref.namespace, name: podName };
+    const read = { ...options, follow, container: ref.container };
+    const log = cluster.openPodLog(place, read);
+    await (follow
+      ? Promise.race([log, wait(SILENCE_MS, undefined, { signal, ref: false })])
+      : log);
+    const parts = readPodLog({
+      log,
+      signal,
+      podExists: async () => {
+        try {
+          const end = { ...read, follow: false, tail: 1 };
+          (await cluster.openPodLog(place, end)).destroy();
+          return true;
+        } catch (error) {
+          if (NotFoundError.is(error)) return false;
+          throw error;
+        }
+      },
+      openStored: async () => {
+        const { seen, step } = await this.#see(ref, options.credentials);
+        const stored = this.#storedLog(ref, seen, step, { signal });
+        return stored?.();
+      },
+    });
+    return Readable.from(parts, { objectMode: false });
+  }
+}
+
+function noLog({ podName }: StepTry): NotFoundError {
+  return new NotFoundError(
+    `The pod ${podName} is gone, and Argo has stored no log of it`,
+  );
+}

@@ -1,0 +1,51 @@
+import { pipeline } from 'node:stream/promises';
+import type { Router } from 'express';
+import type { Routes } from '../../core/api/rest/handlers';
+import { Readers } from '../../core/api/rest/Readers';
+import { attemptRef, queryOf } from '../../core/api/rest/requests';
+
+/** A step may be silent for long. Browsers that are gone close their connection before. */
+const PATIENCE_MS = 10 * 60_000;
+
+interface LogQuery {
+  container: string;
+  follow: boolean;
+  tail?: number;
+  download: boolean;
+}
+
+export function addLogRoutes(
+  router: Router,
+  { logs, openRecorded }: Routes,
+): void {
+  // People leave logs open, and an open log needs little memory.
+  const readers = new Readers({ all: 1000 });
+  router.get(
+    '/workloads/:cluster/:namespace/:name/attempts/:attempt/nodes/:nodeId/log',
+    async (req, res) => {
+      const { container, download, follow, tail } = queryOf<LogQuery>(req);
+      const ref = { ...attemptRef(req), nodeId: req.params.nodeId, container };
+      const event = { eventId: 'log-read', meta: { ...ref } };
+      const log = await openRecorded([req, res], event, caller => {
+        readers.add(caller.credentials, res);
+        return logs.open(ref, { ...caller, follow, tail });
+      });
+      const name = `${ref.nodeId}.log`.replace(/[^-\w.]/g, '_');
+      res.set({
+        // Backstage compresses answers and waits for full blocks, but new lines must arrive at once.
+        'Cache-Control': 'private, no-store, no-transform',
+        'X-Accel-Buffering': 'no',
+        'Content-Disposition': `${
+          download ? 'attachment' : 'inline'
+        }; filename="${name}"`,
+        'Content-Security-Policy': "default-src 'none'; sandbox",
+        'Content-Type': 'text/plain; charset=utf-8',
+        'X-Content-Type-Options': 'nosniff',
+      });
+      res.flushHeaders();
+      res.setTimeout(PATIENCE_MS);
+      // A cut connection shows that the log is incomplete.
+      await pipeline(log, res).catch(() => res.destroy());
+    },
+  );
+}

@@ -1,0 +1,255 @@
+import type { AuditorService } from '@backstage/backend-plugin-api';
+import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { NamespacePermissions } from '../../core/api/permissions';
+import type { AuthorizedProvisioning } from '../provisioning';
+import { audited } from '../../core/runtime/audited';
+import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
+import type { Callers } from '../../core/api/workloads/Callers';
+import type { Clusters } from '../../core/kube/Clusters';
+import { listEnvironments } from '../../core/api/inventory/Environments';
+import type { Launcher } from '../../core/api/workloads/Launcher';
+
+/** The services behind the routes. Actions use the same ones, so they apply the same rules. */
+export interface ActionsOptions {
+  actionsRegistry: ActionsRegistryService;
+  auditor: AuditorService;
+  callers: Pick<Callers, 'assertPerson'>;
+  clusters: Clusters;
+  namespacePermissions: NamespacePermissions;
+  workloads: Pick<AuthorizedWorkloads, 'get'>;
+  launcher: Pick<Launcher, 'launch'>;
+  provisioning: Pick<AuthorizedProvisioning, 'remove'>;
+}
+
+/**
+ * Registers actions for programs that act for people, e.g. a model over MCP. No action decides at a gate: only people
+ * do. Callers choose the cluster and namespace, so each call gets the same checks as over HTTP.
+ */
+export function registerActions(options: ActionsOptions): void {
+  registerListEnvironments(options);
+  registerGetWorkload(options);
+  registerLaunchWorkload(options);
+  registerDeleteEnvironment(options);
+}
+
+function registerListEnvironments({
+  actionsRegistry,
+  clusters,
+  namespacePermissions,
+}: ActionsOptions): void {
+  actionsRegistry.register({
+    name: 'list-environments',
+    title: 'List pipeline environments',
+    description:
+      'Lists the namespaces in which agent workloads run, with the pipelines of each, and whether you may launch there.',
+    attributes: { readOnly: true, idempotent: true },
+    schema: {
+      input: z =>
+        z.object({
+          cluster: z.string().optional().describe('Only those of this cluster'),
+        }),
+      output: z =>
+        z.object({
+          environments: z.array(
+            z.object({
+              cluster: z.string(),
+              namespace: z.string(),
+              title: z.string(),
+              description: z.string().optional(),
+              owner: z.string().optional().describe('Entity ref'),
+              pipelines: z.array(z.string()),
+              mayLaunch: z.boolean().describe('Whether you may launch there'),
+            }),
+          ),
+        }),
+    },
+    async action({ input, credentials }) {
+      const view = await namespacePermissions.viewOf(credentials);
+      const environments = listEnvironments(clusters, input, view).map(
+        ({ description, owner, ...environment }) => ({
+          cluster: environment.cluster,
+          namespace: environment.namespace,
+          title: environment.title,
+          ...(description && { description }),
+          ...(owner && { owner }),
+          pipelines: environment.pipelines,
+          mayLaunch: environment.mayLaunch,
+        }),
+      );
+      return { output: { environments } };
+    },
+  });
+}
+
+function registerGetWorkload({
+  actionsRegistry,
+  workloads,
+}: ActionsOptions): void {
+  actionsRegistry.register({
+    name: 'get-workload',
+    title: 'Get an agent workload',
+    description:
+      'Tells how far a workload is: its phase, what it waits for, and why it failed.',
+    attributes: { readOnly: true, idempotent: true },
+    schema: {
+      input: z =>
+        z.object({
+          cluster: z.string(),
+          namespace: z.string(),
+          name: z.string(),
+        }),
+      output: z =>
+        z.object({
+          phase: z.string(),
+          state: z
+            .string()
+            .describe('The phase, or Rejected when its gate ended the run'),
+          shown: z
+            .string()
+            .describe('The word that people see, e.g. NothingFound'),
+          objective: z.string(),
+          attempt: z.number(),
+          message: z.string().optional(),
+          waitingGates: z.array(z.string()).describe('Names of its gates'),
+        }),
+    },
+    async action({ input, credentials }) {
+      const detail = await workloads.get(input, { credentials });
+      return { output: summaryOf(detail) };
+    },
+  });
+}
+
+function registerLaunchWorkload(options: ActionsOptions): void {
+  const { actionsRegistry, auditor, launcher } = options;
+  actionsRegistry.register({
+    name: 'launch-workload',
+    title: 'Launch an agent workload',
+    description:
+      'Starts a pipeline of an environment in the name of the person who asks. Its gates wait for people and policy as always. When an answer is lost, call again with the same idempotencyKey: the result is the workload of the first call.',
+    // It creates something but deletes nothing.
+    attributes: { readOnly: false, destructive: false, idempotent: true },
+    schema: {
+      input: z =>
+        z.object({
+          idempotencyKey: z
+            .string()
+            .min(8)
+            .max(128)
+            .describe(
+              'A new random text for each launch, e.g. a UUID; the same one only to repeat a call',
+            ),
+          cluster: z.string(),
+          namespace: z.string(),
+          pipeline: z.string().describe('One of the environment'),
+          objective: z.string().min(1).max(32_768),
+          targetUrls: z.array(z.string().max(1024)).max(50).optional(),
+          owner: z
+            .string()
+            .optional()
+            .describe('Entity ref: you or a group of yours'),
+          parameters: z.record(z.string(), z.string().max(768)).optional(),
+        }),
+      output: z => z.object({ name: z.string(), uid: z.string() }),
+    },
+    async action({ input, credentials }) {
+      const { idempotencyKey, cluster, namespace, pipeline, ...rest } = input;
+      const event = {
+        eventId: 'workload-launch',
+        severityLevel: 'medium',
+        meta: { cluster, namespace, name: '', pipeline, by: 'action' },
+      } as const;
+      const launch = async () => {
+        const { workload } = await launcher.launch(
+          { cluster, namespace, pipeline: { name: pipeline }, ...rest },
+          credentials,
+          idempotencyKey,
+        );
+        const { name, uid } = workload.metadata;
+        return { name, uid };
+      };
+      return { output: await audited(auditor, event, launch, it => it) };
+    },
+  });
+}
+
+function registerDeleteEnvironment({
+  actionsRegistry,
+  auditor,
+  callers,
+  provisioning,
+}: ActionsOptions): void {
+  actionsRegistry.register({
+    name: 'delete-environment',
+    title: 'Delete a pipeline environment',
+    description:
+      'Removes an environment with everything in its namespace, after its workloads are archived. Call it again until the state is Removed. With dryRun it only tells what would go.',
+    attributes: { readOnly: false, destructive: true, idempotent: true },
+    schema: {
+      input: z =>
+        z.object({
+          cluster: z.string(),
+          namespace: z.string(),
+          dryRun: z.boolean().default(false),
+        }),
+      output: z =>
+        z.object({
+          state: z.enum(['Planned', 'Removing', 'Removed']),
+          message: z.string().optional(),
+          remaining: z.array(z.string()).describe('Kind and name'),
+        }),
+    },
+    async action({ input, credentials }) {
+      const { cluster, namespace, dryRun } = input;
+      const event = {
+        eventId: 'environment-delete',
+        severityLevel: dryRun ? 'low' : 'high',
+        meta: { cluster, namespace, dryRun, by: 'action' },
+      } as const;
+      const remove = async () => {
+        const { userEntityRef: by } = await callers.assertPerson(
+          credentials,
+          'Only people may remove environments, or programs for a person. This call is from no person',
+        );
+        return provisioning.remove(
+          { cluster, namespace },
+          { credentials, dryRun, by },
+        );
+      };
+      const { state, message, remaining } = await audited(
+        auditor,
+        event,
+        remove,
+        removal => ({ state: removal.state }),
+      );
+      return {
+        output: {
+          state,
+          ...(message && { message }),
+          remaining: remaining.map(({ kind, name }) => `${kind} ${name}`),
+        },
+      };
+    },
+  });
+}
+
+function summaryOf({
+  phase,
+  state,
+  standing,
+  objective,
+  attempt,
+  message,
+  gates,
+}: WorkloadDetail) {
+  return {
+    phase,
+    state,
+    shown: standing ?? state,
+    objective,
+    attempt,
+    ...(message && { message }),
+    waitingGates: gates.map(({ name }) => name),
+  };
+}

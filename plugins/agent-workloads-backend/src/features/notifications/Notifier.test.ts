@@ -1,0 +1,250 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import { anArchivedAttempt } from '../../testUtils/anArchivedAttempt';
+import {
+  FakeClock,
+  InMemoryClusterStore,
+  TEST_PLACE,
+  aGate,
+  aWorkload,
+} from '../../testUtils';
+import {
+  KEY,
+  launched,
+  waitingCluster,
+} from '../../testUtils/reconcilerHarness';
+import { anOrg } from './__testUtils__/anOrg';
+import { soon } from './__testUtils__/soon';
+import { startNotifications } from './__testUtils__/startNotifications';
+import type { Notifier, NotifierOptions } from './Notifier';
+
+const crowd = Array.from({ length: 500 }, (_, index) => `person-${index}`);
+const org = anOrg({
+  users: ['ada', 'grace', 'linus', ...crowd],
+  groups: {
+    risk: { members: ['ada', 'grace', 'linus', 'left'] },
+    crowd: { members: crowd },
+    empty: { members: ['left'] },
+  },
+});
+
+let portal: Awaited<ReturnType<typeof startNotifications>>;
+const running = new Set<Notifier>();
+beforeEach(async () => {
+  portal = await startNotifications({ entities: org });
+});
+afterEach(async () => {
+  await Promise.all([...running].map(notifier => notifier.stop()));
+  running.clear();
+  await portal.stop();
+});
+
+type Cluster = Pick<
+  Awaited<ReturnType<typeof waitingCluster>>,
+  'store' | 'history' | 'clock'
+>;
+
+function notify(
+  { store, history, clock }: Cluster,
+  options: Partial<NotifierOptions> = {},
+) {
+  const notifier = portal.notifierOf(store, { history, clock, ...options });
+  running.add(notifier);
+  notifier.start();
+  return notifier;
+}
+
+const titles = async (name: string) =>
+  (await portal.seenBy(name)).map(({ payload }) => payload.title.split(':')[0]);
+
+const sees = (name: string, ...expected: string[]) =>
+  soon(async () => expect(await titles(name)).toEqual(expected));
+
+it('asks the approvers, and tells only the requester how they decided', async () => {
+  const cluster = await waitingCluster();
+  notify(cluster);
+  await sees('grace', 'Asked you to decide');
+  await sees('linus', 'Asked you to decide');
+  expect(await titles('ada')).toEqual([]);
+
+  const [asked] = await portal.seenBy('grace');
+  await portal.markRead('grace', [asked?.id ?? '']);
+  await cluster.decide({ by: 'user:default/grace' });
+  await cluster.settle();
+  await sees('ada', 'Approved');
+
+  cluster.argo('succeeded');
+  await cluster.settle();
+  await sees('ada', 'Completed');
+  expect(await portal.seenBy('grace')).toEqual([
+    { ...asked, read: expect.any(Number) },
+  ]);
+});
+
+it('reminds once of those who have not decided', async () => {
+  const cluster = await waitingCluster(
+    launched({
+      spec: {
+        approval: { approvers: ['group:default/risk'], requiredApprovals: 2 },
+      },
+    }),
+  );
+  notify(cluster);
+  await sees('grace', 'Asked you to decide');
+  await sees('linus', 'Asked you to decide');
+  await cluster.decide({ by: 'user:default/grace' });
+  await cluster.settle();
+  await cluster.skipToDeadline();
+  await sees('linus', 'Reminded you to decide');
+  expect(await titles('grace')).toEqual(['Asked you to decide']);
+});
+
+it('tells a person once that somebody counts on them', async () => {
+  const cluster = await waitingCluster();
+  const send = jest.fn(portal.notifications.send.bind(portal.notifications));
+  const first = notify(cluster, { notifications: { send } });
+  await sees('linus', 'Asked you to decide');
+  await cluster.decide({
+    by: 'user:default/grace',
+    decision: 'claim',
+    assignee: 'user:default/linus',
+  });
+  await sees('linus', 'grace asked you to decide', 'Asked you to decide');
+  expect(await titles('grace')).toEqual(['Asked you to decide']);
+  await first.stop();
+  const second = notify(cluster, { notifications: { send } });
+  await cluster.clock.advance(1_000);
+  await second.stop();
+  expect(send).toHaveBeenCalledTimes(2);
+});
+
+it('asks more people after the first deadline', async () => {
+  const approval = {
+    approvers: ['user:default/grace'],
+    onTimeout: 'Escalate' as const,
+    escalateTo: ['user:default/linus'],
+  };
+  const cluster = await waitingCluster(launched({ spec: { approval } }));
+  notify(cluster);
+  await sees('grace', 'Asked you to decide');
+  expect(await titles('linus')).toEqual([]);
+  await cluster.expire();
+  await sees('linus', 'Asked you to decide');
+});
+
+it('says that a gate expired, and not that nobody can decide, if the portal was down at its deadline', async () => {
+  const cluster = await waitingCluster();
+  await cluster.skipToDeadline();
+  const read = jest.spyOn(cluster.history, 'get');
+  notify(cluster);
+  // The notifier sees the gate before the reconciler ends it.
+  await soon(async () => expect(read).toHaveBeenCalled());
+  expect((await read.mock.results[0]?.value).status.gates).toMatchObject([
+    { state: 'Waiting' },
+  ]);
+  await cluster.settle();
+  await sees('ada', 'Expired');
+  expect(await titles('grace')).toEqual([]);
+});
+
+it('tells the requester that no approver is left', async () => {
+  const approval = { approvers: ['group:default/empty'] };
+  const cluster = await waitingCluster(launched({ spec: { approval } }));
+  notify(cluster);
+  await sees('ada', 'Nobody can decide');
+  expect(await titles('grace')).toEqual([]);
+});
+
+it('repeats nothing after a restart, and forgets gates that are gone', async () => {
+  const cluster = await waitingCluster();
+  const send = jest.fn(portal.notifications.send.bind(portal.notifications));
+  const first = notify(cluster, { notifications: { send } });
+  await sees('grace', 'Asked you to decide');
+  await first.stop();
+
+  const second = notify(cluster, { notifications: { send } });
+  await cluster.clock.advance(1_000);
+  await second.stop();
+  expect(send).toHaveBeenCalledTimes(1);
+
+  // Nobody leads while the workload is deleted.
+  cluster.store.remove('AgentWorkload', KEY);
+  await cluster.settle();
+  expect(cluster.store.workloads.get(KEY)).toBeUndefined();
+  const { clusterUid } = cluster.store;
+  expect(await portal.log.open(clusterUid)).toEqual([KEY]);
+  notify(cluster, { notifications: { send } });
+  await soon(async () => expect(await portal.log.open(clusterUid)).toEqual([]));
+  expect(send).toHaveBeenCalledTimes(1);
+});
+
+it('tries again while Backstage takes no notifications, and complains once', async () => {
+  const cluster = await waitingCluster();
+  const logger = mockServices.logger.mock();
+  const send = jest.fn().mockRejectedValue(new Error('status 404'));
+  notify(cluster, { logger, notifications: { send } });
+  await soon(async () => {
+    await cluster.clock.advance(60_000);
+    expect(send.mock.calls.length).toBeGreaterThan(3);
+  });
+  expect(logger.warn).toHaveBeenCalledTimes(1);
+  expect(logger.warn.mock.calls[0]?.[0]).toContain(
+    '@backstage/plugin-notifications-backend',
+  );
+  send.mockImplementation(options => portal.notifications.send(options));
+  await soon(async () => {
+    await cluster.clock.advance(60_000);
+    expect(await titles('grace')).toEqual(['Asked you to decide']);
+  });
+});
+
+it('leaves people alone who turned a topic off', async () => {
+  await portal.turnOff('grace', 'gate-waiting');
+  const cluster = await waitingCluster();
+  notify(cluster);
+  await sees('linus', 'Asked you to decide');
+  expect(await titles('grace')).toEqual([]);
+});
+
+it('asks all 500 members of a group', async () => {
+  const approval = { approvers: ['group:default/crowd'] };
+  notify(await waitingCluster(launched({ spec: { approval } })));
+  await sees(crowd.at(-1) ?? '', 'Asked you to decide');
+  await soon(async () => {
+    const all = await Promise.all(crowd.map(titles));
+    expect(all).toEqual(crowd.map(() => ['Asked you to decide']));
+  });
+});
+
+it('asks the right people about 200 gates that open together, in 10 seconds of work', async () => {
+  const store = new InMemoryClusterStore();
+  const history = new InMemoryHistory();
+  const clock = new FakeClock('2026-11-23T12:06:00Z');
+  notify({ store, history, clock });
+  const people = crowd.slice(0, 200);
+  const begun = process.cpuUsage();
+  for (const name of people) {
+    const workloadUid = `uid-of-${name}`;
+    const gate = aGate({
+      workflowUid: `run-of-${name}`,
+      place: { ...TEST_PLACE, workloadUid },
+      terms: { approvers: [`user:default/${name}`] },
+      policy: {
+        verdict: 'review',
+        engine: 'test',
+        evaluatedAt: '2026-11-23T12:05:00Z',
+        inputDigest: 'sha256:0',
+      },
+    });
+    const status = { attempt: 1, gates: [gate] };
+    const run = { ...anArchivedAttempt(store), workloadUid, name, status };
+    await history.upsert({ ...run, phase: 'Suspended', ended: false });
+    store.put(aWorkload({ metadata: { name, uid: workloadUid }, status }));
+  }
+  for (const name of people) {
+    await sees(name, 'Asked you to decide');
+    const [seen] = await portal.seenBy(name);
+    expect(seen?.payload.link).toContain(`/demo/${name}/gate`);
+  }
+  expect(process.cpuUsage(begun).user).toBeLessThan(10_000_000);
+});

@@ -1,0 +1,158 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  formatMoney,
+  pipelineEntityName,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { stringifyError } from '@backstage/errors';
+import type { NotificationService } from '@backstage/plugin-notifications-node';
+import type { Knex } from 'knex';
+import type { Clock } from '../../core/runtime/Clock';
+import { repeat } from '../../core/runtime/repeat';
+import { digestOf } from '../../core/domain/digest';
+import { NOTHING, type Passed } from '../../core/domain/rules/dailyLimits';
+import { dayIn, daysAfter, mondayOf } from '../../core/domain/rules/days';
+import type { TeamRule } from '../../core/domain/rules/teamRule';
+import { fit } from '../../core/domain/text';
+import type { Clusters } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { scopeOf, TOPICS } from '../notifications/notices';
+import { plainText } from '../notifications/plainText';
+import { policyKeys, type PipelineKey } from '../../core/policy/findPolicy';
+import type { PolicyChanges } from '../../core/policy/PolicyChanges';
+import type { RegoEngine } from '../../core/policy/RegoEngine';
+import type { RulePasses } from './RulePasses';
+
+interface Options {
+  db: Knex;
+  clusters: Clusters;
+  changes: Pick<PolicyChanges, 'withTeamRules' | 'newest'>;
+  passes: Pick<RulePasses, 'spentBetween' | 'examples'>;
+  rego: Pick<RegoEngine, 'teamRules'>;
+  notifications: NotificationService;
+  settings: { timeZone?: string };
+  clock: Clock;
+  logger: LoggerService;
+}
+
+const LOOK_MS = 15 * 60_000;
+/** So people hear twice that a rule ends. */
+const WARN_DAYS = 14;
+
+/** Tells the people behind each team rule on Monday what it passed in the week before, and when it ends. */
+export class RuleDigests {
+  readonly #options: Options;
+  #stop = () => {};
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  start(): void {
+    this.#stop = repeat(this.#options.clock, LOOK_MS, () => this.send());
+  }
+
+  stop(): void {
+    this.#stop();
+  }
+
+  /** Sends what is due. What fails is due again at the next look. */
+  async send(): Promise<void> {
+    const { clusters, changes, logger } = this.#options;
+    const warn = (error: unknown) =>
+      void logger.warn('people were not told what their rules passed', {
+        error: stringifyError(error),
+      });
+    for (const store of clusters.values()) {
+      if (!store.workloads.synced) continue;
+      const keys = await changes.withTeamRules(store.clusterUid).catch(warn);
+      for (const key of keys ?? []) await this.#sendFor(store, key).catch(warn);
+    }
+  }
+
+  async #sendFor(store: ClusterStore, key: PipelineKey): Promise<void> {
+    const { db, changes, passes, rego, clock, settings } = this.#options;
+    const { clusterUid } = store;
+    const today = dayIn(clock.now(), settings.timeZone ?? 'UTC');
+    const week = mondayOf(today);
+    const pipeline = digestOf([clusterUid, key]);
+    const last = await changes.newest(clusterUid, key);
+    const told = await db('rule_digests').where({ pipeline, week }).first();
+    if (!last || told) return;
+    const policy = { name: policyKeys(key.pipeline).text, text: last.policy };
+    const rules = await rego.teamRules(
+      policy,
+      {},
+      new AbortController().signal,
+    );
+    const days: [string, string] = [daysAfter(week, -7), daysAfter(week, -1)];
+    const id = { clusterUid, ...key };
+    const spent = await passes.spentBetween(id, days);
+    for (const [name, { people }] of Object.entries(last.origins)) {
+      const rule = rules.find(one => one.name === name);
+      const passed = spent.get(name) ?? NOTHING;
+      const { until = '' } = rule ?? {};
+      const endsSoon = until >= today && until <= daysAfter(today, WARN_DAYS);
+      if (passed.actions === 0 && !endsSoon) continue;
+      const examples = await passes.examples(id, days, name);
+      await this.#options.notifications.send({
+        recipients: { type: 'entity', entityRef: [...people] },
+        payload: {
+          // If two replicas send it, Backstage keeps one.
+          scope: scopeOf('rule', pipeline, name, week),
+          topic: TOPICS.rules,
+          link: linkTo(store, key),
+          title: plainText(
+            `A rule of ${key.pipeline} passed ${said(passed)} last week`,
+          ),
+          description: plainText(
+            textOf(
+              rule ?? { name },
+              examples.map(({ workload }) => workload),
+            ),
+          ),
+        },
+      });
+    }
+    await db('rule_digests')
+      .insert({ pipeline, week })
+      .onConflict('pipeline')
+      .merge();
+  }
+}
+
+function said({ actions, sums }: Passed): string {
+  const money = sums.map(sum => formatMoney(sum, 'en')).join(' and ');
+  const count = `${actions} ${actions === 1 ? 'action' : 'actions'}`;
+  return money ? `${count} with ${money}` : count;
+}
+
+function textOf(
+  { name, title = name, until }: Pick<TeamRule, 'name' | 'title' | 'until'>,
+  workloads: readonly string[],
+): string {
+  return [
+    `${title.replace(/\.$/, '')}.`,
+    workloads.length > 0 &&
+      `Look at examples: ${fit(workloads.join(', '), 200)}.`,
+    until && `It ends after ${until}, unless somebody renews it.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function linkTo(
+  store: ClusterStore,
+  { namespace, pipeline: name }: PipelineKey,
+) {
+  const isShared =
+    !store.templates.get({ namespace, name }) &&
+    store.clusterTemplates?.get({ namespace: '', name });
+  const kind = isShared ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate';
+  const entity = pipelineEntityName({
+    cluster: store.name,
+    namespace,
+    kind,
+    name,
+  });
+  return `/catalog/default/resource/${entity}/agent-policy`;
+}

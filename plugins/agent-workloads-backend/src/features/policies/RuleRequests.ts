@@ -1,0 +1,171 @@
+import type { AuditorService } from '@backstage/backend-plugin-api';
+import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
+import {
+  formatMoney,
+  PLUGIN_ID,
+  type AskedApproval,
+  type RuleOffer,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { InputError } from '@backstage/errors';
+import type { Knex } from 'knex';
+import type { Clock } from '../../core/runtime/Clock';
+import { digestOf } from '../../core/domain/digest';
+import type { AuthorizedPolicies } from './AuthorizedPolicies';
+import type { Asked, PipelineRef } from './seePipeline';
+import type { ApprovalRequests } from '../requests/ApprovalRequests';
+import { audited } from '../../core/runtime/audited';
+import {
+  assertInteractive,
+  type Callers,
+} from '../../core/api/workloads/Callers';
+import { addRule, type NewRule } from './addRule';
+
+interface Options {
+  db: Knex;
+  clock: Clock;
+  auditor: AuditorService;
+  actionsRegistry: ActionsRegistryService;
+  callers: Pick<Callers, 'assertPerson'>;
+  requests: Pick<ApprovalRequests, 'ask'>;
+  policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
+  /** Who is asked. Empty: the usual approvers of requests. */
+  governors: readonly string[];
+}
+
+interface Stored {
+  ref: PipelineRef;
+  rule: NewRule;
+  by: string;
+  /** What approvers read. */
+  shown: { pipeline: string; rule: string };
+}
+
+const ADD_RULE = 'add-rule';
+const WRITE_MS = 60_000;
+/** Longer than any gate waits. */
+const KEPT_MS = 90 * 86_400_000;
+
+/**
+ * Asks those who may govern a pipeline for an offered rule. The action at their gate names only a stored request. So nobody
+ * can put another text into it, or leave out who proposed it.
+ */
+export class RuleRequests {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async ask(
+    { ref, rule, offer }: { ref: PipelineRef; rule: NewRule; offer: RuleOffer },
+    { credentials }: Asked,
+  ): Promise<AskedApproval> {
+    const { db, clock, callers, requests, governors } = this.#options;
+    const person = await callers.assertPerson(
+      credentials,
+      'Only people may ask for rules',
+    );
+    assertInteractive(person, 'ask for team rules');
+    const { userEntityRef: by } = person;
+    const shown = {
+      pipeline: `${ref.cluster}/${ref.namespace}/${ref.name}`,
+      rule: `${rule.title}, at most ${perDayOf(offer)} a day, until ${
+        offer.until
+      }`,
+    };
+    // The same person asks for the same rule once, also after further approvals.
+    const id = digestOf([by, ref, offer.id]).slice(-32);
+    const now = clock.now();
+    const old = new Date(now.getTime() - KEPT_MS).toISOString();
+    await db('rule_requests').where('at', '<', old).delete();
+    await db('rule_requests')
+      .insert({
+        ...{ id, at: now.toISOString() },
+        request: JSON.stringify({ ref, rule, by, shown, offer }),
+      })
+      .onConflict('id')
+      .ignore();
+    const first = await this.#stored(id);
+    const { approved, people, days, spared, gates } = first.offer;
+    return requests.ask(
+      {
+        title: `A rule for the pipeline ${ref.name}: ${rule.title}`,
+        description: `${people} people approved all ${approved} such actions in ${
+          days === 1 ? 'one day' : `${days} days`
+        }. The rule would have spared ${spared} of ${gates} gates. It never passes runs of who asks for it or approves it.`,
+        approvers: governors.length > 0 ? [...governors] : undefined,
+        actions: [
+          {
+            id: rule.name,
+            title: `Add the rule to the policy of ${ref.name}`,
+            use: `${PLUGIN_ID}:${ADD_RULE}`,
+            parameters: { ...shown, request: id },
+          },
+        ],
+        files: [
+          {
+            name: 'rule.txt',
+            text: `${first.rule.text}\n\n${first.rule.tests}\n`,
+          },
+        ],
+      },
+      credentials,
+      id,
+    );
+  }
+
+  /** The portal runs this action with the rights of the approver. */
+  register(): void {
+    const { actionsRegistry, auditor, policies } = this.#options;
+    actionsRegistry.register({
+      name: ADD_RULE,
+      title: 'Add a rule that somebody asked for',
+      description:
+        'Adds a rule to the policy of a pipeline. Only for the requests that the portal makes when an approver asks for an offered rule.',
+      attributes: { readOnly: false, destructive: false, idempotent: true },
+      schema: {
+        input: z =>
+          z.object({
+            pipeline: z.string(),
+            rule: z.string(),
+            request: z.string().max(80),
+          }),
+        output: z => z.object({ rule: z.string() }),
+      },
+      action: async ({ input: { request, ...shown }, credentials }) => {
+        const { ref, rule, by, ...stored } = await this.#stored(request);
+        if (digestOf(shown) !== digestOf(stored.shown))
+          throw new InputError(
+            `The request is for another rule than this action says: ${stored.shown.rule}, in ${stored.shown.pipeline}`,
+          );
+        const asked = { credentials, signal: AbortSignal.timeout(WRITE_MS) };
+        await audited(
+          auditor,
+          {
+            eventId: 'policy-change',
+            severityLevel: 'high',
+            meta: { ...ref, rule: rule.name, proposedBy: by },
+          },
+          () => addRule(policies, ref, { rule, proposedBy: [by] }, asked),
+        );
+        return { output: { rule: rule.name } };
+      },
+    });
+  }
+
+  async #stored(id: string): Promise<Stored & { offer: RuleOffer }> {
+    const row = await this.#options.db('rule_requests').where({ id }).first();
+    if (!row)
+      throw new InputError(
+        `Nobody has asked for a rule with the request ${id}`,
+      );
+    return JSON.parse(row.request);
+  }
+}
+
+function perDayOf({
+  amountPerDay: [amount],
+  actionsPerDay,
+}: RuleOffer): string {
+  return amount ? formatMoney(amount, 'en') : `${actionsPerDay} actions`;
+}

@@ -1,0 +1,30 @@
+import type {
+  GateLink,
+  PolicyDraft,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { withRule } from './domain/editRules';
+import type { AuthorizedPolicies } from './AuthorizedPolicies';
+import type { Asked, PipelineRef } from './seePipeline';
+
+/** A rule with its tests, and the gates that it was made from. */
+export interface NewRule extends PolicyDraft {
+  name: string;
+  title: string;
+  gates: GateLink[];
+}
+
+/** Saves the policy with the rule, with the rights of the caller. */
+export async function addRule(
+  policies: Pick<AuthorizedPolicies, 'read' | 'write'>,
+  ref: PipelineRef,
+  { rule, proposedBy }: { rule: NewRule; proposedBy?: string[] },
+  asked: Asked,
+): Promise<void> {
+  const saved = await policies.read(ref, asked);
+  const { version, problem } = saved;
+  if (problem) throw new Error(problem);
+  await policies.write(ref, { ...withRule(saved, rule), version }, asked, {
+    only: { name: rule.name, gates: rule.gates },
+    proposedBy,
+  });
+}

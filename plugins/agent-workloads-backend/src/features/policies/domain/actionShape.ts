@@ -1,0 +1,74 @@
+import type { PolicyAction } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { canonicalJson } from '../../../core/domain/digest';
+import { isRecord } from '../../../core/domain/run/nodeShape';
+
+/** A value in the parameters, or the first word of the title. */
+export interface Feature {
+  /** As Rego reads it from `action`. */
+  path: string;
+  /** For people. */
+  name: string;
+  value: unknown;
+}
+
+export const FIRST_WORD = 'split(action.title, " ")[0]';
+
+/** What a rule can ask about an action. */
+export interface Shape {
+  /** Lines of Rego that hold for exactly the actions with the same fields. */
+  fixed: string[];
+  /** In the same order for all actions with the same fixed lines. */
+  features: Feature[];
+}
+
+const json = (value: unknown) => canonicalJson(value ?? null);
+
+export function shapeOf(action: PolicyAction): Shape {
+  const shape: Shape = {
+    fixed: (['use', 'template', 'group', 'destructive'] as const).map(
+      name => `object.get(action, "${name}", null) == ${json(action[name])}`,
+    ),
+    features: [
+      { path: FIRST_WORD, name: 'title', value: action.title.split(' ')[0] },
+    ],
+  };
+  const { amount, parameters = {} } = action;
+  if (amount)
+    shape.fixed.push(`action.amount.currency == ${json(amount.currency)}`);
+  // The amount has its own lines.
+  const skipped = amount ? ['amount', 'currency', 'currency_code'] : [];
+  const names = Object.keys(parameters).sort();
+  shape.fixed.push(hasKeys('object.get(action, "parameters", {})', names));
+  for (const name of names.filter(one => !skipped.includes(one)))
+    add(shape, {
+      path: pathOf('action.parameters', name),
+      name,
+      value: parameters[name],
+    });
+  return shape;
+}
+
+function add(shape: Shape, feature: Feature): void {
+  const { path, value } = feature;
+  if (!isRecord(value)) {
+    shape.features.push(feature);
+    return;
+  }
+  const names = Object.keys(value).sort();
+  shape.fixed.push(hasKeys(path, names));
+  for (const name of names)
+    add(shape, { path: pathOf(path, name), name, value: value[name] });
+}
+
+function hasKeys(path: string, names: readonly string[]): string {
+  return `object.keys(${path}) == ${setOf(names.map(json))}`;
+}
+
+/** In brackets, because a name can be a word of Rego. */
+function pathOf(parent: string, name: string): string {
+  return `${parent}[${json(name)}]`;
+}
+
+export function setOf(values: readonly string[]): string {
+  return values.length > 0 ? `{${values.join(', ')}}` : 'set()';
+}

@@ -1,0 +1,529 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  mockCredentials,
+  mockServices,
+  TestDatabases,
+} from '@backstage/backend-test-utils';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import request from 'supertest';
+import { parse } from 'yaml';
+import { approvalsSchema } from '../../core/config/approvalsConfig';
+import { DatabaseHistory } from '../../core/storage/history';
+import { GateCases } from '../../core/policy/GateCases';
+import { LeftOverPolicies } from '../../core/policy/LeftOverPolicies';
+import { PolicyChanges } from '../../core/policy/PolicyChanges';
+import { RegoEngine } from '../../core/policy/RegoEngine';
+import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
+import type { Portal } from '../../core/execution/Portal';
+import { WorkTable } from '../../core/storage/WorkTable';
+import { RequestTable } from '../requests/RequestTable';
+import { aPastGate, FRAME } from './__testUtils__/pastGates';
+import { RuleDigests } from './RuleDigests';
+import { RulePasses } from './RulePasses';
+import { aTemplate, FakeClock } from '../../testUtils';
+import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import { startApi } from '../../testUtils/startApi';
+
+const BASE =
+  '/api/agent-workloads/pipelines/embedded/demo/visual-analysis-template';
+const KEY = { namespace: 'demo', pipeline: 'visual-analysis-template' };
+const GOVERN = 'agentworkload.pipeline.govern';
+const [ADA, GRACE] = ['user:default/ada', 'user:default/grace'] as const;
+const LAST = { workflowUid: 'refund-11', nodeId: 'gate' };
+const example = (file: string) =>
+  readFileSync(join(__dirname, '../../../../../examples', file), 'utf8');
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+const timeoutMs = 30_000;
+const rego = new RegoEngine({ timeoutMs });
+const platform = new RegoPolicyEvaluator({
+  settings: { teams_may_overrule: FRAME },
+  timeoutMs,
+});
+afterAll(() => Promise.all([rego.stop(), platform.stop()]));
+
+async function start(requiredClaim?: string) {
+  const db = await databases.init('SQLITE_3');
+  await DatabaseHistory.create(mockServices.database({ knex: db }));
+  const cases = new GateCases(db);
+  const changes = new PolicyChanges(db);
+  const leftOvers = new LeftOverPolicies({ cases, changes });
+  const use = {
+    title: 'Add',
+    readOnly: false,
+    destructive: false,
+    idempotent: true,
+    input: {},
+  };
+  const portal = {
+    requests: new RequestTable(db),
+    work: new WorkTable(db, new FakeClock()),
+    registry: { read: async () => () => use },
+  } as unknown as Portal;
+  const approvalsConfig = approvalsSchema.parse({
+    ...{ cluster: 'embedded', namespace: 'demo' },
+    governors: ['group:default/risk'],
+    requiredClaim,
+  });
+  const started = await startApi({
+    ...{ db, history: new InMemoryHistory() },
+    policies: { cases, changes, leftOvers, rego, platform },
+    requests: { portal, approvalsConfig },
+  });
+  return { ...started, db, cases, changes };
+}
+let api: Awaited<ReturnType<typeof start>>;
+beforeEach(async () => {
+  api = await start();
+});
+afterEach(() => {
+  jest.restoreAllMocks();
+  return api.stop();
+});
+
+const call = (method: 'get' | 'put' | 'post', path: string, as: string = ADA) =>
+  request(api.server)
+    [method](BASE + path)
+    .set('Authorization', mockCredentials.user.header(as));
+const rules = async () => (await call('get', '/rules').expect(200)).body;
+const offer = async (as?: string) =>
+  (await call('get', '/rules/offer', as).query(LAST).expect(200)).body.offer;
+const take = async () =>
+  call('post', '/rules').send({ ...LAST, id: (await offer()).id });
+
+async function save(text: string, as?: string) {
+  const { version } = (await call('get', '/policy')).body;
+  await call('put', '/policy', as)
+    .send({ text, tests: '', version })
+    .expect(200);
+}
+
+async function withKubectl(text: string) {
+  const { version } = await api.store.readPolicies('demo');
+  await api.store.changePolicies(
+    'demo',
+    { [`${KEY.pipeline}.rego`]: text },
+    version,
+  );
+}
+
+/** Twelve refunds from 120 down to 10 EUR, one on each day. */
+async function decided({ onPage = true, rejected = -1 } = {}) {
+  for (let place = 0; place < 12; place += 1) {
+    const name = `refund-${place}`;
+    const at = `2026-11-${10 + place}T09:00:00Z`;
+    const parameters = {
+      customer: `Secret ${'abcdefghijkl'[place]}`,
+      amount: 120 - 10 * place,
+      currency: 'EUR',
+    };
+    const actions = [{ id: 'a', title: `Refund "${place}"`, parameters }];
+    const by = place % 2 ? ADA : GRACE;
+    const gate = aPastGate({
+      name,
+      at,
+      by,
+      actions,
+      isRejected: place === rejected,
+    });
+    await api.cases.add(api.store.clusterUid, KEY, gate);
+    if (onPage) await api.cases.markOnPage({ id: name, at });
+  }
+}
+
+it('says the rules of the platform in words, and which of them teams may overrule', async () => {
+  const { rules: all, frame, problems } = await rules();
+  expect(problems).toEqual([]);
+  expect(all).toHaveLength(13);
+  expect(
+    all.filter((rule: { mayOverrule: boolean }) => rule.mayOverrule),
+  ).toMatchObject([
+    { title: expect.stringContaining('confidence of the proposal is below') },
+  ]);
+  expect(frame.amountPerDay).toEqual([{ value: '500', currency: 'EUR' }]);
+});
+
+it('says a rule without a title with the reason that its text gives today', async () => {
+  await decided();
+  const text = example('policies/amount-limit.rego');
+  await save(text.replace(/^# (METADATA|title).*/gm, '').replace('100', '50'));
+  expect((await rules()).rules.at(-1)).toMatchObject({
+    source: 'pipeline',
+    message: 'The amount is missing or above 50 EUR.',
+    wouldPass: 'An amount of at most 50 EUR.',
+  });
+});
+
+it('warns about a rule that nothing reads, and lists it only once decision reads it', async () => {
+  const title = 'Nothing is paid to blocked customers';
+  const text = `${example('policies/amount-limit.rego')}
+# METADATA
+# title: ${title}
+deny contains msg if {
+	some action in input.actions
+	action.parameters.customer == "blocked-1"
+	msg := "This customer is blocked."
+}`;
+  const warnings = async () => (await call('get', '/policy')).body.warnings;
+  await save(text);
+  expect(await warnings()).toEqual([
+    expect.stringMatching(/rule deny has no effect.*"verdict": "deny"/),
+  ]);
+  expect(JSON.stringify(await rules())).not.toContain(title);
+  await save(
+    text.replace(
+      'decision :=',
+      'decision := {"verdict": "deny"} if count(deny) > 0\nelse := by_amount\n\nby_amount :=',
+    ),
+  );
+  expect(await warnings()).toBeUndefined();
+  expect((await rules()).rules).toContainEqual(
+    expect.objectContaining({ title }),
+  );
+});
+
+it.each([
+  [99, 'EUR', 'allow'],
+  [99, 'GBP', 'review'],
+  [90, 'KWD', 'review'],
+  [90, undefined, 'review'],
+])(
+  'judges %d %s with the example Amount limit as %s',
+  async (amount, currency, verdict) => {
+    await decided();
+    jest
+      .spyOn(platform, 'evaluate')
+      .mockResolvedValue({ verdict: 'allow', reasons: [] });
+    const parameters = { amount, currency };
+    const { body } = await call('post', '/policy/trials').send({
+      text: example('policies/amount-limit.rego'),
+      tests: '',
+      proposal: JSON.stringify({
+        actions: [{ id: 'a', title: 'Refund', parameters }],
+      }),
+    });
+    expect(body.proposed.verdict).toBe(verdict);
+  },
+);
+
+it('prunes old changes, and keeps who made the current rules', async () => {
+  const text = example('policies/amount-limit.rego');
+  await save(text, GRACE);
+  await save(`${text}# Newer`);
+  const other = { ...KEY, pipeline: 'other' };
+  const change = { at: '2026-01-01', author: ADA, revision: '', policy: '' };
+  await api.changes.add(api.store.clusterUid, other, change);
+  await api.changes.prune(new Date('2026-06-01'));
+  expect(await api.db('policy_changes')).toHaveLength(3);
+  await api.changes.prune(new Date('2030-01-01'));
+  expect(await api.db('policy_changes')).toHaveLength(2);
+  expect((await rules()).teamRules).toMatchObject([
+    { state: 'counts', people: [GRACE, ADA] },
+  ]);
+});
+
+it('lets no token without the required claim save, change, take or ask for a rule', async () => {
+  await api.stop();
+  api = await start('interactive');
+  await decided();
+  const text = `${example('policies/first-run.rego')}
+pass_alone["old"] := {"until": "2026-12-01", "actions": []}`;
+  const refused = async (sending: PromiseLike<request.Response>) => {
+    const { status, body } = await sending;
+    expect(status).toBe(403);
+    expect(body.error.message).toContain('lacks the claim interactive');
+  };
+  const { version } = (await call('get', '/policy')).body;
+  await refused(call('put', '/policy').send({ text, tests: '', version }));
+  await refused(take());
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  await refused(take());
+  delete api.decisions[GOVERN];
+  await withKubectl(text);
+  await refused(
+    call('post', '/rules/changes').send({ rule: 'old', change: 'remove' }),
+  );
+  expect(await api.db('policy_changes')).toEqual([]);
+  expect(await api.db('rule_requests')).toEqual([]);
+});
+
+it('names the server that has the rules of the platform, and shows their last reasons', async () => {
+  await decided();
+  jest
+    .spyOn(platform, 'source')
+    .mockResolvedValueOnce({ server: 'http://opa:8181' } as never);
+  expect(await rules()).toMatchObject({
+    server: 'http://opa:8181',
+    rules: [{ message: 'It is confidence-low.', mayOverrule: true }],
+  });
+});
+
+it('says before a save which gates would still wait, and because of which rule', async () => {
+  await decided();
+  const text = example('policies/amount-limit.rego');
+  const { body } = await call('post', '/policy/trials').send({
+    text,
+    tests: '',
+  });
+  expect(body.past.verdicts.allow.Approved).toBe(10);
+  expect(body.past.waiting).toMatchObject([
+    {
+      source: 'platform',
+      count: 2,
+      message: expect.stringContaining('confidence of the proposal is below'),
+    },
+    {
+      source: 'pipeline',
+      count: 2,
+      gates: [{ workload: 'refund-1' }, { workload: 'refund-0' }],
+    },
+  ]);
+});
+
+it.each(['{}', 'null', '{"eur": 5}'])(
+  'says how to write the limit %s',
+  async limit => {
+    const text = example('policies/amount-limit.rego').replace(
+      '{"EUR": 500}',
+      limit,
+    );
+    const { body } = await call('post', '/policy/trials').send({
+      text,
+      tests: '',
+    });
+    expect(body.problem).toContain('currencies in capitals');
+  },
+);
+
+it('saves a policy although somebody saves that of another pipeline at the same time', async () => {
+  const { store } = api;
+  const write = store.changePolicies.bind(store);
+  jest
+    .spyOn(store, 'changePolicies')
+    .mockImplementationOnce(async (namespace, files, version) => {
+      await write(namespace, { 'other_test.rego': 'package other' }, version);
+      await write(namespace, files, version);
+    });
+  await save(example('policies/amount-limit.rego'));
+  expect(Object.keys((await store.readPolicies('demo')).files)).toEqual(
+    expect.arrayContaining(['other_test.rego', `${KEY.pipeline}.rego`]),
+  );
+});
+
+it('tries a proposal with what is left of the limit today', async () => {
+  await decided();
+  await new RulePasses(api.db).count(
+    { ...KEY, ...LAST, clusterUid: api.store.clusterUid, day: '2026-11-23' },
+    {
+      passes: [
+        { place: 0, rule: 'other', amount: { value: '450', currency: 'EUR' } },
+      ],
+      link: {
+        workload: 'w',
+        attempt: 1,
+        nodeId: 'gate',
+        at: '2026-11-23T10:00:00Z',
+      },
+    },
+  );
+  jest.spyOn(platform, 'evaluate').mockResolvedValue({
+    verdict: 'review',
+    reasons: [{ code: 'confidence-low', message: 'Not sure.' }],
+    teamsMayOverrule: FRAME,
+  });
+  const actions = [60, 50].map(amount => ({
+    ...{ id: `r-${amount}`, title: 'Refund' },
+    parameters: { amount, currency: 'EUR' },
+  }));
+  const { body } = await call('post', '/policy/trials').send({
+    ...{ text: example('policies/amount-limit.rego'), tests: '' },
+    proposal: JSON.stringify({ actions }),
+  });
+  expect(body.proposed.actionVerdicts).toBe('ra');
+  expect(body.proposed.reasons.at(-1).message).toContain(
+    'Amounts up to the limit',
+  );
+});
+
+it('names a rule that the text has twice, and shortens no rule by renewing it', async () => {
+  const rule = 'pass_alone["far"] := {"until": "2030-01-01", "actions": []}\n';
+  const text = `${example('policies/first-run.rego')}\n${rule}`;
+  await save(text);
+  const { body } = await call('post', '/rules/changes').send({
+    rule: 'far',
+    change: 'renew',
+  });
+  expect(body.error.message).toContain('2030-01-01');
+  await save(text + rule);
+  expect((await rules()).problems).toEqual([
+    expect.stringContaining('two rules far'),
+  ]);
+});
+
+it('shows no higher limit for a rule than the frame allows', async () => {
+  await save(example('policies/amount-limit.rego').replace('500', '2000'));
+  expect((await rules()).teamRules).toMatchObject([
+    { amountPerDay: [{ value: '500', currency: 'EUR' }] },
+  ]);
+});
+
+it('offers a rule, adds it with its tests, and says who made it from which gates', async () => {
+  await decided();
+  expect(await offer()).toMatchObject({
+    ...{
+      kind: 'Refund …',
+      approved: 10,
+      people: 2,
+      days: 14,
+      gates: 12,
+      spared: 10,
+    },
+    ...{ until: '2027-02-21', mayTake: true },
+    limit: { value: '100', currency: 'EUR' },
+  });
+  expect(await offer(GRACE)).toBeUndefined();
+  expect((await take()).status).toBe(200);
+  const [rule] = (await rules()).teamRules;
+  expect(rule).toMatchObject({
+    title: 'Actions “Refund …” up to 100.00 EUR pass alone, with any customer',
+    ...{ state: 'counts', people: [ADA] },
+  });
+  expect(rule.gates).toHaveLength(10);
+  const { text, tests } = (await call('get', '/policy')).body;
+  expect(tests).toContain('__not_more');
+  expect(text + tests).not.toContain('Secret');
+  expect(await offer()).toBeUndefined();
+});
+
+it.each([
+  ['approvals in a list', { onPage: false }],
+  ['a rejection of a small amount', { rejected: 9 }],
+])('offers nothing after %s', async (_, facts) => {
+  await decided(facts);
+  expect(await offer()).toBeUndefined();
+});
+
+it('refuses an offer that a later rejection has outdated', async () => {
+  await decided();
+  const { id } = await offer();
+  await decided({ rejected: 9 });
+  const { status } = await call('post', '/rules').send({ ...LAST, id });
+  expect(status).toBe(409);
+  expect((await rules()).teamRules).toEqual([]);
+});
+
+it('asks those who may govern, and keeps who proposed the rule behind it', async () => {
+  const { metadata, spec } = parse(example('approvals/pipeline.yaml'));
+  api.store.put({ ...aTemplate({ metadata }), spec });
+  await decided();
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  const asked = await take();
+  expect(asked.body).toHaveProperty('request.id');
+  expect((await take()).body.request.id).toBe(asked.body.request.id);
+  expect((await rules()).teamRules).toEqual([]);
+
+  const [{ id, request: stored }] = await api.db('rule_requests');
+  const approve = (more = {}) =>
+    api.actionsRegistry.invoke({
+      id: 'test:add-rule',
+      input: { ...JSON.parse(stored).shown, request: id, ...more },
+      credentials: mockCredentials.user(GRACE),
+    });
+  await expect(approve()).rejects.toThrow(GOVERN);
+  delete api.decisions[GOVERN];
+  await expect(approve({ rule: 'Only 1 EUR' })).rejects.toThrow('another rule');
+  await approve();
+  expect((await rules()).teamRules).toMatchObject([
+    { state: 'counts', people: [GRACE, ADA] },
+  ]);
+});
+
+it('keeps everybody behind a rule who changed the text, also after a new name or a removal', async () => {
+  const text = example('policies/amount-limit.rego');
+  await save(text);
+  await save('');
+  await save(text, GRACE);
+  await save(text.replace('small-amounts', 'other'), 'user:default/eve');
+  expect((await rules()).teamRules).toMatchObject([
+    { name: 'other', people: [ADA, GRACE, 'user:default/eve'] },
+  ]);
+});
+
+it('counts no rule from outside the portal, also not after somebody takes an offer', async () => {
+  const text = example('policies/amount-limit.rego');
+  await save(text);
+  await withKubectl(text.replace('100', '400'));
+  await decided();
+  await take();
+  const { teamRules } = await rules();
+  expect(teamRules).toMatchObject([
+    { state: 'counts' },
+    { name: 'small-amounts', state: 'unknownAuthor' },
+  ]);
+});
+
+it('ends a rule after 90 days, renews it, and removes it with its tests', async () => {
+  await decided();
+  await take();
+  await api.clock.advance(91 * 86_400_000);
+  const [{ name: rule, state }] = (await rules()).teamRules;
+  expect(state).toBe('ended');
+  const change = (what: string) =>
+    call('post', '/rules/changes', GRACE).send({ rule, change: what });
+  expect((await change('renew')).body.teamRules).toMatchObject([
+    { state: 'counts', until: '2027-05-23', people: [ADA, GRACE] },
+  ]);
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  await change('remove').expect(403);
+  delete api.decisions[GOVERN];
+  expect((await change('remove')).body).toMatchObject({ teamRules: [] });
+  expect((await call('get', '/policy')).body.tests).not.toContain('test_');
+});
+
+it('tells the people behind a rule once a week what it passed', async () => {
+  await decided();
+  await take();
+  const [{ name: rule }] = (await rules()).teamRules;
+  const { db, store, changes, clock, notifications } = api;
+  const passes = new RulePasses(db);
+  await passes.count(
+    { ...KEY, ...LAST, clusterUid: store.clusterUid, day: '2026-11-24' },
+    {
+      passes: [0, 1].map(place => ({
+        place,
+        rule,
+        amount: { value: '10.5', currency: 'EUR' },
+      })),
+      link: {
+        workload: 'late-parcel',
+        attempt: 1,
+        nodeId: 'gate',
+        at: '2026-11-24T10:00:00Z',
+      },
+    },
+  );
+  const send = () =>
+    new RuleDigests({
+      ...{ db, changes, passes, rego, clock, notifications, settings: {} },
+      clusters: new Map([[store.name, store]]),
+      logger: mockServices.logger.mock(),
+    }).send();
+  await send();
+  await clock.advance(7 * 86_400_000);
+  await send();
+  await send();
+  expect(notifications.send.mock.calls).toMatchObject([
+    [
+      {
+        recipients: { entityRef: [ADA] },
+        payload: {
+          title: expect.stringContaining(
+            'passed 2 actions with 21.00 EUR last week',
+          ),
+          description: expect.stringContaining('late-parcel'),
+        },
+      },
+    ],
+  ]);
+});

@@ -1,0 +1,163 @@
+import {
+  ANNOTATIONS,
+  agentWorkloadCreatePermission,
+  agentWorkloadEnvironmentDeletePermission,
+  agentWorkloadEnvironmentReadPermission,
+  agentWorkloadManifestApplyPermission,
+  ENVIRONMENT_CONFIGMAP,
+  isFinalPhase,
+  TEMPLATE_VERSION,
+  type ObjectMeta,
+  type EnvironmentContent,
+  type EnvironmentDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { NotFoundError } from '@backstage/errors';
+import { clusterNamed } from '../../core/kube/Clusters';
+import { environmentView } from '../../core/api/inventory/Environments';
+import type { KubeObject } from '../../core/kube/ClusterObjects';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type {
+  NamespacePermissions,
+  NamespaceRef,
+} from '../../core/api/permissions';
+import type { ClusterProvisioning } from './AuthorizedProvisioning';
+import { checkEnvironment } from './checkEnvironment';
+import { environmentForm, type SharedValues } from './environmentForm';
+import { readEnvironment } from './readEnvironment';
+import { judged } from './refusal';
+
+const MAX_NAMED = 50;
+
+interface Options {
+  clusters: ReadonlyMap<
+    string,
+    {
+      store: ClusterStore;
+      provisioning?: Pick<ClusterProvisioning, 'objects' | 'sharedValues'>;
+    }
+  >;
+  namespacePermissions: Pick<NamespacePermissions, 'ask'>;
+}
+
+/** The same error for missing environments and for those that the caller may not see. */
+const noSuchEnvironment = ({ cluster, namespace }: NamespaceRef) =>
+  new NotFoundError(
+    `There is no environment ${cluster}/${namespace}, or you may not see it`,
+  );
+
+const find = (
+  objects: readonly KubeObject[] | undefined,
+  kind: string,
+  name: string,
+) =>
+  objects?.find(
+    object => object.kind === kind && object.metadata.name === name,
+  );
+
+/** Shows environments as they are in their clusters. */
+export class AuthorizedEnvironments {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async get(
+    ref: NamespaceRef,
+    { credentials }: { credentials: BackstageCredentials },
+  ): Promise<EnvironmentDetail> {
+    const { clusters, namespacePermissions } = this.#options;
+    const { store, provisioning } = clusterNamed(clusters, ref.cluster);
+    const allowed = await namespacePermissions.ask(credentials, {
+      visible: agentWorkloadEnvironmentReadPermission,
+      launchable: agentWorkloadCreatePermission,
+      changeable: agentWorkloadManifestApplyPermission,
+      removable: agentWorkloadEnvironmentDeletePermission,
+    });
+    if (!allowed.visible.includes(ref)) throw noSuchEnvironment(ref);
+
+    const { namespace } = ref;
+    const checks = checkEnvironment(provisioning?.objects, namespace, store);
+    // The checks say why the account can't read.
+    const reading =
+      provisioning &&
+      (await judged(() => readEnvironment(provisioning.objects, namespace)));
+    const objects = reading && 'value' in reading ? reading.value : undefined;
+    const configMap =
+      find(objects, 'ConfigMap', ENVIRONMENT_CONFIGMAP) ??
+      store.environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP });
+    if (!configMap) throw noSuchEnvironment(ref);
+
+    const mayChange = allowed.changeable.includes(ref);
+    return {
+      ...environmentView(store, configMap),
+      mayLaunch: allowed.launchable.includes(ref),
+      version: versionOf(configMap, provisioning?.sharedValues),
+      limits: limitsOf(find(objects, 'ResourceQuota', 'agent-workloads')),
+      ...((mayChange || allowed.removable.includes(ref)) && {
+        content: contentOf(store, namespace),
+      }),
+      ...(mayChange &&
+        provisioning &&
+        objects && {
+          form: environmentForm(ref, objects, provisioning.sharedValues),
+          dataServices: objects.flatMap(({ kind, metadata }) =>
+            kind === 'StatefulSet' ? metadata.name : [],
+          ),
+        }),
+      checks: await checks,
+    };
+  }
+}
+
+/** The template makes its objects with the image that the platform shares. */
+function versionOf(
+  { metadata, data }: { metadata: ObjectMeta; data?: unknown },
+  { agentImage }: SharedValues = {},
+): EnvironmentDetail['version'] {
+  const { agent_image: image } = (data ?? {}) as Record<string, string>;
+  return metadata.annotations?.[ANNOTATIONS.templateVersion] ===
+    TEMPLATE_VERSION &&
+    (agentImage === undefined || agentImage === image)
+    ? 'current'
+    : 'older';
+}
+
+const LIMITS = {
+  cpu: 'limits.cpu',
+  memory: 'limits.memory',
+  pods: 'pods',
+  storage: 'requests.storage',
+};
+
+function limitsOf(quota: KubeObject | undefined): EnvironmentDetail['limits'] {
+  const { hard = {} } = quota?.spec ?? {};
+  const { used = {} } = quota?.status ?? {};
+  return Object.fromEntries(
+    Object.entries(LIMITS).flatMap(([name, key]) => {
+      const limit = hard[key];
+      return limit === undefined ? [] : [[name, { limit, used: used[key] }]];
+    }),
+  );
+}
+
+/** From the caches of the portal, which know what it runs. */
+function contentOf(store: ClusterStore, namespace: string): EnvironmentContent {
+  const active = store.workloads
+    .list(namespace)
+    .filter(({ status }) => !isFinalPhase(status?.phase));
+  const waiting = active.filter(({ status }) =>
+    status?.gates?.some(({ state }) => state === 'Waiting'),
+  );
+  const names = (objects: ReadonlyArray<{ metadata: { name: string } }>) =>
+    objects.map(({ metadata }) => metadata.name).sort();
+  const schedules = store.schedules.cache
+    .list(namespace)
+    .filter(({ spec }) => !spec.suspend);
+  return {
+    waiting: names(waiting).slice(0, MAX_NAMED),
+    running: active.length - waiting.length,
+    schedules: names(schedules).slice(0, MAX_NAMED),
+  };
+}

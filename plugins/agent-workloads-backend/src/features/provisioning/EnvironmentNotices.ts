@@ -1,0 +1,204 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  ENVIRONMENT_CONFIGMAP,
+  isFinalPhase,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
+import type { NotificationService } from '@backstage/plugin-notifications-node';
+import type { Members } from '../../core/api/gates/Members';
+import { fit } from '../../core/domain/text';
+import type { Sealer } from '../../core/domain/seals/Sealer';
+import { clusterNamed, type Clusters } from '../../core/kube/Clusters';
+import { environmentView } from '../../core/api/inventory/Environments';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { NamespaceRef } from '../../core/api/permissions';
+import type { WorkloadResource } from '../../core/api/permissions/resource';
+import { seeSchedule } from '../schedules/SeenSchedule';
+import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import { MAX_PEOPLE } from '../notifications/deciders';
+import { scopeOf, TOPICS } from '../notifications/notices';
+import { plainText } from '../notifications/plainText';
+
+interface Options {
+  clusters: Clusters;
+  live: Pick<LiveWorkloads, 'see'>;
+  sealer: Sealer;
+  members: Pick<Members, 'usersBehind' | 'namesOf'>;
+  notifications: NotificationService;
+  logger: LoggerService;
+}
+
+/** Something that ends with an environment. */
+interface Ending extends WorkloadResource {
+  kind: keyof typeof ENDINGS;
+}
+
+const ENDINGS = {
+  waiting: [
+    'run of yours waited for a decision',
+    'runs of yours waited for a decision',
+  ],
+  running: ['run of yours had not ended', 'runs of yours had not ended'],
+  schedule: ['schedule of yours is gone', 'schedules of yours are gone'],
+} as const;
+
+const MAX_NAMES = 200;
+
+/** Tells people that they get an environment, and what they lose with one. Nothing fails because of a notification. */
+export class EnvironmentNotices {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Tells the owner of a new environment, and both owners of one that changes hands. */
+  async given(
+    environment: NamespaceRef & {
+      title: string;
+      owner: string;
+      former?: string;
+    },
+    by: string,
+  ): Promise<void> {
+    const { members, notifications } = this.#options;
+    const { cluster, namespace, title, owner, former } = environment;
+    await this.#orWarn({ cluster, namespace }, async () => {
+      const nameOf = await members.namesOf([by, owner]);
+      const query = new URLSearchParams({ cluster, namespace });
+      await notifications.send({
+        recipients: {
+          type: 'entity',
+          entityRef: former ? [owner, former] : owner,
+          excludeEntityRef: by,
+        },
+        payload: {
+          scope: scopeOf('environment', cluster, namespace),
+          topic: TOPICS.environment,
+          link: `/agent-workloads?${query}`,
+          title: plainText(
+            `${nameOf(by)} gave ${nameOf(owner)} the environment ${title}`,
+          ),
+          description: plainText(
+            `Its workloads run in the namespace ${namespace} of the cluster ${cluster}.`,
+          ),
+        },
+      });
+    });
+  }
+
+  /** If repeated, Backstage replaces the notifications because of their scope. */
+  async removed(ref: NamespaceRef, by: string): Promise<void> {
+    const store = clusterNamed(this.#options.clusters, ref.cluster);
+    if (!store.workloads.synced)
+      throw new ServiceUnavailableError(
+        `The cluster "${ref.cluster}" has not answered the portal yet, so the portal does not know whom the removal concerns. Try again in a moment`,
+      );
+    await this.#orWarn(ref, () => this.#sendRemoval(store, ref, by));
+  }
+
+  async #orWarn(ref: NamespaceRef, send: () => Promise<void>): Promise<void> {
+    try {
+      await send();
+    } catch (error) {
+      this.#options.logger.warn(
+        `People were not told what happened to their environment. ${stringifyError(
+          error,
+        )}`,
+        { ...ref },
+      );
+    }
+  }
+
+  async #sendRemoval(
+    store: ClusterStore,
+    { cluster, namespace }: NamespaceRef,
+    by: string,
+  ): Promise<void> {
+    const { members, notifications } = this.#options;
+    const at = { namespace, name: ENVIRONMENT_CONFIGMAP };
+    const configMap = store.environments.get(at);
+    const { title = namespace, owner: team } = configMap
+      ? environmentView(store, configMap)
+      : {};
+    const endings = this.#endingsIn(store, namespace);
+    const refsOf = ({ owner, requester }: Partial<WorkloadResource>) =>
+      [owner, requester].flatMap(ref => ref ?? []);
+    const behind = await members.usersBehind(
+      [{ owner: team }, ...endings].flatMap(refsOf),
+    );
+    const people = new Set(
+      [...behind.values()].flatMap(all => [...(all ?? [])]),
+    );
+    people.delete(by.toLowerCase());
+    const byText = new Map<string, string[]>();
+    for (const person of people) {
+      const text = textOf(
+        endings.filter(each =>
+          refsOf(each).some(ref => behind.get(ref)?.has(person)),
+        ),
+      );
+      byText.set(text, [...(byText.get(text) ?? []), person]);
+    }
+    const nameOf = await members.namesOf([by]);
+    const query = new URLSearchParams({ archived: 'true', cluster, namespace });
+    for (const [description, entityRef] of byText)
+      await notifications.send({
+        recipients: {
+          type: 'entity',
+          entityRef: entityRef.slice(0, MAX_PEOPLE),
+        },
+        payload: {
+          // A later environment can have the same name.
+          scope: scopeOf(
+            'removal',
+            store.clusterUid,
+            configMap?.metadata.uid ?? namespace,
+          ),
+          topic: TOPICS.removal,
+          severity: 'high',
+          link: `/agent-workloads?${query}`,
+          title: plainText(`${nameOf(by)} removed the environment ${title}`),
+          description: plainText(description),
+        },
+      });
+  }
+
+  #endingsIn(store: ClusterStore, namespace: string): Ending[] {
+    const { live, sealer } = this.#options;
+    const runs = store.workloads
+      .list(namespace)
+      .filter(({ status }) => !isFinalPhase(status?.phase))
+      .map(workload => live.see(store, workload));
+    const schedules = store.schedules.cache
+      .list(namespace)
+      .filter(({ spec }) => !spec.suspend)
+      .map(schedule => seeSchedule(sealer, store, schedule));
+    return [
+      ...runs.map(({ resource, openGates }) => ({
+        ...resource,
+        kind:
+          openGates.length > 0 ? ('waiting' as const) : ('running' as const),
+      })),
+      ...schedules.map(({ resource }) => ({
+        ...resource,
+        kind: 'schedule' as const,
+      })),
+    ];
+  }
+}
+
+function textOf(endings: readonly Ending[]): string {
+  const sentences = Object.entries(ENDINGS).flatMap(
+    ([kind, [one, several]]) => {
+      const names = endings
+        .filter(each => each.kind === kind)
+        .map(({ name }) => name);
+      const words = names.length === 1 ? one : several;
+      return names.length > 0
+        ? [`${names.length} ${words}: ${fit(names.join(', '), MAX_NAMES)}.`]
+        : [];
+    },
+  );
+  return [...sentences, 'Its earlier runs stay in the archive.'].join(' ');
+}

@@ -1,0 +1,260 @@
+import { isDeepStrictEqual } from 'node:util';
+import {
+  ANNOTATIONS,
+  ARCHIVE_FINALIZER,
+  ENVIRONMENT_CONFIGMAP,
+  type EnvironmentRemoval,
+  KIND,
+  LABELS,
+  type ObjectKey,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
+import type { Clock } from '../../core/runtime/Clock';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../core/kube/ClusterObjects';
+import { KINDS, type KindInfo } from '../../core/kube/kinds';
+import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
+import { CONTENT_KINDS } from './environmentKinds';
+import { mayTouch, notAllowed } from './guard';
+import { keyOf, nameOf } from './manifests';
+import { judged, type Refusal } from './refusal';
+
+/** How to remove an environment, and for whom. */
+export interface RemovalRequest {
+  dryRun: boolean;
+  /** Entity ref of a person. */
+  by?: string;
+  /** Tells people before anything ends. Happens again only after a crash. */
+  tell?(by: string): Promise<void>;
+}
+
+/** Blocks new workloads while the old ones end. Deleted with the namespace. */
+export const REMOVAL_QUOTA = 'agent-workloads-removal';
+
+/** Field manager of what closes an environment. */
+export const REMOVAL_MANAGER = 'agent-workloads-removal';
+const MAX_TOLD = 50;
+/** If archiving takes longer than this, the message explains why. */
+const SLOW_MS = 120_000;
+
+/**
+ * Removes environments. Each call reads the state in the cluster, does the next step and returns what is left. The
+ * progress is only in the cluster, so any replica can continue after a crash.
+ */
+export class EnvironmentRemover {
+  readonly #objects: ClusterObjects;
+  readonly #config: ProvisioningConfig;
+  readonly #clock: Clock;
+  readonly #logger: LoggerService;
+
+  constructor(options: {
+    objects: ClusterObjects;
+    config: ProvisioningConfig;
+    clock: Clock;
+    logger: LoggerService;
+  }) {
+    this.#objects = options.objects;
+    this.#config = options.config;
+    this.#clock = options.clock;
+    this.#logger = options.logger;
+  }
+
+  async remove(
+    namespace: string,
+    request: RemovalRequest,
+  ): Promise<EnvironmentRemoval> {
+    const { namespaces } = this.#config;
+    if (!mayTouch(namespaces, namespace))
+      throw new NotAllowedError(notAllowed(namespace, namespaces));
+    const environment = await this.#namespace(namespace);
+    if (!environment) return { state: 'Removed', remaining: [] };
+    assertEnvironment(environment);
+    if (request.dryRun) return this.#planned(environment);
+    if (environment.metadata.deletionTimestamp) return this.#going(environment);
+
+    await this.#closeToLaunches(namespace, request);
+    const held = await this.#endWorkloads(namespace);
+    if (held.length > 0) return this.#archiving(held);
+    this.#logger.info('environment is empty of workloads; deleting it', {
+      namespace,
+    });
+    await this.#must(`deleting the Namespace ${namespace}`, () =>
+      this.#objects.remove(
+        KINDS.namespaces,
+        { name: namespace },
+        environment.metadata.uid,
+      ),
+    );
+    const after = await this.#namespace(namespace);
+    return after ? this.#going(after) : { state: 'Removed', remaining: [] };
+  }
+
+  async #planned(namespace: KubeObject): Promise<EnvironmentRemoval> {
+    const { name } = namespace.metadata;
+    const content = await this.#content(name);
+    const workloads = content.filter(({ kind }) => kind === KIND).length;
+    return {
+      state: 'Planned',
+      message: `The portal would end and archive ${workloads} workloads, and then delete the namespace ${name} with everything in it, including its volumes. Files in the bucket would stay`,
+      remaining: told([...content, keyOf(namespace)]),
+    };
+  }
+
+  /**
+   * The portal watches the annotation and refuses launches. The quota blocks everybody else. Clients call this often
+   * while they wait, so write only what is missing. Without the quota, nobody was told yet.
+   */
+  async #closeToLaunches(
+    namespace: string,
+    { by, tell }: RemovalRequest,
+  ): Promise<void> {
+    const options = { fieldManager: REMOVAL_MANAGER };
+    const { configMaps, quotas } = KINDS;
+    const at = { namespace, name: ENVIRONMENT_CONFIGMAP };
+    const environment = await this.#objects.read(configMaps, at);
+    const marks = environment?.metadata.annotations ?? {};
+    const since = marks[ANNOTATIONS.removing];
+    if (environment && !since) {
+      const now = this.#clock.now().toISOString();
+      const annotations = {
+        [ANNOTATIONS.removing]: now,
+        ...(by && { [ANNOTATIONS.removedBy]: by }),
+      };
+      const metadata = { annotations };
+      await this.#must('closing the environment to launches', () =>
+        this.#objects.merge(configMaps, at, { metadata }, options),
+      );
+    }
+    const quota = {
+      apiVersion: 'v1',
+      kind: 'ResourceQuota',
+      metadata: { name: REMOVAL_QUOTA, namespace },
+      spec: { hard: { 'count/agentworkloads.agent-workloads.io': '0' } },
+    };
+    const closing = 'closing the namespace to workloads';
+    const present = await this.#must(closing, () =>
+      this.#objects.read(quotas, quota.metadata),
+    );
+    if (isDeepStrictEqual(present?.spec, quota.spec)) return;
+    const person = (since && marks[ANNOTATIONS.removedBy]) || by;
+    if (!present && person) await tell?.(person);
+    await this.#must(closing, () =>
+      this.#objects.apply(quotas, quota, options),
+    );
+  }
+
+  /** Deletes the workloads. Returns the objects that wait for the archive. */
+  async #endWorkloads(namespace: string): Promise<KubeObject[]> {
+    const { workloads, workflows } = KINDS;
+    for (const { metadata } of await this.#listed(workloads, namespace)) {
+      if (metadata.deletionTimestamp) continue;
+      await this.#must(`deleting the workload ${metadata.name}`, () =>
+        this.#objects.remove(workloads, metadata, metadata.uid),
+      );
+    }
+    const remaining = await this.#listed(workloads, namespace);
+    const runs = await this.#listed(workflows, namespace);
+    return [
+      ...remaining,
+      ...runs.filter(({ metadata }) =>
+        metadata.finalizers?.includes(ARCHIVE_FINALIZER),
+      ),
+    ];
+  }
+
+  #archiving(held: readonly KubeObject[]): EnvironmentRemoval {
+    const now = this.#clock.now().getTime();
+    const slow = held.filter(
+      ({ metadata: { deletionTimestamp } }) =>
+        deletionTimestamp &&
+        now - new Date(deletionTimestamp).getTime() > SLOW_MS,
+    );
+    const message =
+      slow.length === 0
+        ? 'The portal ends and archives the runs. Then it deletes the namespace'
+        : `Finalizers block the removal: ${slow
+            .slice(0, 5)
+            .map(
+              object => `${nameOf(keyOf(object))} has ${finalizersOf(object)}`,
+            )
+            .join(
+              ', ',
+            )}. The portal of this namespace removes them after it archives the runs. Check that this portal runs, watches the namespace and may write there. If no portal watches the namespace, an administrator must remove the finalizers`;
+    return { state: 'Removing', message, remaining: told(held.map(keyOf)) };
+  }
+
+  /** The cluster is deleting it. Its conditions say what blocks that. */
+  async #going(namespace: KubeObject): Promise<EnvironmentRemoval> {
+    const { name } = namespace.metadata;
+    const why = (namespace.status?.conditions ?? [])
+      .filter(({ status }) => status === 'True')
+      .map(({ message }) => message)
+      .filter(Boolean);
+    const left = await judged(() => this.#content(name));
+    return {
+      state: 'Removing',
+      message:
+        why.length > 0
+          ? why.join(' ')
+          : 'The cluster is deleting the namespace',
+      // The deletion may have removed the right to list.
+      remaining: told([
+        ...('refusal' in left ? [] : left.value),
+        keyOf(namespace),
+      ]),
+    };
+  }
+
+  async #content(namespace: string): Promise<ObjectKey[]> {
+    const keys: ObjectKey[] = [];
+    const { workloads, workflows } = KINDS;
+    for (const kind of [workloads, workflows, ...CONTENT_KINDS]) {
+      const listed = await this.#objects.list(kind, { namespace });
+      keys.push(...listed.map(keyOf));
+    }
+    return keys;
+  }
+
+  async #namespace(name: string): Promise<KubeObject | undefined> {
+    return this.#must(`reading the Namespace ${name}`, () =>
+      this.#objects.read(KINDS.namespaces, { name }),
+    );
+  }
+
+  async #listed(kind: KindInfo, namespace: string): Promise<KubeObject[]> {
+    return this.#must(`listing ${kind.plural} of ${namespace}`, () =>
+      this.#objects.list(kind, { namespace }),
+    );
+  }
+
+  /** If the cluster refuses a step, throws a message for the administrator. The next call continues from there. */
+  async #must<T>(doing: string, act: () => Promise<T>): Promise<T> {
+    const done = await judged(act);
+    if ('refusal' in done) throw refused(doing, done.refusal);
+    return done.value;
+  }
+}
+
+function refused(doing: string, { message }: Refusal): Error {
+  return new ConflictError(
+    `The portal can't remove the environment: ${doing} failed. ${message}`,
+  );
+}
+
+function assertEnvironment({ metadata: { name, labels } }: KubeObject): void {
+  if (labels?.[LABELS.environment] !== 'true')
+    throw new ConflictError(
+      `The namespace ${name} is not an environment, so the portal does not delete it. Environments have the label ${LABELS.environment}: "true"`,
+    );
+}
+
+function finalizersOf({ metadata }: KubeObject): string {
+  return metadata.finalizers?.join(' and ') || 'the cluster';
+}
+
+function told(keys: readonly ObjectKey[]): ObjectKey[] {
+  return keys.slice(0, MAX_TOLD);
+}

@@ -1,0 +1,35 @@
+import { inNamespaces, KINDS } from '../../core/kube/kinds';
+import type { Manifest } from './manifests';
+
+/**
+ * The kinds of objects in the namespace of an environment, in the order of applying: first rights and limits, then what
+ * others refer to, then what runs, and last what uses all of it.
+ */
+export const CONTENT_KINDS = [
+  inNamespaces('rbac.authorization.k8s.io/v1', 'RoleBinding'),
+  KINDS.quotas,
+  inNamespaces('v1', 'LimitRange'),
+  inNamespaces('networking.k8s.io/v1', 'NetworkPolicy'),
+  inNamespaces('v1', 'ServiceAccount'),
+  KINDS.secrets,
+  KINDS.configMaps,
+  KINDS.claims,
+  inNamespaces('v1', 'Service'),
+  inNamespaces('policy/v1', 'PodDisruptionBudget'),
+  inNamespaces('apps/v1', 'Deployment'),
+  inNamespaces('apps/v1', 'StatefulSet'),
+  KINDS.jobs,
+  KINDS.templates,
+];
+
+/** All kinds of an environment, in the order of applying. */
+export const ENVIRONMENT_KINDS = [KINDS.namespaces, ...CONTENT_KINDS];
+
+/** Sorts by the order of applying. Other kinds follow at the end. Manifests of one kind keep their order. */
+export function inOrder(manifests: readonly Manifest[]): Manifest[] {
+  const rank = ({ kind }: Manifest) => {
+    const place = ENVIRONMENT_KINDS.findIndex(known => known.kind === kind);
+    return place < 0 ? ENVIRONMENT_KINDS.length : place;
+  };
+  return [...manifests].sort((a, b) => rank(a) - rank(b));
+}

@@ -1,0 +1,103 @@
+import { randomBytes } from 'node:crypto';
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ClusterObjects,
+  KubeObject,
+  NewObject,
+} from '../../core/kube/ClusterObjects';
+import { KubeApiError } from '../../core/kube/errors';
+import type { KindInfo } from '../../core/kube/kinds';
+import type { Manifest } from './manifests';
+import { missingData, type SecretPlan } from './secretValues';
+
+/** The field manager of the values. So applying a Secret without values never removes them. */
+export const SECRETS_MANAGER = 'agent-workloads-secrets';
+
+const ALPHABET =
+  'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
+const LENGTH = 32;
+const TRIES = 5;
+
+/** About 190 bits. No character needs escaping. */
+export function randomValue(): string {
+  let text = '';
+  while (text.length < LENGTH)
+    // Larger bytes would favour the first letters.
+    for (const byte of randomBytes(LENGTH))
+      if (byte < 248 && text.length < LENGTH)
+        text += ALPHABET[byte % ALPHABET.length];
+  return text;
+}
+
+/** Adds the missing values to a Secret, for a dry run. */
+export function withMissingValues(
+  manifest: Manifest,
+  plan: SecretPlan,
+  present: KubeObject | undefined,
+): Manifest {
+  const data = missingData(plan, dataOf(present), randomValue);
+  return Object.keys(data).length > 0 ? { ...manifest, data } : manifest;
+}
+
+/** Writes the missing values of a Secret. Never changes existing ones, unless they may go and have another source. */
+export async function fillSecret(
+  objects: ClusterObjects,
+  kind: KindInfo,
+  manifest: Manifest,
+  plan: SecretPlan,
+  replacesOthers = false,
+): Promise<void> {
+  const { namespace, name } = manifest.metadata;
+  const options = { fieldManager: SECRETS_MANAGER };
+  for (let tries = 1; ; tries++) {
+    const present = await objects.read(kind, { namespace, name });
+    const isOther =
+      replacesOthers && present && sourceOf(present) !== sourceOf(manifest);
+    const data = isOther
+      ? { ...removed(dataOf(present)), ...missingData(plan, {}, randomValue) }
+      : missingData(plan, dataOf(present), randomValue);
+    if (present && Object.keys(data).length === 0) return;
+    try {
+      if (present) {
+        const { resourceVersion } = present.metadata;
+        const patch = { metadata: { resourceVersion }, data };
+        await objects.merge(kind, { namespace, name }, patch, options);
+      } else {
+        await objects.create(kind, bare(manifest, data), options);
+      }
+      return;
+    } catch (error) {
+      // Somebody else wrote first: keep their values.
+      const raced = error instanceof KubeApiError && error.statusCode === 409;
+      if (!raced || tries === TRIES) throw error;
+    }
+  }
+}
+
+/** Leaves out labels and annotations: applying the manifest sets them, and they must have one owner. */
+function bare(
+  { apiVersion, kind, metadata, type }: Manifest,
+  data: Record<string, string | null>,
+): NewObject {
+  const { namespace, name } = metadata;
+  return {
+    apiVersion,
+    kind,
+    metadata: { namespace, name },
+    ...(type !== undefined && { type }),
+    data,
+  };
+}
+
+function dataOf(secret: KubeObject | undefined): Record<string, string> {
+  return (secret?.data ?? {}) as Record<string, string>;
+}
+
+/** Null removes a key from the object. */
+function removed(data: Record<string, string>): Record<string, null> {
+  return Object.fromEntries(Object.keys(data).map(key => [key, null]));
+}
+
+function sourceOf({ metadata }: Pick<Manifest, 'metadata'>) {
+  return metadata.annotations?.[ANNOTATIONS.secretSource];
+}

@@ -1,0 +1,129 @@
+import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ConflictError } from '@backstage/errors';
+import type { Clock } from '../../core/runtime/Clock';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../core/kube/ClusterObjects';
+import { KINDS } from '../../core/kube/kinds';
+import { namespaceOf } from './manifests';
+import { judged } from './refusal';
+import type { Item } from './work';
+
+/** The API server can check objects only if their namespace exists and the account has rights in it. */
+export type Access = 'missing' | 'unbound' | 'ready';
+
+/** By namespace. */
+export type AccessByNamespace = ReadonlyMap<string, Access>;
+
+/** The authorizer learns about a new RoleBinding with a delay. */
+const RIGHTS_MS = 10_000;
+const RIGHTS_RETRY_MS = 200;
+
+/**
+ * Reads the state of each namespace. Throws if one exists but is not an environment: the request would make it one, and
+ * then the portal could delete it. With install/, the cluster also refuses this to the provisioner's account.
+ */
+export async function readAccess(
+  objects: ClusterObjects,
+  namespaces: readonly string[],
+): Promise<AccessByNamespace> {
+  const access = new Map<string, Access>();
+  for (const name of namespaces) {
+    const reading = await judged(() =>
+      objects.read(KINDS.namespaces, { name }),
+    );
+    if ('value' in reading) assertEnvironment(reading.value);
+    // If the account may not read it, the write will show whether it exists.
+    const exists = 'refusal' in reading || reading.value !== undefined;
+    const bound = exists && (await hasRights(objects, name));
+    const unready = exists ? 'unbound' : 'missing';
+    access.set(name, bound ? 'ready' : unready);
+  }
+  return access;
+}
+
+function assertEnvironment(namespace: KubeObject | undefined): void {
+  if (!namespace) return;
+  const { name, labels, deletionTimestamp } = namespace.metadata;
+  if (deletionTimestamp)
+    throw new ConflictError(
+      `The environment ${name} is being removed. Wait until it is gone, or choose another name. The task that removes it says what is still there`,
+    );
+  if (labels?.[LABELS.environment] !== 'true')
+    throw new ConflictError(
+      `The namespace ${name} exists, but it is not an environment, because it does not have the label ${LABELS.environment}: "true". Choose another name, or ask the owner of the namespace to add the label`,
+    );
+}
+
+/** Waits for new rights. Returns the first namespace that does not get them in time. */
+export async function awaitRights(
+  objects: ClusterObjects,
+  namespaces: Iterable<string>,
+  clock: Clock,
+): Promise<string | undefined> {
+  const until = clock.now().getTime() + RIGHTS_MS;
+  for (const namespace of namespaces) {
+    while (!(await hasRights(objects, namespace))) {
+      if (clock.now().getTime() >= until) return namespace;
+      await new Promise<void>(resolve =>
+        clock.schedule(resolve, RIGHTS_RETRY_MS),
+      );
+    }
+  }
+  return undefined;
+}
+
+/** Checks one right that every environment gives to the provisioner. */
+async function hasRights(
+  objects: ClusterObjects,
+  namespace: string,
+): Promise<boolean> {
+  const allowed = await objects.may({
+    verb: 'patch',
+    group: 'argoproj.io',
+    resource: 'workflowtemplates',
+    namespace,
+  });
+  return allowed !== false;
+}
+
+/** Whether the API server can check an object before anything is applied. */
+export function canRehearse(
+  { manifest }: Item,
+  access: AccessByNamespace,
+): boolean {
+  const state = access.get(namespaceOf(manifest));
+  return (
+    manifest.kind === 'Namespace' ||
+    state === 'ready' ||
+    (state === 'unbound' && manifest.kind === 'RoleBinding')
+  );
+}
+
+/** Whether other objects need this one first: a Namespace, or the rights in it. */
+export function opensNamespace(
+  { manifest }: Item,
+  access: AccessByNamespace,
+): boolean {
+  return (
+    manifest.kind === 'Namespace' ||
+    (manifest.kind === 'RoleBinding' &&
+      access.get(namespaceOf(manifest)) !== 'ready')
+  );
+}
+
+/** The message if rights are missing. */
+export const noRights = (namespace: string) =>
+  `The provisioner has no rights in the namespace ${namespace}. Add a RoleBinding that gives it the ClusterRole agent-workloads-provisioner-environment`;
+
+/** The message for an object that the API server can't check yet. */
+export function notYetJudged(
+  { manifest }: Item,
+  access: AccessByNamespace,
+): string {
+  const namespace = namespaceOf(manifest);
+  return access.get(namespace) === 'missing'
+    ? `The API server can't check this yet, because the namespace ${namespace} does not exist yet`
+    : `The API server can't check this yet, because the provisioner has no rights in the namespace ${namespace} yet`;
+}

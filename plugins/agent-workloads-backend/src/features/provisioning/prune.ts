@@ -1,0 +1,136 @@
+import type { ManifestOutcome } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../core/kube/ClusterObjects';
+import { KINDS, type KindInfo } from '../../core/kube/kinds';
+import { assertRemovable } from './governed';
+import { CONTENT_KINDS } from './environmentKinds';
+import { hasOtherWriters } from './fieldOwners';
+import type { Limits } from './guard';
+import { identityOf, keyOf, onlyPipelines } from './manifests';
+import type { AccessByNamespace } from './namespaceAccess';
+import { judgedMidway, type Refusal } from './refusal';
+import type { Item, Work } from './work';
+
+const isStateful = ({ kind }: { kind: string }) => kind === 'StatefulSet';
+
+/** Deletes objects with these labels that the same field manager applied and the request lacks. Stops at a failure. */
+export async function prune(
+  objects: ClusterObjects,
+  { items, prune: asked, author }: Work,
+  options: { limits: Limits; access: AccessByNamespace; dryRun: boolean },
+): Promise<ManifestOutcome[]> {
+  if (!asked) return [];
+  const identities = new Set(items.map(({ key }) => identityOf(key)));
+  const outcomes: ManifestOutcome[] = [];
+  const dataServices: string[] = [];
+  const kinds = await prunable(objects, items, options.limits);
+  // The objects of a service have its name. So the StatefulSets come first, because they say which services have data.
+  kinds.sort((a, b) => Number(isStateful(b)) - Number(isStateful(a)));
+  for (const kind of kinds) {
+    for (const [namespace, state] of options.access) {
+      if (state !== 'ready') continue;
+      const listing = await judgedMidway(() =>
+        objects.list(kind, { namespace, labelSelector: asked.labelSelector }),
+      );
+      if ('refusal' in listing)
+        return [...outcomes, notListed(kind, namespace, listing.refusal)];
+      for (const object of listing.value) {
+        const key = keyOf(object);
+        if (
+          identities.has(identityOf(key)) ||
+          !appliedBy(object, author.fieldManager) ||
+          hasOwnValues(object) ||
+          dataServices.includes(key.name)
+        )
+          continue;
+        if (asked.data === 'keep' && isStateful(kind)) {
+          dataServices.push(key.name);
+          continue;
+        }
+        const removal = await judgedMidway(async () => {
+          assertRemovable(object, author);
+          if (options.dryRun) return;
+          await objects.remove(kind, key, object.metadata.uid);
+          if (asked.data === 'delete') await removeVolumes(objects, object);
+        });
+        outcomes.push(
+          'refusal' in removal
+            ? { ...key, outcome: 'failed', message: removal.refusal.message }
+            : { ...key, outcome: 'pruned' },
+        );
+        if ('refusal' in removal) return outcomes;
+      }
+    }
+  }
+  return outcomes;
+}
+
+/** Somebody wrote values into a Secret that the portal made. */
+function hasOwnValues(object: KubeObject): boolean {
+  return object.kind === 'Secret' && hasOtherWriters(object);
+}
+
+/** Kubernetes keeps the volumes of a StatefulSet that is deleted. */
+async function removeVolumes(
+  objects: ClusterObjects,
+  { kind, metadata: { namespace = '', name }, spec }: KubeObject,
+): Promise<void> {
+  if (!isStateful({ kind })) return;
+  const { claims } = KINDS;
+  const { volumeClaimTemplates = [] } = (spec ?? {}) as {
+    volumeClaimTemplates?: Array<{ metadata: { name: string } }>;
+  };
+  const prefixes = volumeClaimTemplates.map(
+    ({ metadata }) => `${metadata.name}-${name}-`,
+  );
+  for (const { metadata } of await objects.list(claims, { namespace }))
+    if (
+      prefixes.some(
+        prefix =>
+          metadata.name.startsWith(prefix) &&
+          /^[0-9]+$/.test(metadata.name.slice(prefix.length)),
+      )
+    )
+      await objects.remove(claims, metadata, metadata.uid);
+}
+
+/** A request with only pipelines deletes only pipelines. Namespaces are deleted only with their environment. */
+async function prunable(
+  objects: ClusterObjects,
+  items: readonly Item[],
+  limits: Limits,
+): Promise<KindInfo[]> {
+  const kinds = items.map(({ kind }) => kind);
+  if (onlyPipelines(kinds)) return kinds.slice(0, 1);
+  const extra = await Promise.all(
+    limits.kinds.map(kind => objects.kindOf(kind)),
+  );
+  return [
+    ...CONTENT_KINDS,
+    ...extra.flatMap(kind => (kind?.namespaced ? kind : [])),
+  ];
+}
+
+function notListed(
+  { apiVersion, kind }: KindInfo,
+  namespace: string,
+  { message }: Refusal,
+): ManifestOutcome {
+  return {
+    apiVersion,
+    kind,
+    namespace,
+    name: '*',
+    outcome: 'failed',
+    message: `The portal can't list the objects that are no longer in the manifests: ${message}`,
+  };
+}
+
+function appliedBy({ metadata }: KubeObject, fieldManager: string): boolean {
+  return (metadata.managedFields ?? []).some(
+    ({ manager, operation }) =>
+      manager === fieldManager && operation === 'Apply',
+  );
+}

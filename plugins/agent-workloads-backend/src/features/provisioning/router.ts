@@ -1,0 +1,127 @@
+import type { Router } from 'express';
+import type { JsonObject } from '@backstage/types';
+import type {
+  ManifestRequest,
+  ManifestResult,
+  ObjectKey,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Routes } from '../../core/api/rest/handlers';
+import { queryOf } from '../../core/api/rest/requests';
+
+const MAX_NAMED = 50;
+
+/** Creates and removes environments. Only for people; a service may act on behalf of a person. */
+export function addProvisioningRoutes(
+  router: Router,
+  { change, provisioning }: Routes,
+): void {
+  const addManifestRoute = (does: 'plan' | 'apply') =>
+    router.post(
+      `/clusters/:cluster/manifests/${does}`,
+      change(req => {
+        const { cluster = '' } = req.params;
+        const request: ManifestRequest = req.body;
+        return {
+          eventId: `manifests-${does}`,
+          severityLevel: does === 'plan' ? 'low' : 'high',
+          meta: requestMeta(request),
+          act: caller => provisioning[does](cluster, request, caller),
+          resultMeta,
+        };
+      }),
+    );
+  addManifestRoute('plan');
+  addManifestRoute('apply');
+
+  router.post(
+    '/clusters/:cluster/manifests/status',
+    change(req => {
+      const { cluster = '' } = req.params;
+      const { objects }: { objects: ObjectKey[] } = req.body;
+      return {
+        eventId: 'manifests-status',
+        severityLevel: 'low',
+        meta: { objects: objects.slice(0, MAX_NAMED).map(nameOf) },
+        act: async caller => ({
+          items: await provisioning.status(cluster, objects, caller),
+        }),
+      };
+    }),
+  );
+
+  router.post(
+    '/environments/:cluster/:namespace/prepare',
+    change(req => {
+      const { cluster = '', namespace = '' } = req.params;
+      return {
+        eventId: 'environment-prepare',
+        act: caller => provisioning.prepare({ cluster, namespace }, caller),
+        resultMeta: ({ changed }) => ({ changed }),
+      };
+    }),
+  );
+
+  router.delete(
+    '/environments/:cluster/:namespace',
+    change(req => {
+      const { cluster = '', namespace = '' } = req.params;
+      const { dryRun } = queryOf<{ dryRun: boolean }>(req);
+      return {
+        eventId: 'environment-delete',
+        severityLevel: dryRun ? 'low' : 'high',
+        meta: { dryRun },
+        act: caller =>
+          provisioning.remove(
+            { cluster, namespace },
+            {
+              ...caller,
+              dryRun,
+              by: caller.credentials.principal.userEntityRef,
+            },
+          ),
+        resultMeta: ({ state }) => ({ state }),
+      };
+    }),
+  );
+}
+
+/** Names the objects, never their content. */
+function requestMeta({
+  manifests,
+  namespace = '',
+  prune,
+}: ManifestRequest): JsonObject {
+  return {
+    namespace,
+    prune: prune?.labelSelector ?? '',
+    objects: manifests.slice(0, MAX_NAMED).map(nameOfUnchecked),
+  };
+}
+
+function resultMeta({ complete, objects }: ManifestResult): JsonObject {
+  return {
+    complete,
+    objects: objects
+      .slice(0, MAX_NAMED)
+      .map(object => `${nameOf(object)}: ${object.outcome}`),
+  };
+}
+
+function nameOf({
+  kind,
+  namespace,
+  name,
+}: Pick<ObjectKey, 'kind' | 'namespace' | 'name'>): string {
+  return [kind, namespace, name].filter(Boolean).join('/');
+}
+
+/** Not validated yet: skips everything that is not a short text. */
+function nameOfUnchecked(manifest: unknown): string {
+  const { kind, metadata } = manifest as {
+    kind?: unknown;
+    metadata?: { namespace?: unknown; name?: unknown };
+  };
+  return [kind, metadata?.namespace, metadata?.name]
+    .filter(part => typeof part === 'string' && part.length <= 253)
+    .join('/');
+}

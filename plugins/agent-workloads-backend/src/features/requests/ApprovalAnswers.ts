@@ -1,0 +1,203 @@
+import {
+  isFinalPhase,
+  type AgentWorkloadSpec,
+  type Approval,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AuthService } from '@backstage/backend-plugin-api';
+import { NotAllowedError, NotFoundError } from '@backstage/errors';
+import type {
+  AuthorizedArtifacts,
+  ReadOptions,
+} from '../../core/api/artifacts/AuthorizedArtifacts';
+import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import type { Clock } from '../../core/runtime/Clock';
+import {
+  gateViews,
+  showSameProposal,
+} from '../../core/domain/gate/unopenedGates';
+import {
+  isRequestId,
+  requestKeyOf,
+} from '../../core/domain/request/requestKey';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import type { Portal } from '../../core/execution/Portal';
+import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
+import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import { WorkloadControl } from '../../core/api/workloads/WorkloadControl';
+import { approvalView, hasResult, isUndecided } from './approvalView';
+import { joinAnswers } from './joinAnswers';
+import type { StoredRequest } from './RequestTable';
+import { serviceCaller } from './serviceCaller';
+
+type Options = ConstructorParameters<typeof WorkloadControl>[0] & {
+  workloads: Pick<AuthorizedWorkloads, 'get'>;
+  artifacts: Pick<AuthorizedArtifacts, 'read'>;
+  live: Pick<LiveWorkloads, 'find' | 'knows'>;
+  portal: Pick<Portal, 'requests'>;
+  approvalsConfig: Pick<ApprovalsConfig, 'cluster' | 'namespace'>;
+  portalUrl: string;
+  auth: AuthService;
+  clock: Clock;
+};
+
+/** Below the 30 seconds after which many proxies and load balancers give up. */
+const MAX_WAIT_SECONDS = 25;
+const POLL_MS = 1_000;
+
+/** Answers and withdraws requests, for callers who may read their workloads and artifacts. */
+export class ApprovalAnswers {
+  readonly #options: Options;
+  readonly #control: WorkloadControl;
+  #isStopping = false;
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.#control = new WorkloadControl(options);
+  }
+
+  /** Ends all long polls, so that they don't delay a shutdown. */
+  stop(): void {
+    this.#isStopping = true;
+  }
+
+  async ofId(id: string, caller: ReadOptions): Promise<Approval> {
+    const { portal, approvalsConfig, live } = this.#options;
+    const request = await portal.requests.get(id);
+    const missing = new NotFoundError(
+      `There is no request ${id} that you may read`,
+    );
+    // After a restore of the database, only the workload may be left.
+    const { cluster = '', namespace } = request ?? approvalsConfig;
+    if (!namespace || !isRequestId(id) || !live.knows(cluster)) throw missing;
+    const ref = { cluster, namespace, name: id, uid: request?.workloadUid };
+    return this.#read(ref, request, caller).catch(error => {
+      throw NotFoundError.is(error) ? missing : error;
+    });
+  }
+
+  async ofWorkload(ref: WorkloadRef, caller: ReadOptions): Promise<Approval> {
+    const request = isRequestId(ref.name)
+      ? await this.#options.portal.requests.get(ref.name)
+      : undefined;
+    return this.#read(ref, request, caller);
+  }
+
+  /** Returns the answer once there is nothing left to wait for, or after `seconds`. */
+  async waitFor(
+    id: string,
+    seconds: number,
+    caller: ReadOptions,
+  ): Promise<Approval> {
+    const { clock, live } = this.#options;
+    const end =
+      clock.now().getTime() + Math.min(seconds, MAX_WAIT_SECONDS) * 1000;
+    let approval = await this.ofId(id, caller);
+    let version: string | undefined;
+    // Waits at least once unless it has ended, so that a client that repeats until `isEnded` does not spin.
+    while (!approval.isEnded && clock.now().getTime() < end) {
+      await new Promise<void>(resolve => clock.schedule(resolve, POLL_MS));
+      if (caller.signal.aborted || this.#isStopping) break;
+      // Every replica watches the workload, and an undecided request only changes with it.
+      const now = live.find(approval.workload)?.stored.metadata.resourceVersion;
+      const isSame = now !== undefined && now === version;
+      if (isSame && isUndecided(approval) && !hasResult(approval)) continue;
+      version = now;
+      approval = await this.ofId(id, caller);
+      const isBusy = hasResult(approval, ['queued', 'running', 'waiting']);
+      if (!isUndecided(approval) && !isBusy) break;
+    }
+    return approval;
+  }
+
+  /** Stops the request's workload. The answer shows whether that came in time. */
+  async withdraw(id: string, caller: ReadOptions): Promise<Approval> {
+    const { auth, portal } = this.#options;
+    const { credentials } = caller;
+    const before = await this.ofId(id, caller);
+    const { workload } = before;
+    const request = await portal.requests.get(id);
+    const service = auth.isPrincipal(credentials, 'service')
+      ? serviceCaller(credentials.principal.subject)
+      : undefined;
+    if (service !== undefined && request?.caller !== service)
+      throw new NotAllowedError(
+        request && !request.caller
+          ? `An earlier version stored ${id} without its caller. Repeat the call that made it with the same Idempotency-Key, and then withdraw it`
+          : 'A service can withdraw only the requests that it made',
+      );
+    // Everything has run, and a client may already be acting on it. Only Argo has not ended the run yet.
+    if (before.mayProceed) return before;
+    const stoppedBy = await this.#control
+      .withdraw(workload, { credentials, service })
+      .catch(error => {
+        // Only the archive has it, so it has ended.
+        if (NotFoundError.is(error)) return undefined;
+        throw error;
+      });
+    await portal.requests.close(id);
+    return this.#read(workload, request, caller, stoppedBy);
+  }
+
+  /** Only the first attempt counts: a program takes one answer. `stoppedBy` is for a stop that the cache may not have yet. */
+  async #read(
+    ref: WorkloadRef,
+    stored: StoredRequest | undefined,
+    caller: ReadOptions,
+    stoppedBy?: string,
+  ): Promise<Approval> {
+    const { workloads, artifacts, portalUrl } = this.#options;
+    const workload = await workloads.get({ ...ref, attempt: 1 }, caller);
+    const { uid } = workload;
+    const { seen, files } = await artifacts.read(
+      { ...ref, uid, attempt: 1 },
+      caller,
+    );
+    const request = (stored?.workloadUid ?? uid) === uid ? stored : undefined;
+    const spec = workload.spec as Pick<AgentWorkloadSpec, 'orchestration'>;
+    const key = requestKeyOf({ name: ref.name, workloadUid: uid, spec });
+    const isLost = !request && key !== undefined && 'digest' in key;
+    const stop = this.#describeStop(workload, request, stoppedBy);
+    const answerAt = async (nodeId: string | undefined) => {
+      const gate = workload.gateHistory.find(one => one.nodeId === nodeId);
+      const found = seen.gates().find(one => one.gate.nodeId === nodeId);
+      const trusted = isLost ? undefined : found?.trusted;
+      return approvalView({
+        ...{ workload, gate, portalUrl, isLost, stop },
+        dossier: trusted && (await files.dossierOf(trusted)),
+        proposal: trusted && (await files.proposalOf(trusted)),
+      });
+    };
+    const first = workload.gateHistory.at(-1)?.nodeId;
+    const parallel = gateViews(files.run).filter(
+      ({ id }) =>
+        first && id !== first && showSameProposal(files.run, first, id),
+    );
+    const { metadata, delivery } = request ?? {};
+    return {
+      ...joinAnswers(
+        await answerAt(first),
+        await Promise.all(parallel.map(({ id }) => answerAt(id))),
+      ),
+      ...(metadata && { metadata }),
+      ...(delivery?.problem && { webhookProblem: delivery.problem }),
+    };
+  }
+
+  /** A stop counts from the moment it is recorded. The workload's conditions only show it after Argo has ended the run. */
+  #describeStop(
+    workload: WorkloadDetail,
+    request: StoredRequest | undefined,
+    stoppedBy: string | undefined,
+  ): string | undefined {
+    const { stopRequest, stopping, stored } =
+      this.#options.live.find(workload) ?? {};
+    const by = stopRequest?.attempt === 1 ? stopRequest.by : stoppedBy;
+    if (by) return `Stopped by ${by}`;
+    if (request?.deletedBy) return `Deleted by ${request.deletedBy}`;
+    if (isFinalPhase(workload.phase)) return undefined;
+    if (stored?.metadata.deletionTimestamp)
+      return 'Somebody deleted the workload during the run';
+    return stopping ? 'Stopped by spec.shutdown of the workload' : undefined;
+  }
+}

@@ -1,0 +1,367 @@
+import { randomUUID } from 'node:crypto';
+import type {
+  AuthService,
+  BackstageCredentials,
+} from '@backstage/backend-plugin-api';
+import {
+  agentWorkloadCreatePermission,
+  ANNOTATIONS,
+  writeYaml,
+  type ApprovalReceipt,
+  type ApprovalRequest,
+  type LaunchPreview,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
+import {
+  ConflictError,
+  InputError,
+  NotAllowedError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import type { Clock } from '../../core/runtime/Clock';
+import { digestOf } from '../../core/domain/digest';
+import { gateSecondsOf } from '../../core/domain/pipeline/gateSeconds';
+import { normalizeRequest } from './normalizeRequest';
+import {
+  contentOfRequest,
+  type RequestContent,
+} from '../../core/domain/request/requestContent';
+import { requestParameters } from './requestParameters';
+import type { Problem } from '../../core/domain/pipeline/problem';
+import { askSame } from '../../core/domain/workload/spec';
+import type { Sealer } from '../../core/domain/seals/Sealer';
+import { assertListed, clusterNamed } from '../../core/kube/Clusters';
+import type { Portal } from '../../core/execution/Portal';
+import { listUserWarnings } from '../../core/domain/portalActions/uses';
+import { readUses } from '../../core/execution/readUses';
+import type { Callers, Person } from '../../core/api/workloads/Callers';
+import { assertNoProblems } from '../../core/api/workloads/checkStart';
+import { createWorkload } from '../../core/api/workloads/createWorkload';
+import { launchIdOf } from '../../core/api/workloads/launchSpec';
+import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import {
+  prepareLaunch,
+  type LaunchOptions,
+  type PreparedLaunch,
+} from '../../core/api/workloads/prepareLaunch';
+import { askedApproval } from './approvalView';
+import { serviceCaller } from './serviceCaller';
+import { isAbandoned, OpenRequests } from './OpenRequests';
+import type { StoredRequest } from './RequestTable';
+import { webhookTargetOf } from './webhookTarget';
+
+interface Options extends LaunchOptions {
+  callers: Pick<Callers, 'assertPerson'>;
+  auth: AuthService;
+  live: Pick<LiveWorkloads, 'knows' | 'read' | 'assertMissing'>;
+  portal: Pick<Portal, 'requests' | 'registry'>;
+  approvalsConfig: ApprovalsConfig;
+  portalUrl: string;
+  gateSeconds: number;
+  sealer: Sealer;
+  clock: Clock;
+}
+
+/** A call, with who makes it and where it asks. */
+interface Call {
+  request: ApprovalRequest;
+  credentials: BackstageCredentials;
+  /** Undefined if a service asks alone. */
+  person: Person | undefined;
+  caller: string;
+  /** Of the request as it was sent. */
+  callDigest: string;
+  id: string;
+  cluster: string;
+  namespace: string;
+  pipeline: string;
+}
+
+/** A call that passed the checks, or has `problems`. */
+interface CheckedCall extends PreparedLaunch {
+  content: RequestContent;
+  /** Set if an earlier call with this key has created the workload. */
+  existingUid?: string;
+}
+
+const SECTION = 'agentWorkloads.approvals';
+
+/** Takes what programs ask. Stores it, and launches a workload that is only a gate. */
+export class ApprovalRequests {
+  readonly #options: Options;
+  readonly #open: OpenRequests;
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.#open = new OpenRequests(options);
+  }
+
+  /** The same caller and key ask only once, also if the workload is gone. */
+  async ask(
+    request: ApprovalRequest,
+    credentials: BackstageCredentials,
+    key?: string,
+  ): Promise<ApprovalReceipt> {
+    const { portal, clock, portalUrl, approvalsConfig } = this.#options;
+    const { requests } = portal;
+    const call = await this.#callOf(request, credentials, key);
+    const { id, cluster, namespace, caller, callDigest } = call;
+    const receipt = (uid: string, isNew: boolean, warnings: string[] = []) => ({
+      ...askedApproval({ cluster, namespace, name: id, uid }, portalUrl),
+      isNew,
+      warnings,
+    });
+    const known = await this.#findEarlier(call);
+    // Only the caller's key gives this id, so the request is theirs.
+    if (known && !known.caller) await requests.recordCaller(id, caller);
+    if (known?.workloadUid !== undefined)
+      return receipt(known.workloadUid, false, known.warnings);
+    const { content, existingUid, ...launch } = await this.#check(call);
+    const { warnings } = launch;
+    if (existingUid !== undefined) {
+      // Without a row, the database has lost the request. Storing it again could run its actions twice.
+      await requests.bind(id, existingUid);
+      return receipt(existingUid, false, warnings);
+    }
+    assertNoProblems(launch.problems, 'Nobody can be asked');
+    const row = {
+      ...{ id, cluster, namespace, caller, callDigest, warnings },
+      createdAt: clock.now().toISOString(),
+      webhook: call.request.webhook ?? undefined,
+      metadata: call.request.metadata ?? undefined,
+    };
+    // Parallel calls can fill the last places, while decided requests still count. `assertRoom` frees those, or throws.
+    while (!(await requests.add(row, content, approvalsConfig.maxOpenRequests)))
+      await this.#open.assertRoom({ id, caller });
+    // Two calls with this key may have come at the same time.
+    assertSame(await requests.get(id), callDigest);
+    const { uid, isNew } = await this.#create(launch).catch(async error => {
+      // Without an answer from the cluster, the workload may still appear, and then it needs its row.
+      if (!ServiceUnavailableError.is(error)) await requests.discard(row);
+      throw error;
+    });
+    await requests.bind(id, uid);
+    return receipt(uid, isNew, warnings);
+  }
+
+  /** Runs the checks of `ask`, and asks nobody. */
+  async preview(
+    request: ApprovalRequest,
+    credentials: BackstageCredentials,
+    key?: string,
+  ): Promise<LaunchPreview> {
+    const call = await this.#callOf(request, credentials, key);
+    const known = await this.#findEarlier(call);
+    const { workload, terms, problems, warnings } =
+      known?.workloadUid === undefined
+        ? await this.#check(call)
+        : await this.#prepare(call);
+    return {
+      ...{ name: call.id, manifest: writeYaml(workload), terms, warnings },
+      problems: problems.map(({ field, message }) => ({
+        ...(field && { field }),
+        message,
+      })),
+    };
+  }
+
+  /** The request that this key has already made. Throws if it has other content. */
+  async #findEarlier(call: Call): Promise<StoredRequest | undefined> {
+    const { portal, clusters, clock } = this.#options;
+    const { id: name, cluster, namespace } = call;
+    const known = await portal.requests.get(name);
+    if (known && isAbandoned(known, clock.now())) {
+      const store = clusterNamed(clusters, cluster);
+      if (!(await store.readWorkload({ namespace, name }))) {
+        await portal.requests.discard(known);
+        return undefined;
+      }
+    }
+    assertSame(known, call.callDigest);
+    return known;
+  }
+
+  /** Everything that can refuse a new request, including the cluster's schema and admission. */
+  async #check(call: Call): Promise<CheckedCall> {
+    const launch = await this.#prepare(call);
+    const { metadata, spec } = launch.workload;
+    const existing = await launch.store.readWorkload(metadata);
+    if (existing) {
+      if (!askSame(existing.spec, spec)) throw usedKeyError(call.id);
+      assertSame(
+        await this.#options.portal.requests.get(call.id),
+        call.callDigest,
+      );
+      return { ...launch, existingUid: existing.metadata.uid };
+    }
+    if (launch.problems.length > 0) return launch;
+    await this.#open.assertRoom(call);
+    try {
+      await this.#createWorkload(launch, { dryRun: true });
+    } catch (error) {
+      if (InputError.is(error)) {
+        const message = `The cluster refuses its workload: ${error.message}`;
+        return {
+          ...launch,
+          problems: [{ code: 'Refused', field: '', message }],
+        };
+      }
+      // A parallel call with this key was faster.
+      if (!ConflictError.is(error)) throw error;
+    }
+    return launch;
+  }
+
+  async #callOf(
+    sent: ApprovalRequest,
+    credentials: BackstageCredentials,
+    key: string = randomUUID(),
+  ): Promise<Call> {
+    const { auth, callers, approvalsConfig: config } = this.#options;
+    const service = auth.isPrincipal(credentials, 'service')
+      ? credentials.principal.subject
+      : undefined;
+    if (service !== undefined && !config.services.includes(service))
+      throw new NotAllowedError(
+        `The service ${service} may not ask without a person. Call with the token of a person, or add the service to ${SECTION}.services in the portal's config`,
+      );
+    const person =
+      service === undefined
+        ? await callers.assertPerson(credentials, 'Sign in to ask')
+        : undefined;
+    const request = normalizeRequest(sent);
+    const cluster = request.cluster ?? config.cluster;
+    const namespace = request.namespace ?? config.namespace;
+    if (!cluster || !namespace)
+      throw new InputError(
+        `Nobody has said where people are asked. Set ${SECTION}.cluster and ${SECTION}.namespace in the portal's config, or cluster and namespace in the request`,
+      );
+    const by = person?.userEntityRef ?? serviceCaller(service ?? '');
+    const launchId = launchIdOf({ by, cluster, namespace, key });
+    return {
+      ...{ request, credentials, person, cluster, namespace },
+      caller: by,
+      callDigest: digestOf(sent),
+      id: `approval-${launchId.slice(0, 16)}`,
+      pipeline: request.pipeline ?? config.pipeline,
+    };
+  }
+
+  async #prepare(call: Call): Promise<CheckedCall> {
+    const { portal, approvalsConfig, gateSeconds } = this.#options;
+    const { request, credentials, person, cluster, namespace } = call;
+    const pipeline = await this.#pipelineOf(call);
+    if (request.webhook)
+      webhookTargetOf(request.webhook, approvalsConfig.webhooks);
+    const { content, proposal } = contentOfRequest(request);
+    const reading = await readUses(proposal, portal.registry);
+    if ('problem' in reading) throw new InputError(reading.problem);
+    const digest = digestOf(content);
+    const launch = await prepareLaunch(
+      this.#options,
+      {
+        ...{ cluster, namespace, name: call.id, objective: request.title },
+        pipeline: { name: call.pipeline },
+        parameters: requestParameters(pipeline, { request, proposal, digest }),
+        approval: {
+          mode: request.mode ?? 'Manual',
+          approvers: request.approvers?.map(wholeRef),
+          requiredApprovals: request.requiredApprovals ?? undefined,
+          mustInclude: request.mustInclude?.map(wholeRef),
+        },
+        timeouts: {
+          suspendGate:
+            request.timeout ?? gateSecondsOf(pipeline) ?? gateSeconds,
+        },
+      },
+      person,
+      credentials,
+    );
+    const problems = [...launch.problems, ...(await this.#tooFew(launch))];
+    const warnings = [
+      ...launch.warnings,
+      ...(reading.warnings ?? []),
+      ...listUserWarnings(reading.uses),
+    ];
+    return { ...launch, problems, warnings, content };
+  }
+
+  /** A person who launches gets a warning. A program would only learn it at the deadline. */
+  async #tooFew({ terms }: PreparedLaunch): Promise<Problem[]> {
+    const { absentApprovers } = this.#options;
+    let [check] = await absentApprovers.check([terms]);
+    if (check?.areTooFew) [check] = await absentApprovers.check([terms], true);
+    if (!check?.areTooFew) return [];
+    const message = `${check.problems.join('. ')}. Name more approvers`;
+    return [{ code: 'NoApprover', field: 'approvers', message }];
+  }
+
+  /** Asks for the permission first, so that nobody else learns what a namespace or a template has. */
+  async #pipelineOf({ credentials, cluster, namespace, pipeline: name }: Call) {
+    const { clusters, namespacePermissions } = this.#options;
+    const store = clusterNamed(clusters, cluster);
+    await namespacePermissions.assertAllowed(
+      credentials,
+      agentWorkloadCreatePermission,
+      [{ cluster, namespace }],
+    );
+    assertListed(store, namespace);
+    const pipeline = store.templates.get({ namespace, name });
+    if (!pipeline)
+      throw new InputError(
+        `The portal sees no pipeline ${name} in the namespace ${namespace} of the cluster "${cluster}". Check ${SECTION}, or run: kubectl apply -n ${namespace} -f examples/approvals/pipeline.yaml`,
+      );
+    return pipeline;
+  }
+
+  /** After an error, looks for the workload: the cluster may have created it although its answer was lost. */
+  async #create(
+    launch: PreparedLaunch,
+  ): Promise<{ uid: string; isNew: boolean }> {
+    const { metadata, spec } = launch.workload;
+    try {
+      const created = await this.#createWorkload(launch, { dryRun: false });
+      return { uid: created.metadata.uid, isNew: true };
+    } catch (error) {
+      const there = await launch.store.readWorkload(metadata);
+      if (!there || !askSame(there.spec, spec)) throw error;
+      return { uid: there.metadata.uid, isNew: !ConflictError.is(error) };
+    }
+  }
+
+  #createWorkload(
+    { store, workload: { metadata, spec }, by }: PreparedLaunch,
+    { dryRun }: { dryRun: boolean },
+  ) {
+    const annotations = { [ANNOTATIONS.launchId]: metadata.name };
+    return createWorkload(
+      store,
+      { metadata: { ...metadata, annotations }, spec },
+      { ...this.#options, by, dryRun },
+    );
+  }
+}
+
+function assertSame(known: StoredRequest | undefined, callDigest: string) {
+  if (known && known.callDigest !== callDigest) throw usedKeyError(known.id);
+}
+
+function usedKeyError(id: string): ConflictError {
+  return new ConflictError(
+    `This key has already asked ${id} with other content. Use a new key for another request`,
+  );
+}
+
+/** People write refs in any letter case, and without the namespace `default`. */
+function wholeRef(ref: string): string {
+  try {
+    return stringifyEntityRef(parseEntityRef(ref.trim()));
+  } catch {
+    throw new InputError(
+      `${JSON.stringify(
+        ref,
+      )} names no user or group. Write e.g. user:default/adam or group:default/platform`,
+    );
+  }
+}

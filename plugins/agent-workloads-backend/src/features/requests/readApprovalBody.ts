@@ -1,0 +1,80 @@
+import {
+  exactNumbers,
+  readExactText,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { InputError } from '@backstage/errors';
+import { raw, Router } from 'express';
+import { assertShallow } from './normalizeRequest';
+import { isRecord } from '../../core/domain/run/nodeShape';
+import { messageOf } from '../../core/domain/text';
+import { spec } from '../../schema/openapi.generated';
+
+interface Schema {
+  type?: string;
+  nullable?: boolean;
+  enum?: unknown;
+  pattern?: string;
+  required?: readonly string[];
+  properties?: Record<string, Schema>;
+  items?: Schema;
+}
+
+/**
+ * Parses the body of `POST /approvals` like a `proposal.json`, because people must approve exactly what was sent.
+ * Express would replace bytes that are not UTF-8, and round long numbers. The bytes decide, not the charset header.
+ */
+export function readApprovalBody(limit: string): Router {
+  return Router().post(
+    '/approvals',
+    raw({ type: 'application/json', limit }),
+    (req, _res, next) => {
+      if (Buffer.isBuffer(req.body)) req.body = parseBody(req.body);
+      next();
+    },
+  );
+}
+
+function parseBody(bytes: Buffer): unknown {
+  const reading = readExactText(bytes);
+  if ('problem' in reading)
+    throw new InputError(`The request can't be read: ${reading.problem}`);
+  try {
+    assertShallow(Object(JSON.parse(reading.text)));
+    const body = exactNumbers(reading.text);
+    return checkFields(body, spec.components.schemas.ApprovalRequest, '');
+  } catch (error) {
+    if (error instanceof SyntaxError)
+      throw new InputError(`The request is not valid JSON: ${error.message}`);
+    if (error instanceof RangeError)
+      throw new InputError(`Nobody could approve this: ${messageOf(error)}`);
+    throw error;
+  }
+}
+
+/** Names unknown fields, which Backstage's validator does not, and drops optional fields that are empty. */
+function checkFields(value: unknown, schema: Schema, path: string): unknown {
+  const { items, properties, required = [] } = schema;
+  if (items && Array.isArray(value))
+    return value.map((item, at) => checkFields(item, items, `${path}${at}.`));
+  if (!properties || !isRecord(value)) return value;
+  const fields = Object.entries(value).flatMap(([name, field]) => {
+    const known = Object.hasOwn(properties, name) && properties[name];
+    if (!known)
+      throw new InputError(
+        `The request has the unknown field ${path}${name}. Possible fields: ${Object.keys(
+          properties,
+        ).join(', ')}`,
+      );
+    if (!required.includes(name) && isRefusedEmpty(field, known)) return [];
+    return [[name, checkFields(field, known, `${path}${name}.`)]];
+  });
+  return Object.fromEntries(fields);
+}
+
+/** Empty values that the schema accepts stay, because the digests of stored requests include them. */
+function isRefusedEmpty(value: unknown, schema: Schema): boolean {
+  if (value === null) return !schema.nullable;
+  const isFreeText =
+    schema.type === 'string' && !schema.enum && !schema.pattern;
+  return value === '' && !isFreeText;
+}

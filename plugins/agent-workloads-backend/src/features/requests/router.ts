@@ -1,0 +1,62 @@
+import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Router } from 'express';
+import { audited } from '../../core/runtime/audited';
+import type { Routes } from '../../core/api/rest/handlers';
+import { queryOf, workloadRef } from '../../core/api/rest/requests';
+
+/** Lets programs ask, and tells them the answer. */
+export function addApprovalRoutes(
+  router: Router,
+  { answers, auditor, read, requests }: Routes,
+): void {
+  router.post(
+    '/approvals',
+    read((req, { credentials }, res) => {
+      const request: ApprovalRequest = req.body;
+      const key = req.get('Idempotency-Key');
+      if (queryOf<{ dryRun: boolean }>(req).dryRun)
+        return requests.preview(request, credentials, key);
+      return audited(
+        auditor,
+        { eventId: 'approval-request', severityLevel: 'medium', request: req },
+        async () => {
+          const asked = await requests.ask(request, credentials, key);
+          res.status(201);
+          return asked;
+        },
+        ({ workload }) => workload,
+      );
+    }),
+  );
+
+  router.get(
+    '/approvals/:id',
+    read((req, caller) => {
+      const { wait = 0 } = queryOf<{ wait?: number }>(req);
+      return answers.waitFor(req.params.id ?? '', wait, caller);
+    }),
+  );
+
+  router.delete(
+    '/approvals/:id',
+    read((req, caller) => {
+      const { id = '' } = req.params;
+      return audited(
+        auditor,
+        {
+          eventId: 'approval-withdraw',
+          severityLevel: 'medium',
+          request: req,
+          meta: { id },
+        },
+        () => answers.withdraw(id, caller),
+        ({ state, isStopped }) => ({ state, isStopped }),
+      );
+    }),
+  );
+
+  router.get(
+    '/workloads/:cluster/:namespace/:name/approval',
+    read((req, caller) => answers.ofWorkload(workloadRef(req), caller)),
+  );
+}

@@ -1,0 +1,273 @@
+import { randomUUID } from 'node:crypto';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import {
+  ConflictError,
+  InputError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import {
+  ANNOTATIONS,
+  agentWorkloadCreatePermission,
+  agentWorkloadSchedulePermission,
+  validateScheduleName,
+  type AgentWorkloadSchedule,
+  type LaunchRequest,
+  type RequestResult,
+  type ScheduleChange,
+  type ScheduleRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Clock } from '../../core/runtime/Clock';
+import { timingProblem } from './due';
+import {
+  scheduleDigest,
+  sealScheduleRequester,
+} from '../../core/domain/seals/schedule';
+import type { Sealer } from '../../core/domain/seals/Sealer';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
+import type { CallOptions, Person } from '../../core/api/workloads/Callers';
+import { assertNoProblems } from '../../core/api/workloads/checkStart';
+import { defaultName, launchIdOf } from '../../core/api/workloads/launchSpec';
+import {
+  prepareLaunch,
+  type LaunchOptions,
+} from '../../core/api/workloads/prepareLaunch';
+import { ONLY_PEOPLE } from './refusals';
+import { assertSeen, readSchedule, type StoredSchedule } from './readSchedule';
+import { seeSchedule } from './SeenSchedule';
+
+interface Options extends LaunchOptions {
+  permissions: Pick<WorkloadPermissions, 'ask'>;
+  sealer: Sealer;
+  clock: Clock;
+}
+
+/** The controller writes the status of a schedule rarely. More conflicts in a row have another cause. */
+const MAX_TRIES = 4;
+const MAX_NAME = 43;
+
+/** For a workload that is only checked. As long as the name of a run, but no run has it: a letter is among the digits. */
+function trialName(schedule: string): string {
+  return `${schedule}-x${randomUUID().slice(0, 7)}`;
+}
+
+/**
+ * Creates, changes and deletes schedules for people. Whoever creates or changes one becomes the requester of its
+ * workloads.
+ */
+export class ScheduleControl {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /**
+   * Rejects a workload that could not be launched now, with all reasons. The same person and key create only one
+   * schedule.
+   */
+  async create(
+    { launch, timing }: ScheduleRequest,
+    { credentials }: CallOptions,
+    key: string = randomUUID(),
+  ): Promise<StoredSchedule> {
+    const { callers, sealer, clock } = this.#options;
+    await this.#assertMaySchedule(credentials, launch);
+    const person = await callers.assertPerson(credentials, ONLY_PEOPLE);
+    const { userEntityRef: by } = person;
+    const { cluster, namespace, pipeline } = launch;
+    const id = launchIdOf({ by, cluster, namespace, key });
+    const name = launch.name || defaultName(pipeline.name, id, MAX_NAME);
+    const now = clock.now();
+    const { store, workload, problems } = await prepareLaunch(
+      this.#options,
+      { ...launch, name: trialName(name) },
+      person,
+      credentials,
+    );
+    assertValid(validateScheduleName(name));
+    assertValid(timingProblem(timing));
+    const problem = store.schedules.cache.problemIn(namespace);
+    if (problem) throw new ServiceUnavailableError(problem);
+    const spec = { ...timing, workloadTemplate: { spec: workload.spec } };
+    const requestedBy = sealScheduleRequester(sealer, {
+      clusterUid: store.clusterUid,
+      namespace,
+      name,
+      uid: '',
+      generation: 1,
+      spec,
+      by,
+      at: now.toISOString(),
+    });
+    const annotations = {
+      [ANNOTATIONS.requestedBy]: requestedBy,
+      [ANNOTATIONS.launchId]: id,
+    };
+    try {
+      assertNoProblems(problems, "The workload can't be launched");
+      await store.createWorkload(workload, { dryRun: true });
+      const metadata = { namespace, name, annotations };
+      const schedule = await store.schedules.create({ metadata, spec });
+      return { store, schedule };
+    } catch (error) {
+      const existing = await store.schedules.read({ namespace, name });
+      if (existing && this.#hasCreated(store, existing, { id, by, spec }))
+        return { store, schedule: existing };
+      if (!existing || !ConflictError.is(error)) throw error;
+      throw new ConflictError(
+        `The schedule ${name} already exists in the namespace ${namespace}. Choose another name`,
+      );
+    }
+  }
+
+  /** An earlier try may have created the schedule and lost the response. The seal proves the person and the content. */
+  #hasCreated(
+    store: ClusterStore,
+    existing: AgentWorkloadSchedule,
+    asked: { id: string; by: string; spec: AgentWorkloadSchedule['spec'] },
+  ): boolean {
+    const { name, annotations } = existing.metadata;
+    if (annotations?.[ANNOTATIONS.launchId] !== asked.id) return false;
+    const same = { ...existing, spec: asked.spec };
+    const { requester } = seeSchedule(this.#options.sealer, store, same);
+    if (requester?.by === asked.by) return true;
+    throw new ConflictError(
+      `This Idempotency-Key has already created the schedule ${name}, which has other content now. Use a new key for another schedule`,
+    );
+  }
+
+  /** Whoever may not launch can still suspend a schedule: it launches nothing until somebody else changes it. */
+  async change(
+    ref: WorkloadRef,
+    { generation, timing, launch }: ScheduleChange,
+    { credentials }: CallOptions,
+  ): Promise<StoredSchedule> {
+    const person = await this.#options.callers.assertPerson(
+      credentials,
+      ONLY_PEOPLE,
+    );
+    for (let tries = 1; ; tries += 1) {
+      const { store, schedule } = await readSchedule(
+        this.#options,
+        ref,
+        credentials,
+      );
+      await this.#assertMaySchedule(credentials, ref);
+      if (!timing.suspend)
+        await this.#options.namespacePermissions.assertAllowed(
+          credentials,
+          agentWorkloadCreatePermission,
+          [ref],
+        );
+      assertValid(timingProblem(timing));
+      assertSeen(schedule, generation);
+      const workloadTemplate = launch
+        ? await this.#templateOf({ ref, schedule, launch }, person, credentials)
+        : schedule.spec.workloadTemplate;
+      const spec = { ...timing, workloadTemplate };
+      const by = person.userEntityRef;
+      const changed = this.#withSpec({ store, schedule }, spec, by);
+      try {
+        return { store, schedule: await store.schedules.replace(changed) };
+      } catch (error) {
+        if (!ConflictError.is(error) || tries === MAX_TRIES) throw error;
+      }
+    }
+  }
+
+  async delete(
+    ref: WorkloadRef,
+    uid: string,
+    { credentials }: CallOptions,
+  ): Promise<RequestResult> {
+    await this.#personOf(credentials);
+    const { store, schedule } = await readSchedule(
+      this.#options,
+      ref,
+      credentials,
+    );
+    await this.#assertMaySchedule(credentials, ref);
+    if (schedule.metadata.uid !== uid)
+      return {
+        changed: false,
+        message: `The schedule was deleted already. Another one has the name ${ref.name} now, and it was not deleted`,
+      };
+    await store.schedules.delete(ref, uid);
+    const message = 'The schedule is deleted. Its workloads stay';
+    return { changed: true, message };
+  }
+
+  /** Rejects a workload that could not be launched now. A schedule can have fields that no launch has. They stay. */
+  async #templateOf(
+    asked: {
+      ref: WorkloadRef;
+      schedule: AgentWorkloadSchedule;
+      launch: LaunchRequest;
+    },
+    person: Person,
+    credentials: BackstageCredentials,
+  ): Promise<AgentWorkloadSchedule['spec']['workloadTemplate']> {
+    const { ref, schedule, launch } = asked;
+    if (launch.cluster !== ref.cluster || launch.namespace !== ref.namespace)
+      throw new InputError(
+        `A schedule launches workloads only where it is: in the namespace ${ref.namespace} of the cluster ${ref.cluster}. Create another schedule for other places`,
+      );
+    const { store, workload, problems } = await prepareLaunch(
+      this.#options,
+      { ...launch, name: trialName(ref.name) },
+      person,
+      credentials,
+    );
+    assertNoProblems(problems, "The workload can't be launched");
+    const { resources } = schedule.spec.workloadTemplate.spec;
+    const spec = { ...workload.spec, ...(resources && { resources }) };
+    await store.createWorkload({ ...workload, spec }, { dryRun: true });
+    return { spec };
+  }
+
+  /** The API server raises the generation exactly if the spec differs. */
+  #withSpec(
+    { store, schedule }: StoredSchedule,
+    spec: AgentWorkloadSchedule['spec'],
+    by: string,
+  ): AgentWorkloadSchedule {
+    const { sealer, clock } = this.#options;
+    const { metadata } = schedule;
+    const isSame = scheduleDigest(spec) === scheduleDigest(schedule.spec);
+    const requestedBy = sealScheduleRequester(sealer, {
+      ...metadata,
+      clusterUid: store.clusterUid,
+      generation: (metadata.generation ?? 1) + (isSame ? 0 : 1),
+      spec,
+      by,
+      at: clock.now().toISOString(),
+    });
+    const annotations = {
+      ...metadata.annotations,
+      [ANNOTATIONS.requestedBy]: requestedBy,
+    };
+    return { ...schedule, metadata: { ...metadata, annotations }, spec };
+  }
+
+  async #assertMaySchedule(
+    credentials: BackstageCredentials,
+    where: { cluster: string; namespace: string },
+  ): Promise<void> {
+    await this.#options.namespacePermissions.assertAllowed(
+      credentials,
+      agentWorkloadSchedulePermission,
+      [where],
+    );
+  }
+
+  async #personOf(credentials: BackstageCredentials): Promise<string> {
+    const { callers } = this.#options;
+    return (await callers.assertPerson(credentials, ONLY_PEOPLE)).userEntityRef;
+  }
+}
+
+function assertValid(problem: string | undefined): void {
+  if (problem) throw new InputError(problem);
+}

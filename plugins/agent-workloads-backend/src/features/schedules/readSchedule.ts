@@ -1,0 +1,54 @@
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
+import {
+  agentWorkloadReadPermission,
+  type AgentWorkloadSchedule,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Sealer } from '../../core/domain/seals/Sealer';
+import { clusterNamed, type Clusters } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
+import { noSuchSchedule, seeSchedule } from './SeenSchedule';
+
+/** A schedule as the cluster has it now. */
+export interface StoredSchedule {
+  store: ClusterStore;
+  schedule: AgentWorkloadSchedule;
+}
+
+/** Reads live, not from the cache: people must act on the version that was checked. */
+export async function readSchedule(
+  options: {
+    clusters: Clusters;
+    permissions: Pick<WorkloadPermissions, 'ask'>;
+    sealer: Sealer;
+  },
+  ref: WorkloadRef,
+  credentials: BackstageCredentials,
+): Promise<StoredSchedule> {
+  const { clusters, permissions, sealer } = options;
+  const store = clusterNamed(clusters, ref.cluster);
+  if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
+  const schedule = store.watches(ref.namespace)
+    ? await store.schedules.read(ref)
+    : undefined;
+  if (!schedule) throw noSuchSchedule(ref);
+  const { resource } = seeSchedule(sealer, store, schedule);
+  const { readable } = await permissions.ask(credentials, {
+    readable: agentWorkloadReadPermission,
+  });
+  if (!readable.includes(resource)) throw noSuchSchedule(ref);
+  return { store, schedule };
+}
+
+/** People answer for what a schedule launches, so they must have seen it. */
+export function assertSeen(
+  { metadata }: AgentWorkloadSchedule,
+  generation: number,
+): void {
+  if (metadata.generation !== generation)
+    throw new ConflictError(
+      'The schedule was changed since you looked at it. Reload the page, and look at what it launches now',
+    );
+}

@@ -1,0 +1,264 @@
+import {
+  ANNOTATIONS,
+  type AgentWorkload,
+  type AgentWorkloadSchedule,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ConflictError, InputError } from '@backstage/errors';
+import { sealScheduleRequester } from '../../core/domain/seals/schedule';
+import { sealsOf } from '../../core/domain/seals/WorkloadSeals';
+import {
+  anEnvironment,
+  aSchedule,
+  aScheduled,
+  aTemplate,
+  aWorkload,
+  FakeClock,
+  InMemoryClusterStore,
+  requesterOf,
+  TEST_SEALER,
+} from '../../testUtils';
+import { SETTINGS, SILENT_LOGGER } from '../../testUtils/reconcilerHarness';
+import { reconcileSchedule } from './reconcileSchedule';
+import type { SchedulePorts } from './SchedulePorts';
+
+const KEY = { namespace: 'demo', name: 'nightly' };
+const ADA = 'user:default/ada';
+
+/** A cluster on 23 November at 06:00:01, with a daily schedule of ada that is due. */
+function aCluster(overrides: Parameters<typeof aSchedule>[0] = {}) {
+  const clock = new FakeClock('2026-11-23T06:00:01Z');
+  const store = new InMemoryClusterStore({ now: () => clock.now() });
+  store.put(aTemplate());
+  store.put(anEnvironment());
+  const schedule = aSchedule(overrides);
+  const requestedBy = sealScheduleRequester(TEST_SEALER, {
+    ...schedule.metadata,
+    clusterUid: store.clusterUid,
+    generation: 1,
+    spec: schedule.spec,
+    by: ADA,
+    at: '2026-11-20T12:00:00Z',
+  });
+  const annotations = { [ANNOTATIONS.requestedBy]: requestedBy };
+  store.schedules.put({
+    ...schedule,
+    metadata: { ...schedule.metadata, annotations },
+  });
+  const ports: SchedulePorts = {
+    store,
+    clock,
+    sealer: TEST_SEALER,
+    settings: SETTINGS,
+    absentApprovers: { check: async () => [] },
+    logger: SILENT_LOGGER,
+  };
+  const now = () => {
+    const found = store.schedules.cache.get(KEY);
+    if (!found) throw new Error('there is no schedule');
+    return found;
+  };
+  return {
+    clock,
+    store,
+    ports,
+    now,
+    pass: () => reconcileSchedule(ports, KEY),
+    launched: () => store.workloads.list().map(({ metadata }) => metadata.name),
+    edit: (spec: Partial<AgentWorkloadSchedule['spec']>) =>
+      store.schedules.put({ ...now(), spec: { ...now().spec, ...spec } }),
+    condition: () => now().status?.conditions?.[0],
+  };
+}
+
+const TODAY = 'nightly-29923560';
+
+it('launches the workload in the name of the person who made the schedule', async () => {
+  const { pass, store, launched, now, condition } = aCluster();
+  expect(await pass()).toEqual({ recheckAt: new Date('2026-11-24T06:00:00Z') });
+  expect(launched()).toEqual([TODAY]);
+  const [workload] = store.workloads.list();
+  expect(workload && requesterOf(workload, 1)).toEqual({
+    kind: 'known',
+    by: ADA,
+  });
+  expect(now().status?.lastScheduleTime).toBe('2026-11-23T06:00:00Z');
+  expect(condition()).toMatchObject({ type: 'Launched', status: 'True' });
+  const { length } = store.writes;
+  await pass();
+  expect(store.writes).toHaveLength(length);
+});
+
+describe('the series of a scheduled workload', () => {
+  async function launch() {
+    const { pass, store, now } = aCluster();
+    await pass();
+    const [workload] = store.workloads.list();
+    if (!workload) throw new Error('The schedule launched nothing');
+    const seriesOf = (one: AgentWorkload) =>
+      sealsOf(TEST_SEALER, store.clusterUid, one).seriesIdOf(one);
+    return { workload, seriesOf, uid: now().metadata.uid };
+  }
+
+  it('is that of the schedule, in every attempt', async () => {
+    const { workload, seriesOf, uid } = await launch();
+    const again = { ...workload, spec: { ...workload.spec, attempt: 2 } };
+    expect(seriesOf(workload)).toBe(`schedule-${uid}`);
+    expect(seriesOf(again)).toBe(`schedule-${uid}`);
+  });
+
+  it.each<[string, Partial<AgentWorkload['metadata']>, object]>([
+    ['only the label', { annotations: {} }, {}],
+    [
+      'an unreadable annotation',
+      { annotations: { [ANNOTATIONS.scheduledBy]: '{' } },
+      {},
+    ],
+    ['another name', { name: 'nightly-29923561' }, {}],
+    ['a later creation', { creationTimestamp: '2026-11-23T07:00:00Z' }, {}],
+    ['another spec', {}, { objective: 'Something else' }],
+  ])('is its own with %s', async (_, metadata, spec) => {
+    const { workload, seriesOf } = await launch();
+    const copy = {
+      ...workload,
+      metadata: { ...workload.metadata, ...metadata, uid: 'copy' },
+      spec: { ...workload.spec, ...spec },
+    };
+    expect(seriesOf(copy)).toBe('workload-copy');
+  });
+});
+
+it('knows no requester after somebody edited the schedule in the cluster', async () => {
+  const { pass, store, edit } = aCluster();
+  edit({ failedWorkloadsHistoryLimit: 1 });
+  await pass();
+  const [workload] = store.workloads.list();
+  expect(workload && requesterOf(workload, 1)).toEqual({ kind: 'unknown' });
+});
+
+it.each(['createWorkload', 'replaceScheduleStatus'])(
+  'launches once and keeps the requester if the portal crashes before %s',
+  async crash => {
+    const { pass, store, launched, now } = aCluster();
+    store.beforeWrite = write => {
+      if (write === crash) throw new Error('crash');
+    };
+    await expect(pass()).rejects.toThrow('crash');
+    store.beforeWrite = () => {};
+    await pass();
+    await pass();
+    expect(launched()).toEqual([TODAY]);
+    expect(store.writes.filter(name => name === 'createWorkload')).toHaveLength(
+      1,
+    );
+    expect(now().status?.lastScheduleTime).toBe('2026-11-23T06:00:00Z');
+    expect(
+      store.workloads.list()[0]?.metadata.annotations?.[
+        ANNOTATIONS.requestedBy
+      ],
+    ).toContain(ADA);
+  },
+);
+
+it('launches once if two replicas look at the same time', async () => {
+  const { pass, launched } = aCluster();
+  const passes = await Promise.allSettled([pass(), pass()]);
+  const failed = passes.filter(
+    ended => ended.status === 'rejected' && !ConflictError.is(ended.reason),
+  );
+  expect(failed).toEqual([]);
+  expect(launched()).toEqual([TODAY]);
+});
+
+it('does not trust an old cache: somebody has just suspended the schedule', async () => {
+  const { pass, store, launched, edit } = aCluster();
+  const release = store.schedules.cache.hold();
+  edit({ suspend: true });
+  await pass();
+  release();
+  expect(launched()).toEqual([]);
+});
+
+it('says why a workload can not start, and launches it when it can', async () => {
+  const workflowTemplateRef = { name: 'later' };
+  const spec = aWorkload({ spec: { orchestration: { workflowTemplateRef } } });
+  const { pass, store, launched, condition, clock } = aCluster({
+    spec: { workloadTemplate: spec },
+  });
+  expect(await pass()).toEqual({ recheckAt: new Date('2026-11-23T06:01:01Z') });
+  expect(launched()).toEqual([]);
+  expect(condition()).toMatchObject({
+    status: 'False',
+    reason: 'CannotStart',
+    message: expect.stringContaining('There is no WorkflowTemplate'),
+  });
+  await clock.advance(60_000);
+  store.put(aTemplate({ metadata: { name: 'later' } }));
+  await pass();
+  expect(launched()).toEqual([TODAY]);
+});
+
+it('launches nothing in an environment that is being removed', async () => {
+  const { pass, store, launched, condition } = aCluster();
+  const { metadata, ...environment } = anEnvironment();
+  const annotations = { [ANNOTATIONS.removing]: '2026-11-23T05:00:00Z' };
+  store.put({ ...environment, metadata: { ...metadata, annotations } });
+  await pass();
+  expect(launched()).toEqual([]);
+  expect(condition()?.message).toContain('started to remove the environment');
+});
+
+it('shows what the API server says about a wrong template', async () => {
+  const { pass, store, condition } = aCluster();
+  store.createWorkload = async () => {
+    throw new InputError('spec.objective: Required value');
+  };
+  await pass();
+  expect(condition()?.message).toContain('spec.objective: Required value');
+});
+
+it('writes nothing to a cluster that another portal holds', async () => {
+  const { pass, store } = aCluster();
+  store.writeProblem = 'another portal holds it';
+  await pass();
+  expect(store.writes).toEqual([]);
+});
+
+it('stops the last run, and launches the next one when it has ended', async () => {
+  const { pass, store, launched } = aCluster({
+    spec: { concurrencyPolicy: 'Replace' },
+  });
+  const before = store.put(aScheduled('2026-11-22T06:00:00Z', 'Running'));
+  await pass();
+  const stopping = store.workloads.get(before.metadata);
+  expect(stopping?.status?.stopRequest).toMatchObject({
+    strategy: 'Stop',
+    by: 'the schedule nightly',
+  });
+  const { length } = store.writes;
+  await pass();
+  expect(store.writes).toHaveLength(length);
+  expect(launched()).not.toContain(TODAY);
+  store.put({ ...before, status: { phase: 'Failed' } });
+  await pass();
+  expect(launched()).toContain(TODAY);
+});
+
+it('says that the name of a workload is taken by something else', async () => {
+  const { pass, store, condition, now } = aCluster();
+  const other = aScheduled('2026-11-23T06:00:00Z', 'Running');
+  store.put({ ...other, metadata: { ...other.metadata, labels: {} } });
+  await pass();
+  expect(condition()).toMatchObject({ status: 'False', reason: 'NameTaken' });
+  expect(now().status?.lastScheduleTime).toBe('2026-11-23T06:00:00Z');
+});
+
+it('removes old workloads', async () => {
+  const { pass, launched, store } = aCluster({
+    spec: { successfulWorkloadsHistoryLimit: 1 },
+    status: { lastScheduleTime: '2026-11-22T06:00:00Z' },
+  });
+  for (const day of ['20', '21', '22'])
+    store.put(aScheduled(`2026-11-${day}T06:00:00Z`, 'Completed'));
+  await pass();
+  expect(launched()).toHaveLength(2);
+});

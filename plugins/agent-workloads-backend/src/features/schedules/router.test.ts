@@ -1,0 +1,525 @@
+import { mockCredentials } from '@backstage/backend-test-utils';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import {
+  ANNOTATIONS,
+  agentWorkloadReadPermission,
+  type ScheduleTiming,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import request from 'supertest';
+import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import {
+  agentWorkloadConditions,
+  createAgentWorkloadConditionalDecision,
+} from '../../core/api/permissions';
+import {
+  anEnvironment,
+  aSchedule,
+  aScheduled,
+  aTemplate,
+} from '../../testUtils';
+import { startApi } from '../../testUtils/startApi';
+
+const BASE = '/api/agent-workloads/schedules';
+const NIGHTLY = `${BASE}/embedded/demo/nightly`;
+const KEY = { namespace: 'demo', name: 'nightly' };
+const DENY = { result: AuthorizeResult.DENY } as const;
+const TIMING = { schedule: '0 6 * * *', timeZone: 'Europe/Berlin' };
+const REQUEST = {
+  launch: {
+    cluster: 'embedded',
+    namespace: 'demo',
+    name: 'nightly',
+    objective: 'Compare prices',
+    targetUrls: ['https://shop.example/'],
+    pipeline: { name: 'visual-analysis-template' },
+  },
+  timing: TIMING,
+};
+
+let api: Awaited<ReturnType<typeof startApi>>;
+beforeEach(async () => {
+  api = await startApi({ history: new InMemoryHistory() });
+});
+afterEach(() => api.stop());
+
+const as = (user: string) =>
+  mockCredentials.user.header(`user:default/${user}`);
+const get = (path: string, who = as('ada')) =>
+  request(api.server).get(path).set('Authorization', who);
+const create = (body: object = REQUEST, who = as('ada'), key?: string) =>
+  request(api.server)
+    .post(BASE)
+    .set({ Authorization: who, ...(key && { 'Idempotency-Key': key }) })
+    .send(body);
+const change = (generation: number, timing: ScheduleTiming, who = 'grace') =>
+  request(api.server)
+    .patch(NIGHTLY)
+    .set('Authorization', as(who))
+    .send({ generation, timing });
+const remove = (uid: string) =>
+  request(api.server)
+    .delete(NIGHTLY)
+    .query({ uid })
+    .set('Authorization', as('grace'));
+const runNow = (key = 'one-click', generation = 1, who = as('grace')) =>
+  request(api.server)
+    .post(`${NIGHTLY}/runs`)
+    .set({ Authorization: who, 'Idempotency-Key': key })
+    .send({ generation });
+const stored = async () => {
+  const schedule = await api.store.schedules.read(KEY);
+  if (!schedule) throw new Error('there is no schedule');
+  return schedule;
+};
+
+describe('a schedule whose pipeline changes', () => {
+  const problem = async () => (await get(NIGHTLY)).body.problem;
+
+  it('says at once that the pipeline does not take its values', async () => {
+    await create({
+      ...REQUEST,
+      launch: { ...REQUEST.launch, parameters: { max_pages: '3' } },
+    });
+    expect(await problem()).toBeUndefined();
+    const annotations = { 'agent-workloads.io/user-parameters': '' };
+    api.store.put(aTemplate({ metadata: { annotations } }));
+    expect(await problem()).toMatch(
+      /^Its pipeline does not take its values: .*max_pages/,
+    );
+  });
+});
+
+describe('POST /schedules', () => {
+  it('creates a schedule, with the caller as its requester, and lists the next times', async () => {
+    const { body, status } = await create();
+    expect(status).toBe(201);
+    expect(body).toMatchObject({
+      name: 'nightly',
+      owner: 'user:default/ada',
+      requester: 'user:default/ada',
+      timing: TIMING,
+      running: 0,
+      refusals: {},
+    });
+    expect(body.manifest).toContain('https://shop.example/');
+    expect(body.nextRuns).toHaveLength(5);
+    expect(body.nextRuns[0]).toBe('2026-11-24T05:00:00Z');
+    expect((await get(NIGHTLY)).body).toEqual(body);
+    expect(api.auditEvent.success).toHaveBeenCalled();
+  });
+
+  it('makes a short name if none is given', async () => {
+    const { name: _name, ...launch } = REQUEST.launch;
+    const { body } = await create({ ...REQUEST, launch });
+    expect(body.name).toMatch(/^visual-analysis-template-[a-z0-9]{5}$/);
+  });
+
+  it.each([
+    {
+      why: 'a workload that could not be launched',
+      launch: { pipeline: { name: 'missing' } },
+      said: 'There is no WorkflowTemplate missing',
+    },
+    {
+      why: 'times that never come',
+      timing: { schedule: '0 0 30 2 *' },
+      said: 'matches no day of any year',
+    },
+    {
+      why: 'an unknown time zone',
+      timing: { schedule: '@daily', timeZone: 'Mars/Base' },
+      said: 'There is no time zone "Mars/Base"',
+    },
+    {
+      why: 'a name without room for that of its workloads',
+      launch: { name: 'a'.repeat(44) },
+      said: 'at most 43 are allowed',
+    },
+  ])('refuses $why', async ({ launch, timing, said }) => {
+    const { body, status } = await create({
+      launch: { ...REQUEST.launch, ...launch },
+      timing: timing ?? TIMING,
+    });
+    expect(status).toBe(400);
+    expect(body.error.message).toContain(said);
+    expect(api.store.schedules.cache.list()).toEqual([]);
+  });
+
+  it('creates a schedule again in the minute in which the deleted one launched a run', async () => {
+    const { uid } = (await create()).body;
+    expect((await runNow()).status).toBe(201);
+    await remove(uid);
+    expect((await create()).status).toBe(201);
+  });
+
+  it('refuses a second schedule of the same name', async () => {
+    await create();
+    const { body, status } = await create();
+    expect(status).toBe(409);
+    expect(body.error.message).toContain('Choose another name');
+  });
+
+  describe('with an Idempotency-Key', () => {
+    const { name: _name, ...unnamed } = REQUEST.launch;
+    const again = (body: object = REQUEST, who = as('ada')) =>
+      create(body, who, 'click-of-ada');
+
+    it.each([REQUEST, { ...REQUEST, launch: unnamed }])(
+      'creates one schedule when the answer is lost',
+      async body => {
+        api.auditEvent.success.mockRejectedValueOnce(new Error('lost'));
+        expect((await again(body)).status).toBe(500);
+        const { status, body: created } = await again(body);
+        expect(status).toBe(201);
+        const uids = api.store.schedules.cache
+          .list()
+          .map(({ metadata }) => metadata.uid);
+        expect(uids).toEqual([created.uid]);
+      },
+    );
+
+    it('creates another schedule for another person', async () => {
+      const body = { ...REQUEST, launch: unnamed };
+      await again(body);
+      expect((await again(body, as('grace'))).status).toBe(201);
+      expect(api.store.schedules.cache.list()).toHaveLength(2);
+    });
+
+    it('refuses the key for other content', async () => {
+      await again();
+      const timing = { ...TIMING, schedule: '0 7 * * *' };
+      const { status, body } = await again({ ...REQUEST, timing });
+      expect(status).toBe(409);
+      expect(body.error.message).toContain('Use a new key');
+    });
+  });
+
+  it.each(['agentworkload.create', 'agentworkload.schedule'])(
+    'needs the permission %s',
+    async permission => {
+      api.decisions[permission] = DENY;
+      const { body, status } = await create();
+      expect(status).toBe(403);
+      expect(body.error.message).toContain(permission);
+      expect(api.failedEvents).toEqual(['schedule-create']);
+    },
+  );
+
+  it('needs a person', async () => {
+    const service = mockCredentials.service.header();
+    expect((await create(REQUEST, service)).status).toBe(403);
+  });
+
+  it('says what to do in a cluster that does not know schedules yet', async () => {
+    api.store.schedules.cache.problem = 'apply install/base again';
+    const refused = await create();
+    expect(refused.status).toBe(503);
+    expect(refused.body.error.message).toContain('apply install/base again');
+    const { body } = await get(BASE);
+    expect(body).toEqual({
+      items: [],
+      total: 0,
+      incomplete: [
+        { cluster: 'embedded', message: 'schedules: apply install/base again' },
+      ],
+    });
+  });
+});
+
+describe('PATCH /schedules/…', () => {
+  it('makes the caller the requester', async () => {
+    await create();
+    const { body, status } = await change(1, { schedule: '@hourly' });
+    expect(status).toBe(200);
+    expect(body).toMatchObject({
+      generation: 2,
+      requester: 'user:default/grace',
+      timing: { schedule: '@hourly' },
+    });
+    const same = await change(2, { schedule: '@hourly' }, 'linus');
+    expect(same.body).toMatchObject({
+      generation: 2,
+      requester: 'user:default/linus',
+    });
+  });
+
+  it('does not change what the caller has not seen', async () => {
+    await create();
+    const now = await stored();
+    const objective = 'Buy the shop';
+    const workloadTemplate = {
+      spec: { ...now.spec.workloadTemplate.spec, objective },
+    };
+    api.store.schedules.put({
+      ...now,
+      spec: { ...now.spec, workloadTemplate },
+    });
+    const seen = await get(NIGHTLY);
+    expect(seen.body.requester).toBeUndefined();
+    expect((await change(1, TIMING)).status).toBe(409);
+    expect((await change(2, TIMING)).body.requester).toBe('user:default/grace');
+  });
+
+  it('tries again if the status was written meanwhile', async () => {
+    const schedule = api.store.schedules.put(aSchedule());
+    let writes = 0;
+    api.store.beforeWrite = () => {
+      writes += 1;
+      if (writes === 1)
+        api.store.schedules.put({ ...schedule, status: { conditions: [] } });
+    };
+    expect((await change(1, { schedule: '@daily' })).status).toBe(200);
+  });
+
+  it('lets whoever may not launch suspend a schedule, but not resume it', async () => {
+    api.store.schedules.put(aSchedule());
+    api.decisions['agentworkload.create'] = DENY;
+    const run = expect.stringContaining('agentworkload.create');
+    expect((await get(NIGHTLY)).body.refusals).toEqual({ run });
+    const { body, status } = await change(1, { ...TIMING, suspend: true });
+    expect(status).toBe(200);
+    expect(body).toMatchObject({
+      nextRuns: [],
+      refusals: { change: expect.stringContaining('agentworkload.create') },
+    });
+    expect((await change(2, TIMING)).status).toBe(403);
+  });
+});
+
+describe('PATCH /schedules/… with another workload', () => {
+  const changeLaunch = (launch: object) =>
+    request(api.server)
+      .patch(NIGHTLY)
+      .set('Authorization', as('ada'))
+      .send({
+        generation: 1,
+        timing: TIMING,
+        launch: { ...REQUEST.launch, ...launch },
+      });
+
+  it('launches it from now on, and keeps what no launch can say', async () => {
+    const resources = { requests: { cpu: '2' } };
+    const { spec } = aSchedule();
+    const workloadTemplate = {
+      spec: { ...spec.workloadTemplate.spec, resources },
+    };
+    api.store.schedules.put(aSchedule({ spec: { workloadTemplate } }));
+    const { body, status } = await changeLaunch({ objective: 'Buy nothing' });
+    expect(status).toBe(200);
+    expect(body).toMatchObject({
+      name: 'nightly',
+      objective: 'Buy nothing',
+      requester: 'user:default/ada',
+      spec: { objective: 'Buy nothing', resources },
+    });
+  });
+
+  it('saves it in the minute in which the schedule launched a run', async () => {
+    await create();
+    expect((await runNow()).status).toBe(201);
+    const { body, status } = await changeLaunch({ objective: 'Buy nothing' });
+    expect(status).toBe(200);
+    expect(body.objective).toBe('Buy nothing');
+    expect(api.store.workloads.list()).toHaveLength(1);
+  });
+
+  it.each([
+    [{ pipeline: { name: 'missing' } }, 'There is no WorkflowTemplate missing'],
+    [{ namespace: 'other' }, 'launches workloads only where it is'],
+  ])('refuses %j', async (launch, said) => {
+    await create();
+    const { body, status } = await changeLaunch(launch);
+    expect(status).toBe(400);
+    expect(body.error.message).toContain(said);
+    expect((await stored()).metadata.generation).toBe(1);
+  });
+});
+
+describe('POST /schedules/…/runs', () => {
+  it('launches a run of the schedule for the caller, once for each click', async () => {
+    await create();
+    const first = await runNow();
+    expect(first.status).toBe(201);
+    expect(first.body).toMatchObject({
+      requester: 'user:default/grace',
+      owner: 'user:default/ada',
+    });
+    await api.clock.advance(61_000);
+    expect((await runNow()).body.name).toBe(first.body.name);
+    const { body } = await get(NIGHTLY);
+    expect(body).toMatchObject({
+      running: 1,
+      lastRun: { name: first.body.name },
+    });
+    const listed = await get('/api/agent-workloads/workloads?schedule=nightly');
+    expect(listed.body.total).toBe(1);
+    const others = await get('/api/agent-workloads/workloads?schedule=night');
+    expect(others.body.total).toBe(0);
+  });
+
+  it('answers a retry without a key with the same run, as c36184e4 did', async () => {
+    await create();
+    const send = () =>
+      request(api.server)
+        .post(`${NIGHTLY}/runs`)
+        .set('Authorization', as('grace'))
+        .send({ generation: 1 })
+        .expect(201);
+    const { name } = (await send()).body;
+    expect((await send()).body.name).toBe(name);
+    expect(api.store.workloads.list()).toHaveLength(1);
+  });
+
+  it('says that the run of this minute has ended, and when another one can start', async () => {
+    await create();
+    const { name } = (await runNow('the-first-click')).body;
+    for (const run of api.store.workloads.list())
+      api.store.put({ ...run, status: { phase: 'Failed' } });
+    await api.clock.advance(20_000);
+    const { status, body } = await runNow('another-click');
+    expect(status).toBe(409);
+    expect(body.error.message).toBe(
+      `The schedule has already launched a run in this minute: ${name}. Another one can start in 40 s, from 2026-11-23T12:11:00Z on`,
+    );
+    expect(api.store.workloads.list()).toHaveLength(1);
+    await api.clock.advance(40_000);
+    const next = await runNow('another-click');
+    expect(next.status).toBe(201);
+    expect(next.body.name).not.toBe(name);
+  });
+
+  it('launches once for a double click and for two people, also if replicas have not seen the run', async () => {
+    await create();
+    const release = api.store.workloads.hold();
+    const clicks = await Promise.all([runNow(), runNow()]);
+    const other = await runNow('one-click', 1, as('ada'));
+    release();
+    const launched = api.store.workloads.list();
+    expect(launched).toHaveLength(1);
+    for (const { status, body } of [...clicks, other]) {
+      expect(status).toBe(201);
+      expect(body.name).toBe(launched[0]?.metadata.name);
+    }
+  });
+
+  it('does not ask to wait in an environment that is being removed', async () => {
+    await create();
+    await runNow('the-first-click');
+    const { metadata, ...environment } = anEnvironment();
+    const annotations = { [ANNOTATIONS.removing]: '2026-11-23T12:00:00Z' };
+    api.store.put({ ...environment, metadata: { ...metadata, annotations } });
+    const { status, body } = await runNow('another-click');
+    expect(status).toBe(409);
+    expect(body.error.message).toContain('started to remove the environment');
+  });
+
+  it('waits for the last run if the schedule has one at a time', async () => {
+    api.store.schedules.put(
+      aSchedule({ spec: { concurrencyPolicy: 'Forbid' } }),
+    );
+    api.store.put(aScheduled('2026-11-22T06:00Z', 'Suspended'));
+    const { body, status } = await runNow();
+    expect(status).toBe(409);
+    expect(body.error.message).toContain('has not ended');
+  });
+
+  it('launches nothing that the caller has not seen', async () => {
+    await create();
+    await change(1, { schedule: '@hourly' });
+    expect((await runNow()).status).toBe(409);
+    expect((await runNow('next-click', 2)).status).toBe(201);
+  });
+
+  it('needs the permission to launch, and a person', async () => {
+    await create();
+    const service = mockCredentials.service.header();
+    expect((await runNow('by-a-service', 1, service)).status).toBe(403);
+    api.decisions['agentworkload.create'] = DENY;
+    expect((await get(NIGHTLY)).body.refusals).toEqual({
+      run: expect.stringContaining('agentworkload.create'),
+    });
+    expect((await runNow()).status).toBe(403);
+    expect(api.store.workloads.list()).toEqual([]);
+  });
+});
+
+describe('DELETE /schedules/…', () => {
+  it('deletes the schedule that the caller saw, and no other', async () => {
+    const { metadata } = api.store.schedules.put(aSchedule());
+    expect((await remove('another')).body.changed).toBe(false);
+    expect((await remove(metadata.uid)).body).toEqual({
+      changed: true,
+      message: 'The schedule is deleted. Its workloads stay',
+    });
+    expect((await remove(metadata.uid)).status).toBe(404);
+  });
+
+  it('needs the permission, and says so before', async () => {
+    const { metadata } = api.store.schedules.put(aSchedule());
+    api.decisions['agentworkload.schedule'] = DENY;
+    const { refusals } = (await get(NIGHTLY)).body;
+    const said = expect.stringContaining('agentworkload.schedule');
+    expect(refusals).toEqual({ change: said, delete: said });
+    expect((await remove(metadata.uid)).status).toBe(403);
+  });
+});
+
+describe('GET /schedules', () => {
+  it('finds schedules by name or objective, page by page', async () => {
+    for (const name of ['c-prices', 'a-prices', 'b-prices', 'other'])
+      api.store.schedules.put(aSchedule({ metadata: { name } }));
+    const { body } = await get(`${BASE}?q=-PRICES&limit=2`);
+    expect(body).toMatchObject({
+      total: 3,
+      items: [{ name: 'a-prices' }, { name: 'b-prices' }],
+    });
+    expect(body.items[0].manifest).toBeUndefined();
+    const next = await get(
+      `${BASE}?q=-prices&limit=2&cursor=${body.nextCursor}`,
+    );
+    expect(next.body.items).toMatchObject([{ name: 'c-prices' }]);
+    expect(next.body.nextCursor).toBeUndefined();
+  });
+
+  it('shows the newest run and how many have not ended', async () => {
+    api.store.schedules.put(aSchedule());
+    for (const [day, phase] of [
+      ['21', 'Running'],
+      ['23', 'Completed'],
+      ['22', 'Suspended'],
+    ] as const)
+      api.store.put(aScheduled(`2026-11-${day}T06:00Z`, phase));
+    const { body } = await get(BASE);
+    expect(body.items).toMatchObject([
+      { running: 2, lastRun: { state: 'Completed' } },
+    ]);
+  });
+
+  it('hides schedules whose workloads the caller may not read', async () => {
+    await create();
+    api.decisions[agentWorkloadReadPermission.name] =
+      createAgentWorkloadConditionalDecision(
+        agentWorkloadReadPermission,
+        agentWorkloadConditions.isRequester({ users: ['user:default/ada'] }),
+      );
+    expect((await get(BASE)).body.total).toBe(1);
+    // After another change, nobody is the requester.
+    const now = await stored();
+    const spec = { ...now.spec, schedule: '@hourly' };
+    api.store.schedules.put({ ...now, spec });
+    expect((await get(BASE)).body.total).toBe(0);
+    expect((await get(NIGHTLY)).status).toBe(404);
+    expect((await change(2, TIMING)).status).toBe(404);
+  });
+
+  it('shows a schedule whose template makes no sense', async () => {
+    const workloadTemplate = { spec: { objective: 7 } };
+    api.store.schedules.put(
+      aSchedule({ spec: { schedule: 'x', workloadTemplate } as never }),
+    );
+    const { body } = await get(BASE);
+    expect(body.items).toMatchObject([
+      { objective: '', nextRuns: [], problem: expect.stringContaining('five') },
+    ]);
+  });
+});

@@ -1,0 +1,305 @@
+import {
+  ENVIRONMENT_CONFIGMAP,
+  type SetupLine,
+  type SetupReport,
+  type SetupSection,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
+import { messageOf } from '../../core/domain/text';
+import { seenIn } from '../../core/api/inventory/gaps';
+import type { ClusterObjects } from '../../core/kube/ClusterObjects';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { KINDS } from '../../core/kube/kinds';
+import type { Cluster } from '../../core/wiring/openCluster';
+import type { AllowedNamespaces } from '../../core/api/permissions';
+import type { PolicyHealth } from '../../core/policy';
+import { checkEnvironment } from '../provisioning/checkEnvironment';
+import { checkRecordedLitellm } from '../provisioning/checkLitellm';
+import { linesOf, notChecked } from '../provisioning/environmentChecks';
+import { judgedOrThrow } from '../provisioning/refusal';
+import type { AbsentApprovers } from '../../core/api/workloads/AbsentApprovers';
+import { actionsLine } from './actionsLine';
+import { checkCluster } from './checkCluster';
+import { oauthLines, type OAuthSettings } from './oauthLines';
+import { policyLines } from './policyLines';
+
+interface SetupCluster extends Pick<Cluster, 'store' | 'ask'> {
+  /** With the provisioner's account. */
+  provisioning?: { objects: ClusterObjects };
+}
+
+interface Options {
+  clusters: readonly SetupCluster[];
+  artifactStores: Pick<ArtifactStores, 'of'>;
+  policyHealth: Pick<PolicyHealth, 'read'>;
+  absentApprovers: Pick<AbsentApprovers, 'check'>;
+  settings: { defaultApprovers: readonly string[] };
+  portal: { registry: { pluginSources: readonly string[] } };
+  approvalsConfig: OAuthSettings;
+  /** Keys in the config that the portal does not know. */
+  unknownKeys: readonly string[];
+}
+
+/** Many permission policies deny what they don't know. */
+const NO_PERMISSION: SetupLine = {
+  what: 'You may see environments and pipelines',
+  healthy: false,
+  reason:
+    'The permission policy of this Backstage denies you agentworkload.environment.read. Add the permissions agentworkload.* to it. The README of the backend plugin lists them',
+};
+
+/** Each takes several requests to its cluster. */
+const MAX_ENVIRONMENTS = 20;
+const STORE_MS = 5_000;
+
+/** Says what works and what does not, and how to repair it. */
+export class Setup {
+  readonly #options: Options;
+  /** A check asks a cluster dozens of questions. So people who look at the same time share it. */
+  readonly #running = new Map<string, Promise<SetupLine[]>>();
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** For probes: true if all clusters and the policy engine answer. */
+  async isHealthy(): Promise<boolean> {
+    const { clusters, policyHealth } = this.#options;
+    const { healthy } = await policyHealth.read();
+    return healthy && clusters.every(({ store }) => isRead(store));
+  }
+
+  /** Callers who do not see all namespaces of a cluster learn only whether it works. */
+  async report(visible: AllowedNamespaces): Promise<SetupReport> {
+    const sections = this.#options.clusters.map(
+      async (cluster): Promise<SetupSection> => {
+        const { store } = cluster;
+        const lines = await this.#shared(store.name, () =>
+          this.#linesOf(cluster),
+        );
+        // A portal that watches all namespaces has no list of them.
+        const isSeen =
+          seenIn(store, visible).length === store.namespaces.length &&
+          store.environments.list().every(({ metadata }) =>
+            visible.includes({
+              cluster: store.name,
+              namespace: metadata.namespace ?? '',
+            }),
+          );
+        return { name: store.name, lines: isSeen ? lines : [inShort(lines)] };
+      },
+    );
+    const portal = this.#shared('', () => this.#portalLines());
+    return {
+      sections: [
+        {
+          name: '',
+          lines: [
+            ...(visible.isDenied ? [NO_PERMISSION] : []),
+            ...(await portal),
+          ],
+        },
+        ...(await Promise.all(sections)),
+      ],
+    };
+  }
+
+  #shared(
+    key: string,
+    check: () => Promise<SetupLine[]>,
+  ): Promise<SetupLine[]> {
+    const running =
+      this.#running.get(key) ??
+      check().finally(() => this.#running.delete(key));
+    this.#running.set(key, running);
+    return running;
+  }
+
+  async #portalLines(): Promise<SetupLine[]> {
+    const { policyHealth, absentApprovers, settings } = this.#options;
+    const policy = await policyHealth.read();
+    const approvers = [...settings.defaultApprovers];
+    const [check] = await absentApprovers.check([{ approvers }]);
+    const problems = check?.problems ?? [];
+    return [
+      {
+        what: `The policy engine (${policy.engine}) answers`,
+        healthy: policy.healthy,
+        ...(policy.message && { reason: policy.message }),
+      },
+      approvers.length === 0
+        ? {
+            what: 'There are approvers by default',
+            healthy: false,
+            reason:
+              'Each launch must name its approvers. Set agentWorkloads.defaults.approvers',
+          }
+        : {
+            what: `People can approve by default: ${approvers.join(', ')}`,
+            healthy: problems.length === 0,
+            ...(problems.length > 0 && {
+              reason: `${problems.join(
+                '. ',
+              )}. Correct agentWorkloads.defaults.approvers or the catalog`,
+            }),
+          },
+      actionsLine(this.#options.portal.registry.pluginSources),
+      ...oauthLines(this.#options.approvalsConfig),
+      ...this.#options.unknownKeys.map(key => ({
+        what: `The config has agentWorkloads.${key}`,
+        healthy: false,
+        reason: 'The portal does not know this key. Correct or remove it',
+      })),
+    ];
+  }
+
+  async #linesOf(cluster: SetupCluster): Promise<SetupLine[]> {
+    const { store, ask } = cluster;
+    const what = 'The cluster answers';
+    if (!ask || store.problem)
+      return [{ what, healthy: false, reason: store.problem }];
+    try {
+      const { namespaces, watchesAll } = store;
+      const { problems } = await checkCluster({
+        ask,
+        kubectl: 'kubectl',
+        namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
+      });
+      return [
+        { what, healthy: true },
+        ...linesOf(
+          'Argo, the resources and the rights are there',
+          problems.map(({ what: reason, cure }) => ({ reason, cure })),
+        ),
+        {
+          what: 'This portal may change workloads there',
+          healthy: !store.writeProblem,
+          ...(store.writeProblem && { reason: store.writeProblem }),
+        },
+        ...(await this.#environmentLines(cluster)),
+        ...(await policyLines(store, MAX_ENVIRONMENTS)),
+      ];
+    } catch (error) {
+      return [{ what, healthy: false, reason: messageOf(error) }];
+    }
+  }
+
+  /** One line for each environment, or what is wrong there. */
+  async #environmentLines({
+    store,
+    provisioning,
+  }: SetupCluster): Promise<SetupLine[]> {
+    const { environments, namespaces, watchesAll } = store;
+    const places = watchesAll
+      ? environments.list().map(({ metadata }) => metadata.namespace)
+      : namespaces.filter(namespace => environments.listed(namespace));
+    const account = provisioning?.objects;
+    const name = ENVIRONMENT_CONFIGMAP;
+    const lines = places.slice(0, MAX_ENVIRONMENTS).map(async namespace => {
+      if (
+        account &&
+        !environments.get({ namespace, name }) &&
+        (await isGoing(account, namespace))
+      )
+        return [
+          {
+            what: `The environment ${namespace} is being removed`,
+            healthy: false,
+            reason:
+              'If this lasts, the status of its namespace says what blocks it',
+            cure: [`kubectl get namespace ${namespace} -o yaml`],
+          },
+        ];
+      const checks = await Promise.all([
+        this.#filesLine(store, namespace),
+        account && environments.get({ namespace, name })
+          ? checkEnvironment(account, namespace, store)
+          : [],
+      ]);
+      const problems = checks.flat().filter(({ healthy }) => !healthy);
+      if (problems.length > 0)
+        return problems.map(line => ({
+          ...line,
+          what: `${namespace}: ${line.what}`,
+        }));
+      const has = account ? 'has what runs need' : 'has files';
+      return [{ what: `The environment ${namespace} ${has}`, healthy: true }];
+    });
+    // Without the account, the reason is the same for all.
+    const unchecked = account ? [] : checkEnvironment(undefined, '', store);
+    const more = places.length - MAX_ENVIRONMENTS;
+    const rest = notChecked(
+      `this page checks the first ${MAX_ENVIRONMENTS}. The page of each environment in the catalog says what it lacks`,
+      `${more} more ${more === 1 ? 'environment' : 'environments'}`,
+    );
+    // A vulnerable LiteLLM must also show in environments whose objects this page does not read.
+    const vulnerable = places
+      .slice(account ? MAX_ENVIRONMENTS : 0)
+      .flatMap(namespace => {
+        const environment = environments.get({ namespace, name });
+        return (environment ? checkRecordedLitellm(environment) : [])
+          .filter(({ healthy }) => !healthy)
+          .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
+      });
+    return (
+      await Promise.all([...lines, vulnerable, unchecked, more > 0 ? rest : []])
+    ).flat();
+  }
+
+  /** An environment whose files the portal can't read has gates that nobody can approve. */
+  async #filesLine(store: ClusterStore, namespace: string): Promise<SetupLine> {
+    const what = 'Files';
+    const name = ENVIRONMENT_CONFIGMAP;
+    const environment = store.environments.get({ namespace, name });
+    const files = this.#options.artifactStores.of(store, namespace);
+    const bucket = environment?.data?.bucket;
+    const bad = (reason: string) => ({ what, healthy: false, reason });
+    if (!environment)
+      return bad(
+        `The namespace has no ConfigMap ${name}, so gates show no proposals there. Set up an environment in it, or let the portal not watch it`,
+      );
+    if (!files)
+      return bad(
+        'The portal has no object store. Set agentWorkloads.artifacts.s3',
+      );
+    if (!bucket)
+      return bad(
+        `The ConfigMap ${name} names no bucket. Apply the environment again`,
+      );
+    try {
+      const signal = AbortSignal.timeout(STORE_MS);
+      const key = 'agent-workloads-setup';
+      await files.list({ bucket, key }, { signal, limit: 1 });
+      return { what, healthy: true };
+    } catch (error) {
+      return bad(messageOf(error));
+    }
+  }
+}
+
+async function isGoing(
+  objects: ClusterObjects,
+  name: string,
+): Promise<boolean> {
+  const namespace = await judgedOrThrow(() =>
+    objects.read(KINDS.namespaces, { name }),
+  );
+  return namespace?.metadata.deletionTimestamp !== undefined;
+}
+
+function inShort(lines: readonly SetupLine[]): SetupLine {
+  const problems = lines.filter(({ healthy }) => !healthy);
+  const unchecked = problems.every(line => line.unchecked);
+  const healthy = problems.length === 0;
+  return {
+    what: 'Everything',
+    healthy,
+    ...(!healthy && unchecked && { unchecked }),
+  };
+}
+
+function isRead({ problem, workloads, workflows }: Cluster['store']): boolean {
+  return [problem, workloads.problem, workflows.problem].every(
+    one => one === undefined,
+  );
+}

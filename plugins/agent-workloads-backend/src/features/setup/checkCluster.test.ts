@@ -1,0 +1,187 @@
+import type { Ask } from '../../core/kube/Ask';
+import { checkCluster } from './checkCluster';
+import { missingFields } from './checkKinds';
+
+const OK = { status: 200, body: {} };
+const kubectl = 'kubectl --context prod';
+
+/** A ready cluster, except for `answers`. The first match counts. */
+function aCluster(...answers: Array<[RegExp, Awaited<ReturnType<Ask>>]>) {
+  const asked: Array<{ method: string; path: string }> = [];
+  const ask: Ask = async (method, path, body) => {
+    asked.push({ method, path });
+    const found = answers.find(([pattern]) =>
+      pattern.test(`${method} ${path} ${JSON.stringify(body ?? '')}`),
+    );
+    if (found) return found[1];
+    if (path.endsWith('/selfsubjectreviews'))
+      return {
+        status: 200,
+        body: { status: { userInfo: { username: 'ann' } } },
+      };
+    if (path.endsWith('/selfsubjectaccessreviews'))
+      return { status: 200, body: { status: { allowed: true } } };
+    if (path.includes('/configmaps'))
+      return { status: 200, body: { items: [{ data: { bucket: 'b' } }] } };
+    return OK;
+  };
+  return { asked, ask };
+}
+
+const check = (cluster: { ask: Ask }, options = {}) =>
+  checkCluster({
+    ask: cluster.ask,
+    kubectl,
+    namespaces: ['team-a'],
+    ...options,
+  });
+
+const denied = { status: 200, body: { status: { allowed: false } } };
+
+describe('a cluster', () => {
+  it('that has everything is ready, and its environment is known', async () => {
+    expect(await check(aCluster())).toEqual({
+      user: 'ann',
+      namespaces: ['team-a'],
+      environment: { bucket: 'b' },
+      problems: [],
+      notes: [],
+    });
+  });
+
+  it('is never changed: all that is sent are questions and a dry run', async () => {
+    const cluster = aCluster();
+    await check(cluster);
+    const writes = cluster.asked.filter(
+      ({ method, path }) =>
+        method !== 'GET' && !/selfsubject|\?dryRun=All$/.test(path),
+    );
+    expect(writes).toEqual([]);
+  });
+
+  it('without our resource is told how to get it', async () => {
+    const { problems } = await check(
+      aCluster([/^GET \/apis\/agent-workloads.io/, { status: 404 }]),
+    );
+    expect(problems).toEqual([
+      {
+        what: 'The resource AgentWorkload is not installed.',
+        cure: ['kubectl --context prod apply --server-side -k install'],
+      },
+    ]);
+  });
+
+  it('that knows no schedules yet is told to install again', async () => {
+    const body = { resources: [{ kind: 'AgentWorkload' }] };
+    const { problems } = await check(
+      aCluster([/^GET \/apis\/agent-workloads.io/, { status: 200, body }]),
+    );
+    expect(problems[0]?.what).toMatch(/AgentWorkloadSchedule is not installed/);
+    expect(problems[0]?.cure[0]).toMatch(/apply --server-side -k install/);
+  });
+
+  it('without Argo is told so', async () => {
+    const { problems } = await check(
+      aCluster([/^GET \/apis\/argoproj.io/, { status: 404 }]),
+    );
+    expect(problems[0]?.what).toMatch(/Argo Workflows is not installed/);
+  });
+
+  it('with an older definition is told what that lacks', async () => {
+    const schema = {
+      'x-kubernetes-group-version-kind': [{ kind: 'AgentWorkload' }],
+      properties: { spec: { properties: { objective: {} } }, status: {} },
+    };
+    const { problems } = await check(
+      aCluster([
+        /openapi/,
+        { status: 200, body: { components: { schemas: { a: schema } } } },
+      ]),
+    );
+    expect(problems[0]?.what).toMatch(
+      /is older than this portal; it lacks spec\./,
+    );
+  });
+
+  it('names each right that is missing, and the binding that gives it', async () => {
+    const { problems } = await check(
+      aCluster(
+        [
+          /"verb":"update","group":"argoproj.io","resource":"workflows"/,
+          denied,
+        ],
+        [/"verb":"get","group":"","resource":"namespaces"/, denied],
+      ),
+    );
+    expect(problems).toEqual([
+      {
+        what: 'ann lacks rights in the cluster: get namespaces.',
+        cure: [
+          "kubectl --context prod create clusterrolebinding agent-workloads-portal-of-mine --clusterrole=agent-workloads-portal --user='ann'",
+        ],
+      },
+      {
+        what: 'ann lacks rights in namespace team-a: update workflows.argoproj.io.',
+        cure: [
+          "kubectl --context prod -n team-a create rolebinding agent-workloads-portal-of-mine --clusterrole=agent-workloads-portal-environment --user='ann'",
+        ],
+      },
+    ]);
+  });
+
+  it('does not list rights of which none is there', async () => {
+    const { problems } = await check(aCluster([/"resource":"leases"/, denied]));
+    expect(problems[0]?.what).toBe(
+      "ann has none of the portal's rights in namespace agent-workloads-system.",
+    );
+  });
+
+  it('that does not take the account for the portal says how to get one', async () => {
+    const message = "ValidatingAdmissionPolicy 'agent-workloads-requester' …";
+    const { problems } = await check(
+      aCluster([/dryRun=All/, { status: 403, body: { message } }]),
+    );
+    expect(problems[0]?.what).toMatch(/ann may not write as the portal/);
+    expect(problems[0]?.cure.join()).toMatch(/portal-kubeconfig\.sh/);
+  });
+
+  it('with unknown credentials is asked nothing else', async () => {
+    const cluster = aCluster([/selfsubjectreviews/, { status: 401 }]);
+    const { problems } = await check(cluster);
+    expect(problems[0]?.what).toMatch(/does not accept the credentials/);
+    expect(cluster.asked.length).toBe(1);
+  });
+});
+
+describe('the namespaces', () => {
+  it('are all of them where the account may', async () => {
+    const { namespaces } = await check(aCluster(), { namespaces: [] });
+    expect(namespaces).toEqual([]);
+  });
+
+  it('are that of the context where it may not', async () => {
+    const everywhere = /"namespace":"","verb":"\w+","group":"argoproj.io"/;
+    const { namespaces, problems } = await check(
+      aCluster([everywhere, denied]),
+      { namespaces: [], contextNamespace: 'team-b' },
+    );
+    expect(namespaces).toEqual(['team-b']);
+    expect(problems).toEqual([]);
+  });
+
+  it('that are no environments yet are a note, no problem', async () => {
+    const { problems, notes } = await check(
+      aCluster([/configmaps\?/, { status: 200, body: { items: [] } }]),
+    );
+    expect(problems).toEqual([]);
+    expect(notes[0]?.what).toMatch(/team-a is no environment yet/);
+  });
+});
+
+it('fields are looked for in objects and lists', () => {
+  const ours = {
+    properties: { a: { items: { properties: { b: {} } } }, c: {} },
+  };
+  expect(missingFields(ours, { properties: { a: {} } })).toEqual(['a.b', 'c']);
+  expect(missingFields(ours, ours)).toEqual([]);
+});

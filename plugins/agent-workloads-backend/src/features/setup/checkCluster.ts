@@ -1,0 +1,124 @@
+import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Ask, SetupProblem } from '../../core/kube/Ask';
+import { checkKinds } from './checkKinds';
+import { checkRights, chooseNamespaces } from './checkRights';
+
+interface Options {
+  ask: Ask;
+  /** The command in the suggested repairs. */
+  kubectl: string;
+  /** Empty means all. */
+  namespaces: readonly string[];
+  contextNamespace?: string;
+}
+
+export interface ClusterCheck {
+  /** The portal's account. Absent if the cluster does not accept it. */
+  user?: string;
+  namespaces: readonly string[];
+  /** Parameters of the first environment. */
+  environment?: Record<string, string>;
+  problems: SetupProblem[];
+  /** What people may want to know, although it is no error. */
+  notes: SetupProblem[];
+}
+
+/**
+ * Checks whether a cluster is ready for the portal. It creates nothing; its one create request is a dry run. For each
+ * missing object or right it names the command that repairs it.
+ */
+export async function checkCluster(options: Options): Promise<ClusterCheck> {
+  const { ask, kubectl, contextNamespace } = options;
+  const review = await ask(
+    'POST',
+    '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+    {},
+  );
+  if (review.status === 401)
+    return {
+      namespaces: options.namespaces,
+      notes: [],
+      problems: [
+        {
+          what: 'The cluster does not accept the credentials of the portal.',
+          cure: [`${kubectl} auth whoami`],
+        },
+      ],
+    };
+  const user = review.body?.status?.userInfo?.username ?? 'your account';
+  const namespaces = await chooseNamespaces(
+    ask,
+    options.namespaces,
+    contextNamespace,
+  );
+  const context = { ask, kubectl, user, namespaces };
+  let problems = await checkKinds(context);
+  if (problems.length === 0) problems = await checkRights(context);
+  if (problems.length === 0) problems = await checkAdmission(context);
+  const { environment, notes } = await findEnvironments(context);
+  return { user, namespaces, environment, problems, notes };
+}
+
+/** Checks that the admission policies let this account write as the portal. */
+async function checkAdmission({
+  ask,
+  user,
+  namespaces,
+}: Options & { user: string }): Promise<SetupProblem[]> {
+  const { status, body } = await ask(
+    'POST',
+    `/apis/agent-workloads.io/v1alpha1/namespaces/${
+      namespaces[0] ?? 'default'
+    }/agentworkloads?dryRun=All`,
+    {
+      apiVersion: 'agent-workloads.io/v1alpha1',
+      kind: 'AgentWorkload',
+      metadata: {
+        generateName: 'portal-check-',
+        annotations: { 'agent-workloads.io/requested-by': '{}' },
+      },
+      spec: {
+        objective: 'none; never created',
+        orchestration: { workflowTemplateRef: { name: 'none' } },
+      },
+    },
+  );
+  if (status < 300 || !/agent-workloads-requester/.test(body?.message ?? ''))
+    return [];
+  return [
+    {
+      what: `${user} may not write as the portal: the admission policies of install/ name another account.`,
+      cure: [
+        'Run the portal as its own account: `install/portal-kubeconfig.sh ADMIN-CONTEXT FILE` makes a kubeconfig for it,',
+        'or name this one in the policies: "Another account" in docs/how-to/own-cluster.md',
+      ],
+    },
+  ];
+}
+
+/** A namespace without a pipeline or parameters is no error, because it may become an environment later. */
+async function findEnvironments({
+  ask,
+  kubectl,
+  namespaces,
+}: Options): Promise<Pick<ClusterCheck, 'environment' | 'notes'>> {
+  const selector = `fieldSelector=metadata.name%3D${ENVIRONMENT_CONFIGMAP}`;
+  const parameters: Array<Record<string, string> | undefined> = [];
+  const notes: SetupProblem[] = [];
+  for (const namespace of namespaces.length > 0 ? namespaces : ['']) {
+    const at = namespace && `/namespaces/${namespace}`;
+    const { body } = await ask('GET', `/api/v1${at}/configmaps?${selector}`);
+    const items = body?.items ?? [];
+    parameters.push(...items.map(({ data }) => data));
+    if (items.length === 0)
+      notes.push({
+        what: namespace
+          ? `Namespace ${namespace} is no environment yet: it has no ConfigMap ${ENVIRONMENT_CONFIGMAP}.`
+          : `No namespace is an environment yet: none has a ConfigMap ${ENVIRONMENT_CONFIGMAP}.`,
+        cure: [
+          `node scripts/render-environment.js <values.yaml> <folder> && ${kubectl} apply --server-side -k <folder>`,
+        ],
+      });
+  }
+  return { environment: parameters[0], notes };
+}

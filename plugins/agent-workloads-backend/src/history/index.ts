@@ -1,3 +1,0 @@
-export * from './DatabaseHistory';
-export * from './History';
-export * from '../testUtils/InMemoryHistory';

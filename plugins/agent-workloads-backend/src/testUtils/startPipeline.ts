@@ -1,0 +1,201 @@
+import type {
+  Approval,
+  DecisionRequest,
+  GateDossier,
+  ProposedAction,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { ConflictError } from '@backstage/errors';
+import type { Knex } from 'knex';
+import request from 'supertest';
+import { ObjectionStore } from '../core/storage/ObjectionStore';
+import { approvalsSchema } from '../core/config/approvalsConfig';
+import { canonicalJson } from '../core/domain/digest';
+import { toSeconds } from '../core/domain/time';
+import { DatabaseHistory } from '../core/storage/history';
+import { KubeGateResolver } from '../core/kube/KubeGateResolver';
+import { aBackstage } from '../core/execution/__testUtils__/aBackstage';
+import { WorkTable } from '../core/storage/WorkTable';
+import { reconcile } from '../core/reconciler/reconcile';
+import { RequestTable } from '../features/requests/RequestTable';
+import { aTemplate, aWorkload, FakeClock } from '.';
+import { aDagSpec, advanceWorkflow, type Task } from './advanceWorkflow';
+import { InMemoryHistory } from './InMemoryHistory';
+import { aCluster, SETTINGS } from './reconcilerHarness';
+import { startApi } from './startApi';
+
+const BASE = '/api/agent-workloads/workloads/embedded/demo';
+const WITHOUT_PEOPLE = { actions: ['shop:refund'], templates: [] };
+const REFUND = {
+  id: 'shop:refund',
+  title: 'Title of shop:refund',
+  schema: {
+    input: { type: 'object', properties: { amount: { type: 'number' } } },
+  },
+  attributes: { readOnly: false, destructive: true, idempotent: false },
+};
+
+/** The API, the reconciler and the action runner on one database and cluster, with a simulated Argo. */
+export async function startPipeline(knex: Knex) {
+  await DatabaseHistory.create(mockServices.database({ knex }));
+  const history = new InMemoryHistory();
+  const { registry, actions: offered } = aBackstage();
+  offered.list.mockResolvedValue({ actions: [REFUND] });
+  const clock = new FakeClock('2026-11-23T12:10:00Z');
+  const work = new WorkTable(knex, clock);
+  const portal = { work, registry, requests: new RequestTable(knex) };
+  const api = await startApi({
+    history,
+    clock,
+    db: knex,
+    requests: {
+      portal,
+      approvalsConfig: approvalsSchema.parse({ withoutPeople: WITHOUT_PEOPLE }),
+    },
+  });
+  const { store, artifactStore } = api;
+  const policy: Pick<PolicyVerdict, 'verdict' | 'actions'> = {
+    verdict: 'review',
+  };
+  const ports = {
+    ...aCluster().ports,
+    ...{ store, clock, history, portal, artifacts: artifactStore },
+    resolver: new KubeGateResolver(store),
+    policy: {
+      engine: 'test',
+      evaluate: async () => ({ ...policy, reasons: [] }),
+    },
+    objections: new ObjectionStore(knex),
+    settings: { ...SETTINGS, withoutPeople: WITHOUT_PEOPLE },
+  };
+  const invoke: jest.SpyInstance = jest
+    .spyOn(registry, 'invoke')
+    .mockResolvedValue({ kind: 'done', output: {} });
+  const runs: Array<{ name: string; advance(): void }> = [];
+  const { signal } = new AbortController();
+
+  /** One turn of Argo and the reconciler. */
+  async function reconcileAll(): Promise<void> {
+    for (const { name, advance } of runs) {
+      advance();
+      await reconcile(ports, { namespace: 'demo', name }, signal).catch(
+        error => {
+          if (!ConflictError.is(error)) throw error;
+        },
+      );
+    }
+  }
+
+  async function runActions(): Promise<void> {
+    for (const gate of await work.moving())
+      while (await api.actionRunner?.pass(gate));
+  }
+
+  async function settle(): Promise<void> {
+    for (let quiet = 0; quiet < 3; ) {
+      const before = store.writes.length;
+      await reconcileAll();
+      await runActions();
+      quiet = store.writes.length === before ? quiet + 1 : 0;
+    }
+  }
+
+  function launch(
+    tasks: readonly Task[],
+    actions: ProposedAction[],
+    approval: object = {},
+    owner = 'group:default/market-research',
+  ) {
+    const name = `run-${runs.length + 1}`;
+    const uid = `uid-of-${name}`;
+    const ref = { namespace: 'demo', name };
+    const { spec } = store.put(aTemplate({ spec: aDagSpec(tasks) }));
+    store.put(
+      aWorkload({
+        metadata: { name, uid },
+        spec: {
+          owner,
+          approval: { approvers: ['group:default/risk'], ...approval },
+          timeouts: { suspendGate: 604_800 },
+        },
+      }),
+    );
+    const ends: Record<string, 'Succeeded' | 'Failed'> = {};
+    const advance = () => {
+      for (const workflow of store.workflows.list()) {
+        const { metadata } = workflow;
+        if (!metadata.name.startsWith(`${name}-`)) continue;
+        const proposalKey = (step: string) => {
+          const key = `runs/demo/${uid}/${name}/${metadata.uid}/${step}/proposal.json`;
+          artifactStore.put('artifacts', key, JSON.stringify({ actions }));
+          return key;
+        };
+        const now = toSeconds(clock.now());
+        const options = { tasks, spec, now, proposalKey, ends };
+        const next = advanceWorkflow(workflow, options);
+        if (canonicalJson(next) !== canonicalJson(workflow)) store.put(next);
+      }
+    };
+    runs.push({ name, advance });
+    const status = () => store.workloads.get(ref)?.status;
+    const gate = (task: string): WorkloadGate | undefined =>
+      status()?.gates?.find(one => one.name === task);
+    const call = (
+      method: 'get' | 'post' | 'delete',
+      path: string,
+      by: string,
+    ) =>
+      request(api.server)
+        [method](`${BASE}/${name}${path}`)
+        .set(
+          'Authorization',
+          mockCredentials.user.header(`user:default/${by}`),
+        );
+    let decisions = 0;
+    return {
+      ...{ name, ends, status, gate },
+      /** Returns the HTTP status. */
+      async decide(
+        task: string,
+        body: Partial<DecisionRequest> = {},
+        by = 'grace',
+      ): Promise<number> {
+        const { nodeId = 'none', evidenceDigest } = gate(task) ?? {};
+        await clock.advance(1000);
+        decisions += 1;
+        const response = await call('post', `/gates/${nodeId}/decisions`, by)
+          .set('Idempotency-Key', `decision-${decisions}`)
+          .send({ decision: 'approve', evidenceDigest, ...body });
+        return response.status;
+      },
+      async continue(task: string): Promise<number> {
+        const path = `/gates/${gate(task)?.nodeId}/continuations`;
+        return (await call('post', path, 'grace')).status;
+      },
+      async stop(): Promise<number> {
+        const body = { attempt: status()?.attempt, strategy: 'Stop' };
+        return (await call('post', '/stop', 'grace').send(body)).status;
+      },
+      async delete(): Promise<number> {
+        return (await call('delete', `?uid=${uid}`, 'grace')).status;
+      },
+      async dossier(task: string, by = 'grace'): Promise<GateDossier> {
+        const { attempt, nodeId } = gate(task) ?? {};
+        const path = `/attempts/${attempt}/gates/${nodeId}`;
+        return (await call('get', path, by)).body;
+      },
+      async answer(): Promise<Approval> {
+        return (await call('get', '/approval', 'grace')).body;
+      },
+      file: (suffix: string): unknown =>
+        JSON.parse(store.files.get(`${name}-${suffix}`) ?? 'null'),
+    };
+  }
+
+  return {
+    ...{ api, ports, policy, invoke, launch },
+    ...{ reconcileAll, runActions, settle },
+  };
+}
