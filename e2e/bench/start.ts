@@ -69,27 +69,28 @@ async function measure(count: number) {
         evaluate: async () => ({ verdict: 'review', reasons: [] }),
       },
       settings: { ...SETTINGS, defaultApprovers: [PERSON] },
-      absentApprovers: { check: async () => [] },
       concurrency: 4,
       policyTimeoutMs: 1000,
       identity: 'me',
-      notifierFor: cluster =>
-        new Notifier(cluster, {
-          ...options,
-          log: new NoticeLog(db),
-          timeZone: 'UTC',
-          artifactStores: { of: () => undefined },
-          members: {
-            usersBehind: async refs =>
-              new Map(refs.map(ref => [ref, new Set([ref])])),
-            namesOf: async () => user => user,
-          },
-          notifications: {
-            send: async () => {
-              seen.notifications += 1;
+      clusterControllers: [
+        cluster =>
+          new Notifier(cluster, {
+            ...options,
+            log: new NoticeLog(db),
+            timeZone: 'UTC',
+            artifactStores: { of: () => undefined },
+            members: {
+              usersBehind: async refs =>
+                new Map(refs.map(ref => [ref, new Set([ref])])),
+              namesOf: async () => user => user,
             },
-          },
-        }),
+            notifications: {
+              send: async () => {
+                seen.notifications += 1;
+              },
+            },
+          }),
+      ],
     });
     operator.start();
     return operator;

@@ -69,7 +69,10 @@ export async function startList(count: number, decision: PolicyDecision) {
   const { store, change } = storeWithWaiting(count);
   const api = createApi({
     ...IDLE_PORTAL,
-    clusters: [{ store }],
+    features: [],
+    connections: [{ store }],
+    newNamespaces: [],
+    artifactTimeoutMs: 1000,
     history: new InMemoryHistory(),
     sealer: TEST_SEALER,
     clock: new FakeClock('2026-11-23T12:10:00Z'),
@@ -80,7 +83,11 @@ export async function startList(count: number, decision: PolicyDecision) {
       unknownRequester: 'twoApprovers',
     },
     absentApprovers: unused(),
-    policies: unused(),
+    policy: unused(),
+    gateCases: unused(),
+    policyChanges: unused(),
+    leftOvers: unused(),
+    scheduler: unused(),
     db: unused(),
     httpAuth: {
       credentials: async () => credentials,

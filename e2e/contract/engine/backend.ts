@@ -24,7 +24,7 @@ export {
   connectProvisioner,
   type ClusterObjects,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube';
-export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning';
+export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/createProvisioning';
 export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/prepareJob';
 export { AuthorizedEnvironments } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/AuthorizedEnvironments';
 export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/objectNames';
@@ -50,3 +50,4 @@ export {
   joinLegacyPages,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/portalActions/legacyForm';
 export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/portalActions/TemplateForm';
+export { ScheduleController } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/ScheduleController';

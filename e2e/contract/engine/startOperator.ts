@@ -3,6 +3,7 @@ import {
   InMemoryGateCases,
   InMemoryHistory,
   createOperator,
+  ScheduleController,
   systemClock,
   type Clock,
   type ClusterConnection,
@@ -21,6 +22,16 @@ export async function startOperator(
 ) {
   const history = new InMemoryHistory();
   const sealer = new HmacSealer('a key that is only for these tests');
+  const { clock = systemClock } = options;
+  const settings = {
+    instance: options.instance,
+    approvalFloor: {},
+    defaultApprovers: ['group:default/risk'],
+    unknownRequester: 'allow' as const,
+    longestHoldSeconds: 3600,
+    ttlSecondsAfterCompletion: 600,
+    timeZone: 'UTC',
+  };
   const operator = createOperator({
     clusters: [{ store, resolver, lease }],
     artifactStores: { of: () => undefined },
@@ -34,21 +45,19 @@ export async function startOperator(
         reasons: [{ code: 'test', message: `as the test says: ${gate.name}` }],
       }),
     },
-    settings: {
-      instance: options.instance,
-      approvalFloor: {},
-      defaultApprovers: ['group:default/risk'],
-      unknownRequester: 'allow',
-      longestHoldSeconds: 3600,
-      ttlSecondsAfterCompletion: 600,
-      timeZone: 'UTC',
-    },
-    absentApprovers: { check: async () => [] },
+    settings,
+    clusterControllers: [
+      () =>
+        new ScheduleController({
+          ...{ store, sealer, settings, clock, logger: SILENT },
+          absentApprovers: { check: async () => [] },
+        }),
+    ],
     concurrency: 2,
     policyTimeoutMs: 5_000,
     artifactTimeoutMs: 5_000,
     identity: `test-${process.pid}-${Date.now()}`,
-    clock: options.clock ?? systemClock,
+    clock,
     logger: SILENT,
   });
   operator.start();

@@ -13,8 +13,6 @@ import { scaffolderServiceRef } from '@backstage/plugin-scaffolder-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { Members } from './core/api/gates/Members';
 import { ObjectionStore } from './core/storage/ObjectionStore';
-import { ArtifactStores, S3ArtifactStore } from './core/api/artifacts';
-import { loadSigner } from './features/attestation/Signer';
 import { CONFIG_KEYS } from './core/config/configKeys.generated';
 import { ROOT } from './core/config/configValues';
 import { readConfig } from './core/config/readConfig';
@@ -27,14 +25,11 @@ import { DatabaseHistory } from './core/storage/history';
 import { HmacSealer, loadKey } from './core/config/integrity';
 import { Metrics } from './core/reconciler/metrics/Metrics';
 import { readDatabaseMetrics } from './core/reconciler/metrics/readDatabaseMetrics';
-import { NoticeLog } from './features/notifications/NoticeLog';
-import { Notifier } from './features/notifications/Notifier';
 import { openCluster } from './core/wiring/openCluster';
 import { addOwnEngines, PolicyEngines, PolicyHealth } from './core/policy';
 import { GateCases } from './core/policy/GateCases';
 import { LeftOverPolicies } from './core/policy/LeftOverPolicies';
 import { PolicyChanges } from './core/policy/PolicyChanges';
-import { RegoEngine } from './core/policy/RegoEngine';
 import {
   ACTION_SERVICES,
   BackstageActions,
@@ -42,15 +37,14 @@ import {
 import { Templates } from './core/execution/Templates';
 import { WorkTable } from './core/storage/WorkTable';
 import { createOperator } from './core/reconciler';
-import { RequestTable } from './features/requests/RequestTable';
 import { RestoreGuard } from './core/storage/restore/RestoreGuard';
-import { RulePasses } from './features/policies/RulePasses';
 import { AbsentApprovers } from './core/api/workloads/AbsentApprovers';
+import { ArtifactStores } from './core/storage/artifacts/ArtifactStores';
+import { S3ArtifactStore } from './core/storage/artifacts/S3ArtifactStore';
+import { schedulePruning } from './core/wiring/schedulePruning';
+import { createFeatures } from './features';
 
 const NOT_CONFIGURED = `Agent Workloads is not configured. Add the section "${ROOT}" to app-config.yaml; the README of the backend plugin shows an example.`;
-
-/** A trial judges many gates at once. */
-const TRIAL_MS = 30_000;
 
 /**
  * Runs agent workloads: reconciles them in the clusters, and serves the API.
@@ -78,6 +72,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         permissions: coreServices.permissions,
         permissionsRegistry: coreServices.permissionsRegistry,
         scaffolder: scaffolderServiceRef,
+        scheduler: coreServices.scheduler,
         signals: signalsServiceRef,
         userInfo: coreServices.userInfo,
       },
@@ -104,8 +99,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           turnOff(reason);
           return;
         }
-        const { config, integrityKey, policy, signer } = basis;
-        const unknown = unknownKeys(rootConfig.get(ROOT), CONFIG_KEYS);
+        const { config, integrityKey, policy, unknown, features } = basis;
         for (const key of unknown)
           logger.warn(
             `The portal does not know ${ROOT}.${key} in the config, and ignores it. Correct the name, or remove it`,
@@ -125,11 +119,6 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           clock,
           logger,
         });
-        // Trials have their own thread, so that none delays a gate.
-        const trialRego = new RegoEngine({
-          settings: config.policy.settings,
-          timeoutMs: TRIAL_MS,
-        });
         const sharedStore = s3 && new S3ArtifactStore(s3);
         const artifactStores = new ArtifactStores({
           shared: sharedStore,
@@ -146,14 +135,19 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         );
         const members = new Members({ ...services, clock });
         const restores = new RestoreGuard({ db, clusters, clock, logger });
+        const work = new WorkTable(db, clock, restores);
         const shared = {
-          clusters,
-          history,
-          sealer,
-          artifactStores,
+          ...{ history, sealer, artifactStores, policy, gateCases },
+          ...{ clock, logger, settings: config.settings },
+          artifactTimeoutMs: timeoutMs,
+        };
+        const api = createApi({
+          ...services,
+          ...shared,
+          ...{ features, db, members, policyHealth, policyChanges, leftOvers },
+          connections: clusters,
           portal: {
-            requests: new RequestTable(db),
-            work: new WorkTable(db, clock, restores),
+            work,
             restores,
             withoutPeople: config.approvals.withoutPeople,
             registry: new BackstageActions({
@@ -162,67 +156,48 @@ export const agentWorkloadsPlugin = createBackendPlugin({
               templates: new Templates(services),
             }),
           },
-          members,
           absentApprovers: new AbsentApprovers({ members, logger }),
-          settings: config.settings,
+          approvalsConfig: config.approvals,
           gateSeconds: config.gateSeconds,
-          clock,
-          logger,
-        };
-        const notices = {
-          ...services,
-          ...shared,
-          log: new NoticeLog(db),
-          timeZone: config.settings.timeZone,
-          artifactTimeoutMs: timeoutMs,
-        };
+          newNamespaces: config.provisioning.namespaces,
+          portalUrl: config.portalUrl,
+          secrets: [integrityKey, ...secretsIn(config)],
+        });
+        const { extensions } = api;
         const metrics = new Metrics();
         const operator = createOperator({
           ...shared,
-          metrics,
           ...config.reconciler,
-          policy,
+          clusters,
+          metrics,
+          portal: api.portal,
           policyTimeoutMs: config.policy.timeoutMs,
-          artifactTimeoutMs: timeoutMs,
-          gateCases,
-          policyChanges,
           objections: new ObjectionStore(db),
-          rulePasses: new RulePasses(db, restores),
+          rulePasses: extensions.autoApprovalLedger,
+          clusterControllers: extensions.clusterControllers,
+        });
+        await schedulePruning({
+          ...{ history, clock, logger, scheduler: services.scheduler },
           retentionMs: config.history.retentionMs,
-          notifierFor: store => new Notifier(store, notices),
+          pruners: [
+            ...[gateCases, policyChanges, work].map(
+              store => (before: Date) => store.prune(before),
+            ),
+            ...extensions.pruners,
+          ],
         });
-        const api = createApi({
-          ...services,
-          ...shared,
-          signer,
-          secrets: [integrityKey, ...secretsIn(config)],
-          unknownKeys: unknown,
-          approvalsConfig: config.approvals,
-          portalUrl: config.portalUrl,
-          db,
-          policyHealth,
-          policies: {
-            cases: gateCases,
-            changes: policyChanges,
-            leftOvers,
-            rego: trialRego,
-            platform: policy,
-          },
-        });
+        const background = [
+          ...[api.signals, api.inventory, api.actionRunner],
+          ...[operator, restores, ...extensions.services],
+        ];
         httpRouter.use(api.router);
         httpRouter.addAuthPolicy({
           path: '/health',
           allow: 'unauthenticated',
         });
 
-        lifecycle.addStartupHook(() => {
-          api.signals.start();
-          api.inventory.start();
-          api.webhooks.start();
-          api.actionRunner.start();
-          api.digests.start();
-          operator.start();
-          restores.start();
+        lifecycle.addStartupHook(async () => {
+          const started = background.map(service => service.start?.());
           metrics.watch({
             clusters,
             health: () => operator.health(),
@@ -234,20 +209,11 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           // Logs a wrong policy address now, not at the first gate.
           void policyHealth.read();
           clusters.forEach(cluster => cluster.start());
+          await Promise.all(started);
         });
         lifecycle.addShutdownHook(async () => {
-          api.answers.stop();
-          api.signals.stop();
-          api.inventory.stop();
-          api.digests.stop();
-          await Promise.all(
-            [operator, api.webhooks, api.actionRunner, restores].map(part =>
-              part.stop(),
-            ),
-          );
-          await Promise.all(
-            [...clusters, policy, trialRego].map(part => part.stop()),
-          );
+          await Promise.all(background.map(service => service.stop?.()));
+          await Promise.all([...clusters, policy].map(part => part.stop()));
           artifactStores.close();
           sharedStore?.close();
         });
@@ -260,11 +226,13 @@ export const agentWorkloadsPlugin = createBackendPlugin({
 function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
   const config = readConfig(rootConfig);
   const integrityKey = loadKey(config.integrity);
+  const unknown = unknownKeys(rootConfig.get(ROOT), CONFIG_KEYS);
   addOwnEngines(policyEngines, config.policy);
   return {
     config,
     integrityKey,
-    signer: loadSigner(config.signing),
+    unknown,
+    features: createFeatures(config, unknown),
     policy: policyEngines.open(config.policy),
   };
 }

@@ -31,11 +31,23 @@ import {
 } from '.';
 import { IDLE_PORTAL } from './idlePortal';
 import { createApi, type Api, type ApiOptions } from '../core/wiring/createApi';
-import type { ClusterProvisioning } from '../features/provisioning';
+import type { ClusterProvisioning } from '../features/provisioning/AuthorizedProvisioning';
 import { Members } from '../core/api/gates/Members';
 import { AbsentApprovers } from '../core/api/workloads/AbsentApprovers';
 import { createValidation } from '../core/api/rest/validation';
 import { InMemoryArtifactStore } from './InMemoryArtifactStore';
+import { provisioningSchema } from '../core/config/provisioningConfig';
+import type { RegoEngine } from '../core/policy/RegoEngine';
+import type { Signer } from '../features/attestation/Signer';
+import { attestationFeature } from '../features/attestation/feature';
+import { logsFeature } from '../features/logs/feature';
+import { mcpFeature } from '../features/mcp/feature';
+import { notificationsFeature } from '../features/notifications/feature';
+import { policiesFeature } from '../features/policies/feature';
+import { provisioningFeature } from '../features/provisioning/feature';
+import { requestsFeature } from '../features/requests/feature';
+import { schedulesFeature } from '../features/schedules/feature';
+import { setupFeature } from '../features/setup/feature';
 
 const VALIDATION = createValidation({ responses: true });
 
@@ -128,15 +140,21 @@ export async function startApi(options: {
   clock?: FakeClock;
   settings?: Partial<DomainSettings>;
   /** None by default. */
-  provisioning?: ClusterProvisioning;
+  provisioning?: ClusterProvisioning & { namespaces: string[] };
   /** Only for the routes of policies. */
-  policies?: ApiOptions['policies'];
-  /** Only for the routes of past gates. */
+  policies?: {
+    cases: ApiOptions['gateCases'];
+    changes: ApiOptions['policyChanges'];
+    leftOvers: ApiOptions['leftOvers'];
+    platform: ApiOptions['policy'];
+    rego: RegoEngine;
+  };
+  /** Only for past gates, requests and team rules. */
   db?: ApiOptions['db'];
   /** Only for requests, and actions that the portal runs. */
   requests?: Pick<ApiOptions, 'portal' | 'approvalsConfig'>;
   /** Only for signed records. */
-  signer?: ApiOptions['signer'];
+  signer?: Signer;
 }) {
   const { clock = new FakeClock('2026-11-23T12:10:00Z') } = options;
   const store = new InMemoryClusterStore({ now: () => clock.now() });
@@ -177,6 +195,10 @@ export async function startApi(options: {
     publish: jest.fn().mockResolvedValue(undefined),
   };
 
+  const {
+    provisioning,
+    policies = {} as NonNullable<typeof options.policies>,
+  } = options;
   const started: Partial<Api> = {};
   const plugin = createBackendPlugin({
     pluginId: 'agent-workloads',
@@ -201,10 +223,26 @@ export async function startApi(options: {
             events,
             actionsRegistry,
             auditor,
-            clusters: [{ store, provisioning: options.provisioning }],
+            features: [
+              attestationFeature(options.signer),
+              logsFeature(),
+              mcpFeature(),
+              notificationsFeature(),
+              policiesFeature(policies.rego),
+              provisioningFeature(
+                provisioningSchema.parse({}),
+                provisioning && (() => provisioning),
+              ),
+              requestsFeature(),
+              schedulesFeature(),
+              setupFeature([]),
+            ],
+            connections: [{ store, provisioner: provisioning?.objects }],
+            newNamespaces: provisioning?.namespaces ?? [],
+            scheduler: mockServices.scheduler.mock(),
+            artifactTimeoutMs: 1000,
             history: options.history,
             sealer: TEST_SEALER,
-            signer: options.signer,
             artifactStores: {
               of: () => artifactStore,
               secretsOf: async () => ['own-store-secret'],
@@ -214,7 +252,10 @@ export async function startApi(options: {
             ...IDLE_PORTAL,
             ...options.requests,
             db: options.db ?? ({} as ApiOptions['db']),
-            policies: options.policies ?? ({} as ApiOptions['policies']),
+            gateCases: policies.cases,
+            policyChanges: policies.changes,
+            leftOvers: policies.leftOvers,
+            policy: policies.platform,
             absentApprovers: new AbsentApprovers({ ...deps, members }),
             settings: {
               approvalFloor: {},

@@ -15,16 +15,22 @@ import {
   currentItem,
   hasApprovedWork,
   restAfter,
+  type PlacedAction,
   type WithoutPeople,
   type WorkItem,
 } from '../domain/portalActions/work';
 import { messageOf } from '../domain/text';
 import { audited } from '../runtime/audited';
 import { endingOf } from './endingOf';
-import type { Start } from '../api/gates/isOpenGate';
 import type { Portal } from './Portal';
 import type { SignIn, SignIns } from './SignIns';
 import { HOLD_MS, type Ending, type GatePlace } from '../storage/WorkTable';
+
+/** An action that is about to start at a gate. */
+export interface Start extends GatePlace {
+  /** Set if it needs no approval. */
+  early?: PlacedAction;
+}
 
 export interface ActionRunnerOptions {
   portal: Pick<Portal, 'work' | 'registry'>;

@@ -37,3 +37,14 @@ export function assertListed(store: ClusterStore, namespace: string): void {
     `The cluster "${store.name}" has not answered the portal yet. Try again in a moment. If this lasts, an administrator can read the log of the portal`,
   );
 }
+
+/** True if the cluster's API server answers the watches of workloads and Workflows. */
+export function isReachable({
+  problem,
+  workloads,
+  workflows,
+}: ClusterStore): boolean {
+  return [problem, workloads.problem, workflows.problem].every(
+    one => one === undefined,
+  );
+}

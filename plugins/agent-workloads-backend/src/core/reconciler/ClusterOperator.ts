@@ -3,20 +3,12 @@ import { ConflictError, stringifyError } from '@backstage/errors';
 import { Controller } from '../runtime/Controller';
 import { LeaderLease } from '../runtime/LeaderLease';
 import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
-import type { Cluster } from '../wiring/openCluster';
-import { reconcileSchedule } from '../../features/schedules/reconcileSchedule';
-import type { SchedulePorts } from '../../features/schedules/SchedulePorts';
-import type { OperatorOptions } from './OperatorOptions';
+import { getNamespaceState } from '../kube/getNamespaceState';
+import type { Service } from '../runtime/Service';
+import type { ControlledCluster, OperatorOptions } from './OperatorOptions';
 import { endRemoved } from './endRemoved';
 import { PendingPods } from './PendingPods';
-import {
-  isSchedule,
-  keyOf,
-  refOf,
-  scheduleKeyOf,
-  scheduleOf,
-  workloadOf,
-} from './keys';
+import { keyOf, refOf, workloadOf } from './keys';
 import type { ReconcilerPorts } from './ports';
 import { reconcile } from './reconcile';
 
@@ -37,24 +29,24 @@ export interface ClusterHealth {
 
 /** Reconciles one cluster while this replica leads. Maps changed objects to the workloads that they affect. */
 export class ClusterOperator {
-  readonly #cluster: Cluster;
+  readonly #cluster: ControlledCluster;
   readonly #store: ClusterStore;
   readonly #options: OperatorOptions;
   readonly #lease: LeaderLease | undefined;
   readonly #pendingPods = new PendingPods();
-  readonly #notifier:
-    | ReturnType<NonNullable<OperatorOptions['notifierFor']>>
-    | undefined;
+  readonly #featureControllers: readonly Service[];
   #controller: Controller | undefined;
   #unsubscribe: Array<() => void> = [];
   #stopping: Promise<void> = Promise.resolve();
 
-  constructor(cluster: Cluster, options: OperatorOptions) {
+  constructor(cluster: ControlledCluster, options: OperatorOptions) {
     const { store, lease: port } = cluster;
     this.#cluster = cluster;
     this.#store = store;
     this.#options = options;
-    this.#notifier = options.notifierFor?.(store);
+    this.#featureControllers = (options.clusterControllers ?? []).map(create =>
+      create(store),
+    );
     const logger = options.logger.child({ cluster: store.name });
     this.#lease =
       port &&
@@ -81,23 +73,10 @@ export class ClusterOperator {
   }
 
   start(): void {
-    const {
-      workloads,
-      workflows,
-      templates,
-      clusterTemplates,
-      environments,
-      schedules,
-    } = this.#store;
+    const { workloads, workflows, templates, clusterTemplates, environments } =
+      this.#store;
     this.#unsubscribe = [
-      workloads.onChange(workload => {
-        this.#changed(workload.metadata);
-        const schedule = scheduleOf(workload);
-        if (schedule) this.#controller?.enqueue(scheduleKeyOf(schedule));
-      }),
-      schedules.cache.onChange(({ metadata }, deleted) => {
-        if (!deleted) this.#controller?.enqueue(scheduleKeyOf(metadata));
-      }),
+      workloads.onChange(({ metadata }) => this.#changed(metadata)),
       workflows.onChange(({ metadata }) => {
         const ref = workloadOf(metadata);
         if (ref) this.#changed(ref);
@@ -154,12 +133,10 @@ export class ClusterOperator {
     void this.#stopping.then(() => {
       if (this.#controller !== controller) return;
       controller.start();
-      this.#notifier?.start();
-      const { workloads, workflows, schedules } = this.#store;
+      for (const other of this.#featureControllers) void other.start();
+      const { workloads, workflows } = this.#store;
       for (const { metadata } of workloads.list())
         controller.enqueue(keyOf(metadata));
-      for (const { metadata } of schedules.cache.list())
-        controller.enqueue(scheduleKeyOf(metadata));
       // A Workflow may have outlived its workload while no replica led. Its finalizer still blocks its deletion.
       for (const { metadata } of workflows.list()) {
         const ref = workloadOf(metadata);
@@ -196,7 +173,9 @@ export class ClusterOperator {
   }
 
   async #end(controller: Controller): Promise<void> {
-    await Promise.all([controller.stop(), this.#notifier?.stop()]);
+    await Promise.all(
+      [controller, ...this.#featureControllers].map(one => one.stop()),
+    );
   }
 
   #createController(): Controller {
@@ -216,33 +195,18 @@ export class ClusterOperator {
         }),
       reconcile: async (key, signal) => {
         const ref = refOf(key);
-        switch (this.#viewOf(ref.namespace)) {
-          case 'outside':
-            if (!isSchedule(key)) await this.#leave(key);
+        switch (getNamespaceState(store, ref.namespace)) {
+          case 'unwatched':
+            await this.#leave(key);
             return {};
-          case 'unread':
+          case 'syncing':
             return { recheckAt: new Date(clock.now().getTime() + 1000) };
           default:
             break;
         }
-        if (isSchedule(key)) return reconcileSchedule(this.#ports(key), ref);
         return reconcile(this.#ports(key), ref, signal);
       },
     });
-  }
-
-  /** Until the caches have listed a namespace, its workloads only look deleted. Other namespaces need not wait. */
-  #viewOf(namespace: string): 'read' | 'unread' | 'outside' {
-    const { workloads, workflows, templates, clusterTemplates, environments } =
-      this.#store;
-    const caches = [workloads, workflows, templates, environments];
-    if (this.#store.watches(namespace)) {
-      const read =
-        caches.every(cache => cache.listed(namespace)) &&
-        (clusterTemplates?.synced ?? true);
-      return read ? 'read' : 'unread';
-    }
-    return caches.every(cache => cache.synced) ? 'outside' : 'unread';
   }
 
   /** Changes nothing in a namespace that the portal does not watch. If it is deleted, so are its workloads. */
@@ -252,7 +216,7 @@ export class ClusterOperator {
     await endRemoved(this.#ports(key), ref);
   }
 
-  #ports(workload: string): ReconcilerPorts & SchedulePorts {
+  #ports(workload: string): ReconcilerPorts {
     const { artifactStores, logger } = this.#options;
     const { store, resolver, pipelinePolicies } = this.#cluster;
     return {

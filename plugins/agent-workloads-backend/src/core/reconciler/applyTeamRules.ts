@@ -22,7 +22,7 @@ import { dayIn } from '../domain/rules/days';
 import type { OwnVerdict } from '../domain/rules/overrule';
 import type { Pass } from '../domain/rules/teamRule';
 import type { Observed } from '../domain/workload/observed';
-import type { Account, PassPlace } from '../../features/policies/RulePasses';
+import type { Account, PassPlace } from './AutoApprovalLedger';
 import type { ReconcilerPorts } from './ports';
 
 interface Said {

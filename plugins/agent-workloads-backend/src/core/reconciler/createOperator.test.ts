@@ -19,12 +19,12 @@ import {
   SILENT_LOGGER,
 } from '../../testUtils/reconcilerHarness';
 import { createOperator } from './createOperator';
+import { ScheduleController } from '../../features/schedules/ScheduleController';
 
 const KEY = { namespace: 'demo', name: 'competitors' };
 
 function anOperator(
   lease?: LeasePort,
-  retentionMs?: number,
   history = new InMemoryHistory(),
   logger = SILENT_LOGGER,
 ) {
@@ -41,11 +41,16 @@ function anOperator(
       evaluate: () => Promise.reject(new Error('none')),
     },
     settings: SETTINGS,
-    absentApprovers: { check: async () => [] },
+    clusterControllers: [
+      () =>
+        new ScheduleController({
+          ...{ store, clock, logger, sealer: TEST_SEALER, settings: SETTINGS },
+          absentApprovers: { check: async () => [] },
+        }),
+    ],
     concurrency: 2,
     policyTimeoutMs: 1000,
     artifactTimeoutMs: 1000,
-    retentionMs,
     identity: 'me',
     clock,
     logger,
@@ -209,7 +214,7 @@ it('ends in the archive what was removed against its finalizer, at once and whil
     phase: 'Suspended',
     ended: false,
   });
-  const restarted = anOperator(undefined, undefined, history);
+  const restarted = anOperator(undefined, history);
   restarted.operator.start();
   await settle(restarted.clock);
   expect(await phases()).toEqual(['Failed', 'Failed']);
@@ -285,28 +290,6 @@ it('stops for good', async () => {
   expect(store.writes).toEqual([]);
 });
 
-it('prunes the archive', async () => {
-  const { clock, operator, history } = anOperator(undefined, 1000);
-  const prune = jest.spyOn(history, 'prune');
-  operator.start();
-  await clock.advance(60 * 60_000);
-  expect(prune).toHaveBeenCalledTimes(2);
-  await operator.stop();
-});
-
-it('prunes no more once it was stopped, even while it pruned', async () => {
-  const { clock, operator, history } = anOperator(undefined, 1000);
-  let end = (_deleted: number) => {};
-  const prune = jest
-    .spyOn(history, 'prune')
-    .mockReturnValue(new Promise(resolve => (end = resolve)));
-  operator.start();
-  await operator.stop();
-  end(0);
-  await clock.advance(2 * 60 * 60_000);
-  expect(prune).toHaveBeenCalledTimes(1);
-});
-
 it('warns of a Lease that it lost, and not of one that it gives back', async () => {
   let held = true;
   const logger = mockServices.logger.mock();
@@ -317,7 +300,6 @@ it('warns of a Lease that it lost, and not of one that it gives back', async () 
       create: async () => held,
       update: async () => held,
     },
-    undefined,
     undefined,
     logger,
   );

@@ -19,6 +19,7 @@ import {
   runAgain,
   waitingCluster,
 } from '../../testUtils/reconcilerHarness';
+import { RequestTable } from '../../features/requests/RequestTable';
 
 /** docs/how-to/run-in-production.md promises these. */
 describe('a portal that lost', () => {
@@ -240,7 +241,7 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       ...{ proposal: JSON.stringify({ actions: [refund('a')] }), evidence: [] },
       outputs: { template: '', parameters: '' },
     };
-    await ports.portal?.requests.add(
+    await new RequestTable(db).add(
       {
         id: KEY.name,
         cluster: 'embedded',

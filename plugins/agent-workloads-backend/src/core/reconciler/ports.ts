@@ -14,8 +14,8 @@ import type { Metrics } from './metrics/Metrics';
 import type { GateCases } from '../policy/GateCases';
 import type { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { Portal } from '../execution/Portal';
-import type { RulePasses } from '../../features/policies/RulePasses';
 import type { PendingPods } from './PendingPods';
+import type { AutoApprovalLedger } from './AutoApprovalLedger';
 
 /** Dependencies of the reconciler of one cluster. */
 export interface ReconcilerPorts {
@@ -27,7 +27,7 @@ export interface ReconcilerPorts {
   pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
   gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved'>;
   /** Without it, no gate passes at which team rules could count. */
-  rulePasses?: Pick<RulePasses, 'accountAt' | 'count' | 'giveBack'>;
+  rulePasses?: AutoApprovalLedger;
   /** Without it, objections count only at their own gate. */
   objections?: Pick<ObjectionStore, 'add' | 'find' | 'clear'>;
   /** For the file lists of steps. Without it, gates show artifact keys without checksums. */

@@ -1,35 +1,25 @@
-import type { GateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { AgentWorkloadsConfig, ClusterConfig } from '../config/readConfig';
 import type { Clock } from '../runtime/Clock';
-import type { LeasePort } from '../runtime/LeaderLease';
-import { connectCluster, connectProvisioner, type ClusterStore } from '../kube';
+import { connectCluster, connectProvisioner } from '../kube';
 import type { MarkerStore } from '../kube/KubeMarker';
 import type { LeftOverPolicies } from '../policy/LeftOverPolicies';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { PolicyChanges } from '../policy/PolicyChanges';
 import { RegoEngine } from '../policy/RegoEngine';
 import type { Ask } from '../kube/Ask';
-import {
-  createProvisioning,
-  type ClusterProvisioning,
-} from '../../features/provisioning';
+import type { ClusterObjects } from '../kube/ClusterObjects';
+import type { ControlledCluster } from '../reconciler/OperatorOptions';
 
 /** Time for a pipeline's own policy, with the start of its thread. */
 const PIPELINE_POLICY_MS = 3_000;
 
-/** Everything that the portal has for one cluster. */
-export interface Cluster {
-  store: ClusterStore;
-  /** Elects the replica that reconciles. Without it, this replica reconciles. */
-  lease?: LeasePort;
-  resolver: GateResolver;
-  /** Asks the API server what the portal's account may do. */
+/** Everything that the backend has for one cluster. */
+export interface Cluster extends ControlledCluster {
+  /** Asks the API server what the backend's service account may do. */
   ask?: Ask;
-  /** Without them, only the platform's policy counts. */
-  pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
-  /** Absent if config has no provisioner's account for the cluster. */
-  provisioning?: ClusterProvisioning;
+  /** Absent if the config has no provisioner's account for the cluster. */
+  provisioner?: ClusterObjects;
 }
 
 /** A cluster that the portal watches from `start` to `stop`. */
@@ -75,18 +65,6 @@ export function openCluster(
       new RegoEngine({ settings, timeoutMs: PIPELINE_POLICY_MS }),
     clock,
   });
-  const objects = connectProvisioner(cluster, { store, lease, clock });
-  const provisioning =
-    objects &&
-    createProvisioning({
-      objects,
-      config: config.provisioning,
-      sharedValues: config.provisioning.sharedServices.find(
-        shared => shared.cluster === cluster.name,
-      )?.values,
-      clock,
-      logger: logger.child({ cluster: cluster.name }),
-    });
   return {
     store,
     lease,
@@ -94,7 +72,7 @@ export function openCluster(
     resolver,
     ask,
     pipelinePolicies,
-    provisioning,
+    provisioner: connectProvisioner(cluster, { store, lease, clock }),
     start: () => store.start(),
     async stop() {
       await store.stop();

@@ -1,12 +1,17 @@
 import type { Router } from 'express';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { Readers } from '../../core/api/rest/Readers';
 import { attemptRef } from '../../core/api/rest/requests';
+import type { AuthorizedAttestations } from './AuthorizedAttestations';
+
+interface Options extends RouteHelpers {
+  attestations: AuthorizedAttestations;
+}
 
 /** Signed records of gates, and the keys to verify them with. */
 export function addAttestationRoutes(
   router: Router,
-  { attestations, openRecorded, read }: Routes,
+  { attestations, openRecorded, read }: Options,
 ): void {
   // Each may read all evidence of a gate.
   const readers = new Readers({ all: 10 });

@@ -2,7 +2,7 @@ import {
   agentWorkloadReadPermission,
   type RunEvent,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AttemptRef } from '../../core/api/artifacts';
+import type { AttemptRef } from '../../core/api/artifacts/AuthorizedArtifacts';
 import { lastTimeOf } from '../../core/domain/pods/KubeEvent';
 import { runEvents } from '../../core/domain/run/runEvents';
 import { podsOf } from '../../core/domain/run/stepLog';

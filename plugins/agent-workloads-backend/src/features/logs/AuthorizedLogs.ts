@@ -8,7 +8,7 @@ import {
   isSafeKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { AttemptRef } from '../../core/api/artifacts';
+import type { AttemptRef } from '../../core/api/artifacts/AuthorizedArtifacts';
 import { findTry, type StepTry } from '../../core/domain/run/stepLog';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';

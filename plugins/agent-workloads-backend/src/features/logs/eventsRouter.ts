@@ -1,10 +1,15 @@
 import type { Router } from 'express';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { attemptRef } from '../../core/api/rest/requests';
+import type { AuthorizedEvents } from './AuthorizedEvents';
+
+interface Options extends RouteHelpers {
+  runEvents: AuthorizedEvents;
+}
 
 export function addEventRoutes(
   router: Router,
-  { read, runEvents }: Routes,
+  { read, runEvents }: Options,
 ): void {
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/events',

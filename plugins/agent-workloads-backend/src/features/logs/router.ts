@@ -1,8 +1,13 @@
 import { pipeline } from 'node:stream/promises';
 import type { Router } from 'express';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { Readers } from '../../core/api/rest/Readers';
 import { attemptRef, queryOf } from '../../core/api/rest/requests';
+import type { AuthorizedLogs } from './AuthorizedLogs';
+
+interface Options extends RouteHelpers {
+  logs: AuthorizedLogs;
+}
 
 /** A step may be silent for long. Browsers that are gone close their connection before. */
 const PATIENCE_MS = 10 * 60_000;
@@ -16,7 +21,7 @@ interface LogQuery {
 
 export function addLogRoutes(
   router: Router,
-  { logs, openRecorded }: Routes,
+  { logs, openRecorded }: Options,
 ): void {
   // People leave logs open, and an open log needs little memory.
   const readers = new Readers({ all: 1000 });

@@ -2,7 +2,6 @@ import type { AuditorService } from '@backstage/backend-plugin-api';
 import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NamespacePermissions } from '../../core/api/permissions';
-import type { AuthorizedProvisioning } from '../provisioning';
 import { audited } from '../../core/runtime/audited';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import type { Callers } from '../../core/api/workloads/Callers';
@@ -19,7 +18,6 @@ export interface ActionsOptions {
   namespacePermissions: NamespacePermissions;
   workloads: Pick<AuthorizedWorkloads, 'get'>;
   launcher: Pick<Launcher, 'launch'>;
-  provisioning: Pick<AuthorizedProvisioning, 'remove'>;
 }
 
 /**
@@ -30,7 +28,6 @@ export function registerActions(options: ActionsOptions): void {
   registerListEnvironments(options);
   registerGetWorkload(options);
   registerLaunchWorkload(options);
-  registerDeleteEnvironment(options);
 }
 
 function registerListEnvironments({
@@ -170,66 +167,6 @@ function registerLaunchWorkload(options: ActionsOptions): void {
         return { name, uid };
       };
       return { output: await audited(auditor, event, launch, it => it) };
-    },
-  });
-}
-
-function registerDeleteEnvironment({
-  actionsRegistry,
-  auditor,
-  callers,
-  provisioning,
-}: ActionsOptions): void {
-  actionsRegistry.register({
-    name: 'delete-environment',
-    title: 'Delete a pipeline environment',
-    description:
-      'Removes an environment with everything in its namespace, after its workloads are archived. Call it again until the state is Removed. With dryRun it only tells what would go.',
-    attributes: { readOnly: false, destructive: true, idempotent: true },
-    schema: {
-      input: z =>
-        z.object({
-          cluster: z.string(),
-          namespace: z.string(),
-          dryRun: z.boolean().default(false),
-        }),
-      output: z =>
-        z.object({
-          state: z.enum(['Planned', 'Removing', 'Removed']),
-          message: z.string().optional(),
-          remaining: z.array(z.string()).describe('Kind and name'),
-        }),
-    },
-    async action({ input, credentials }) {
-      const { cluster, namespace, dryRun } = input;
-      const event = {
-        eventId: 'environment-delete',
-        severityLevel: dryRun ? 'low' : 'high',
-        meta: { cluster, namespace, dryRun, by: 'action' },
-      } as const;
-      const remove = async () => {
-        const { userEntityRef: by } = await callers.assertPerson(
-          credentials,
-          'Only people may remove environments, or programs for a person. This call is from no person',
-        );
-        return provisioning.remove(
-          { cluster, namespace },
-          { credentials, dryRun, by },
-        );
-      };
-      const { state, message, remaining } = await audited(
-        auditor,
-        event,
-        remove,
-        removal => ({ state: removal.state }),
-      );
-      return {
-        output: {
-          state,
-          ...(message && { message }),
-          remaining: remaining.map(({ kind, name }) => `${kind} ${name}`),
-        },
-      };
     },
   });
 }

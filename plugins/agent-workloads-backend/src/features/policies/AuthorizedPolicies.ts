@@ -16,7 +16,7 @@ import { dayIn } from '../../core/domain/rules/days';
 import { nextOrigins, type Edit } from '../../core/domain/rules/origins';
 import { policyWarnings } from './domain/policyWarnings';
 import { assertIn } from '../../core/api/permissions';
-import type { PipelineId, RulePasses } from './RulePasses';
+import type { RulePasses } from './RulePasses';
 import {
   assertInteractive,
   type Callers,
@@ -43,6 +43,7 @@ import {
   type SeeOptions,
   type SeenPipeline,
 } from './seePipeline';
+import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
 
 /** Past gates that a trial judges if the caller asks for no number. */
 const USUAL_GATES = 200;

@@ -7,7 +7,6 @@ import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { Knex } from 'knex';
 import type { Clock } from '../../core/runtime/Clock';
-import { repeat } from '../../core/runtime/repeat';
 import { digestOf } from '../../core/domain/digest';
 import { NOTHING, type Passed } from '../../core/domain/rules/dailyLimits';
 import { dayIn, daysAfter, mondayOf } from '../../core/domain/rules/days';
@@ -15,12 +14,11 @@ import type { TeamRule } from '../../core/domain/rules/teamRule';
 import { fit } from '../../core/domain/text';
 import type { Clusters } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { scopeOf, TOPICS } from '../notifications/notices';
-import { plainText } from '../notifications/plainText';
 import { policyKeys, type PipelineKey } from '../../core/policy/findPolicy';
 import type { PolicyChanges } from '../../core/policy/PolicyChanges';
 import type { RegoEngine } from '../../core/policy/RegoEngine';
 import type { RulePasses } from './RulePasses';
+import { plainText, scopeOf, TOPICS } from '../notifications';
 
 interface Options {
   db: Knex;
@@ -34,25 +32,15 @@ interface Options {
   logger: LoggerService;
 }
 
-const LOOK_MS = 15 * 60_000;
 /** So people hear twice that a rule ends. */
 const WARN_DAYS = 14;
 
 /** Tells the people behind each team rule on Monday what it passed in the week before, and when it ends. */
 export class RuleDigests {
   readonly #options: Options;
-  #stop = () => {};
 
   constructor(options: Options) {
     this.#options = options;
-  }
-
-  start(): void {
-    this.#stop = repeat(this.#options.clock, LOOK_MS, () => this.send());
-  }
-
-  stop(): void {
-    this.#stop();
   }
 
   /** Sends what is due. What fails is due again at the next look. */

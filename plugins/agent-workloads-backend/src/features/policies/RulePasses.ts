@@ -3,30 +3,16 @@ import type { Knex } from 'knex';
 import { digestOf } from '../../core/domain/digest';
 import { withPasses, type Spent } from '../../core/domain/rules/dailyLimits';
 import type { Pass } from '../../core/domain/rules/teamRule';
-import type { PipelineKey } from '../../core/policy/findPolicy';
 import { keyOfGate, type GateId } from '../../core/storage/WorkTable';
 import type { RestoreGuard } from '../../core/storage/restore/RestoreGuard';
+import type {
+  Account,
+  AutoApprovalLedger,
+  PassPlace,
+  PipelineId,
+} from '../../core/reconciler/AutoApprovalLedger';
 
-/** A pipeline in all clusters. */
-export interface PipelineId extends PipelineKey {
-  clusterUid: string;
-}
-
-/** A gate on a day. */
-export interface PassPlace extends PipelineId, GateId {
-  day: string;
-  /** The name of the cluster in the config. */
-  cluster?: string;
-}
-
-/** What counts against the limits at a gate. */
-export interface Account {
-  spent: Spent;
-  /** Places of the gate's actions that are counted already, on any day. */
-  counted: ReadonlySet<number>;
-  /** When a restore of the database was last detected. What passed before it may be missing here. */
-  restoredAt?: string;
-}
+type Restores = Pick<RestoreGuard, 'check' | 'record' | 'restoredAt'>;
 
 interface Row {
   gate: string;
@@ -47,11 +33,11 @@ const keyOf = ({ clusterUid, namespace, pipeline }: PipelineId) =>
   digestOf([clusterUid, namespace, pipeline]);
 
 /** What team rules passed, in the plugin's database. So limits hold across restarts and replicas. */
-export class RulePasses {
+export class RulePasses implements AutoApprovalLedger {
   readonly #db: Knex;
-  readonly #restores: RestoreGuard | undefined;
+  readonly #restores: Restores | undefined;
 
-  constructor(db: Knex, restores?: RestoreGuard) {
+  constructor(db: Knex, restores?: Restores) {
     this.#db = db;
     this.#restores = restores;
   }

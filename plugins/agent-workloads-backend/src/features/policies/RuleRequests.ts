@@ -12,7 +12,7 @@ import type { Clock } from '../../core/runtime/Clock';
 import { digestOf } from '../../core/domain/digest';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
 import type { Asked, PipelineRef } from './seePipeline';
-import type { ApprovalRequests } from '../requests/ApprovalRequests';
+import type { ApprovalRequests } from '../requests';
 import { audited } from '../../core/runtime/audited';
 import {
   assertInteractive,

@@ -1,6 +1,15 @@
 import type { Router } from 'express';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { objectRef } from '../../core/api/rest/requests';
+import type { AuthorizedPolicies } from './AuthorizedPolicies';
+import type { AuthorizedRules } from './AuthorizedRules';
+import type { RuleOffers } from './RuleOffers';
+
+interface Options extends RouteHelpers {
+  policies: AuthorizedPolicies;
+  rules: AuthorizedRules;
+  offers: RuleOffers;
+}
 
 const RULES = '/pipelines/:cluster/:namespace/:name/rules';
 const PATH = '/pipelines/:cluster/:namespace/:name/policy';
@@ -8,7 +17,7 @@ const PATH = '/pipelines/:cluster/:namespace/:name/policy';
 /** The policies that owners of pipelines write. */
 export function addPolicyRoutes(
   router: Router,
-  { change, offers, policies, read, readAsPerson, rules }: Routes,
+  { change, offers, policies, read, readAsPerson, rules }: Options,
 ): void {
   router.get(
     PATH,

@@ -44,8 +44,6 @@ export interface ClusterProvisioning {
   objects: ClusterObjects;
   /** What the platform shares with environments. */
   sharedValues: SharedValues;
-  /** Globs of the namespaces that templates may touch. */
-  namespaces: readonly string[];
 }
 
 /** All clusters in config, by name. Some have no provisioner's account. */
@@ -80,11 +78,6 @@ export class AuthorizedProvisioning {
     this.#notices = options.notices;
     this.#clusters = options.clusters;
     this.#permissions = options.namespacePermissions;
-  }
-
-  /** Globs of the namespaces that templates may create. */
-  namespacesIn(cluster: string): readonly string[] {
-    return this.#clusters.get(cluster)?.provisioning?.namespaces ?? [];
   }
 
   async plan(

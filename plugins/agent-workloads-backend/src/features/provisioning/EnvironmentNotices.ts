@@ -13,11 +13,9 @@ import { environmentView } from '../../core/api/inventory/Environments';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { NamespaceRef } from '../../core/api/permissions';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
-import { seeSchedule } from '../schedules/SeenSchedule';
+import { seeSchedule } from '../schedules';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
-import { MAX_PEOPLE } from '../notifications/deciders';
-import { scopeOf, TOPICS } from '../notifications/notices';
-import { plainText } from '../notifications/plainText';
+import { MAX_PEOPLE, plainText, scopeOf, TOPICS } from '../notifications';
 
 interface Options {
   clusters: Clusters;

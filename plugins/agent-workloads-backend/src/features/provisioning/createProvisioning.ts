@@ -12,6 +12,5 @@ export function createProvisioning(
     remover: new EnvironmentRemover(options),
     objects: options.objects,
     sharedValues: options.sharedValues ?? {},
-    namespaces: options.config.namespaces,
   };
 }

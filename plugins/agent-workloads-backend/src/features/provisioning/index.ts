@@ -1,3 +1,4 @@
-export * from './AuthorizedEnvironments';
-export * from './AuthorizedProvisioning';
-export * from './createProvisioning';
+export { checkEnvironment } from './checkEnvironment';
+export { checkRecordedLitellm } from './checkLitellm';
+export { linesOf, notChecked } from './environmentChecks';
+export { judgedOrThrow } from './refusal';

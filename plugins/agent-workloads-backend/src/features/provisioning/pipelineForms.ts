@@ -8,13 +8,20 @@ import { clusterNamed } from '../../core/kube/Clusters';
 import { pipelineForm } from './pipelineForm';
 import { assertIn } from '../../core/api/permissions';
 import { managerOf, PLATFORM_MANAGER } from './objectNames';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { objectRef } from '../../core/api/rest/requests';
+import type { Clusters } from '../../core/kube/Clusters';
+import type { NamespacePermissions } from '../../core/api/permissions';
+
+interface Options extends RouteHelpers {
+  clusters: Clusters;
+  namespacePermissions: NamespacePermissions;
+}
 
 /** Pipelines as answers of the template that makes them, for people who may change them. */
 export function addPipelineFormRoutes(
   router: Router,
-  { clusters, namespacePermissions, readAsPerson }: Routes,
+  { clusters, namespacePermissions, readAsPerson }: Options,
 ): void {
   router.get(
     '/pipelines/:cluster/:namespace/:name/form',

@@ -5,16 +5,31 @@ import type {
   ManifestResult,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { queryOf } from '../../core/api/rest/requests';
+import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
+import type { AuthorizedEnvironments } from './AuthorizedEnvironments';
+
+interface Options extends RouteHelpers {
+  provisioning: AuthorizedProvisioning;
+  environments: AuthorizedEnvironments;
+}
 
 const MAX_NAMED = 50;
 
 /** Creates and removes environments. Only for people; a service may act on behalf of a person. */
 export function addProvisioningRoutes(
   router: Router,
-  { change, provisioning }: Routes,
+  { change, environments, provisioning, read }: Options,
 ): void {
+  router.get(
+    '/environments/:cluster/:namespace',
+    read((req, caller) => {
+      const { cluster = '', namespace = '' } = req.params;
+      return environments.get({ cluster, namespace }, caller);
+    }),
+  );
+
   const addManifestRoute = (does: 'plan' | 'apply') =>
     router.post(
       `/clusters/:cluster/manifests/${does}`,

@@ -27,8 +27,11 @@ it.each(['the client disconnects', 'the backend shuts down'])(
 );
 
 it('withdraws nothing once the caller may proceed', async () => {
-  const portal = { requests: { get: async () => undefined } };
-  const options = { portal, auth: mockServices.auth() } as unknown as Options;
+  const requestStore = { get: async () => undefined };
+  const options = {
+    requestStore,
+    auth: mockServices.auth(),
+  } as unknown as Options;
   const answers = new ApprovalAnswers(options);
   const done = { state: 'Approved', mayProceed: true } as Approval;
   jest.spyOn(answers, 'ofId').mockResolvedValue(done);

@@ -21,20 +21,19 @@ import {
   requestKeyOf,
 } from '../../core/domain/request/requestKey';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { Portal } from '../../core/execution/Portal';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import { WorkloadControl } from '../../core/api/workloads/WorkloadControl';
 import { approvalView, hasResult, isUndecided } from './approvalView';
 import { joinAnswers } from './joinAnswers';
-import type { StoredRequest } from './RequestTable';
+import type { RequestTable, StoredRequest } from './RequestTable';
 import { serviceCaller } from './serviceCaller';
 
 type Options = ConstructorParameters<typeof WorkloadControl>[0] & {
   workloads: Pick<AuthorizedWorkloads, 'get'>;
   artifacts: Pick<AuthorizedArtifacts, 'read'>;
   live: Pick<LiveWorkloads, 'find' | 'knows'>;
-  portal: Pick<Portal, 'requests'>;
+  requestStore: RequestTable;
   approvalsConfig: Pick<ApprovalsConfig, 'cluster' | 'namespace'>;
   portalUrl: string;
   auth: AuthService;
@@ -62,8 +61,8 @@ export class ApprovalAnswers {
   }
 
   async ofId(id: string, caller: ReadOptions): Promise<Approval> {
-    const { portal, approvalsConfig, live } = this.#options;
-    const request = await portal.requests.get(id);
+    const { requestStore, approvalsConfig, live } = this.#options;
+    const request = await requestStore.get(id);
     const missing = new NotFoundError(
       `There is no request ${id} that you may read`,
     );
@@ -78,7 +77,7 @@ export class ApprovalAnswers {
 
   async ofWorkload(ref: WorkloadRef, caller: ReadOptions): Promise<Approval> {
     const request = isRequestId(ref.name)
-      ? await this.#options.portal.requests.get(ref.name)
+      ? await this.#options.requestStore.get(ref.name)
       : undefined;
     return this.#read(ref, request, caller);
   }
@@ -112,11 +111,11 @@ export class ApprovalAnswers {
 
   /** Stops the request's workload. The answer shows whether that came in time. */
   async withdraw(id: string, caller: ReadOptions): Promise<Approval> {
-    const { auth, portal } = this.#options;
+    const { auth, requestStore } = this.#options;
     const { credentials } = caller;
     const before = await this.ofId(id, caller);
     const { workload } = before;
-    const request = await portal.requests.get(id);
+    const request = await requestStore.get(id);
     const service = auth.isPrincipal(credentials, 'service')
       ? serviceCaller(credentials.principal.subject)
       : undefined;
@@ -135,7 +134,7 @@ export class ApprovalAnswers {
         if (NotFoundError.is(error)) return undefined;
         throw error;
       });
-    await portal.requests.close(id);
+    await requestStore.close(id);
     return this.#read(workload, request, caller, stoppedBy);
   }
 

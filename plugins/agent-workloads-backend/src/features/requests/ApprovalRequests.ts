@@ -48,14 +48,15 @@ import {
 import { askedApproval } from './approvalView';
 import { serviceCaller } from './serviceCaller';
 import { isAbandoned, OpenRequests } from './OpenRequests';
-import type { StoredRequest } from './RequestTable';
+import type { RequestTable, StoredRequest } from './RequestTable';
 import { webhookTargetOf } from './webhookTarget';
 
 interface Options extends LaunchOptions {
   callers: Pick<Callers, 'assertPerson'>;
   auth: AuthService;
   live: Pick<LiveWorkloads, 'knows' | 'read' | 'assertMissing'>;
-  portal: Pick<Portal, 'requests' | 'registry'>;
+  requestStore: RequestTable;
+  portal: Pick<Portal, 'registry'>;
   approvalsConfig: ApprovalsConfig;
   portalUrl: string;
   gateSeconds: number;
@@ -103,8 +104,8 @@ export class ApprovalRequests {
     credentials: BackstageCredentials,
     key?: string,
   ): Promise<ApprovalReceipt> {
-    const { portal, clock, portalUrl, approvalsConfig } = this.#options;
-    const { requests } = portal;
+    const { requestStore, clock, portalUrl, approvalsConfig } = this.#options;
+    const requests = requestStore;
     const call = await this.#callOf(request, credentials, key);
     const { id, cluster, namespace, caller, callDigest } = call;
     const receipt = (uid: string, isNew: boolean, warnings: string[] = []) => ({
@@ -168,13 +169,13 @@ export class ApprovalRequests {
 
   /** The request that this key has already made. Throws if it has other content. */
   async #findEarlier(call: Call): Promise<StoredRequest | undefined> {
-    const { portal, clusters, clock } = this.#options;
+    const { requestStore, clusters, clock } = this.#options;
     const { id: name, cluster, namespace } = call;
-    const known = await portal.requests.get(name);
+    const known = await requestStore.get(name);
     if (known && isAbandoned(known, clock.now())) {
       const store = clusterNamed(clusters, cluster);
       if (!(await store.readWorkload({ namespace, name }))) {
-        await portal.requests.discard(known);
+        await requestStore.discard(known);
         return undefined;
       }
     }
@@ -190,7 +191,7 @@ export class ApprovalRequests {
     if (existing) {
       if (!askSame(existing.spec, spec)) throw usedKeyError(call.id);
       assertSame(
-        await this.#options.portal.requests.get(call.id),
+        await this.#options.requestStore.get(call.id),
         call.callDigest,
       );
       return { ...launch, existingUid: existing.metadata.uid };

@@ -2,12 +2,12 @@ import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-
 import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
 import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
 import type { Clock } from '../../core/runtime/Clock';
-import type { Portal } from '../../core/execution/Portal';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import type { OpenRequest } from './RequestTable';
+import type { RequestTable } from './RequestTable';
 
 interface Options {
-  portal: Pick<Portal, 'requests'>;
+  requestStore: RequestTable;
   live: Pick<LiveWorkloads, 'knows' | 'read' | 'assertMissing'>;
   approvalsConfig: Pick<ApprovalsConfig, 'maxOpenRequests'>;
   clock: Clock;
@@ -44,7 +44,7 @@ export class OpenRequests {
     id: string;
     caller: string;
   }): Promise<void> {
-    const { requests } = this.#options.portal;
+    const requests = this.#options.requestStore;
     const { maxOpenRequests: max } = this.#options.approvalsConfig;
     if (max === undefined) return;
     // More than `max` are stored as open if the limit was off or higher before.

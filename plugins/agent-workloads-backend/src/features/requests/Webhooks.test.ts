@@ -59,7 +59,7 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
     /** Each pass is one of a portal that has just started. */
     const pass = () =>
       new Webhooks({
-        ...{ clusters: new Map(), portal: { requests }, clock },
+        ...{ clusters: new Map(), requestStore: requests, clock },
         ...{ auth: mockServices.auth(), logger: SILENT_LOGGER },
         answers: {
           ofId: async () =>

@@ -11,15 +11,15 @@ import { Controller } from '../../core/runtime/Controller';
 import { repeat } from '../../core/runtime/repeat';
 import { causeOf } from '../../core/domain/text';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { Portal } from '../../core/execution/Portal';
 import type { ApprovalAnswers } from './ApprovalAnswers';
 import { hasResult, isUndecided } from './approvalView';
 import type { Delivery, StoredRequest, WebhookEvent } from './RequestTable';
 import { webhookTargetOf } from './webhookTarget';
+import type { RequestTable } from './RequestTable';
 
 interface Options {
   clusters: ReadonlyMap<string, Pick<ClusterStore, 'workloads'>>;
-  portal: Pick<Portal, 'requests'>;
+  requestStore: RequestTable;
   answers: Pick<ApprovalAnswers, 'ofId'>;
   approvalsConfig: Pick<ApprovalsConfig, 'webhooks'>;
   auth: AuthService;
@@ -66,7 +66,7 @@ export class Webhooks {
   }
 
   start(): void {
-    const { clusters, portal, clock } = this.#options;
+    const { clusters, requestStore, clock } = this.#options;
     const controller = this.#controller;
     controller.start();
     this.#ends = [
@@ -77,7 +77,7 @@ export class Webhooks {
         }),
       ),
       repeat(clock, LOOK_MS, () =>
-        portal.requests.due(clock.now()).then(
+        requestStore.due(clock.now()).then(
           ids => ids.forEach(id => controller.enqueue(id)),
           error => this.#complain(error),
         ),
@@ -92,16 +92,15 @@ export class Webhooks {
 
   /** Sends what is due for one request. */
   async pass(id: string, signal: AbortSignal): Promise<void> {
-    const { portal, answers, auth, clock } = this.#options;
-    const request = await portal.requests.get(id);
+    const { requestStore, answers, auth, clock } = this.#options;
+    const request = await requestStore.get(id);
     if (!request?.delivery.event) return;
     const { delivery } = request;
     const now = clock.now().toISOString();
     const isDue = (delivery.due ?? '') <= now;
     if (delivery.tries > 0 && !isDue) return;
     const credentials = await auth.getOwnServiceCredentials();
-    const move = (next: Delivery) =>
-      portal.requests.deliver(id, delivery, next);
+    const move = (next: Delivery) => requestStore.deliver(id, delivery, next);
     let approval: Approval;
     try {
       approval = await answers.ofId(id, { credentials, signal });
@@ -141,12 +140,12 @@ export class Webhooks {
     approval: Approval,
     signal: AbortSignal,
   ): Promise<void> {
-    const { portal, logger } = this.#options;
+    const { requestStore, logger } = this.#options;
     const { since = this.#after(0), tries } = delivery;
     // Only one replica gets this try. If it dies, the try is due again.
     const due = this.#after(2 * CALL_MS);
     const mine = { ...delivery, since, tries: tries + 1, due };
-    if (!(await portal.requests.deliver(id, delivery, mine))) return;
+    if (!(await requestStore.deliver(id, delivery, mine))) return;
     const messageId = `${id}_${event.replace('approval.', '')}`;
     const message = { type: event, timestamp: since, data: approval };
     const failure = await this.#send(webhook, messageId, message, signal);
@@ -167,7 +166,7 @@ export class Webhooks {
       const pause = Math.max(backoff, Math.min(DAY_MS, retryAfterMs));
       next = { ...mine, problem, due: this.#after(pause) };
     }
-    await portal.requests.deliver(id, mine, next);
+    await requestStore.deliver(id, mine, next);
   }
 
   /** The event to wait for after this one. */

@@ -49,8 +49,9 @@ beforeEach(async () => {
   const work = new WorkTable(knex, new FakeClock());
   api = await startApi({
     history: new InMemoryHistory(),
+    db: knex,
     requests: {
-      portal: { requests, work, registry: aBackstage().registry },
+      portal: { work, registry: aBackstage().registry },
       approvalsConfig: approvalsSchema.parse({
         ...{
           cluster: 'embedded',

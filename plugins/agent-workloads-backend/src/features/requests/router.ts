@@ -1,13 +1,22 @@
 import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Router } from 'express';
 import { audited } from '../../core/runtime/audited';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { queryOf, workloadRef } from '../../core/api/rest/requests';
+import type { AuditorService } from '@backstage/backend-plugin-api';
+import type { ApprovalRequests } from './ApprovalRequests';
+import type { ApprovalAnswers } from './ApprovalAnswers';
+
+interface Options extends RouteHelpers {
+  auditor: AuditorService;
+  requests: ApprovalRequests;
+  answers: ApprovalAnswers;
+}
 
 /** Lets programs ask, and tells them the answer. */
 export function addApprovalRoutes(
   router: Router,
-  { answers, auditor, read, requests }: Routes,
+  { answers, auditor, read, requests }: Options,
 ): void {
   router.post(
     '/approvals',

@@ -3,8 +3,19 @@ import type {
   ListSchedulesQuery,
   ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Routes } from '../../core/api/rest/handlers';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { objectRef, queryOf } from '../../core/api/rest/requests';
+import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
+import type { AuthorizedSchedules } from './AuthorizedSchedules';
+import type { ScheduleControl } from './ScheduleControl';
+import type { ScheduleRunner } from './ScheduleRunner';
+
+interface Options extends RouteHelpers {
+  workloads: AuthorizedWorkloads;
+  schedules: AuthorizedSchedules;
+  scheduleControl: ScheduleControl;
+  scheduleRunner: ScheduleRunner;
+}
 
 const PATH = '/schedules/:cluster/:namespace/:name';
 
@@ -18,7 +29,7 @@ export function addScheduleRoutes(
     scheduleControl,
     scheduleRunner,
     workloads,
-  }: Routes,
+  }: Options,
 ): void {
   router.get(
     '/schedules',

@@ -22,7 +22,7 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
   });
   const setup = new Setup({
     portal: { registry: { pluginSources: ['agent-workloads', 'scaffolder'] } },
-    clusters: [{ store, ask, provisioning: objects && { objects } }],
+    clusters: [{ store, ask, provisioner: objects }],
     artifactStores: { of: () => ({ list, read: jest.fn() }) },
     policyHealth: {
       read: async () => ({ engine: 'built-in', healthy: true }),
@@ -153,11 +153,4 @@ it('says how many environments it has not checked', async () => {
   expect(sections[1]?.lines).toContainEqual(
     expect.objectContaining({ what: '3 more environments', unchecked: true }),
   );
-});
-
-it('is unhealthy for probes while a cluster does not answer', async () => {
-  const { setup, store } = aSetup();
-  expect(await setup.isHealthy()).toBe(true);
-  store.problem = 'no answer';
-  expect(await setup.isHealthy()).toBe(false);
 });

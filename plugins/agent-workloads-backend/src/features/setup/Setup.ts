@@ -13,20 +13,20 @@ import { KINDS } from '../../core/kube/kinds';
 import type { Cluster } from '../../core/wiring/openCluster';
 import type { AllowedNamespaces } from '../../core/api/permissions';
 import type { PolicyHealth } from '../../core/policy';
-import { checkEnvironment } from '../provisioning/checkEnvironment';
-import { checkRecordedLitellm } from '../provisioning/checkLitellm';
-import { linesOf, notChecked } from '../provisioning/environmentChecks';
-import { judgedOrThrow } from '../provisioning/refusal';
+import {
+  checkEnvironment,
+  checkRecordedLitellm,
+  judgedOrThrow,
+  linesOf,
+  notChecked,
+} from '../provisioning';
 import type { AbsentApprovers } from '../../core/api/workloads/AbsentApprovers';
 import { actionsLine } from './actionsLine';
 import { checkCluster } from './checkCluster';
 import { oauthLines, type OAuthSettings } from './oauthLines';
 import { policyLines } from './policyLines';
 
-interface SetupCluster extends Pick<Cluster, 'store' | 'ask'> {
-  /** With the provisioner's account. */
-  provisioning?: { objects: ClusterObjects };
-}
+type SetupCluster = Pick<Cluster, 'store' | 'ask' | 'provisioner'>;
 
 interface Options {
   clusters: readonly SetupCluster[];
@@ -60,13 +60,6 @@ export class Setup {
 
   constructor(options: Options) {
     this.#options = options;
-  }
-
-  /** For probes: true if all clusters and the policy engine answer. */
-  async isHealthy(): Promise<boolean> {
-    const { clusters, policyHealth } = this.#options;
-    const { healthy } = await policyHealth.read();
-    return healthy && clusters.every(({ store }) => isRead(store));
   }
 
   /** Callers who do not see all namespaces of a cluster learn only whether it works. */
@@ -187,13 +180,12 @@ export class Setup {
   /** One line for each environment, or what is wrong there. */
   async #environmentLines({
     store,
-    provisioning,
+    provisioner: account,
   }: SetupCluster): Promise<SetupLine[]> {
     const { environments, namespaces, watchesAll } = store;
     const places = watchesAll
       ? environments.list().map(({ metadata }) => metadata.namespace)
       : namespaces.filter(namespace => environments.listed(namespace));
-    const account = provisioning?.objects;
     const name = ENVIRONMENT_CONFIGMAP;
     const lines = places.slice(0, MAX_ENVIRONMENTS).map(async namespace => {
       if (
@@ -296,10 +288,4 @@ function inShort(lines: readonly SetupLine[]): SetupLine {
     healthy,
     ...(!healthy && unchecked && { unchecked }),
   };
-}
-
-function isRead({ problem, workloads, workflows }: Cluster['store']): boolean {
-  return [problem, workloads.problem, workflows.problem].every(
-    one => one === undefined,
-  );
 }

@@ -3,13 +3,8 @@ import { NotFoundError } from '@backstage/errors';
 import { mayStartEarly } from '../../domain/portalActions/mayStartEarly';
 import type { PlacedAction } from '../../domain/portalActions/work';
 import type { LiveWorkload, LiveWorkloads } from '../workloads/LiveWorkloads';
-import type { GateId, GatePlace } from '../../storage/WorkTable';
-
-/** An action that is about to start at a gate. */
-export interface Start extends GatePlace {
-  /** Set if it needs no approval. */
-  early?: PlacedAction;
-}
+import type { GateId } from '../../storage/WorkTable';
+import type { Start } from '../../execution/ActionRunner';
 
 /** True if approved actions of this gate may still start, or this early one. */
 export function goesOnAt(

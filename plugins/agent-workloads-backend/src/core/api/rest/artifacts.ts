@@ -1,7 +1,8 @@
 import type { Request, Router } from 'express';
 import { NotFoundError } from '@backstage/errors';
 import { REQUEST_LOST } from '../../domain/restore/lostWork';
-import type { Caller, Routes } from './handlers';
+import type { CoreRouteOptions } from './CoreRouteOptions';
+import type { Caller } from './handlers';
 import { Readers } from './Readers';
 import { attemptRef, queryOf } from './requests';
 import { sendFile } from './sendFile';
@@ -10,7 +11,7 @@ const ATTEMPT = '/workloads/:cluster/:namespace/:name/attempts/:attempt';
 
 export function addArtifactRoutes(
   router: Router,
-  { artifacts, openRecorded, read }: Routes,
+  { artifacts, openRecorded, read }: CoreRouteOptions,
 ): void {
   const readers = new Readers();
   const readFiles = (answer: (req: Request, caller: Caller) => unknown) =>

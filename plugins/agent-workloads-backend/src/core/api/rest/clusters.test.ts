@@ -362,3 +362,11 @@ describe('signals', () => {
     expect(api.signals.publish).toHaveBeenCalledTimes(2);
   });
 });
+
+it('is unhealthy for probes while a cluster does not answer', async () => {
+  const probe = async () =>
+    (await request(api.server).get('/api/agent-workloads/health')).status;
+  expect(await probe()).toBe(200);
+  api.store.problem = 'no answer';
+  expect(await probe()).toBe(503);
+});

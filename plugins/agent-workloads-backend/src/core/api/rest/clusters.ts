@@ -3,23 +3,23 @@ import { clusterViews } from '../inventory/clusterViews';
 import { listEnvironments } from '../inventory/Environments';
 import { inventoryGaps } from '../inventory/gaps';
 import { listPipelines } from '../inventory/Pipelines';
-import type { Routes } from './handlers';
+import type { CoreRouteOptions } from './CoreRouteOptions';
 import { queryOf } from './requests';
+import { isReachable } from '../../kube/Clusters';
 
 /** Lists clusters, environments and pipelines in the namespaces that the caller may see. All others seem not to exist. */
 export function addClusterRoutes(
   router: Router,
   {
     clusters,
-    environments,
+    connections,
     gateSeconds,
+    newNamespaces,
     namespacePermissions,
     policyHealth,
-    provisioning,
     read,
     settings,
-    setup,
-  }: Routes,
+  }: CoreRouteOptions,
 ): void {
   router.get(
     '/clusters',
@@ -28,22 +28,20 @@ export function addClusterRoutes(
       return {
         items: clusterViews(clusters, visible).map(view => ({
           ...view,
-          newNamespaces: provisioning.namespacesIn(view.name),
+          newNamespaces: connections.some(
+            ({ store, provisioner }) => provisioner && store.name === view.name,
+          )
+            ? newNamespaces
+            : [],
         })),
         policy: await policyHealth.read(),
       };
     }),
   );
 
-  router.get(
-    '/setup',
-    read(async (_req, { credentials }) =>
-      setup.report(await namespacePermissions.visible(credentials)),
-    ),
-  );
-
   router.get('/health', async (_req, res) => {
-    const healthy = await setup.isHealthy();
+    const policy = await policyHealth.read();
+    const healthy = policy.healthy && [...clusters.values()].every(isReachable);
     res.status(healthy ? 200 : 503).json({ healthy });
   });
 
@@ -56,14 +54,6 @@ export function addClusterRoutes(
         items: listEnvironments(clusters, where, view),
         incomplete: inventoryGaps(clusters, where, view.visible),
       };
-    }),
-  );
-
-  router.get(
-    '/environments/:cluster/:namespace',
-    read((req, caller) => {
-      const { cluster = '', namespace = '' } = req.params;
-      return environments.get({ cluster, namespace }, caller);
     }),
   );
 

@@ -4,7 +4,7 @@ import type {
   RunAgainRequest,
   StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Routes } from './handlers';
+import type { CoreRouteOptions } from './CoreRouteOptions';
 import { objectRef, queryOf, workloadRef } from './requests';
 
 const PATH = '/workloads/:cluster/:namespace/:name';
@@ -13,7 +13,7 @@ const resultMeta = ({ changed }: RequestResult) => ({ changed });
 /** Runs workloads again, stops and deletes them. */
 export function addControlRoutes(
   router: Router,
-  { change, control }: Routes,
+  { change, control }: CoreRouteOptions,
 ): void {
   router.post(
     `${PATH}/run-again`,

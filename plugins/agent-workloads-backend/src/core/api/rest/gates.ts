@@ -12,14 +12,14 @@ import type { Dossier } from '../../domain/gate/dossier';
 import { findUse } from '../../domain/portalActions/uses';
 import { currentItem, resultOf } from '../../domain/portalActions/work';
 import { decisionView } from '../workloads/gateView';
-import type { Routes } from './handlers';
+import type { CoreRouteOptions } from './CoreRouteOptions';
 import { Readers } from './Readers';
 import { attemptRef, workloadRef } from './requests';
 
 /** Shows gates, and takes decisions of people. */
-export function addGateRoutes(router: Router, routes: Routes): void {
-  const { approvals, artifacts, continuations, reminders, workloads } = routes;
-  const { cases, change, objections, read } = routes;
+export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
+  const { approvals, artifacts, continuations, workloads } = routes;
+  const { gateCases, change, objections, read } = routes;
   const readers = new Readers();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
@@ -71,7 +71,7 @@ export function addGateRoutes(router: Router, routes: Routes): void {
           const decision = await approvals.decide(gate, request, caller);
           // The decision counts already. Without the mark, it is only no example for a rule.
           if (body.onPage && body.decision === 'approve')
-            await cases.markOnPage(decision).catch(() => {});
+            await gateCases.markOnPage(decision).catch(() => {});
           return decisionView(decision);
         },
         resultMeta: ({ id, by }) => ({ decisionId: id, by }),
@@ -88,18 +88,6 @@ export function addGateRoutes(router: Router, routes: Routes): void {
         eventId: 'gate-continue',
         severityLevel: 'high',
         act: caller => continuations.continue(gate, caller),
-      };
-    }),
-  );
-
-  router.post(
-    '/workloads/:cluster/:namespace/:name/gates/:nodeId/reminders',
-    change(req => {
-      const { nodeId = '' } = req.params;
-      return {
-        eventId: 'gate-remind',
-        severityLevel: 'low',
-        act: caller => reminders.send({ ...workloadRef(req), nodeId }, caller),
       };
     }),
   );

@@ -1,13 +1,14 @@
 import type {
+  AuditorService,
   AuditorServiceEventSeverityLevel,
   BackstageCredentials,
   BackstageServicePrincipal,
   BackstageUserPrincipal,
+  HttpAuthService,
 } from '@backstage/backend-plugin-api';
 import type { JsonObject } from '@backstage/types';
 import type { Request, Response } from 'express';
 import { audited } from '../../runtime/audited';
-import type { RouterOptions } from './RouterOptions';
 
 /** Who makes a request. */
 export interface Caller<
@@ -39,7 +40,10 @@ interface Change<T> {
 export function createHandlers({
   httpAuth,
   auditor,
-}: Pick<RouterOptions, 'httpAuth' | 'auditor'>) {
+}: {
+  httpAuth: Pick<HttpAuthService, 'credentials'>;
+  auditor: AuditorService;
+}) {
   const callerOf = async (req: Request, res: Response): Promise<Caller> => {
     const allow = ['user' as const, 'service' as const];
     const credentials = await httpAuth.credentials(req, { allow });
@@ -92,8 +96,7 @@ export function createHandlers({
   };
 }
 
-/** What adds routes to the router. */
-export type Routes = RouterOptions & ReturnType<typeof createHandlers>;
+export type RouteHelpers = ReturnType<typeof createHandlers>;
 
 function signalOf(res: Response): AbortSignal {
   if (res.closed) return AbortSignal.abort();

@@ -3,9 +3,7 @@ import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage
 import { clusterNamed } from '../../kube/Clusters';
 import { lintPipeline } from '../inventory/lintPipeline';
 import type { WorkflowTemplate } from '../../domain/run/argo';
-import { lackingFor } from '../../../features/provisioning/checkEnvironment';
-import { brokenSchedules } from '../../../features/schedules/brokenSchedules';
-import type { Routes } from './handlers';
+import type { CoreRouteOptions } from './CoreRouteOptions';
 
 /**
  * Lints a WorkflowTemplate. All signed-in callers may use it. With a namespace, the linter looks up templates there, and
@@ -13,7 +11,7 @@ import type { Routes } from './handlers';
  */
 export function addLintRoutes(
   router: Router,
-  { accounts, clusters, namespacePermissions, read }: Routes,
+  { clusters, namespacePermissions, pipelineChecks, read }: CoreRouteOptions,
 ): void {
   router.post(
     '/clusters/:cluster/pipelines/lint',
@@ -31,27 +29,22 @@ export function addLintRoutes(
       const isReadable = problems.every(({ severity }) => severity !== 'error');
       if (!isReadable || !namespace || !store.watches(namespace))
         return { problems };
-      const lacking = await lackingFor(
-        manifest as WorkflowTemplate,
-        accounts.get(store.name)?.provisioning?.objects,
-        namespace,
-        store,
-      );
-      const broken = brokenSchedules(
-        manifest as WorkflowTemplate,
-        namespace,
-        store,
-      );
-      const warning = (rule: string) => (message: string) => ({
-        severity: 'warning',
-        rule,
-        path: '',
-        message,
-      });
-      const warnings = [
-        ...lacking.map(warning('missing-in-environment')),
-        ...broken.map(warning('breaks-schedule')),
-      ];
+      const warnings = [];
+      for (const { rule, check } of pipelineChecks) {
+        const found = await check(
+          manifest as WorkflowTemplate,
+          namespace,
+          store,
+        );
+        warnings.push(
+          ...found.map(message => ({
+            severity: 'warning',
+            rule,
+            path: '',
+            message,
+          })),
+        );
+      }
       return { problems: [...problems, ...warnings] };
     }),
   );

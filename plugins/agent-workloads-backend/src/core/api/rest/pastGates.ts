@@ -1,12 +1,12 @@
 import type { Router } from 'express';
 import type { PastGatesQuery } from '../gates/PastGates';
-import type { Routes } from './handlers';
+import type { CoreRouteOptions } from './CoreRouteOptions';
 import { queryOf } from './requests';
 
 /** How gates ended. */
 export function addPastGateRoutes(
   router: Router,
-  { pastGates, read }: Routes,
+  { pastGates, read }: CoreRouteOptions,
 ): void {
   router.get(
     '/gates/decided',

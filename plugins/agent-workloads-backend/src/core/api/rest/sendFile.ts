@@ -1,6 +1,6 @@
 import { pipeline } from 'node:stream/promises';
 import type { Response } from 'express';
-import type { OpenFile } from '../artifacts';
+import type { OpenFile } from '../artifacts/AuthorizedArtifacts';
 
 /** How long a client may read nothing. Node may need twice as long to notice. */
 const PATIENCE_MS = 30_000;

@@ -1,10 +1,9 @@
 import { createValidatedOpenApiRouterFromGeneratedEndpointMap } from '@backstage/backend-openapi-utils';
 import { json, type Router } from 'express';
 import { spec } from '../../../schema/openapi.generated';
-import { readApprovalBody } from '../../../features/requests/readApprovalBody';
 
 /** Enough for the largest body that the document allows: manifests, and a proposal with two policies. */
-const BODY_LIMIT = '2mb';
+export const BODY_LIMIT = '2mb';
 
 /**
  * Refuses requests that do not match openapi.yaml, and serves that document. It takes a quarter of a second to make, so
@@ -16,7 +15,6 @@ export function createValidation({ responses = false } = {}): Router {
     Record<string, never>
   >(spec, {
     middleware: [
-      readApprovalBody(BODY_LIMIT),
       json({
         limit: BODY_LIMIT,
         // Programs that cut a text can leave half an emoji, which no digest can have.

@@ -3,12 +3,12 @@ import type {
   LaunchRequest,
   ListWorkloadsQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Routes } from './handlers';
+import type { CoreRouteOptions } from './CoreRouteOptions';
 import { attemptRef, listQuery, queryOf, workloadRef } from './requests';
 
 export function addWorkloadRoutes(
   router: Router,
-  { change, launcher, read, readAsPerson, workloads }: Routes,
+  { change, launcher, read, readAsPerson, workloads }: CoreRouteOptions,
 ): void {
   router.get(
     '/workloads',

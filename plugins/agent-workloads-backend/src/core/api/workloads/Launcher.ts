@@ -14,9 +14,7 @@ import type { Clock } from '../../runtime/Clock';
 import { launcherOf } from '../../domain/seals/launch';
 import type { Sealer } from '../../domain/seals/Sealer';
 import { templateOf } from '../../kube/templates';
-import type { ClusterObjects } from '../../kube/ClusterObjects';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import { lackingFor } from '../../../features/provisioning/checkEnvironment';
 import type { Person } from './Callers';
 import { assertNoProblems } from './checkStart';
 import { createWorkload } from './createWorkload';
@@ -26,12 +24,12 @@ import {
   type LaunchOptions,
   type PreparedLaunch,
 } from './prepareLaunch';
+import type { PipelineCheck } from '../inventory/PipelineCheck';
 
 interface Options extends LaunchOptions {
   sealer: Sealer;
   clock: Clock;
-  /** By cluster. Without an account, nobody knows what the cluster lacks. */
-  accounts: ReadonlyMap<string, { provisioning?: { objects: ClusterObjects } }>;
+  pipelineChecks: readonly PipelineCheck[];
 }
 
 interface Launch extends PreparedLaunch {
@@ -163,11 +161,14 @@ export class Launcher {
 
   async #lacking({ store, workload }: Launch): Promise<string[]> {
     const pipeline = templateOf(store, workload);
-    const account = this.#options.accounts.get(store.name)?.provisioning;
     const { namespace } = workload.metadata;
-    return pipeline
-      ? lackingFor(pipeline, account?.objects, namespace, store)
-      : [];
+    if (!pipeline) return [];
+    const warnings = await Promise.all(
+      this.#options.pipelineChecks
+        .filter(({ appliesToLaunch }) => appliesToLaunch)
+        .map(({ check }) => check(pipeline, namespace, store)),
+    );
+    return warnings.flat();
   }
 
   async #dryRun(launch: Launch): Promise<LaunchPreview['problems']> {

@@ -1,3 +1,2 @@
 export * from './DatabaseHistory';
 export * from './History';
-export * from '../../../testUtils/InMemoryHistory';

@@ -12,7 +12,16 @@ import {
   type RequestContent,
 } from '../../domain/request/requestContent';
 import { ASK, type RequestKey } from '../../domain/request/requestKey';
-import type { RequestTable } from '../../../features/requests/RequestTable';
+
+/** Holds the content of requests, which no step has written. */
+export interface RequestSource {
+  /** Undefined if this workload has no such request. Rejects if somebody changed it. */
+  contentOf(
+    key: Exclude<RequestKey, { text: string }>,
+  ): Promise<RequestContent | undefined>;
+  /** Notes that a person deleted the request's workload, as opposed to a clean-up. */
+  recordDeletion(id: string, workloadUid: string, by: string): Promise<void>;
+}
 
 /** Stands where other runs name the bucket of their environment. */
 export const REQUEST_BUCKET = 'portal';
@@ -25,13 +34,10 @@ const PATH = new RegExp(
 /** The files of one request, for everything that reads the files of steps. They are small, so nobody asks for ranges. */
 export class RequestFiles implements ArtifactStore {
   readonly #key: RequestKey;
-  readonly #table: Pick<RequestTable, 'contentOf'> | undefined;
+  readonly #table: RequestSource | undefined;
   #content: Promise<RequestContent | undefined> | undefined;
 
-  constructor(
-    key: RequestKey,
-    table: Pick<RequestTable, 'contentOf'> | undefined,
-  ) {
+  constructor(key: RequestKey, table: RequestSource | undefined) {
     this.#key = key;
     this.#table = table;
   }

@@ -30,6 +30,7 @@ import { describedProposal, hasUses } from '../../domain/portalActions/uses';
 import {
   reportOf,
   type GateWork,
+  type WithoutPeople,
   type WorkItem,
 } from '../../domain/portalActions/work';
 import type { RequestContent } from '../../domain/request/requestContent';
@@ -39,13 +40,17 @@ import {
   placeholderUses,
   withLostWork,
 } from '../../domain/restore/lostWork';
-import type { Portal } from '../../execution/Portal';
-import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
+import {
+  REQUEST_BUCKET,
+  RequestFiles,
+  type RequestSource,
+} from './RequestFiles';
 import type { StepReport } from '../../domain/workload/resultProblems';
 import { mapLimited } from './mapLimited';
 import { readFile, type NoText } from './readFile';
 import { readOtherGates } from './readOtherGates';
 import { readStepFiles } from './readStepFiles';
+import type { WorkTable } from '../WorkTable';
 
 /** If a run has more files before a gate, nobody could look at them. */
 const MAX_BEFORE_GATE = 5000;
@@ -66,7 +71,11 @@ export interface StoredRun extends EvidenceSource {
 interface RunFilesOptions {
   signal: AbortSignal;
   timeoutMs: number;
-  portal?: Pick<Portal, 'requests' | 'work' | 'withoutPeople'>;
+  portal?: {
+    requests: RequestSource;
+    work: Pick<WorkTable, 'ofRun'>;
+    withoutPeople?: WithoutPeople;
+  };
   /** Answers with an earlier read of the same file, if a page asks again. */
   recall?<T>(key: string, read: () => Promise<T>): Promise<T>;
 }

@@ -1,3 +1,0 @@
-export * from '../../storage/artifacts/ArtifactStores';
-export * from './AuthorizedArtifacts';
-export * from '../../storage/artifacts/S3ArtifactStore';

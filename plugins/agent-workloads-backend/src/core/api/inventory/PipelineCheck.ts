@@ -1,0 +1,15 @@
+import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { ClusterStore } from '../../kube/ClusterStore';
+
+/** Finds warnings about a pipeline in an environment. They never refuse anything. */
+export interface PipelineCheck {
+  /** The name of the rule in the linter's answer. */
+  rule: string;
+  /** True if the dry run of a launch shows the warnings too. */
+  appliesToLaunch: boolean;
+  check(
+    pipeline: WorkflowTemplate,
+    namespace: string,
+    store: ClusterStore,
+  ): string[] | Promise<string[]>;
+}

@@ -1,0 +1,18 @@
+import type { ClusterStore } from './ClusterStore';
+
+/** Until the caches have listed a namespace, its objects only look deleted. Other namespaces need not wait. */
+export function getNamespaceState(
+  store: ClusterStore,
+  namespace: string,
+): 'synced' | 'syncing' | 'unwatched' {
+  const { workloads, workflows, templates, clusterTemplates, environments } =
+    store;
+  const caches = [workloads, workflows, templates, environments];
+  if (store.watches(namespace)) {
+    const isListed =
+      caches.every(cache => cache.listed(namespace)) &&
+      (clusterTemplates?.synced ?? true);
+    return isListed ? 'synced' : 'syncing';
+  }
+  return caches.every(cache => cache.synced) ? 'unwatched' : 'syncing';
+}

@@ -1,0 +1,44 @@
+import type { RequestHandler } from 'express';
+import type { PipelineCheck } from '../api/inventory/PipelineCheck';
+import type { AutoApprovalLedger } from '../reconciler/AutoApprovalLedger';
+import type { Service } from '../runtime/Service';
+import type { RequestSource } from '../storage/runFiles/RequestFiles';
+import type { ExtensionPoints } from './createFeature';
+
+type Added<Point extends keyof ExtensionPoints> = Array<
+  Parameters<ExtensionPoints[Point]>[0]
+>;
+
+/** Collects what the features add. Core services are created first, so they read it only when they are called. */
+export class ExtensionRegistry {
+  readonly routes: Added<'addRoutes'> = [];
+  readonly bodyParsers: RequestHandler[] = [];
+  readonly services: Array<Partial<Service>> = [];
+  readonly clusterControllers: Added<'addClusterController'> = [];
+  readonly pruners: Added<'addPruner'> = [];
+  readonly pipelineChecks: PipelineCheck[] = [];
+  autoApprovalLedger: AutoApprovalLedger | undefined;
+  #requestSource: RequestSource | undefined;
+
+  /** Without a source, no request has content, so its gate can't be approved. */
+  readonly requestSource: RequestSource = {
+    contentOf: async key => this.#requestSource?.contentOf(key),
+    recordDeletion: async (...args) =>
+      this.#requestSource?.recordDeletion(...args),
+  };
+
+  readonly points: ExtensionPoints = {
+    addRoutes: add => this.routes.push(add),
+    addBodyParser: parser => this.bodyParsers.push(parser),
+    addService: service => this.services.push(service),
+    addClusterController: create => this.clusterControllers.push(create),
+    addPruner: prune => this.pruners.push(prune),
+    addPipelineCheck: check => this.pipelineChecks.push(check),
+    setRequestSource: source => {
+      this.#requestSource = source;
+    },
+    setAutoApprovalLedger: ledger => {
+      this.autoApprovalLedger = ledger;
+    },
+  };
+}

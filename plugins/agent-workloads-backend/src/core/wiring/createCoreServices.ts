@@ -1,0 +1,137 @@
+import type {
+  AuditorService,
+  AuthService,
+  HttpAuthService,
+  LoggerService,
+  PermissionsRegistryService,
+  PermissionsService,
+  SchedulerService,
+  UserInfoService,
+} from '@backstage/backend-plugin-api';
+import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
+import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { EventsService } from '@backstage/plugin-events-node';
+import type { NotificationService } from '@backstage/plugin-notifications-node';
+import type { SignalsService } from '@backstage/plugin-signals-node';
+import type { Knex } from 'knex';
+import { AuthorizedArtifacts } from '../api/artifacts/AuthorizedArtifacts';
+import type { Members } from '../api/gates/Members';
+import { createPermissions } from '../api/permissions';
+import { rememberReads } from '../api/permissions/rememberReads';
+import type { WorkloadRef } from '../api/permissions/resource';
+import type { AbsentApprovers } from '../api/workloads/AbsentApprovers';
+import { Attempts } from '../api/workloads/Attempts';
+import { Audience } from '../api/workloads/Audience';
+import { AuthorizedWorkloads } from '../api/workloads/AuthorizedWorkloads';
+import { Callers } from '../api/workloads/Callers';
+import { Launcher } from '../api/workloads/Launcher';
+import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
+import { loadResources } from '../api/workloads/loadResources';
+import type { ApprovalsConfig } from '../config/approvalsConfig';
+import type { TermsSettings } from '../domain/gate/terms';
+import type { Sealer } from '../domain/seals/Sealer';
+import type { Portal } from '../execution/Portal';
+import type { Clusters } from '../kube/Clusters';
+import type { PolicyHealth } from '../policy';
+import type { GateCases } from '../policy/GateCases';
+import type { LeftOverPolicies } from '../policy/LeftOverPolicies';
+import type { PolicyChanges } from '../policy/PolicyChanges';
+import type { Clock } from '../runtime/Clock';
+import type { ArtifactStores } from '../storage/artifacts/ArtifactStores';
+import type { History } from '../storage/history/History';
+import type { ExtensionRegistry } from './ExtensionRegistry';
+import type { Cluster } from './openCluster';
+
+/** Backstage's services, and the adapters that the plugin opens from its config. */
+export interface CoreOptions {
+  actionsRegistry: ActionsRegistryService;
+  auditor: AuditorService;
+  auth: AuthService;
+  events: EventsService;
+  httpAuth: HttpAuthService;
+  logger: LoggerService;
+  notifications: NotificationService;
+  permissions: PermissionsService;
+  permissionsRegistry: PermissionsRegistryService;
+  scheduler: Pick<SchedulerService, 'scheduleTask'>;
+  signals: SignalsService;
+  userInfo: UserInfoService;
+
+  clock: Clock;
+  /** The plugin's database. */
+  db: Knex;
+  connections: ReadonlyArray<Pick<Cluster, 'store' | 'provisioner' | 'ask'>>;
+  history: History;
+  sealer: Sealer;
+  artifactStores: Pick<ArtifactStores, 'of' | 'secretsOf'>;
+  portal: Omit<Portal, 'requests'>;
+  members: Pick<Members, 'groupsOf' | 'usersBehind' | 'namesOf'>;
+  absentApprovers: AbsentApprovers;
+  /** The platform's policy. */
+  policy: PolicyEvaluator;
+  policyHealth: Pick<PolicyHealth, 'read'>;
+  gateCases: GateCases;
+  policyChanges: PolicyChanges;
+  leftOvers: LeftOverPolicies;
+
+  settings: TermsSettings & { timeZone?: string };
+  approvalsConfig: ApprovalsConfig;
+  /** The base URL of the frontend. */
+  portalUrl: string;
+  /** How long people have at each gate by default. */
+  gateSeconds: number;
+  artifactTimeoutMs: number;
+  /** Globs of the namespaces that templates may create. */
+  newNamespaces: readonly string[];
+  /** Values that no log may show. */
+  secrets: readonly string[];
+}
+
+/** Everything that a feature can name in its `deps`. */
+export type CoreServices = ReturnType<typeof createCoreServices>;
+
+export function createCoreServices(
+  options: CoreOptions,
+  { requestSource, pipelineChecks }: ExtensionRegistry,
+) {
+  const { artifactStores, clock, history } = options;
+  const clusters: Clusters = new Map(
+    options.connections.map(({ store }) => [store.name, store]),
+  );
+  const live = new LiveWorkloads({ ...options, clusters });
+  const remembered = rememberReads(options);
+  const { permissions, namespacePermissions } = createPermissions({
+    ...options,
+    ...remembered,
+    clusters,
+    loadWorkloads: refs => loadResources(refs, { live, history }),
+  });
+  const base = {
+    ...options,
+    ...remembered,
+    clusters,
+    live,
+    permissions,
+    namespacePermissions,
+    portal: { ...options.portal, requests: requestSource },
+    callers: new Callers({ ...options, ...remembered, permissions }),
+    attempts: new Attempts(options),
+    audience: new Audience(clock),
+    storeOf({ cluster, namespace }: WorkloadRef) {
+      const store = clusters.get(cluster);
+      return store && artifactStores.of(store, namespace);
+    },
+    async secretsOf({ cluster, namespace }: WorkloadRef) {
+      const store = clusters.get(cluster);
+      const own = store ? await artifactStores.secretsOf(store, namespace) : [];
+      return [...options.secrets, ...own];
+    },
+  };
+  const workloads = new AuthorizedWorkloads(base);
+  return {
+    ...base,
+    workloads,
+    artifacts: new AuthorizedArtifacts({ ...base, workloads }),
+    launcher: new Launcher({ ...base, pipelineChecks }),
+  };
+}

@@ -1,0 +1,24 @@
+import { createFeature, type Feature } from '../../core/wiring/createFeature';
+import { AuthorizedEvents } from './AuthorizedEvents';
+import { AuthorizedLogs } from './AuthorizedLogs';
+import { addEventRoutes } from './eventsRouter';
+import { addLogRoutes } from './router';
+
+/** Serves the logs of steps and the Kubernetes events of runs, without secrets. */
+export function logsFeature(): Feature {
+  return createFeature({
+    deps: ['clusters', 'permissions', 'secretsOf', 'storeOf', 'workloads'],
+    init(services, extensions) {
+      extensions.addRoutes((router, helpers) => {
+        addLogRoutes(router, {
+          ...helpers,
+          logs: new AuthorizedLogs(services),
+        });
+        addEventRoutes(router, {
+          ...helpers,
+          runEvents: new AuthorizedEvents(services),
+        });
+      });
+    },
+  });
+}

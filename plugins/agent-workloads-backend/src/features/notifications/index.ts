@@ -1,0 +1,3 @@
+export { MAX_PEOPLE } from './deciders';
+export { scopeOf, TOPICS } from './notices';
+export { plainText } from './plainText';

@@ -1,0 +1,21 @@
+import type { Router } from 'express';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
+import { workloadRef } from '../../core/api/rest/requests';
+import type { Reminders } from './Reminders';
+
+export function addReminderRoutes(
+  router: Router,
+  { change, reminders }: RouteHelpers & { reminders: Pick<Reminders, 'send'> },
+): void {
+  router.post(
+    '/workloads/:cluster/:namespace/:name/gates/:nodeId/reminders',
+    change(req => {
+      const { nodeId = '' } = req.params;
+      return {
+        eventId: 'gate-remind',
+        severityLevel: 'low',
+        act: caller => reminders.send({ ...workloadRef(req), nodeId }, caller),
+      };
+    }),
+  );
+}

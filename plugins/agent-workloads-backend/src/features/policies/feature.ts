@@ -1,0 +1,82 @@
+import type { RegoEngine } from '../../core/policy/RegoEngine';
+import { createFeature, type Feature } from '../../core/wiring/createFeature';
+import { ApprovalRequests, RequestTable } from '../requests';
+import { AuthorizedPolicies } from './AuthorizedPolicies';
+import { AuthorizedRules } from './AuthorizedRules';
+import { addPolicyRoutes } from './router';
+import { RuleDigests } from './RuleDigests';
+import { RuleOffers } from './RuleOffers';
+import { RulePasses } from './RulePasses';
+import { RuleRequests } from './RuleRequests';
+
+/** The policy editor with its trials, and team rules. `rego` is an engine of its own, so that no trial delays a gate. */
+export function policiesFeature(rego: RegoEngine): Feature {
+  return createFeature({
+    deps: [
+      'absentApprovers',
+      'actionsRegistry',
+      'approvalsConfig',
+      'auditor',
+      'auth',
+      'callers',
+      'clock',
+      'clusters',
+      'db',
+      'gateCases',
+      'gateSeconds',
+      'leftOvers',
+      'live',
+      'logger',
+      'namespacePermissions',
+      'notifications',
+      'policy',
+      'policyChanges',
+      'portal',
+      'portalUrl',
+      'scheduler',
+      'sealer',
+      'settings',
+    ],
+    init(services, extensions) {
+      const { db, portal, scheduler } = services;
+      const passes = new RulePasses(db, portal.restores);
+      const base = {
+        ...services,
+        ...{ rego, passes, platform: services.policy },
+        ...{ cases: services.gateCases, changes: services.policyChanges },
+      };
+      const options = { ...base, policies: new AuthorizedPolicies(base) };
+      const ruleRequests = new RuleRequests({
+        ...options,
+        governors: services.approvalsConfig.governors,
+        requests: new ApprovalRequests({
+          ...services,
+          requestStore: new RequestTable(db),
+        }),
+      });
+      ruleRequests.register();
+      extensions.setAutoApprovalLedger(passes);
+      extensions.addPruner(before => passes.prune(before));
+      extensions.addRoutes((router, helpers) =>
+        addPolicyRoutes(router, {
+          ...helpers,
+          policies: options.policies,
+          rules: new AuthorizedRules(options),
+          offers: new RuleOffers({ ...options, ruleRequests }),
+        }),
+      );
+      const digests = new RuleDigests(options);
+      extensions.addService({
+        start: () =>
+          scheduler.scheduleTask({
+            id: 'send-team-rule-digests',
+            // A digest is due once a week. The task runs more often to retry what failed.
+            frequency: { minutes: 15 },
+            timeout: { minutes: 10 },
+            fn: () => digests.send(),
+          }),
+        stop: () => rego.stop(),
+      });
+    },
+  });
+}

@@ -1,0 +1,77 @@
+import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
+import { createFeature, type Feature } from '../../core/wiring/createFeature';
+import { AuthorizedEnvironments } from './AuthorizedEnvironments';
+import { AuthorizedProvisioning } from './AuthorizedProvisioning';
+import { lackingFor } from './checkEnvironment';
+import { createProvisioning } from './createProvisioning';
+import { EnvironmentNotices } from './EnvironmentNotices';
+import { addPipelineFormRoutes } from './pipelineForms';
+import { registerDeleteEnvironment } from './registerDeleteEnvironment';
+import { addProvisioningRoutes } from './router';
+
+/** Creates, checks and removes environments, in clusters with a provisioner's account. Tests replace `create`. */
+export function provisioningFeature(
+  config: ProvisioningConfig,
+  create = createProvisioning,
+): Feature {
+  return createFeature({
+    deps: [
+      'actionsRegistry',
+      'auditor',
+      'callers',
+      'clock',
+      'clusters',
+      'connections',
+      'live',
+      'logger',
+      'members',
+      'namespacePermissions',
+      'notifications',
+      'sealer',
+    ],
+    init(services, extensions) {
+      const { clock, connections, logger, namespacePermissions } = services;
+      const clusters = new Map(
+        connections.map(({ store, provisioner: objects }) => {
+          const { name } = store;
+          const shared = config.sharedServices.find(
+            one => one.cluster === name,
+          );
+          const provisioning =
+            objects &&
+            create({
+              ...{ objects, config, clock, sharedValues: shared?.values },
+              logger: logger.child({ cluster: name }),
+            });
+          return [name, { store, provisioning }];
+        }),
+      );
+      const options = { clusters, namespacePermissions };
+      const provisioning = new AuthorizedProvisioning({
+        ...options,
+        notices: new EnvironmentNotices(services),
+      });
+      const environments = new AuthorizedEnvironments(options);
+      registerDeleteEnvironment({ ...services, provisioning });
+      extensions.addRoutes((router, helpers) => {
+        addProvisioningRoutes(router, {
+          ...helpers,
+          provisioning,
+          environments,
+        });
+        addPipelineFormRoutes(router, { ...helpers, ...services });
+      });
+      extensions.addPipelineCheck({
+        rule: 'missing-in-environment',
+        appliesToLaunch: true,
+        check: (pipeline, namespace, store) =>
+          lackingFor(
+            pipeline,
+            clusters.get(store.name)?.provisioning?.objects,
+            namespace,
+            store,
+          ),
+      });
+    },
+  });
+}

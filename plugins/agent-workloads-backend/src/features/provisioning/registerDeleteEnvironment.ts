@@ -1,0 +1,72 @@
+import type { AuditorService } from '@backstage/backend-plugin-api';
+import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
+import type { Callers } from '../../core/api/workloads/Callers';
+import { audited } from '../../core/runtime/audited';
+import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
+
+interface Options {
+  actionsRegistry: ActionsRegistryService;
+  auditor: AuditorService;
+  callers: Pick<Callers, 'assertPerson'>;
+  provisioning: Pick<AuthorizedProvisioning, 'remove'>;
+}
+
+export function registerDeleteEnvironment({
+  actionsRegistry,
+  auditor,
+  callers,
+  provisioning,
+}: Options): void {
+  actionsRegistry.register({
+    name: 'delete-environment',
+    title: 'Delete a pipeline environment',
+    description:
+      'Removes an environment with everything in its namespace, after its workloads are archived. Call it again until the state is Removed. With dryRun it only tells what would go.',
+    attributes: { readOnly: false, destructive: true, idempotent: true },
+    schema: {
+      input: z =>
+        z.object({
+          cluster: z.string(),
+          namespace: z.string(),
+          dryRun: z.boolean().default(false),
+        }),
+      output: z =>
+        z.object({
+          state: z.enum(['Planned', 'Removing', 'Removed']),
+          message: z.string().optional(),
+          remaining: z.array(z.string()).describe('Kind and name'),
+        }),
+    },
+    async action({ input, credentials }) {
+      const { cluster, namespace, dryRun } = input;
+      const event = {
+        eventId: 'environment-delete',
+        severityLevel: dryRun ? 'low' : 'high',
+        meta: { cluster, namespace, dryRun, by: 'action' },
+      } as const;
+      const remove = async () => {
+        const { userEntityRef: by } = await callers.assertPerson(
+          credentials,
+          'Only people may remove environments, or programs for a person. This call is from no person',
+        );
+        return provisioning.remove(
+          { cluster, namespace },
+          { credentials, dryRun, by },
+        );
+      };
+      const { state, message, remaining } = await audited(
+        auditor,
+        event,
+        remove,
+        removal => ({ state: removal.state }),
+      );
+      return {
+        output: {
+          state,
+          ...(message && { message }),
+          remaining: remaining.map(({ kind, name }) => `${kind} ${name}`),
+        },
+      };
+    },
+  });
+}

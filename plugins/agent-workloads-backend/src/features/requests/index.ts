@@ -1,0 +1,2 @@
+export { ApprovalRequests } from './ApprovalRequests';
+export { RequestTable } from './RequestTable';

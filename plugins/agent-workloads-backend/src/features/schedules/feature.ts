@@ -1,0 +1,45 @@
+import { createFeature, type Feature } from '../../core/wiring/createFeature';
+import { AuthorizedSchedules } from './AuthorizedSchedules';
+import { brokenSchedules } from './brokenSchedules';
+import { addScheduleRoutes } from './router';
+import { ScheduleControl } from './ScheduleControl';
+import { ScheduleController } from './ScheduleController';
+import { ScheduleRunner } from './ScheduleRunner';
+
+/** Launches workloads at set times. */
+export function schedulesFeature(): Feature {
+  return createFeature({
+    deps: [
+      'absentApprovers',
+      'callers',
+      'clock',
+      'clusters',
+      'live',
+      'logger',
+      'namespacePermissions',
+      'permissions',
+      'sealer',
+      'settings',
+      'workloads',
+    ],
+    init(services, extensions) {
+      extensions.addRoutes((router, helpers) =>
+        addScheduleRoutes(router, {
+          ...helpers,
+          workloads: services.workloads,
+          schedules: new AuthorizedSchedules(services),
+          scheduleControl: new ScheduleControl(services),
+          scheduleRunner: new ScheduleRunner(services),
+        }),
+      );
+      extensions.addClusterController(
+        store => new ScheduleController({ ...services, store }),
+      );
+      extensions.addPipelineCheck({
+        rule: 'breaks-schedule',
+        appliesToLaunch: false,
+        check: brokenSchedules,
+      });
+    },
+  });
+}

@@ -1,0 +1,1 @@
+export { seeSchedule } from './SeenSchedule';
