@@ -3,8 +3,8 @@
  * JSON.
  *   tsx check-cluster.ts '{"kubeconfig": …, "context": …, "namespaces": […]}'
  */
-import { causeOf } from '../plugins/agent-workloads-backend/src/core/domain/text';
-import { askWith } from '../plugins/agent-workloads-backend/src/core/kube/askWith';
+import { describeFetchError } from '../plugins/agent-workloads-backend/src/core/domain/text';
+import { createApiServerFetch } from '../plugins/agent-workloads-backend/src/core/kube/createApiServerFetch';
 import { KubeHttp } from '../plugins/agent-workloads-backend/src/core/kube/KubeHttp';
 import { loadKubeConfig } from '../plugins/agent-workloads-backend/src/core/kube/loadKubeConfig';
 import { checkCluster } from '../plugins/agent-workloads-backend/src/features/setup/checkCluster';
@@ -20,7 +20,7 @@ async function main() {
   const server = config.getCurrentCluster()?.server;
   try {
     const result = await checkCluster({
-      ask: askWith(new KubeHttp(() => config)),
+      ask: createApiServerFetch(new KubeHttp(() => config)),
       kubectl,
       namespaces,
       contextNamespace: config.getContextObject(context)?.namespace,
@@ -28,7 +28,7 @@ async function main() {
     process.stdout.write(`${JSON.stringify({ server, ...result })}\n`);
   } catch (error) {
     throw new Error(
-      `The API server of context ${context}, ${server}, does not answer: ${causeOf(
+      `The API server of context ${context}, ${server}, does not answer: ${describeFetchError(
         error,
       )}`,
     );

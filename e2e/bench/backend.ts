@@ -8,24 +8,24 @@ export {
   aWorkflow,
   aWorkload,
   FakeClock,
-  IDLE_PORTAL,
+  IDLE_EXECUTION,
   InMemoryClusterStore,
-  InMemoryGateCases,
+  InMemoryGateEvaluationStore,
   TEST_SEALER,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils';
 export {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/permissions';
-export type { GateCase } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/GateCases';
+export type { GateEvaluation } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/GateEvaluationStore';
 export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoEngine';
-export { replay } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/replay';
+export { replayPolicy } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/replayPolicy';
 export { systemClock } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/runtime/Clock';
 export { DatabaseHistory } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/history';
 export { KubeGateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/KubeGateResolver';
-export { NoticeLog } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/notifications/NoticeLog';
+export { NotificationStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/notifications/NotificationStore';
 export { Notifier } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/notifications/Notifier';
-export { createOperator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/reconciler/createOperator';
+export { createControllerManager } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/reconciler/createControllerManager';
 export {
   SETTINGS,
   SILENT_LOGGER,

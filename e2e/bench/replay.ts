@@ -2,7 +2,7 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RegoEngine, replay, type GateCase } from './backend';
+import { RegoEngine, replayPolicy, type GateEvaluation } from './backend';
 
 const SIZES = [100, 10_000];
 const ACTIONS = 10;
@@ -15,7 +15,7 @@ const text = readFileSync(
   'utf8',
 );
 
-function aCase(number: number): GateCase {
+function aCase(number: number): GateEvaluation {
   const actions = Array.from({ length: ACTIONS }, (_, place) => ({
     id: `T-${place}`,
     title: `Refund for order ${number}`,
@@ -52,7 +52,12 @@ async function main() {
   const { signal } = new AbortController();
   const measure = async (count: number) => {
     const start = performance.now();
-    const { gates } = await replay(rego, { name, text }, pages(count), signal);
+    const { gates } = await replayPolicy(
+      rego,
+      { name, text },
+      pages(count),
+      signal,
+    );
     if (gates !== count) throw new Error(`${gates} gates were judged`);
     return performance.now() - start;
   };

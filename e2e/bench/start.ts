@@ -5,12 +5,12 @@ import {
   aTemplate,
   aWorkflow,
   aWorkload,
-  createOperator,
+  createControllerManager,
   DatabaseHistory,
   InMemoryClusterStore,
-  InMemoryGateCases,
+  InMemoryGateEvaluationStore,
   KubeGateResolver,
-  NoticeLog,
+  NotificationStore,
   Notifier,
   SETTINGS,
   SILENT_LOGGER,
@@ -23,7 +23,7 @@ const SIZES = [100, 10_000];
 const OPENED = Date.parse('2026-11-23T12:05:00Z');
 const PERSON = 'user:default/grace';
 
-type Operator = ReturnType<typeof createOperator>;
+type Operator = ReturnType<typeof createControllerManager>;
 
 async function rest(operator: Operator): Promise<void> {
   for (let quiet = 0; quiet < 3; ) {
@@ -59,11 +59,11 @@ async function measure(count: number) {
     artifactTimeoutMs: 1000,
   };
   const start = () => {
-    const operator = createOperator({
+    const operator = createControllerManager({
       ...options,
       clusters: [{ store, resolver: new KubeGateResolver(store) }],
-      artifactStores: { of: () => undefined },
-      gateCases: new InMemoryGateCases(),
+      artifactStores: { forNamespace: () => undefined },
+      gateEvaluations: new InMemoryGateEvaluationStore(),
       policy: {
         engine: 'none',
         evaluate: async () => ({ verdict: 'review', reasons: [] }),
@@ -76,13 +76,13 @@ async function measure(count: number) {
         cluster =>
           new Notifier(cluster, {
             ...options,
-            log: new NoticeLog(db),
+            log: new NotificationStore(db),
             timeZone: 'UTC',
-            artifactStores: { of: () => undefined },
+            artifactStores: { forNamespace: () => undefined },
             members: {
-              usersBehind: async refs =>
+              expandToUsers: async refs =>
                 new Map(refs.map(ref => [ref, new Set([ref])])),
-              namesOf: async () => user => user,
+              loadDisplayNames: async () => user => user,
             },
             notifications: {
               send: async () => {

@@ -10,7 +10,7 @@ import {
   aWorkload,
   createApi,
   FakeClock,
-  IDLE_PORTAL,
+  IDLE_EXECUTION,
   InMemoryClusterStore,
   InMemoryHistory,
   TEST_SEALER,
@@ -68,7 +68,7 @@ export async function startList(count: number, decision: PolicyDecision) {
   const rules = createPermissionIntegrationRouter();
   const { store, change } = storeWithWaiting(count);
   const api = createApi({
-    ...IDLE_PORTAL,
+    ...IDLE_EXECUTION,
     features: [],
     connections: [{ store }],
     newNamespaces: [],
@@ -84,7 +84,7 @@ export async function startList(count: number, decision: PolicyDecision) {
     },
     absentApprovers: unused(),
     policy: unused(),
-    gateCases: unused(),
+    gateEvaluations: unused(),
     policyChanges: unused(),
     leftOvers: unused(),
     scheduler: unused(),
@@ -118,7 +118,7 @@ export async function startList(count: number, decision: PolicyDecision) {
     auditor: unused(),
     members: {
       ...unused<Options['members']>(),
-      groupsOf: async (_, { signedIn }) => [...(signedIn ?? [])],
+      getOwnershipRefs: async (_, { signedIn }) => [...(signedIn ?? [])],
     },
     notifications: unused(),
     events: unused(),

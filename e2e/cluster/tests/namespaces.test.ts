@@ -66,14 +66,16 @@ it('says of a namespace without its rights that it can not be read, and serves t
   await createEnvironment(admin, OPEN);
   await show(CLOSED);
   await show(OPEN);
-  await until('the open one is read', async () => store.workloads.listed(OPEN));
+  await until('the open one is read', async () =>
+    store.workloads.hasSynced(OPEN),
+  );
   const problem = await until('the closed one is told of', async () => {
-    const told = store.workloads.problemIn(CLOSED);
+    const told = store.workloads.getNamespaceProblem(CLOSED);
     return told !== 'not listed yet' && told;
   });
   expect(problem).toContain('forbidden');
   expect(store.workloads).toMatchObject({ synced: true, problem: undefined });
-  expect(store.workloads.listed(CLOSED)).toBe(false);
+  expect(store.workloads.hasSynced(CLOSED)).toBe(false);
 });
 
 it('reads a namespace as soon as its rights are bound', async () => {
@@ -85,8 +87,12 @@ it('reads a namespace as soon as its rights are bound', async () => {
       `/apis/rbac.authorization.k8s.io/v1/namespaces/${CLOSED}/rolebindings`,
       { metadata: { name: metadata.name }, roleRef, subjects },
     );
-  await until('it is read', async () => store.workloads.listed(CLOSED), 60_000);
-  expect(store.workloads.problemIn(CLOSED)).toBeUndefined();
+  await until(
+    'it is read',
+    async () => store.workloads.hasSynced(CLOSED),
+    60_000,
+  );
+  expect(store.workloads.getNamespaceProblem(CLOSED)).toBeUndefined();
 });
 
 it('knows that what lay in a namespace is gone with it, though the rights went too', async () => {

@@ -16,8 +16,8 @@ export type {
   Workflow,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
 export type { ClusterConfig } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/config/readConfig';
-export { InMemoryGateCases } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils';
-export { createOperator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/reconciler';
+export { InMemoryGateEvaluationStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils';
+export { createControllerManager } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/reconciler';
 export { HmacSealer } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/config/integrity';
 export { InMemoryHistory } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryHistory';
 export {
@@ -28,26 +28,26 @@ export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-work
 export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/prepareJob';
 export { AuthorizedEnvironments } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/AuthorizedEnvironments';
 export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/objectNames';
-export { environmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/environmentValues';
+export { extractEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/extractEnvironmentValues';
 export { LiveWorkloads } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/LiveWorkloads';
 export { WorkloadControl } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/WorkloadControl';
-export { runControls } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/runControls';
-export { Attempts } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/Attempts';
+export { buildRunControls } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/buildRunControls';
+export { AttemptReader } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/AttemptReader';
 export { AuthorizedWorkloads } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/AuthorizedWorkloads';
 export { AuthorizedEvents } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/logs/AuthorizedEvents';
-export { sealsOf } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/seals/WorkloadSeals';
+export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/seals/WorkloadSeals';
 export { reconcileSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/reconcileSchedule';
 export { ScheduleControl } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/ScheduleControl';
 export {
-  definitionsOfPages,
-  fieldsOf,
-  withBranches,
+  toPageDefinitions,
+  getFieldDefinitions,
+  expandBranches,
   type Schema,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/portalActions/formFields';
-export { checkInput } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/portalActions/inputProblem';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/formFields';
+export { checkInput } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/checkInput';
 export {
   fillLegacyDefaults,
   joinLegacyPages,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/portalActions/legacyForm';
-export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/portalActions/TemplateForm';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/legacyForm';
+export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/TemplateForm';
 export { ScheduleController } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/ScheduleController';

@@ -5,7 +5,7 @@ import {
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../kubernetes/TestCluster';
 import {
-  Attempts,
+  AttemptReader,
   AuthorizedEvents,
   AuthorizedWorkloads,
   LiveWorkloads,
@@ -103,7 +103,7 @@ function apiOf({ connection, history, sealer }: PortalTarget) {
     live,
     history,
     clock: systemClock,
-    attempts: new Attempts({ history, sealer }),
+    attempts: new AttemptReader({ history, sealer }),
     callers: { resolve: caller },
     permissions,
     audience: { add: () => {} },

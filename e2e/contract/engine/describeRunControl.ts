@@ -7,7 +7,7 @@ import {
 import { eventually } from '../kubernetes/TestCluster';
 import {
   LiveWorkloads,
-  runControls,
+  buildRunControls,
   systemClock,
   WorkloadControl,
 } from './backend';
@@ -113,7 +113,7 @@ export function describeRunControl(
     it('starts one attempt when two people run it again at the same time', async () => {
       const before = await live.read(ref());
       if (!before) throw new Error('there is no workload');
-      const { specDigest } = runControls(before, CONTROLS);
+      const { specDigest } = buildRunControls(before, CONTROLS);
       const changes = { objective: 'Pass them again' };
       const request = { attempt: 1, specDigest, changes };
       const answers = await Promise.all(
@@ -148,7 +148,7 @@ export function describeRunControl(
           !(await target.connection.store.readWorkload(ref())) || undefined,
         TIMEOUT_MS,
       );
-      const attempts = await target.history.attemptsOf({
+      const attempts = await target.history.listAttempts({
         clusterUid: target.connection.store.clusterUid,
         workloadUid: uid,
       });

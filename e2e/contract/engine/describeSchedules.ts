@@ -12,7 +12,7 @@ import { eventually } from '../kubernetes/TestCluster';
 import {
   reconcileSchedule,
   ScheduleControl,
-  sealsOf,
+  createWorkloadSeals,
   systemClock,
   type Clock,
 } from './backend';
@@ -82,8 +82,8 @@ export function describeSchedules(
     };
     const requester = (workload: AgentWorkload) => {
       const { clusterUid } = target.connection.store;
-      const seals = sealsOf(target.sealer, clusterUid, workload);
-      return seals.requesterOf(workload, 1);
+      const seals = createWorkloadSeals(target.sealer, clusterUid, workload);
+      return seals.getRequester(workload, 1);
     };
     /** A change without the portal, as with `kubectl edit`. */
     const edit = (spec: Partial<AgentWorkloadSchedule['spec']>) =>
@@ -234,7 +234,7 @@ export function describeSchedules(
           async () => runs().length === 1 || undefined,
         );
         expect(runOf(102)).toBeDefined();
-        const attempts = await target.history.attemptsOf({
+        const attempts = await target.history.listAttempts({
           clusterUid: target.connection.store.clusterUid,
           workloadUid: uid,
         });

@@ -1,8 +1,8 @@
 import {
   HmacSealer,
-  InMemoryGateCases,
+  InMemoryGateEvaluationStore,
   InMemoryHistory,
-  createOperator,
+  createControllerManager,
   ScheduleController,
   systemClock,
   type Clock,
@@ -32,10 +32,10 @@ export async function startOperator(
     ttlSecondsAfterCompletion: 600,
     timeZone: 'UTC',
   };
-  const operator = createOperator({
+  const operator = createControllerManager({
     clusters: [{ store, resolver, lease }],
-    artifactStores: { of: () => undefined },
-    gateCases: new InMemoryGateCases(),
+    artifactStores: { forNamespace: () => undefined },
+    gateEvaluations: new InMemoryGateEvaluationStore(),
     history,
     sealer,
     policy: {

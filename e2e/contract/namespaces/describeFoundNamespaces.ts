@@ -110,7 +110,7 @@ export function describeFoundNamespaces(
       await addEnvironment(`plain-${run}`, 'never');
       await until('it is found', () => titleIn(`found-${run}`) === 'first');
       expect(portal().namespaces).toEqual([`found-${run}`]);
-      expect(portal().workloads.listed(`found-${run}`)).toBe(true);
+      expect(portal().workloads.hasSynced(`found-${run}`)).toBe(true);
       expect(titleIn(`plain-${run}`)).toBeUndefined();
     });
 

@@ -65,7 +65,7 @@ if (path) {
       await uidOf(connectAdmin(path)),
     );
     await expect(
-      objects.kindOf({ apiVersion: 'v1', kind: 'ConfigMap' }),
+      objects.discoverKind({ apiVersion: 'v1', kind: 'ConfigMap' }),
     ).rejects.toMatchObject({
       name: 'ServiceUnavailableError',
       message: expect.stringMatching(/Its token may have expired/),

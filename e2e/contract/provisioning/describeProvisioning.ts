@@ -446,7 +446,7 @@ export function describeProvisioning(
       });
       const unserved = partsWith({
         ...bound(cluster.objects),
-        kindOf: async () => undefined,
+        discoverKind: async () => undefined,
       }).provisioner.apply({ manifests: [aTemplate('a')], namespace }, PETRA);
       await expect(unserved).rejects.toMatchObject({
         name: 'InputError',
@@ -599,7 +599,7 @@ export function describeProvisioning(
 /** Copies the methods to a plain object, so that tests can replace single methods. */
 function bound(objects: ClusterObjects): ClusterObjects {
   return {
-    kindOf: type => objects.kindOf(type),
+    discoverKind: type => objects.discoverKind(type),
     read: (kind, at) => objects.read(kind, at),
     list: (kind, at) => objects.list(kind, at),
     apply: (kind, manifest, options) => objects.apply(kind, manifest, options),
@@ -608,6 +608,6 @@ function bound(objects: ClusterObjects): ClusterObjects {
     merge: (kind, at, patch, options) =>
       objects.merge(kind, at, patch, options),
     remove: (kind, at, uid) => objects.remove(kind, at, uid),
-    may: what => objects.may(what),
+    checkAccess: what => objects.checkAccess(what),
   };
 }

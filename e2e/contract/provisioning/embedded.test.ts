@@ -31,7 +31,7 @@ it('an account of another cluster is found out before it does anything', async (
   const path = await kubeconfig;
   const objects = connectAs(path, { kind: 'kubeconfig', path }, 'another-uid');
   await expect(
-    objects.kindOf({ apiVersion: 'v1', kind: 'ConfigMap' }),
+    objects.discoverKind({ apiVersion: 'v1', kind: 'ConfigMap' }),
   ).rejects.toMatchObject({
     name: 'ServiceUnavailableError',
     message: expect.stringContaining('belongs to another cluster'),

@@ -4,7 +4,7 @@ import {
   objectsOf,
   renderEnvironment,
 } from '../../../scripts/lib/renderEnvironment';
-import { environmentValues } from '../engine/backend';
+import { extractEnvironmentValues } from '../engine/backend';
 
 const PLACE = { cluster: 'production', namespace: 'team-a' };
 const GIVEN = {
@@ -72,7 +72,7 @@ describe('environmentValues', () => {
         }),
       };
       const objects = objectsOf(renderEnvironment(given));
-      const read = environmentValues(objects);
+      const read = extractEnvironmentValues(objects);
       // A server that is not installed has no trace, and no effect.
       const { s3Server, ...values } = completed({ ...PLACE, ...read });
       const { s3Server: _, ...expected } = completed(given);

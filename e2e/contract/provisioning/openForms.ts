@@ -22,7 +22,7 @@ import {
 } from '../engine/backend';
 import { SILENT } from '../engine/connect';
 
-type Portal = Parameters<typeof createApplyAction>[0];
+type ExecutionServices = Parameters<typeof createApplyAction>[0];
 type Environments = ConstructorParameters<typeof AuthorizedEnvironments>[0];
 
 /** What an administrator shares with all environments of a cluster. */
@@ -94,8 +94,8 @@ export function openForms(options: {
       readManifestStatus: (_, keys) => provisioner.status(keys),
       deleteEnvironment: (_, { dryRun = false } = {}) =>
         remover.remove(namespace, { dryRun }),
-    } satisfies Partial<Portal['api']>,
-  } as unknown as Portal;
+    } satisfies Partial<ExecutionServices['api']>,
+  } as unknown as ExecutionServices;
 
   /** Applies the folder that `write` makes. Returns what this changed in the cluster. */
   async function apply(

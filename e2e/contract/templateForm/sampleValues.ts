@@ -1,8 +1,8 @@
 import {
-  definitionsOfPages,
-  fieldsOf,
+  toPageDefinitions,
+  getFieldDefinitions,
   TemplateForm,
-  withBranches,
+  expandBranches,
   type Schema,
 } from '../engine/backend';
 
@@ -20,13 +20,13 @@ const MAX_CASES = 8;
 
 /** Values to try on a form: only the required ones, and then other choices for the fields that open branches. */
 export function sampleValues(pages: Schema[]): Schema[] {
-  const fields = [...fieldsOf(withBranches(definitionsOfPages(pages)))].map(
-    ([name, [first, ...others]]) => ({
-      name,
-      schema: first?.schema ?? {},
-      isCondition: others.length > 0,
-    }),
-  );
+  const fields = [
+    ...getFieldDefinitions(expandBranches(toPageDefinitions(pages))),
+  ].map(([name, [first, ...others]]) => ({
+    name,
+    schema: first?.schema ?? {},
+    isCondition: others.length > 0,
+  }));
   const conditions =
     JSON.stringify(pages)
       .match(/"if":.{0,80}/g)

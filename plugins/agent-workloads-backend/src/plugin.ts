@@ -11,40 +11,40 @@ import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { notificationService } from '@backstage/plugin-notifications-node';
 import { scaffolderServiceRef } from '@backstage/plugin-scaffolder-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import { Members } from './core/api/gates/Members';
+import { GroupMembership } from './core/api/gates/GroupMembership';
 import { ObjectionStore } from './core/storage/ObjectionStore';
 import { CONFIG_KEYS } from './core/config/configKeys.generated';
-import { ROOT } from './core/config/configValues';
+import { CONFIG_ROOT_KEY } from './core/config/configValues';
 import { readConfig } from './core/config/readConfig';
-import { secretsIn } from './core/config/secretsIn';
-import { unknownKeys } from './core/config/unknownKeys';
+import { listConfigSecrets } from './core/config/listConfigSecrets';
+import { findUnknownConfigKeys } from './core/config/findUnknownConfigKeys';
 import { systemClock as clock } from './core/runtime/Clock';
 import { createApi } from './core/wiring/createApi';
-import { messageOf } from './core/domain/text';
+import { getErrorMessage } from './core/domain/text';
 import { DatabaseHistory } from './core/storage/history';
 import { HmacSealer, loadKey } from './core/config/integrity';
 import { Metrics } from './core/reconciler/metrics/Metrics';
 import { readDatabaseMetrics } from './core/reconciler/metrics/readDatabaseMetrics';
 import { openCluster } from './core/wiring/openCluster';
-import { addOwnEngines, PolicyEngines, PolicyHealth } from './core/policy';
-import { GateCases } from './core/policy/GateCases';
-import { LeftOverPolicies } from './core/policy/LeftOverPolicies';
-import { PolicyChanges } from './core/policy/PolicyChanges';
+import { addBuiltInEngines, PolicyEngines, PolicyHealth } from './core/policy';
+import { GateEvaluationStore } from './core/policy/GateEvaluationStore';
+import { OrphanedPolicies } from './core/policy/OrphanedPolicies';
+import { PolicyChangeStore } from './core/policy/PolicyChangeStore';
 import {
   ACTION_SERVICES,
   BackstageActions,
 } from './core/execution/BackstageActions';
-import { Templates } from './core/execution/Templates';
-import { WorkTable } from './core/storage/WorkTable';
-import { createOperator } from './core/reconciler';
+import { ScaffolderTemplates } from './core/execution/ScaffolderTemplates';
+import { ActionStore } from './core/storage/ActionStore';
+import { createControllerManager } from './core/reconciler';
 import { RestoreGuard } from './core/storage/restore/RestoreGuard';
-import { AbsentApprovers } from './core/api/workloads/AbsentApprovers';
+import { ApproverValidator } from './core/api/workloads/ApproverValidator';
 import { ArtifactStores } from './core/storage/artifacts/ArtifactStores';
 import { S3ArtifactStore } from './core/storage/artifacts/S3ArtifactStore';
 import { schedulePruning } from './core/wiring/schedulePruning';
 import { createFeatures } from './features';
 
-const NOT_CONFIGURED = `Agent Workloads is not configured. Add the section "${ROOT}" to app-config.yaml; the README of the backend plugin shows an example.`;
+const NOT_CONFIGURED = `Agent Workloads is not configured. Add the section "${CONFIG_ROOT_KEY}" to app-config.yaml; the README of the backend plugin shows an example.`;
 
 /**
  * Runs agent workloads: reconciles them in the clusters, and serves the API.
@@ -82,7 +82,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           httpRouter.use(() => {
             throw new ServiceUnavailableError(reason);
           });
-        if (!rootConfig.has(ROOT)) {
+        if (!rootConfig.has(CONFIG_ROOT_KEY)) {
           logger.warn(NOT_CONFIGURED);
           turnOff(NOT_CONFIGURED);
           return;
@@ -92,7 +92,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           basis = prepare(rootConfig, policyEngines);
         } catch (error) {
           // An error here would keep the whole Backstage from getting ready.
-          const reason = `Agent Workloads is off: ${messageOf(
+          const reason = `Agent Workloads is off: ${getErrorMessage(
             error,
           )}. Correct the config, and start the backend again`;
           logger.error(reason);
@@ -102,16 +102,16 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         const { config, integrityKey, policy, unknown, features } = basis;
         for (const key of unknown)
           logger.warn(
-            `The portal does not know ${ROOT}.${key} in the config, and ignores it. Correct the name, or remove it`,
+            `The portal does not know ${CONFIG_ROOT_KEY}.${key} in the config, and ignores it. Correct the name, or remove it`,
           );
         const { s3, environmentEndpoint, timeoutMs } = config.artifacts;
         const sealer = new HmacSealer(integrityKey);
         const history = await DatabaseHistory.create(database);
         const db = await database.getClient();
-        const gateCases = new GateCases(db);
-        const policyChanges = new PolicyChanges(db);
-        const leftOvers = new LeftOverPolicies({
-          cases: gateCases,
+        const gateEvaluations = new GateEvaluationStore(db);
+        const policyChanges = new PolicyChangeStore(db);
+        const leftOvers = new OrphanedPolicies({
+          cases: gateEvaluations,
           changes: policyChanges,
         });
         const policyHealth = new PolicyHealth({
@@ -133,11 +133,11 @@ export const agentWorkloadsPlugin = createBackendPlugin({
             logger,
           }),
         );
-        const members = new Members({ ...services, clock });
+        const members = new GroupMembership({ ...services, clock });
         const restores = new RestoreGuard({ db, clusters, clock, logger });
-        const work = new WorkTable(db, clock, restores);
+        const work = new ActionStore(db, clock, restores);
         const shared = {
-          ...{ history, sealer, artifactStores, policy, gateCases },
+          ...{ history, sealer, artifactStores, policy, gateEvaluations },
           ...{ clock, logger, settings: config.settings },
           artifactTimeoutMs: timeoutMs,
         };
@@ -146,41 +146,41 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           ...shared,
           ...{ features, db, members, policyHealth, policyChanges, leftOvers },
           connections: clusters,
-          portal: {
+          execution: {
             work,
             restores,
             withoutPeople: config.approvals.withoutPeople,
             registry: new BackstageActions({
               ...services,
               pluginSources: config.pluginSources,
-              templates: new Templates(services),
+              templates: new ScaffolderTemplates(services),
             }),
           },
-          absentApprovers: new AbsentApprovers({ members, logger }),
+          absentApprovers: new ApproverValidator({ members, logger }),
           approvalsConfig: config.approvals,
           gateSeconds: config.gateSeconds,
           newNamespaces: config.provisioning.namespaces,
           portalUrl: config.portalUrl,
-          secrets: [integrityKey, ...secretsIn(config)],
+          secrets: [integrityKey, ...listConfigSecrets(config)],
         });
         const { extensions } = api;
         const metrics = new Metrics();
-        const operator = createOperator({
+        const operator = createControllerManager({
           ...shared,
           ...config.reconciler,
           clusters,
           metrics,
-          portal: api.portal,
+          execution: api.execution,
           policyTimeoutMs: config.policy.timeoutMs,
           objections: new ObjectionStore(db),
-          rulePasses: extensions.autoApprovalLedger,
+          autoApprovals: extensions.autoApprovalLedger,
           clusterControllers: extensions.clusterControllers,
         });
         await schedulePruning({
           ...{ history, clock, logger, scheduler: services.scheduler },
           retentionMs: config.history.retentionMs,
           pruners: [
-            ...[gateCases, policyChanges, work].map(
+            ...[gateEvaluations, policyChanges, work].map(
               store => (before: Date) => store.prune(before),
             ),
             ...extensions.pruners,
@@ -226,8 +226,11 @@ export const agentWorkloadsPlugin = createBackendPlugin({
 function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
   const config = readConfig(rootConfig);
   const integrityKey = loadKey(config.integrity);
-  const unknown = unknownKeys(rootConfig.get(ROOT), CONFIG_KEYS);
-  addOwnEngines(policyEngines, config.policy);
+  const unknown = findUnknownConfigKeys(
+    rootConfig.get(CONFIG_ROOT_KEY),
+    CONFIG_KEYS,
+  );
+  addBuiltInEngines(policyEngines, config.policy);
   return {
     config,
     integrityKey,

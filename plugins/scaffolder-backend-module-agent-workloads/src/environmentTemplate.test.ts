@@ -24,12 +24,12 @@ import { parse, stringify } from 'yaml';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { lintTemplate } from '../../agent-workloads-backend/src/core/domain/pipeline/lint';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { environmentForm } from '../../agent-workloads-backend/src/features/provisioning/environmentForm';
+import { buildEnvironmentForm } from '../../agent-workloads-backend/src/features/provisioning/buildEnvironmentForm';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import {
-  outOfBounds,
-  unsafe,
-} from '../../agent-workloads-backend/src/features/provisioning/guard';
+  checkAllowlist,
+  checkManifestSafety,
+} from '../../agent-workloads-backend/src/features/provisioning/manifestRestrictions';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { readManifests } from '../../agent-workloads-backend/src/features/provisioning/readManifests';
 import { createEnvironmentValuesAction } from './actions';
@@ -327,8 +327,8 @@ describe('templates/pipeline-environment', () => {
       expect([
         ...problems,
         ...read.flatMap(({ manifest, path }) => [
-          ...outOfBounds(manifest, path, limits),
-          ...unsafe(manifest, path),
+          ...checkAllowlist(manifest, path, limits),
+          ...checkManifestSafety(manifest, path),
         ]),
       ]).toEqual([]);
       expect(read[0]?.manifest).toMatchObject({
@@ -431,7 +431,7 @@ describe('an environment that exists', () => {
     const { manifests } = await readWorkspace(workspacePath, ['environment']);
     const objects = manifests.map(({ object }) => object) as never;
     const place = { cluster: 'embedded', namespace: 'team-market' };
-    return { form: environmentForm(place, objects, SHARED), values };
+    return { form: buildEnvironmentForm(place, objects, SHARED), values };
   }
 
   it.each([

@@ -15,9 +15,9 @@ import { parse } from 'yaml';
 import { lintTemplate } from '../../agent-workloads-backend/src/core/domain/pipeline/lint';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import {
-  pipelineForm,
-  readPipeline,
-} from '../../agent-workloads-backend/src/features/provisioning/pipelineForm';
+  buildPipelineForm,
+  splitPipelineSpec,
+} from '../../agent-workloads-backend/src/features/provisioning/buildPipelineForm';
 
 const TEMPLATE = join(__dirname, '../../../templates/new-pipeline');
 const template = parse(readFileSync(join(TEMPLATE, 'template.yaml'), 'utf8'));
@@ -315,7 +315,7 @@ describe('a pipeline that the template made', () => {
     async model => {
       const { pipeline } = await render({ propose: { ...PROPOSE, model } });
       // Write the digests of a changed skeleton into `MADE`.
-      expect(readPipeline(pipeline).others).toEqual([]);
+      expect(splitPipelineSpec(pipeline).others).toEqual([]);
     },
   );
 
@@ -324,7 +324,7 @@ describe('a pipeline that the template made', () => {
       fc.asyncProperty(everything, async changes => {
         const answers = { ...WHOLE, ...changes };
         const { pipeline } = await render({ ...answers, delivery: 'apply' });
-        const form = pipelineForm(answers.cluster, pipeline, 'rita');
+        const form = buildPipelineForm(answers.cluster, pipeline, 'rita');
         expect(form).toMatchObject({ notInForm: [], managers: [] });
         expect(form.answers).toEqual(answers);
       }),

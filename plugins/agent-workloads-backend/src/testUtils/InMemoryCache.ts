@@ -13,11 +13,11 @@ export class InMemoryCache<T extends { metadata: ObjectMeta }>
   /** Namespaces that could not be listed, with the reason. */
   readonly unlisted = new Map<string, string>();
 
-  listed(namespace: string): boolean {
+  hasSynced(namespace: string): boolean {
     return this.synced && !this.unlisted.has(namespace);
   }
 
-  problemIn(namespace: string): string | undefined {
+  getNamespaceProblem(namespace: string): string | undefined {
     return this.problem ?? this.unlisted.get(namespace);
   }
 

@@ -11,7 +11,7 @@ import { ConflictError, NotFoundError } from '@backstage/errors';
 import type { KubeEvent } from '../core/domain/pods/KubeEvent';
 import type { RunFile } from '../core/domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../core/domain/run/argo';
-import { defaultedSpec } from '../core/domain/workload/spec';
+import { applySpecDefaults } from '../core/domain/workload/spec';
 import type {
   ClusterStore,
   ConfigMap,
@@ -204,7 +204,7 @@ export class InMemoryClusterStore implements ClusterStore {
       apiVersion: API_VERSION,
       kind: 'AgentWorkload',
       metadata: { ...workload.metadata, ...this.#identity(), generation: 1 },
-      spec: defaultedSpec(workload.spec),
+      spec: applySpecDefaults(workload.spec),
     };
     if (options.dryRun) return created;
     this.#write('createWorkload');

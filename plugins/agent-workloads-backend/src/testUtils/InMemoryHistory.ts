@@ -1,6 +1,6 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRunName } from '../core/domain/schedule/scheduledNames';
-import { standingOf } from '../core/domain/workload/standing';
+import { isScheduledRunName } from '../core/domain/schedule/scheduledNames';
+import { computeStanding } from '../core/domain/workload/standing';
 import type {
   AttemptKey,
   AttemptRecord,
@@ -9,7 +9,7 @@ import type {
   HistoryFilter,
   HistoryPage,
   HistoryQuery,
-  RunPlace,
+  ArchivedRunScope,
   SortColumn,
 } from '../core/storage/history/History';
 import {
@@ -34,7 +34,7 @@ export class InMemoryHistory implements History {
     return row && copyOf(row);
   }
 
-  async attemptsOf(
+  async listAttempts(
     workload: Pick<AttemptKey, 'clusterUid' | 'workloadUid'>,
   ): Promise<AttemptRecord[]> {
     return copyOf([...this.#rows.values()])
@@ -94,10 +94,10 @@ export class InMemoryHistory implements History {
     };
   }
 
-  async places({
+  async listRunScopes({
     filter,
     limit,
-  }: Pick<HistoryQuery, 'filter' | 'limit'>): Promise<RunPlace[]> {
+  }: Pick<HistoryQuery, 'filter' | 'limit'>): Promise<ArchivedRunScope[]> {
     const places = this.#newest()
       .filter(row => !filter || matchesFilter(row, filter))
       .map(row => ({
@@ -110,7 +110,7 @@ export class InMemoryHistory implements History {
     return [...different.values()].slice(0, limit);
   }
 
-  async unended(of: {
+  async listUnfinished(of: {
     cluster: string;
     workload: { namespace: string; name: string };
   }): Promise<AttemptRecord[]> {
@@ -126,7 +126,7 @@ export class InMemoryHistory implements History {
       .sort((a, b) => compareText(keyOf(a), keyOf(b)));
   }
 
-  async unendedNames(cluster: string) {
+  async listUnfinishedNames(cluster: string) {
     return [...this.#rows.values()]
       .filter(row => !row.ended && row.cluster === cluster)
       .map(({ namespace, name }) => ({ namespace, name }));
@@ -185,7 +185,10 @@ function columnOf(
   if (column === 'owner' || column === 'requester')
     return row[column]?.toLowerCase();
   if (column === 'state' || column === 'shown') {
-    const { state, standing } = standingOf({ ...row.status, phase: row.phase });
+    const { state, standing } = computeStanding({
+      ...row.status,
+      phase: row.phase,
+    });
     return column === 'shown' ? standing ?? state : state;
   }
   return row[column];
@@ -199,7 +202,8 @@ function matchesFilter(row: AttemptRecord, filter: HistoryFilter): boolean {
   if ('createdUntil' in filter) return row.createdAt <= filter.createdUntil;
   if ('finishedSince' in filter)
     return (row.finishedAt ?? '') >= filter.finishedSince;
-  if ('schedule' in filter) return isRunName(filter.schedule, row.name);
+  if ('schedule' in filter)
+    return isScheduledRunName(filter.schedule, row.name);
   if ('text' in filter) {
     const text = toSearchText(filter.text);
     if (!isStorable(text)) return false;

@@ -4,7 +4,7 @@ import {
   type AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import { scheduleDigest } from '../core/domain/seals/schedule';
+import { computeScheduleDigest } from '../core/domain/seals/schedule';
 import type {
   NewSchedule,
   ObjectRef,
@@ -29,7 +29,9 @@ export class InMemorySchedules implements ScheduleStore {
   put(schedule: AgentWorkloadSchedule): AgentWorkloadSchedule {
     const before = this.#stored.get(keyOf(schedule.metadata));
     const changed =
-      before && scheduleDigest(before.spec) !== scheduleDigest(schedule.spec);
+      before &&
+      computeScheduleDigest(before.spec) !==
+        computeScheduleDigest(schedule.spec);
     const generation = before
       ? (before.metadata.generation ?? 1) + Number(changed)
       : schedule.metadata.generation ?? 1;

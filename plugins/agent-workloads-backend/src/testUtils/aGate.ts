@@ -3,14 +3,14 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { WorkloadSeals } from '../core/domain/seals/WorkloadSeals';
-import type { SealPlace } from '../core/domain/seals/Sealer';
+import type { SealScope } from '../core/domain/seals/Sealer';
 import { TEST_PLACE, TEST_SEALER } from './testSealer';
 
 /** A waiting gate with a valid seal for `place`. */
 export function aGate(
   overrides: Partial<Omit<WorkloadGate, 'terms' | 'mac'>> & {
     terms?: Partial<WorkloadGate['terms']>;
-    place?: SealPlace;
+    place?: SealScope;
   } = {},
 ): WorkloadGate {
   const { terms, place = TEST_PLACE, ...rest } = overrides;
@@ -41,7 +41,7 @@ export function aGate(
 /** A sealed decision at `gate`. By default, user:default/grace approves. */
 export function aDecision(
   gate: WorkloadGate,
-  overrides: Partial<Omit<GateDecision, 'mac'>> & { place?: SealPlace } = {},
+  overrides: Partial<Omit<GateDecision, 'mac'>> & { place?: SealScope } = {},
 ): GateDecision {
   const { place = TEST_PLACE, ...rest } = overrides;
   const by = rest.by ?? 'user:default/grace';

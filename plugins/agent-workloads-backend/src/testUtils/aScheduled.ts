@@ -3,12 +3,12 @@ import {
   type AgentWorkload,
   type Phase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { workloadName } from '../core/domain/schedule/scheduledNames';
+import { getScheduledWorkloadName } from '../core/domain/schedule/scheduledNames';
 import { aWorkload } from './aWorkload';
 
 /** A workload that the schedule of `aSchedule()` launched for this time. */
 export function aScheduled(time: string, phase: Phase): AgentWorkload {
-  const name = workloadName('nightly', new Date(time));
+  const name = getScheduledWorkloadName('nightly', new Date(time));
   const run = { name: `${name}-1`, namespace: 'demo', uid: `run-${name}` };
   return aWorkload({
     metadata: { name, uid: name, labels: { [LABELS.schedule]: 'nightly' } },

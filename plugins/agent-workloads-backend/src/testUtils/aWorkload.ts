@@ -5,7 +5,7 @@ import {
   type AgentWorkloadStatus,
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { defaultedSpec } from '../core/domain/workload/spec';
+import { applySpecDefaults } from '../core/domain/workload/spec';
 
 /** A valid workload as the API server returns it, before its first run. Overrides replace whole fields. */
 export function aWorkload(
@@ -15,7 +15,7 @@ export function aWorkload(
     status?: AgentWorkloadStatus;
   } = {},
 ): AgentWorkload {
-  const spec = defaultedSpec({
+  const spec = applySpecDefaults({
     objective: 'Compare the prices of two shops',
     owner: 'group:default/market-research',
     targetUrls: ['http://shop.test/a/', 'http://shop.test/b/'],

@@ -1,6 +1,6 @@
 export * from './FakeClock';
 export * from './InMemoryClusterStore';
-export * from './InMemoryGateCases';
+export * from './InMemoryGateEvaluationStore';
 export * from './aGate';
 export * from './aTemplate';
 export * from './aWorkflow';
@@ -8,4 +8,4 @@ export * from './aSchedule';
 export * from './aScheduled';
 export * from './aWorkload';
 export * from './testSealer';
-export { IDLE_PORTAL } from './idlePortal';
+export { IDLE_EXECUTION } from './idleExecution';

@@ -1,12 +1,12 @@
 import { verify } from 'node:crypto';
 import type { SignedRecord } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { gateStatement } from '../features/attestation/gateStatement';
+import type { buildGateStatement } from '../features/attestation/buildGateStatement';
 
 /** Checks the signature of a record as DSSE says. Returns the statement, or undefined if the signature is wrong. */
 export function openRecord(
   { dsseEnvelope }: SignedRecord,
   publicKey: string,
-): ReturnType<typeof gateStatement> | undefined {
+): ReturnType<typeof buildGateStatement> | undefined {
   const { payloadType, payload, signatures } = dsseEnvelope;
   const body = Buffer.from(payload, 'base64');
   const signed = Buffer.concat([

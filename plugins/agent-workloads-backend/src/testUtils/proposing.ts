@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Workflow } from '../core/domain/run/argo';
 import type { DomainSettings } from '../core/domain/workload/settings';
-import type { Portal } from '../core/execution/Portal';
+import type { ExecutionServices } from '../core/execution/ExecutionServices';
 import { aTemplate, NODE_IDS } from './index';
 import { aCluster, launched, RUN } from './reconcilerHarness';
 
@@ -31,7 +31,7 @@ export async function proposing(
   text: string | Buffer,
   steps = DOM,
   requiredApprovals = 1,
-  portal: Portal | undefined = undefined,
+  execution: ExecutionServices | undefined = undefined,
   options: {
     mode?: 'Manual' | 'PolicyThenManual';
     settings?: Partial<DomainSettings>;
@@ -61,7 +61,7 @@ export async function proposing(
       },
     },
   });
-  cluster.ports.portal = portal;
+  cluster.ports.execution = execution;
   const stored: Record<'proposal' | 'result', string | Buffer> & {
     reads: number;
     /** Proposals of earlier attempts, by the uid of their Workflow. */

@@ -11,7 +11,10 @@ import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError } from '@backstage/errors';
 import type { Workflow } from '../core/domain/run/argo';
 import type { DomainSettings } from '../core/domain/workload/settings';
-import { specDigest, withChanges } from '../core/domain/workload/spec';
+import {
+  computeSpecDigest,
+  applyRunChanges,
+} from '../core/domain/workload/spec';
 import { sealLaunch } from '../core/domain/seals/launch';
 import { InMemoryHistory } from './InMemoryHistory';
 import { KubeGateResolver } from '../core/kube/KubeGateResolver';
@@ -28,8 +31,8 @@ import {
   anEnvironment,
   type RunStage,
 } from './index';
-import { InMemoryGateCases } from './InMemoryGateCases';
-import { PendingPods } from '../core/reconciler/PendingPods';
+import { InMemoryGateEvaluationStore } from './InMemoryGateEvaluationStore';
+import { PendingPodInspector } from '../core/reconciler/PendingPodInspector';
 import type { ReconcilerPorts } from '../core/reconciler/ports';
 import { reconcile } from '../core/reconciler/reconcile';
 
@@ -89,17 +92,17 @@ export function aCluster(
       return answers.verdict;
     },
   };
-  const cases = new InMemoryGateCases();
+  const cases = new InMemoryGateEvaluationStore();
   const artifacts: { store?: ArtifactStore } = {};
   store.put(aTemplate());
   store.put(anEnvironment());
   const ports: ReconcilerPorts = {
     store,
-    pendingPods: new PendingPods(),
+    pendingPods: new PendingPodInspector(),
     resolver: new KubeGateResolver(store),
     policy: options.policy ?? policy,
     pipelinePolicies: { evaluate: async () => options.ownPolicy?.() },
-    gateCases: cases,
+    gateEvaluations: cases,
     history,
     sealer: TEST_SEALER,
     settings: { ...SETTINGS, ...options.settings },
@@ -198,7 +201,7 @@ export function runAgain(cluster: Cluster, attempt = 2, changes?: RunChanges) {
     id: `r${attempt}`,
     attempt,
     ...(changes && { changes }),
-    specDigest: specDigest(withChanges(workload.spec, changes)),
+    specDigest: computeSpecDigest(applyRunChanges(workload.spec, changes)),
     by: 'user:default/grace',
     at: AT,
   });

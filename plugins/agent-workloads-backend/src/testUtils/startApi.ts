@@ -29,12 +29,12 @@ import {
   InMemoryClusterStore,
   TEST_SEALER,
 } from '.';
-import { IDLE_PORTAL } from './idlePortal';
+import { IDLE_EXECUTION } from './idleExecution';
 import { createApi, type Api, type ApiOptions } from '../core/wiring/createApi';
 import type { ClusterProvisioning } from '../features/provisioning/AuthorizedProvisioning';
-import { Members } from '../core/api/gates/Members';
-import { AbsentApprovers } from '../core/api/workloads/AbsentApprovers';
-import { createValidation } from '../core/api/rest/validation';
+import { GroupMembership } from '../core/api/gates/GroupMembership';
+import { ApproverValidator } from '../core/api/workloads/ApproverValidator';
+import { createValidationRouter } from '../core/api/rest/validation';
 import { InMemoryArtifactStore } from './InMemoryArtifactStore';
 import { provisioningSchema } from '../core/config/provisioningConfig';
 import type { RegoEngine } from '../core/policy/RegoEngine';
@@ -49,7 +49,7 @@ import { requestsFeature } from '../features/requests/feature';
 import { schedulesFeature } from '../features/schedules/feature';
 import { setupFeature } from '../features/setup/feature';
 
-const VALIDATION = createValidation({ responses: true });
+const VALIDATION = createValidationRouter({ responses: true });
 
 /** The groups of each user. */
 const GROUPS: Record<string, string[]> = {
@@ -143,7 +143,7 @@ export async function startApi(options: {
   provisioning?: ClusterProvisioning & { namespaces: string[] };
   /** Only for the routes of policies. */
   policies?: {
-    cases: ApiOptions['gateCases'];
+    cases: ApiOptions['gateEvaluations'];
     changes: ApiOptions['policyChanges'];
     leftOvers: ApiOptions['leftOvers'];
     platform: ApiOptions['policy'];
@@ -152,7 +152,7 @@ export async function startApi(options: {
   /** Only for past gates, requests and team rules. */
   db?: ApiOptions['db'];
   /** Only for requests, and actions that the portal runs. */
-  requests?: Pick<ApiOptions, 'portal' | 'approvalsConfig'>;
+  requests?: Pick<ApiOptions, 'execution' | 'approvalsConfig'>;
   /** Only for signed records. */
   signer?: Signer;
 }) {
@@ -215,7 +215,7 @@ export async function startApi(options: {
           userInfo: coreServices.userInfo,
         },
         async init(deps) {
-          const members = new Members({ ...deps, catalog, clock });
+          const members = new GroupMembership({ ...deps, catalog, clock });
           const api = createApi({
             ...deps,
             members,
@@ -244,19 +244,19 @@ export async function startApi(options: {
             history: options.history,
             sealer: TEST_SEALER,
             artifactStores: {
-              of: () => artifactStore,
-              secretsOf: async () => ['own-store-secret'],
+              forNamespace: () => artifactStore,
+              listSecrets: async () => ['own-store-secret'],
             },
             secrets: ['portal-secret'],
             policyHealth,
-            ...IDLE_PORTAL,
+            ...IDLE_EXECUTION,
             ...options.requests,
             db: options.db ?? ({} as ApiOptions['db']),
-            gateCases: policies.cases,
+            gateEvaluations: policies.cases,
             policyChanges: policies.changes,
             leftOvers: policies.leftOvers,
             policy: policies.platform,
-            absentApprovers: new AbsentApprovers({ ...deps, members }),
+            absentApprovers: new ApproverValidator({ ...deps, members }),
             settings: {
               approvalFloor: {},
               defaultApprovers: ['group:default/risk'],

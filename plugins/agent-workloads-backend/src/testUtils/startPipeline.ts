@@ -13,13 +13,13 @@ import request from 'supertest';
 import { ObjectionStore } from '../core/storage/ObjectionStore';
 import { approvalsSchema } from '../core/config/approvalsConfig';
 import { canonicalJson } from '../core/domain/digest';
-import { toSeconds } from '../core/domain/time';
+import { toKubeTimestamp } from '../core/domain/time';
 import { DatabaseHistory } from '../core/storage/history';
 import { KubeGateResolver } from '../core/kube/KubeGateResolver';
 import { aBackstage } from '../core/execution/__testUtils__/aBackstage';
-import { WorkTable } from '../core/storage/WorkTable';
+import { ActionStore } from '../core/storage/ActionStore';
 import { reconcile } from '../core/reconciler/reconcile';
-import { RequestTable } from '../features/requests/RequestTable';
+import { RequestStore } from '../features/requests/RequestStore';
 import { aTemplate, aWorkload, FakeClock } from '.';
 import { aDagSpec, advanceWorkflow, type Task } from './advanceWorkflow';
 import { InMemoryHistory } from './InMemoryHistory';
@@ -44,14 +44,14 @@ export async function startPipeline(knex: Knex) {
   const { registry, actions: offered } = aBackstage();
   offered.list.mockResolvedValue({ actions: [REFUND] });
   const clock = new FakeClock('2026-11-23T12:10:00Z');
-  const work = new WorkTable(knex, clock);
-  const portal = { work, registry, requests: new RequestTable(knex) };
+  const work = new ActionStore(knex, clock);
+  const execution = { work, registry, requests: new RequestStore(knex) };
   const api = await startApi({
     history,
     clock,
     db: knex,
     requests: {
-      portal,
+      execution,
       approvalsConfig: approvalsSchema.parse({ withoutPeople: WITHOUT_PEOPLE }),
     },
   });
@@ -61,7 +61,7 @@ export async function startPipeline(knex: Knex) {
   };
   const ports = {
     ...aCluster().ports,
-    ...{ store, clock, history, portal, artifacts: artifactStore },
+    ...{ store, clock, history, execution, artifacts: artifactStore },
     resolver: new KubeGateResolver(store),
     policy: {
       engine: 'test',
@@ -89,8 +89,8 @@ export async function startPipeline(knex: Knex) {
   }
 
   async function runActions(): Promise<void> {
-    for (const gate of await work.moving())
-      while (await api.actionRunner?.pass(gate));
+    for (const gate of await work.listPendingGates())
+      while (await api.actionRunner?.reconcileGate(gate));
   }
 
   async function settle(): Promise<void> {
@@ -132,7 +132,7 @@ export async function startPipeline(knex: Knex) {
           artifactStore.put('artifacts', key, JSON.stringify({ actions }));
           return key;
         };
-        const now = toSeconds(clock.now());
+        const now = toKubeTimestamp(clock.now());
         const options = { tasks, spec, now, proposalKey, ends };
         const next = advanceWorkflow(workflow, options);
         if (canonicalJson(next) !== canonicalJson(workflow)) store.put(next);

@@ -1,7 +1,10 @@
 import { HmacSealer } from '../core/config/integrity/HmacSealer';
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { sealsOf, WorkloadSeals } from '../core/domain/seals/WorkloadSeals';
-import type { SealPlace } from '../core/domain/seals/Sealer';
+import {
+  createWorkloadSeals,
+  WorkloadSeals,
+} from '../core/domain/seals/WorkloadSeals';
+import type { SealScope } from '../core/domain/seals/Sealer';
 
 /** A real sealer with a key for tests. */
 export const TEST_SEALER = new HmacSealer(
@@ -9,7 +12,7 @@ export const TEST_SEALER = new HmacSealer(
 );
 
 /** The place of `aWorkload()`. */
-export const TEST_PLACE: SealPlace = {
+export const TEST_PLACE: SealScope = {
   clusterUid: 'cluster-uid-1',
   namespace: 'demo',
   workloadUid: 'workload-uid-1',
@@ -23,4 +26,8 @@ export const requesterOf = (
   workload: AgentWorkload,
   attempt = 1,
   clusterUid = TEST_PLACE.clusterUid,
-) => sealsOf(TEST_SEALER, clusterUid, workload).requesterOf(workload, attempt);
+) =>
+  createWorkloadSeals(TEST_SEALER, clusterUid, workload).getRequester(
+    workload,
+    attempt,
+  );

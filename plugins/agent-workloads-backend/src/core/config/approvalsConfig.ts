@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { templateRefOf } from '../domain/portalActions/templateRef';
-import { httpUrl, numberFrom, strict, text } from './configValues';
+import { normalizeTemplateRef } from '../domain/actions/templateRef';
+import { httpUrl, numberInRange, strict, text } from './configValues';
 
 /** The shortest secret of the standard. */
 const MIN_SECRET_BYTES = 24;
@@ -25,7 +25,7 @@ const webhookSchema = strict({
 });
 
 const templateRef = text
-  .transform(templateRefOf)
+  .transform(normalizeTemplateRef)
   .pipe(z.string('must name a template, e.g. template:default/database'));
 
 /** The section `approvals`. */
@@ -37,7 +37,7 @@ export const approvalsSchema = z.object({
   services: z.array(text).default([]),
   /** Who is asked for a rule that an approver may not add. */
   governors: z.array(text).default([]),
-  maxOpenRequests: numberFrom(1, 100_000).optional(),
+  maxOpenRequests: numberInRange(1, 100_000).optional(),
   requiredClaim: text
     .refine(
       claim => !STANDARD_CLAIMS.includes(claim),

@@ -37,7 +37,7 @@ export interface ClusterConfig {
 }
 
 /** How many of the values are set. */
-const count = (...values: unknown[]) =>
+const countDefined = (...values: unknown[]) =>
   values.filter(value => value !== undefined).length;
 
 const argoServerSchema = strict({
@@ -60,7 +60,7 @@ const argoServerSchema = strict({
     },
   )
   .refine(
-    ({ token, tokenFile }) => count(token, tokenFile) < 2,
+    ({ token, tokenFile }) => countDefined(token, tokenFile) < 2,
     'must have only one of token and tokenFile',
   )
   .transform(
@@ -79,7 +79,7 @@ const provisionerSchema = strict({
 })
   .refine(
     ({ kubeconfig, serviceAccountToken, tokenFile }) =>
-      count(kubeconfig, serviceAccountToken, tokenFile) === 1,
+      countDefined(kubeconfig, serviceAccountToken, tokenFile) === 1,
     'must have exactly one of kubeconfig, serviceAccountToken and tokenFile',
   )
   .refine(({ context, kubeconfig }) => !context || kubeconfig, {
@@ -111,7 +111,8 @@ export const clusterSchema = z
     provisioner: provisionerSchema.optional(),
   })
   .refine(
-    ({ kubeconfig, inCluster, url }) => count(kubeconfig, inCluster, url) === 1,
+    ({ kubeconfig, inCluster, url }) =>
+      countDefined(kubeconfig, inCluster, url) === 1,
     'must have exactly one of kubeconfig, inCluster: true, and url',
   )
   .refine(({ url, serviceAccountToken }) => !url || serviceAccountToken, {
@@ -120,10 +121,10 @@ export const clusterSchema = z
   })
   .transform((cluster): ClusterConfig => {
     const { name, argoServer, provisioner } = cluster;
-    return { name, access: accessOf(cluster), argoServer, provisioner };
+    return { name, access: toClusterAccess(cluster), argoServer, provisioner };
   });
 
-function accessOf(cluster: {
+function toClusterAccess(cluster: {
   kubeconfig?: string;
   context?: string;
   url?: string;

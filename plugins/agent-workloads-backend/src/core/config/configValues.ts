@@ -2,10 +2,10 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 
 /** The plugin's section in app-config. */
-export const ROOT = 'agentWorkloads';
+export const CONFIG_ROOT_KEY = 'agentWorkloads';
 
 /** Backstage's own key for the plugins whose actions it lists. */
-export const PLUGIN_SOURCES = 'backend.actions.pluginSources';
+export const PLUGIN_SOURCES_KEY = 'backend.actions.pluginSources';
 
 export const text = z
   .string({
@@ -18,7 +18,7 @@ export const text = z
 export const file = text.transform(path => resolve(path));
 
 /** A number. Environment variables give it as a string. */
-export function numberFrom(min: number, max: number) {
+export function numberInRange(min: number, max: number) {
   const message = `must be a number from ${min} to ${max}`;
   return z
     .union([z.number(), z.string()], message)

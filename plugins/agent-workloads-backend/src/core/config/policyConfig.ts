@@ -1,8 +1,8 @@
 import type { JsonObject } from '@backstage/types';
 import { z } from 'zod';
-import { file, isHttpUrl, numberFrom, text } from './configValues';
+import { file, isHttpUrl, numberInRange, text } from './configValues';
 
-const OPA_URL =
+const OPA_URL_MESSAGE =
   'must be the http(s) URL of an OPA server, without user, query and fragment';
 
 /** Refuses settings of the other engine: they would have no effect. */
@@ -10,7 +10,7 @@ export const policySchema = z
   .object({
     /** `built-in`, `opa`, or the name of an engine that a backend module adds. */
     engine: text.default('built-in'),
-    timeoutMs: numberFrom(100, 60_000).default(5_000),
+    timeoutMs: numberInRange(100, 60_000).default(5_000),
     timeZone: text
       .refine(isTimeZone, 'must be an IANA time zone')
       .default('UTC'),
@@ -18,7 +18,7 @@ export const policySchema = z
     settings: z.custom<JsonObject>().optional(),
     opa: z
       .object({
-        url: text.refine(isPlainUrl, OPA_URL),
+        url: text.refine(isPlainUrl, OPA_URL_MESSAGE),
         token: text
           .regex(
             /^[\x21-\x7e]+$/,
@@ -47,7 +47,11 @@ export const policySchema = z
       'the OPA server reads its own data. Put the settings into data.agent_workloads.settings there',
     );
     if (!policy.opa)
-      addIssue({ code: 'custom', path: ['opa', 'url'], message: OPA_URL });
+      addIssue({
+        code: 'custom',
+        path: ['opa', 'url'],
+        message: OPA_URL_MESSAGE,
+      });
   });
 
 /** The policy engine and its settings. */

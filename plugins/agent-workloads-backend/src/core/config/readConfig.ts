@@ -18,9 +18,9 @@ import {
   flag,
   httpUrl,
   isHttpUrl,
-  numberFrom,
-  PLUGIN_SOURCES,
-  ROOT,
+  numberInRange,
+  PLUGIN_SOURCES_KEY,
+  CONFIG_ROOT_KEY,
   text,
 } from './configValues';
 import { policySchema } from './policyConfig';
@@ -29,7 +29,7 @@ import { provisioningSchema } from './provisioningConfig';
 export type { ClusterConfig } from './clusterConfig';
 
 const DAY_SECONDS = 24 * 60 * 60;
-const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 /** A key, or the file that has it. */
 export type KeyConfig =
@@ -90,7 +90,7 @@ const sectionSchema = z
       ),
     /** Empty means all, unless `namespaceSelector` is set. */
     namespaces: z
-      .array(text.regex(LABEL, 'must be the name of a namespace'))
+      .array(text.regex(DNS_LABEL, 'must be the name of a namespace'))
       .default([]),
     /** The API server checks the rest. */
     namespaceSelector: text
@@ -99,13 +99,19 @@ const sectionSchema = z
         'must be a label selector, e.g. agent-workloads.io/environment=true',
       )
       .optional(),
-    instance: text.regex(LABEL, 'must be a DNS label').default('default'),
+    instance: text.regex(DNS_LABEL, 'must be a DNS label').default('default'),
     clusterTemplates: flag,
     defaults: z
       .object({
         approvers: z.array(text).default([]),
-        gateSeconds: numberFrom(MIN_GATE_SECONDS, MAX_GATE_SECONDS).optional(),
-        ttlSecondsAfterCompletion: numberFrom(0, 365 * DAY_SECONDS).optional(),
+        gateSeconds: numberInRange(
+          MIN_GATE_SECONDS,
+          MAX_GATE_SECONDS,
+        ).optional(),
+        ttlSecondsAfterCompletion: numberInRange(
+          0,
+          365 * DAY_SECONDS,
+        ).optional(),
       })
       .prefault({}),
     approvalFloor: z
@@ -144,7 +150,7 @@ const sectionSchema = z
     provisioning: provisioningSchema.prefault({}),
     artifacts: z
       .object({
-        timeoutMs: numberFrom(100, 120_000).default(10_000),
+        timeoutMs: numberInRange(100, 120_000).default(10_000),
         /** URL with `{service}` and `{namespace}`. */
         environmentEndpoint: text
           .refine(
@@ -158,17 +164,17 @@ const sectionSchema = z
     history: z
       .object({
         retention: z
-          .object({ days: numberFrom(1, 36_500).optional() })
+          .object({ days: numberInRange(1, 36_500).optional() })
           .prefault({}),
       })
       .prefault({}),
     reconciler: z
       .object({
-        concurrency: numberFrom(1, 64).default(4),
+        concurrency: numberInRange(1, 64).default(4),
         leaderElection: flag.unwrap().default(true),
         // The same for all portals, so that portals of one cluster find each other.
         leaseNamespace: text.default('agent-workloads-system'),
-        longestHoldSeconds: numberFrom(60, 90 * DAY_SECONDS).default(
+        longestHoldSeconds: numberInRange(60, 90 * DAY_SECONDS).default(
           7 * DAY_SECONDS,
         ),
       })
@@ -183,7 +189,7 @@ const sectionSchema = z
     },
   )
   .superRefine(({ defaults, reconciler }, { addIssue }) => {
-    const most = longestGate(reconciler);
+    const most = getMaxGateSeconds(reconciler);
     if ((defaults.gateSeconds ?? 0) > most)
       addIssue({
         code: 'custom',
@@ -193,7 +199,11 @@ const sectionSchema = z
   });
 
 /** A run ends after its longest time at gates, so no gate can wait longer. */
-function longestGate({ longestHoldSeconds }: { longestHoldSeconds: number }) {
+function getMaxGateSeconds({
+  longestHoldSeconds,
+}: {
+  longestHoldSeconds: number;
+}) {
   return Math.min(MAX_GATE_SECONDS, longestHoldSeconds);
 }
 
@@ -209,17 +219,20 @@ function isOAuthEnabled(root: Config): boolean {
 
 /** Reads and checks the whole section. Throws with the path of each wrong value and what is expected. */
 export function readConfig(root: Config) {
-  const { success, data, error } = sectionSchema.safeParse(root.get(ROOT), {
-    error: issue =>
-      issue.code === 'invalid_type'
-        ? `must be of the type ${issue.expected}`
-        : undefined,
-  });
+  const { success, data, error } = sectionSchema.safeParse(
+    root.get(CONFIG_ROOT_KEY),
+    {
+      error: issue =>
+        issue.code === 'invalid_type'
+          ? `must be of the type ${issue.expected}`
+          : undefined,
+    },
+  );
   if (!success)
     throw new InputError(
       error.issues
         .map(({ path, message }) => {
-          const at = z.core.toDotPath([ROOT, ...path]);
+          const at = z.core.toDotPath([CONFIG_ROOT_KEY, ...path]);
           return `Config ${at} ${message}`;
         })
         .join('. '),
@@ -257,13 +270,13 @@ export function readConfig(root: Config) {
       identity: `${hostname()}-${randomUUID()}`,
     },
     /** The plugins whose actions Backstage lists. */
-    pluginSources: root.getOptionalStringArray(PLUGIN_SOURCES) ?? [],
+    pluginSources: root.getOptionalStringArray(PLUGIN_SOURCES_KEY) ?? [],
     /** The address of this portal. */
     portalUrl: root.getOptionalString('app.baseUrl') ?? 'no known address',
     /** How long a gate waits for people, if somebody launches in the portal and names no other time. */
     gateSeconds:
       defaults.gateSeconds ??
-      Math.min(3 * DAY_SECONDS, longestGate(reconciler)),
+      Math.min(3 * DAY_SECONDS, getMaxGateSeconds(reconciler)),
     settings,
   };
 }

@@ -14,6 +14,6 @@ export function sha256Hex(text: string): string {
 }
 
 /** `sha256:<hex>` of a value's canonical JSON. */
-export function digestOf(value: unknown): string {
+export function computeDigest(value: unknown): string {
   return `sha256:${sha256Hex(canonicalJson(value))}`;
 }

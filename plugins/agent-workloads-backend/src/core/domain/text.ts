@@ -1,5 +1,5 @@
 /** Cuts a text to a length that the CRD's schema accepts. Counts code points, as the schema does, and splits none. */
-export function fit(text: string, maxLength: number): string {
+export function truncate(text: string, maxLength: number): string {
   // A code point has at most two UTF-16 units, so the rest of a long text doesn't matter.
   const points = Array.from(text.slice(0, 2 * maxLength + 2));
   if (points.length <= maxLength) return text;
@@ -7,7 +7,7 @@ export function fit(text: string, maxLength: number): string {
 }
 
 /** The entries of a comma-separated list, e.g. in an annotation. */
-export function listed(text = ''): string[] {
+export function splitCommaList(text = ''): string[] {
   return text
     .split(',')
     .map(entry => entry.trim())
@@ -15,15 +15,15 @@ export function listed(text = ''): string[] {
 }
 
 /** Why a connection failed. The message `fetch failed` explains nothing, but its cause does. */
-export function causeOf(error: unknown): string {
+export function describeFetchError(error: unknown): string {
   const { cause, message } = error instanceof Error ? error : new Error();
   if (message !== 'fetch failed' || !(cause instanceof Error))
-    return messageOf(error);
+    return getErrorMessage(error);
   // With several addresses, only the code says something.
   return cause.message || ('code' in cause ? String(cause.code) : message);
 }
 
 /** Without the name of the error's class. */
-export function messageOf(error: unknown): string {
+export function getErrorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

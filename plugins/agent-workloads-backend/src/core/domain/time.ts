@@ -1,4 +1,4 @@
 /** The API server's time format. It has no milliseconds. */
-export function toSeconds(time: Date): string {
+export function toKubeTimestamp(time: Date): string {
   return `${time.toISOString().slice(0, 19)}Z`;
 }

@@ -3,16 +3,20 @@ import {
   mockServices,
   TestDatabases,
 } from '@backstage/backend-test-utils';
-import type { ApprovedAction } from '../domain/portalActions/work';
+import type { ApprovedAction } from '../domain/actions/actionRecords';
 import { DatabaseHistory } from '../storage/history';
 import { FakeClock } from '../../testUtils';
 import { SILENT_LOGGER } from '../../testUtils/reconcilerHarness';
 import { ActionRunner } from './ActionRunner';
-import type { Invoked } from './BackstageActions';
-import type { Portal } from './Portal';
-import { SignIns } from './SignIns';
-import type { TaskEnd } from './Templates';
-import { HOLD_MS, keyOfGate, WorkTable } from '../storage/WorkTable';
+import type { InvocationResult } from './BackstageActions';
+import type { ExecutionServices } from './ExecutionServices';
+import { ApproverCredentials } from './ApproverCredentials';
+import type { TaskResult } from './ScaffolderTemplates';
+import {
+  HEARTBEAT_TTL_MS,
+  toGateKey,
+  ActionStore,
+} from '../storage/ActionStore';
 
 const [ADAM, PETRA] = ['user:default/adam', 'user:default/petra'];
 const anAction = (id: string, more: Partial<ApprovedAction> = {}) => ({
@@ -30,12 +34,12 @@ class Killed extends Error {}
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
   const clock = new FakeClock();
-  let work: WorkTable;
+  let work: ActionStore;
   let gates = 0;
   beforeAll(async () => {
     const knex = await databases.init(database);
     await DatabaseHistory.create(mockServices.database({ knex }));
-    work = new WorkTable(knex, clock);
+    work = new ActionStore(knex, clock);
   });
 
   /** A gate that `by` has approved, and the Backstage around it. */
@@ -45,21 +49,21 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
       ...{ cluster: 'a', namespace: 'b', name: 'c', workloadUid: 'd' },
       ...{ workflowUid: `run-${gates}`, nodeId: 'gate' },
     };
-    await work.open(place, { uses: {} });
-    await work.begin(place, {
+    await work.registerGate(place, { uses: {} });
+    await work.enqueue(place, {
       actions: actions.map((action, index) => ({ action, place: index })),
       by,
     });
-    const gate = keyOfGate(place);
+    const gate = toGateKey(place);
     const world = {
       ran: [] as string[],
       isOpen: true,
       mayRun: (_who: string) => true,
-      answer: (): Invoked | Promise<Invoked> => ({
+      answer: (): InvocationResult | Promise<InvocationResult> => ({
         kind: 'done',
         output: { taskId: 'task' },
       }),
-      task: { state: 'done' } as TaskEnd | undefined,
+      task: { state: 'done' } as TaskResult | undefined,
     };
     const whoOf = ({ principal }: { principal: unknown }) =>
       Object(principal).userEntityRef ?? 'portal';
@@ -89,7 +93,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
           },
         });
       const registry = {
-        isOffered: async () => true,
+        isVisibleTo: async () => true,
         async invoke(_use: string, { id }: { id: string }, credentials: never) {
           world.ran.push(`${id} by ${whoOf(credentials)}`);
           return world.answer();
@@ -97,12 +101,12 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
         templates: {
           describe: async () => ({ title: 'Database' }),
           mayRun: async (_: string, who: never) => world.mayRun(whoOf(who)),
-          endOf: async () => world.task,
+          getTaskResult: async () => world.task,
         },
       };
-      const signIns = new SignIns(clock);
+      const approverCredentials = new ApproverCredentials(clock);
       const signIn = (user: string) =>
-        signIns.keep(gate, {
+        approverCredentials.set(gate, {
           user,
           credentials: {
             ...mockCredentials.user(user),
@@ -111,16 +115,21 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
         });
       if (signedIn) signIn(signedIn);
       const runner = new ActionRunner({
-        portal: mortal({ work, registry }) as unknown as Portal,
+        execution: mortal({ work, registry }) as unknown as ExecutionServices,
         isOpen: async () => world.isOpen,
         withoutPeople: { actions: ['test:act'], templates: [] },
-        ...{ signIns, clock, logger: SILENT_LOGGER, auth: mockServices.auth() },
+        ...{
+          approverCredentials,
+          clock,
+          logger: SILENT_LOGGER,
+          auth: mockServices.auth(),
+        },
         auditor: {
           createEvent: async () => ({ async success() {}, async fail() {} }),
         },
       });
       const go = async () => {
-        while (await runner.pass(gate));
+        while (await runner.reconcileGate(gate));
       };
       return {
         go,
@@ -130,7 +139,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
         },
       };
     }
-    const items = async () => (await work.ofGate(gate))?.items ?? [];
+    const items = async () => (await work.getByGate(gate))?.items ?? [];
     const states = async () => (await items()).map(({ state }) => state);
     return Object.assign(world, { aReplica, items, states, gate });
   }
@@ -158,7 +167,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
           if (!(error instanceof Killed)) throw error;
           kills += 1;
         }
-        await clock.advance(HOLD_MS + 1);
+        await clock.advance(HEARTBEAT_TTL_MS + 1);
         const states = await world.states();
         if (states.every(state => ['done', 'perhapsDone'].includes(state)))
           break;
@@ -273,10 +282,10 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
 
   it('keeps a slow action from other replicas', async () => {
     const world = await approved([anAction('a')]);
-    const hold = jest.spyOn(work, 'hold');
+    const hold = jest.spyOn(work, 'heartbeat');
     world.answer = async () => {
       for (let turn = 0; turn < 12; turn += 1) {
-        await clock.advance(HOLD_MS / 3);
+        await clock.advance(HEARTBEAT_TTL_MS / 3);
         await hold.mock.results.at(-1)?.value;
         await world.aReplica().go();
       }

@@ -9,34 +9,41 @@ import { stringifyError } from '@backstage/errors';
 import type { Clock } from '../runtime/Clock';
 import { Controller } from '../runtime/Controller';
 import { repeat } from '../runtime/repeat';
-import { POLICY } from '../domain/gate/judgeGate';
-import { nextMove } from '../domain/portalActions/nextMove';
+import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
+import { planExecutionStep } from '../domain/actions/planExecutionStep';
 import {
-  currentItem,
-  hasApprovedWork,
-  restAfter,
-  type PlacedAction,
+  findCurrentAction,
+  hasQueuedApprovedActions,
+  findFollowUpBlocker,
+  type IndexedAction,
   type WithoutPeople,
-  type WorkItem,
-} from '../domain/portalActions/work';
-import { messageOf } from '../domain/text';
-import { audited } from '../runtime/audited';
-import { endingOf } from './endingOf';
-import type { Portal } from './Portal';
-import type { SignIn, SignIns } from './SignIns';
-import { HOLD_MS, type Ending, type GatePlace } from '../storage/WorkTable';
+  type ActionRecord,
+} from '../domain/actions/actionRecords';
+import { getErrorMessage } from '../domain/text';
+import { withAuditEvent } from '../runtime/audited';
+import { toActionResult } from './toActionResult';
+import type { ExecutionServices } from './ExecutionServices';
+import type {
+  ApproverCredential,
+  ApproverCredentials,
+} from './ApproverCredentials';
+import {
+  HEARTBEAT_TTL_MS,
+  type ActionResult,
+  type GateLocation,
+} from '../storage/ActionStore';
 
 /** An action that is about to start at a gate. */
-export interface Start extends GatePlace {
+export interface ActionStartRequest extends GateLocation {
   /** Set if it needs no approval. */
-  early?: PlacedAction;
+  early?: IndexedAction;
 }
 
 export interface ActionRunnerOptions {
-  portal: Pick<Portal, 'work' | 'registry'>;
-  signIns: SignIns;
+  execution: Pick<ExecutionServices, 'work' | 'registry'>;
+  approverCredentials: ApproverCredentials;
   /** Asks the cluster whether the action may still start. */
-  isOpen(start: Start): Promise<boolean>;
+  isOpen(start: ActionStartRequest): Promise<boolean>;
   withoutPeople: WithoutPeople;
   auth: AuthService;
   auditor: AuditorService;
@@ -44,12 +51,12 @@ export interface ActionRunnerOptions {
   logger: LoggerService;
 }
 
-const LOOK_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 /** Another replica may end the last action, and then nothing moves that would drop the sign-in here. */
-const SIGN_INS_MS = 30_000;
+const CREDENTIALS_SWEEP_INTERVAL_MS = 30_000;
 const CONCURRENCY = 8;
 /** After a restart, other plugins need a moment. */
-const PATIENCE_MS = 60_000;
+const UNAVAILABLE_GRACE_MS = 60_000;
 
 /**
  * Runs approved actions of Backstage. Every replica has one, because only the replica that took a decision has the approver's
@@ -70,24 +77,28 @@ export class ActionRunner {
       concurrency: CONCURRENCY,
       timeoutMs: 60 * 60_000,
       isConflict: () => false,
-      onError: (_gate, error) => this.#complain(error),
+      onError: (_gate, error) => this.#logError(error),
       reconcile: async (gate, signal) => {
-        while (!signal.aborted && (await this.pass(gate)));
+        while (!signal.aborted && (await this.reconcileGate(gate)));
         return {};
       },
     });
   }
 
   start(): void {
-    const { portal, signIns, clock } = this.#options;
+    const { execution, approverCredentials, clock } = this.#options;
     const enqueue = (gates: string[]) =>
       gates.forEach(gate => this.#controller.enqueue(gate));
     this.#controller.start();
     this.#ends = [
-      repeat(clock, LOOK_MS, () =>
-        portal.work.moving().then(enqueue, error => this.#complain(error)),
+      repeat(clock, POLL_INTERVAL_MS, () =>
+        execution.work
+          .listPendingGates()
+          .then(enqueue, error => this.#logError(error)),
       ),
-      repeat(clock, SIGN_INS_MS, async () => enqueue(signIns.gates())),
+      repeat(clock, CREDENTIALS_SWEEP_INTERVAL_MS, async () =>
+        enqueue(approverCredentials.listGates()),
+      ),
     ];
   }
 
@@ -98,27 +109,33 @@ export class ActionRunner {
   }
 
   /** One move at a gate. True if the next one can follow at once. */
-  async pass(gate: string): Promise<boolean> {
-    const { portal, signIns, withoutPeople } = this.#options;
-    const signIn = signIns.of(gate);
-    const token = signIns.lifetimeAt(gate);
-    const work = await portal.work.ofGate(gate);
-    const item = work && currentItem(work.items);
+  async reconcileGate(gate: string): Promise<boolean> {
+    const { execution, approverCredentials, withoutPeople } = this.#options;
+    const signIn = approverCredentials.get(gate);
+    const token = approverCredentials.getTokenLifetime(gate);
+    const work = await execution.work.getByGate(gate);
+    const item = work && findCurrentAction(work.items);
     if (!item || item.state === 'waiting') {
       // After early actions, the approved ones still need the sign-in.
-      if (hasApprovedWork(work?.items ?? [])) signIns.forget(gate, signIn);
+      if (hasQueuedApprovedActions(work?.items ?? []))
+        approverCredentials.delete(gate, signIn);
       this.#troubles.delete(gate);
       return false;
     }
     const { isHeld } = work;
     const signedIn = signIn?.user;
-    const move = nextMove(item, { signedIn, token, isHeld, withoutPeople });
+    const move = planExecutionStep(item, {
+      signedIn,
+      token,
+      isHeld,
+      withoutPeople,
+    });
     switch (move.kind) {
       case 'run':
         return this.#run(gate, work, item, signIn);
       case 'follow':
-        if (signedIn === item.by) await portal.work.hold(gate);
-        return this.#follow(gate, item);
+        if (signedIn === item.by) await execution.work.heartbeat(gate);
+        return this.#pollTask(gate, item);
       case 'lost': {
         const message = 'The portal ended before the action answered';
         await this.#record(gate, item, {
@@ -128,7 +145,7 @@ export class ActionRunner {
         return true;
       }
       case 'wait':
-        await portal.work.park(gate, item, move.why);
+        await execution.work.pause(gate, item, move.why);
         return true;
       default:
         return false;
@@ -137,45 +154,47 @@ export class ActionRunner {
 
   async #run(
     gate: string,
-    place: GatePlace,
-    item: WorkItem,
-    signIn: SignIn | undefined,
+    place: GateLocation,
+    item: ActionRecord,
+    signIn: ApproverCredential | undefined,
   ): Promise<boolean> {
-    const { portal, auth, isOpen } = this.#options;
-    await portal.work.hold(gate);
+    const { execution, auth, isOpen } = this.#options;
+    await execution.work.heartbeat(gate);
     const credentials =
-      item.by === POLICY
+      item.by === POLICY_ACTOR
         ? await auth.getOwnServiceCredentials()
         : signIn?.credentials;
     if (!credentials) return false;
-    const refusal = await this.#whyNot(gate, item, credentials);
+    const refusal = await this.#findBlocker(gate, item, credentials);
     if (refusal !== undefined) {
-      await portal.work.park(gate, item, refusal);
+      await execution.work.pause(gate, item, refusal);
       return true;
     }
     const early = item.isEarly && item;
     if (!(await isOpen({ ...place, early }))) {
-      await portal.work.close(gate, early?.place);
+      await execution.work.cancelPending(gate, early?.place);
       return true;
     }
     const claim = randomUUID();
-    if (!(await portal.work.claim(gate, item, claim))) return false;
+    if (!(await execution.work.claim(gate, item, claim))) return false;
     await this.#invoke(gate, place, { ...item, claim }, credentials);
     return true;
   }
 
   /** Why the action must wait for somebody else. Rejects for a while if Backstage or the cluster does not answer. */
-  async #whyNot(
+  async #findBlocker(
     gate: string,
-    { action: { use, template }, by }: WorkItem,
+    { action: { use, template }, by }: ActionRecord,
     credentials: BackstageCredentials,
   ): Promise<string | undefined> {
-    const { portal, clock } = this.#options;
-    const { registry } = portal;
+    const { execution, clock } = this.#options;
+    const { registry } = execution;
     try {
-      await portal.work.checkRestore(gate);
-      const isOffered = await registry.isOffered(use, credentials);
-      const found = isOffered ? undefined : (await registry.read())(use);
+      await execution.work.checkRestore(gate);
+      const isOffered = await registry.isVisibleTo(use, credentials);
+      const found = isOffered
+        ? undefined
+        : (await registry.loadDescriptors())(use);
       const mayRun =
         isOffered &&
         (!template || (await registry.templates.mayRun(template, credentials)));
@@ -191,30 +210,34 @@ export class ActionRunner {
       const now = clock.now().getTime();
       const since = this.#troubles.get(gate) ?? now;
       this.#troubles.set(gate, since);
-      if (now - since < PATIENCE_MS) throw error;
-      return `The portal could not start it: ${messageOf(error)}`;
+      if (now - since < UNAVAILABLE_GRACE_MS) throw error;
+      return `The portal could not start it: ${getErrorMessage(error)}`;
     }
   }
 
   async #invoke(
     gate: string,
-    { cluster, namespace, name }: GatePlace,
-    item: WorkItem,
+    { cluster, namespace, name }: GateLocation,
+    item: ActionRecord,
     credentials: BackstageCredentials,
   ): Promise<void> {
-    const { portal, auditor, clock } = this.#options;
+    const { execution, auditor, clock } = this.#options;
     const { id, use, input, template = '' } = item.action;
-    const stopHolding = repeat(clock, HOLD_MS / 3, () =>
-      portal.work.hold(gate).catch(error => this.#complain(error)),
+    const stopHolding = repeat(clock, HEARTBEAT_TTL_MS / 3, () =>
+      execution.work.heartbeat(gate).catch(error => this.#logError(error)),
     );
     const meta = { cluster, namespace, name, id, use, template, by: item.by };
     try {
-      await audited(
+      await withAuditEvent(
         auditor,
         { eventId: 'action-run', severityLevel: 'high', meta },
         async () => {
-          const invoked = await portal.registry.invoke(use, input, credentials);
-          const ending = endingOf(item, invoked);
+          const invoked = await execution.registry.invoke(
+            use,
+            input,
+            credentials,
+          );
+          const ending = toActionResult(item, invoked);
           await this.#record(gate, item, ending);
           return ending;
         },
@@ -225,19 +248,28 @@ export class ActionRunner {
     }
   }
 
-  async #follow(gate: string, item: WorkItem): Promise<boolean> {
-    const { templates } = this.#options.portal.registry;
-    const ending = await templates.endOf(item.task ?? '');
+  async #pollTask(gate: string, item: ActionRecord): Promise<boolean> {
+    const { templates } = this.#options.execution.registry;
+    const ending = await templates.getTaskResult(item.task ?? '');
     if (ending) await this.#record(gate, item, ending);
     return ending !== undefined;
   }
 
-  #record(gate: string, item: WorkItem, ending: Ending): Promise<void> {
-    const { work } = this.#options.portal;
-    return work.record(gate, item, ending, restAfter(item, ending));
+  #record(
+    gate: string,
+    item: ActionRecord,
+    ending: ActionResult,
+  ): Promise<void> {
+    const { work } = this.#options.execution;
+    return work.recordResult(
+      gate,
+      item,
+      ending,
+      findFollowUpBlocker(item, ending),
+    );
   }
 
-  #complain(error: unknown): void {
+  #logError(error: unknown): void {
     this.#options.logger.warn('approved actions do not go on', {
       error: stringifyError(error),
     });

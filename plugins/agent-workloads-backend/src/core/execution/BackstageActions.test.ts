@@ -68,13 +68,13 @@ it('takes a task for lost only if the scaffolder itself says so', async () => {
       await ResponseError.fromResponse(response),
     );
   await answer(new Response('', { status: 404 }));
-  await expect(registry.templates.endOf('task')).rejects.toThrow('404');
+  await expect(registry.templates.getTaskResult('task')).rejects.toThrow('404');
   const body = {
     error: { name: 'NotFoundError', message: 'No task' },
     response: { statusCode: 404 },
   };
   await answer(Response.json(body, { status: 404 }));
-  expect(await registry.templates.endOf('task')).toMatchObject({
+  expect(await registry.templates.getTaskResult('task')).toMatchObject({
     state: 'perhapsDone',
   });
 });
@@ -111,7 +111,9 @@ describe('the task of a template', () => {
         if (answer instanceof Error) throw answer;
         return answer;
       });
-      const end = await registry.templates.endOf('task').catch(() => undefined);
+      const end = await registry.templates
+        .getTaskResult('task')
+        .catch(() => undefined);
       states.push(end?.state);
       await clock.advance(2 * MINUTE);
     }
@@ -137,6 +139,8 @@ describe('the task of a template', () => {
       spec: { steps: [{ action }] },
     });
     scaffolder.getLogs.mockResolvedValue([{ type: 'completion', body }]);
-    expect(await registry.templates.endOf('task')).toMatchObject({ state });
+    expect(await registry.templates.getTaskResult('task')).toMatchObject({
+      state,
+    });
   });
 });

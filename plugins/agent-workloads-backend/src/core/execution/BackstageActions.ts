@@ -9,10 +9,10 @@ import {
 } from '@backstage/backend-plugin-api/alpha';
 import { ResponseError, ServiceUnavailableError } from '@backstage/errors';
 import type { JsonObject, JsonValue } from '@backstage/types';
-import { PLUGIN_SOURCES } from '../config/configValues';
-import type { Use } from '../domain/portalActions/uses';
-import { causeOf } from '../domain/text';
-import type { Templates } from './Templates';
+import { PLUGIN_SOURCES_KEY } from '../config/configValues';
+import type { ActionDescriptor } from '../domain/actions/actionDescriptors';
+import { describeFetchError } from '../domain/text';
+import type { ScaffolderTemplates } from './ScaffolderTemplates';
 
 /** Both services are alpha, so no other file of the backend asks for them. */
 export const ACTION_SERVICES = {
@@ -21,7 +21,7 @@ export const ACTION_SERVICES = {
 };
 
 /** How a call of an action ended. */
-export type Invoked =
+export type InvocationResult =
   | { kind: 'done'; output: JsonValue }
   /** It did not run, and may with the rights of somebody else. */
   | { kind: 'refused'; message: string }
@@ -34,12 +34,12 @@ interface Options {
   auth: AuthService;
   /** The plugins whose actions Backstage lists. */
   pluginSources: readonly string[];
-  templates: Pick<Templates, keyof Templates>;
+  templates: Pick<ScaffolderTemplates, keyof ScaffolderTemplates>;
 }
 
 /** The scaffolder's action passes the answer of its own API on as a text. */
 const INNER_STATUS = /^Backend request failed, (\d{3}) /;
-const MAX_NAMED = 12;
+const MAX_SUGGESTED_ACTIONS = 12;
 
 /** The actions that plugins of this Backstage have registered. */
 export class BackstageActions {
@@ -61,7 +61,9 @@ export class BackstageActions {
    * Reads the registry once, and returns a function that describes an action or says why it can't run. That function throws
    * if the action's plugin lists nothing: Backstage reports a plugin that is down in the same way.
    */
-  async read(): Promise<(id: string) => Use | { problem: string }> {
+  async loadDescriptors(): Promise<
+    (id: string) => ActionDescriptor | { problem: string }
+  > {
     const { actions, auth, pluginSources } = this.#options;
     const credentials = await auth.getOwnServiceCredentials();
     const { actions: all } = await actions.list({ credentials });
@@ -82,7 +84,7 @@ export class BackstageActions {
       }
       if (!pluginSources.includes(plugin))
         return {
-          problem: `the portal has no action ${id}, because ${PLUGIN_SOURCES} of its config does not list ${plugin}`,
+          problem: `the portal has no action ${id}, because ${PLUGIN_SOURCES_KEY} of its config does not list ${plugin}`,
         };
       const own = all.filter(one => one.id.startsWith(`${plugin}:`));
       if (own.length === 0)
@@ -91,7 +93,7 @@ export class BackstageActions {
         );
       const found = own.find(one => one.id === id);
       if (!found) {
-        const others = own.slice(0, MAX_NAMED).map(one => one.id);
+        const others = own.slice(0, MAX_SUGGESTED_ACTIONS).map(one => one.id);
         const problem = `there is no action ${id}. There are: ${others.join(
           ', ',
         )}`;
@@ -107,7 +109,7 @@ export class BackstageActions {
   }
 
   /** False if a permission hides the action from the caller. */
-  async isOffered(
+  async isVisibleTo(
     id: string,
     credentials: BackstageCredentials,
   ): Promise<boolean> {
@@ -120,20 +122,23 @@ export class BackstageActions {
     id: string,
     input: Record<string, unknown>,
     credentials: BackstageCredentials,
-  ): Promise<Invoked> {
+  ): Promise<InvocationResult> {
     try {
       const call = { id, input: input as JsonObject, credentials };
       const { output } = await this.#options.actions.invoke(call);
       return { kind: 'done', output };
     } catch (error) {
       return error instanceof Error && error.name === 'ResponseError'
-        ? endOf(error as ResponseError, id)
-        : { kind: 'unknown', message: causeOf(error) };
+        ? toInvocationResult(error as ResponseError, id)
+        : { kind: 'unknown', message: describeFetchError(error) };
     }
   }
 }
 
-function endOf({ statusCode, cause }: ResponseError, id: string): Invoked {
+function toInvocationResult(
+  { statusCode, cause }: ResponseError,
+  id: string,
+): InvocationResult {
   const { message } = cause;
   const status = Number(INNER_STATUS.exec(message)?.[1] ?? statusCode);
   if (status === 401 || status === 403) return { kind: 'refused', message };

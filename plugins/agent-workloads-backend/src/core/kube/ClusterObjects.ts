@@ -93,7 +93,7 @@ export interface WriteOptions {
  */
 export interface ClusterObjects {
   /** Asks the API server for a kind. Undefined if it does not serve the kind. */
-  kindOf(type: {
+  discoverKind(type: {
     apiVersion: string;
     kind: string;
   }): Promise<KindInfo | undefined>;
@@ -133,7 +133,7 @@ export interface ClusterObjects {
     uid: string,
   ): Promise<void>;
   /** Undefined if the cluster has no authorization, like the embedded one. */
-  may(what: {
+  checkAccess(what: {
     verb: string;
     group: string;
     resource: string;

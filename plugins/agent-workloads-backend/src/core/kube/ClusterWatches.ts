@@ -2,11 +2,11 @@ import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloa
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { Clock } from '../runtime/Clock';
 import type { Namespace, ObjectCache } from './storedObjects';
-import { FoundNamespaces } from './FoundNamespaces';
+import { NamespaceWatcher } from './NamespaceWatcher';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, type KindInfo } from './kinds';
 import { listWatch } from './listWatch';
-import { NamespacedCache } from './NamespacedCache';
+import { MultiNamespaceCache } from './MultiNamespaceCache';
 import { Reflector } from './Reflector';
 
 export interface ClusterWatchesOptions {
@@ -25,7 +25,7 @@ interface Watch {
 }
 
 /** One kind in all watched namespaces. */
-interface View {
+interface NamespacedWatchFactory {
   open(namespace: string): Watch;
   close(namespace: string): void;
 }
@@ -33,8 +33,8 @@ interface View {
 /** All watches of a cluster: one per kind and namespace, or one per kind for all namespaces. */
 export class ClusterWatches {
   readonly #options: ClusterWatchesOptions;
-  readonly #found: FoundNamespaces | undefined;
-  readonly #views: View[] = [];
+  readonly #found: NamespaceWatcher | undefined;
+  readonly #views: NamespacedWatchFactory[] = [];
   readonly #everywhere: Watch[] = [];
   readonly #watches = new Map<string, Watch[]>();
   readonly #stopping = new Set<Promise<unknown>>();
@@ -44,16 +44,16 @@ export class ClusterWatches {
     this.#options = options;
     const { namespaceSelector: labelSelector } = options;
     if (labelSelector === undefined) return;
-    this.#found = new FoundNamespaces({
+    this.#found = new NamespaceWatcher({
       source: listWatch<Namespace>(
         options.http,
         { ...KINDS.namespaces, labelSelector },
         undefined,
       ),
       clock: options.clock,
-      onError: this.#warn(KINDS.namespaces, ''),
-      onCome: namespace => this.#come(namespace),
-      onLeave: namespace => this.#leave(namespace),
+      onError: this.#createErrorLogger(KINDS.namespaces, ''),
+      onCome: namespace => this.#addNamespace(namespace),
+      onLeave: namespace => this.#removeNamespace(namespace),
     });
   }
 
@@ -80,10 +80,10 @@ export class ClusterWatches {
     kind: KindInfo,
   ): ObjectCache<T> {
     if (this.all) return this.clusterWide(kind);
-    const cache = new NamespacedCache<T>(this.#found);
-    const view: View = {
+    const cache = new MultiNamespaceCache<T>(this.#found);
+    const view: NamespacedWatchFactory = {
       open: namespace => {
-        const reflector = this.#reflector<T>(kind, namespace);
+        const reflector = this.#createReflector<T>(kind, namespace);
         cache.add(namespace, reflector);
         return reflector;
       },
@@ -101,7 +101,7 @@ export class ClusterWatches {
   clusterWide<T extends { metadata: ObjectMeta }>(
     kind: KindInfo,
   ): ObjectCache<T> {
-    const reflector = this.#reflector<T>(kind, undefined);
+    const reflector = this.#createReflector<T>(kind, undefined);
     this.#everywhere.push(reflector);
     return reflector;
   }
@@ -123,40 +123,40 @@ export class ClusterWatches {
     ]);
   }
 
-  #come(namespace: string): void {
+  #addNamespace(namespace: string): void {
     const watches = this.#views.map(view => view.open(namespace));
     this.#watches.set(namespace, watches);
     watches.forEach(watch => watch.start());
-    this.#tell(namespace);
+    this.#notifyListeners(namespace);
   }
 
   /** Only stops the watches: the objects may still exist. */
-  #leave(namespace: string): void {
+  #removeNamespace(namespace: string): void {
     const watches = this.#watches.get(namespace) ?? [];
     this.#watches.delete(namespace);
     const stopped = Promise.all(watches.map(watch => watch.stop()));
     this.#stopping.add(stopped);
     void stopped.finally(() => this.#stopping.delete(stopped));
     this.#views.forEach(view => view.close(namespace));
-    this.#tell(namespace);
+    this.#notifyListeners(namespace);
   }
 
-  #tell(namespace: string): void {
+  #notifyListeners(namespace: string): void {
     for (const listener of this.#listeners) listener(namespace);
   }
 
-  #reflector<T extends { metadata: ObjectMeta }>(
+  #createReflector<T extends { metadata: ObjectMeta }>(
     kind: KindInfo,
     namespace: string | undefined,
   ): Reflector<T> {
     return new Reflector<T>({
       source: listWatch<T>(this.#options.http, kind, namespace),
       clock: this.#options.clock,
-      onError: this.#warn(kind, namespace ?? ''),
+      onError: this.#createErrorLogger(kind, namespace ?? ''),
     });
   }
 
-  #warn({ kind, isNew }: KindInfo, namespace: string) {
+  #createErrorLogger({ kind, isNew }: KindInfo, namespace: string) {
     const { logger } = this.#options;
     let lastError = '';
     return (problem: unknown, retryInMs: number) => {

@@ -4,7 +4,7 @@ import type { ClusterStore } from './ClusterStore';
 /** The clusters in config, by name. */
 export type Clusters = ReadonlyMap<string, ClusterStore>;
 
-export function clusterNamed<Cluster>(
+export function getClusterOrThrow<Cluster>(
   clusters: ReadonlyMap<string, Cluster>,
   name: string,
 ): Cluster {
@@ -19,15 +19,20 @@ export function clusterNamed<Cluster>(
 }
 
 /** Throws if the caches do not have the namespace yet: a missing object may exist. */
-export function assertListed(store: ClusterStore, namespace: string): void {
+export function assertCacheSynced(
+  store: ClusterStore,
+  namespace: string,
+): void {
   const { workloads, templates, environments } = store;
   const caches = [workloads, templates, environments];
   const watched = store.watches(namespace);
   const listed = caches.every(cache =>
-    watched ? cache.listed(namespace) : cache.synced,
+    watched ? cache.hasSynced(namespace) : cache.synced,
   );
   if (listed) return;
-  const problem = caches.map(cache => cache.problemIn(namespace)).find(Boolean);
+  const problem = caches
+    .map(cache => cache.getNamespaceProblem(namespace))
+    .find(Boolean);
   if (problem && caches.every(cache => cache.synced)) {
     throw new ServiceUnavailableError(
       `The portal can't read the namespace "${namespace}" of the cluster "${store.name}": ${problem}. The portal tries again by itself. If this lasts, ask an administrator of the cluster to give the portal access`,

@@ -5,7 +5,7 @@ import type { Clock } from '../runtime/Clock';
 import type { NewEvent } from './storedObjects';
 import { KubeApiError } from './errors';
 import type { KubeHttp } from './KubeHttp';
-import { KINDS, pathOf } from './kinds';
+import { KINDS, buildResourcePath } from './kinds';
 
 interface EventTarget {
   apiVersion: string;
@@ -20,7 +20,7 @@ interface KubeEvent {
 }
 
 const SOURCE = 'agent-workloads-portal';
-const MAX_MESSAGE = 1024;
+const MAX_MESSAGE_LENGTH = 1024;
 
 /** Writes Kubernetes Events. Repeated events raise a count instead of filling the list. */
 export class EventRecorder {
@@ -53,18 +53,18 @@ export class EventRecorder {
   }
 
   async #write(about: EventTarget, event: NewEvent): Promise<void> {
-    const body = this.#eventOf(about, event);
+    const body = this.#buildEvent(about, event);
     const { namespace, name } = body.metadata;
     try {
       await this.#http.request({
         method: 'POST',
-        path: pathOf(KINDS.events, { namespace }),
+        path: buildResourcePath(KINDS.events, { namespace }),
         body,
       });
     } catch (error) {
       const again = error instanceof KubeApiError && error.statusCode === 409;
       if (!again) throw error;
-      const path = pathOf(KINDS.events, { namespace, name });
+      const path = buildResourcePath(KINDS.events, { namespace, name });
       const before = await this.#http.request<KubeEvent>({ path });
       await this.#http.request({
         method: 'PUT',
@@ -79,7 +79,7 @@ export class EventRecorder {
   }
 
   /** The name contains a hash of the event, so a repeated event finds its earlier Event. */
-  #eventOf(about: EventTarget, { type, reason, message }: NewEvent) {
+  #buildEvent(about: EventTarget, { type, reason, message }: NewEvent) {
     const { uid, name, namespace, resourceVersion } = about.metadata;
     const hash = createHash('sha256')
       .update(JSON.stringify([uid, type, reason, message]))
@@ -100,7 +100,7 @@ export class EventRecorder {
       },
       type,
       reason,
-      message: message.slice(0, MAX_MESSAGE),
+      message: message.slice(0, MAX_MESSAGE_LENGTH),
       count: 1,
       firstTimestamp: now,
       lastTimestamp: now,

@@ -2,20 +2,20 @@ import type { ObjectRef } from './storedObjects';
 import type { NewObject, WriteOptions } from './ClusterObjects';
 import { KubeApiError, translateError } from './errors';
 import type { KubeHttp, KubeRequest } from './KubeHttp';
-import { KINDS, pathOf, type KindInfo } from './kinds';
+import { KINDS, buildResourcePath, type KindInfo } from './kinds';
 
 /** Objects can be large. */
-const ONLY_METADATA =
+const METADATA_ONLY_ACCEPT =
   'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, application/json';
 
 /** Words for people. Other kinds have the names of Kubernetes. */
-const WORDS: Record<string, string | undefined> = {
+const KIND_DISPLAY_NAMES: Record<string, string | undefined> = {
   AgentWorkload: 'workload',
   AgentWorkloadSchedule: 'schedule',
 };
 
 /** Names an object. Those of the whole cluster have no namespace. */
-type At = Partial<ObjectRef>;
+type PartialObjectRef = Partial<ObjectRef>;
 
 /** Requests about single objects of any kind. */
 export class KubeApi {
@@ -35,7 +35,7 @@ export class KubeApi {
   async namespaceExists(namespace: string): Promise<boolean> {
     try {
       await this.#http.request({
-        path: pathOf(KINDS.namespaces, { name: namespace }),
+        path: buildResourcePath(KINDS.namespaces, { name: namespace }),
       });
       return true;
     } catch (error) {
@@ -46,12 +46,12 @@ export class KubeApi {
   }
 
   /** Undefined if there is no such object. */
-  async read<T>(kind: KindInfo, at: At): Promise<T | undefined> {
+  async read<T>(kind: KindInfo, at: PartialObjectRef): Promise<T | undefined> {
     try {
-      return await this.#http.request<T>({ path: pathOf(kind, at) });
+      return await this.#http.request<T>({ path: buildResourcePath(kind, at) });
     } catch (error) {
       if (await this.#isMissing(error, at)) return undefined;
-      throw this.#explain(error, `reading ${wordsFor(kind, at)}`);
+      throw this.#explain(error, `reading ${formatObjectName(kind, at)}`);
     }
   }
 
@@ -64,7 +64,11 @@ export class KubeApi {
     try {
       const { items } = await this.#http.request<{
         items: Array<{ metadata: { name: string } }>;
-      }>({ path: pathOf(kind, { namespace }), query, accept: ONLY_METADATA });
+      }>({
+        path: buildResourcePath(kind, { namespace }),
+        query,
+        accept: METADATA_ONLY_ACCEPT,
+      });
       return items.map(({ metadata }) => metadata.name);
     } catch (error) {
       if (hasStatus(error, 403)) return [];
@@ -80,10 +84,10 @@ export class KubeApi {
   ): Promise<T> {
     const { apiVersion, kind: name } = kind;
     const { namespace } = object.metadata;
-    return this.call(`creating ${wordsFor(kind, object.metadata)}`, {
+    return this.call(`creating ${formatObjectName(kind, object.metadata)}`, {
       method: 'POST',
-      path: pathOf(kind, { namespace }),
-      query: queryOf(options),
+      path: buildResourcePath(kind, { namespace }),
+      query: toWriteQuery(options),
       body: { apiVersion, kind: name, ...object },
     });
   }
@@ -96,41 +100,48 @@ export class KubeApi {
   ): Promise<T> {
     const { namespace, name } = object.metadata;
     const part = subresource ? 'the status of ' : '';
-    return this.call(`writing ${part}${wordsFor(kind, object.metadata)}`, {
-      method: 'PUT',
-      path: pathOf(kind, { namespace, name, subresource }),
-      body: object,
-    });
+    return this.call(
+      `writing ${part}${formatObjectName(kind, object.metadata)}`,
+      {
+        method: 'PUT',
+        path: buildResourcePath(kind, { namespace, name, subresource }),
+        body: object,
+      },
+    );
   }
 
   /** JSON merge patch. If it contains a resourceVersion, conflict after any other write. */
   merge<T>(
     kind: KindInfo,
-    at: At,
+    at: PartialObjectRef,
     patch: object,
     options?: Partial<WriteOptions>,
   ): Promise<T> {
-    return this.call(`changing ${wordsFor(kind, at)}`, {
+    return this.call(`changing ${formatObjectName(kind, at)}`, {
       method: 'PATCH',
-      path: pathOf(kind, at),
-      query: queryOf(options),
+      path: buildResourcePath(kind, at),
+      query: toWriteQuery(options),
       contentType: 'application/merge-patch+json',
       body: patch,
     });
   }
 
   /** Does nothing if the object is gone or has another uid. */
-  async remove(kind: KindInfo, at: At, uid: string): Promise<void> {
+  async remove(
+    kind: KindInfo,
+    at: PartialObjectRef,
+    uid: string,
+  ): Promise<void> {
     try {
       await this.#http.request({
         method: 'DELETE',
-        path: pathOf(kind, at),
+        path: buildResourcePath(kind, at),
         body: { preconditions: { uid }, propagationPolicy: 'Background' },
       });
     } catch (error) {
       // Deleted, or recreated under the same name.
       if (!hasStatus(error, 404, 409))
-        throw this.#explain(error, `deleting ${wordsFor(kind, at)}`);
+        throw this.#explain(error, `deleting ${formatObjectName(kind, at)}`);
     }
   }
 
@@ -144,7 +155,10 @@ export class KubeApi {
   }
 
   /** Rights in a namespace are deleted with it. Then the API server answers 403 instead of 404. */
-  async #isMissing(error: unknown, { namespace }: At): Promise<boolean> {
+  async #isMissing(
+    error: unknown,
+    { namespace }: PartialObjectRef,
+  ): Promise<boolean> {
     if (hasStatus(error, 404)) return true;
     return (
       namespace !== undefined &&
@@ -159,7 +173,10 @@ export function hasStatus(error: unknown, ...codes: number[]): boolean {
 }
 
 /** The query of a write. The API server refuses unknown fields of a field manager. */
-export function queryOf({ fieldManager, dryRun }: Partial<WriteOptions> = {}) {
+export function toWriteQuery({
+  fieldManager,
+  dryRun,
+}: Partial<WriteOptions> = {}) {
   return {
     fieldManager,
     fieldValidation: fieldManager && 'Strict',
@@ -167,6 +184,9 @@ export function queryOf({ fieldManager, dryRun }: Partial<WriteOptions> = {}) {
   };
 }
 
-function wordsFor({ kind }: KindInfo, { name }: At): string {
-  return `${WORDS[kind] ?? kind} ${name}`;
+function formatObjectName(
+  { kind }: KindInfo,
+  { name }: PartialObjectRef,
+): string {
+  return `${KIND_DISPLAY_NAMES[kind] ?? kind} ${name}`;
 }

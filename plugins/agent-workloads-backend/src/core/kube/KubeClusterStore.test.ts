@@ -309,7 +309,7 @@ it.each([403, 404])(
       () => workloads.synced && schedules.cache.problem !== undefined,
     );
     expect(workloads.problem).toBeUndefined();
-    expect(schedules.cache.problemIn('demo')).toContain(
+    expect(schedules.cache.getNamespaceProblem('demo')).toContain(
       'apply install/base again',
     );
     await api.close();

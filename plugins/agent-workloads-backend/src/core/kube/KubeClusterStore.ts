@@ -36,22 +36,22 @@ import type {
 } from './storedObjects';
 import { ClusterWatches } from './ClusterWatches';
 import { EventRecorder } from './EventRecorder';
-import { causeOf } from '../domain/text';
+import { describeFetchError } from '../domain/text';
 import { isFailedPatchTest, translateError } from './errors';
-import { ExecutorFilter } from './ExecutorFilter';
+import { ExecutorLogFilter } from './ExecutorLogFilter';
 import { KubeApi } from './KubeApi';
 import type { KubeHttp } from './KubeHttp';
 import { KubeScheduleStore, type ScheduleStore } from './KubeScheduleStore';
-import { KINDS, pathOf } from './kinds';
-import { LastLines } from './LastLines';
+import { KINDS, buildResourcePath } from './kinds';
+import { TailStream } from './TailStream';
 import { listEvents } from './listEvents';
 import {
   OBJECT_STORE_SECRET,
-  objectStoreCredentials,
+  parseObjectStoreSecret,
   type Secret,
-} from './objectStoreCredentials';
-import { podLogError } from './podLogError';
-import { policyFiles } from './policyFiles';
+} from './parseObjectStoreSecret';
+import { toPodLogError } from './toPodLogError';
+import { decodePolicyFiles } from './decodePolicyFiles';
 import { withDecision } from './withDecision';
 
 export interface ClusterStoreOptions {
@@ -70,12 +70,12 @@ export interface ClusterStoreOptions {
 }
 
 /** Kustomize makes a new one for each change, and does not delete the old ones. */
-const MAX_COPIES = 10;
+const MAX_POLICY_COPIES = 10;
 const IDENTITY_RETRY_MS = 2_000;
 /** Only Argo itself writes to their logs. */
 const ARGO_CONTAINERS: ReadonlySet<string> = new Set(['init', 'wait']);
 /** After a step has ended, Argo writes a few lines for each of its outputs. */
-const ARGO_LINES = 200;
+const EXECUTOR_TRAILING_LINES = 200;
 
 /**
  * One cluster: cached reads, and the few writes that the portal needs. All writes are conditional.
@@ -121,7 +121,9 @@ export class KubeClusterStore {
     const watches = new ClusterWatches(options);
     this.#watches = watches;
     this.workloads = watches.namespaced(KINDS.workloads);
-    this.workflows = this.#withNodes(watches.namespaced(KINDS.workflows));
+    this.workflows = this.#withOffloadedNodes(
+      watches.namespaced(KINDS.workflows),
+    );
     this.templates = watches.namespaced(KINDS.templates);
     this.environments = watches.namespaced(KINDS.environments);
     this.schedules = new KubeScheduleStore(
@@ -172,7 +174,7 @@ export class KubeClusterStore {
 
   /** Returns at once. Caches set `synced` when they are filled. */
   start(): void {
-    void this.#identify();
+    void this.#fetchClusterUid();
   }
 
   async stop(): Promise<void> {
@@ -194,7 +196,7 @@ export class KubeClusterStore {
   ): Promise<ObjectStoreCredentials> {
     const ref = { namespace, name: OBJECT_STORE_SECRET };
     const secret = await this.#api.read<Secret>(KINDS.secrets, ref);
-    return objectStoreCredentials(secret, ref);
+    return parseObjectStoreSecret(secret, ref);
   }
 
   async readWorkload(ref: ObjectRef): Promise<AgentWorkload | undefined> {
@@ -218,22 +220,22 @@ export class KubeClusterStore {
     const isFiltered = !ARGO_CONTAINERS.has(container);
     // A step that still runs has no lines of Argo at its end.
     const isCut = isFiltered && !follow && tail !== undefined;
-    const lines = isCut ? tail + ARGO_LINES : tail;
+    const lines = isCut ? tail + EXECUTOR_TRAILING_LINES : tail;
     const query = {
       container,
       follow: String(follow),
       tailLines: lines?.toString(),
     };
-    const path = pathOf(KINDS.pods, { ...pod, subresource: 'log' });
+    const path = buildResourcePath(KINDS.pods, { ...pod, subresource: 'log' });
     try {
       const log = await this.#http.open({ path, query, signal });
       if (!isFiltered) return log;
-      const end = isCut ? new LastLines(tail) : new PassThrough();
+      const end = isCut ? new TailStream(tail) : new PassThrough();
       // The reader gets the error.
-      return pipeline(log, new ExecutorFilter(), end, () => {});
+      return pipeline(log, new ExecutorLogFilter(), end, () => {});
     } catch (error) {
       signal.throwIfAborted();
-      throw podLogError(error, pod);
+      throw toPodLogError(error, pod);
     }
   }
 
@@ -294,7 +296,7 @@ export class KubeClusterStore {
       name: POLICIES_CONFIGMAP,
     });
     return {
-      ...policyFiles(configMap ?? {}),
+      ...decodePolicyFiles(configMap ?? {}),
       version: configMap?.metadata.resourceVersion ?? '',
     };
   }
@@ -309,12 +311,12 @@ export class KubeClusterStore {
       name.startsWith(`${POLICIES_CONFIGMAP}-`),
     );
     return Promise.all(
-      copies.slice(0, MAX_COPIES).map(async name => {
+      copies.slice(0, MAX_POLICY_COPIES).map(async name => {
         const configMap = await this.#api.read<ConfigMap>(KINDS.configMaps, {
           namespace,
           name,
         });
-        return { configMap: name, ...policyFiles(configMap ?? {}) };
+        return { configMap: name, ...decodePolicyFiles(configMap ?? {}) };
       }),
     );
   }
@@ -372,7 +374,7 @@ export class KubeClusterStore {
     try {
       return await this.#http.request<Workflow>({
         method: 'PATCH',
-        path: pathOf(KINDS.workflows, ref),
+        path: buildResourcePath(KINDS.workflows, ref),
         contentType: 'application/json-patch+json',
         body: patch,
       });
@@ -412,7 +414,7 @@ export class KubeClusterStore {
   }
 
   /** Adds nodes to the runs that the API server shows without them. */
-  #withNodes(workflows: ObjectCache<Workflow>): ObjectCache<Workflow> {
+  #withOffloadedNodes(workflows: ObjectCache<Workflow>): ObjectCache<Workflow> {
     const { readHydrated: read, clock, logger } = this.#options;
     if (!read) return workflows;
     this.#hydrated = new HydratedWorkflows({
@@ -429,7 +431,7 @@ export class KubeClusterStore {
     return this.#hydrated;
   }
 
-  async #identify(): Promise<void> {
+  async #fetchClusterUid(): Promise<void> {
     const { clock, logger, name } = this.#options;
     try {
       const system = await this.#http.request<{ metadata: ObjectMeta }>({
@@ -440,7 +442,7 @@ export class KubeClusterStore {
       this.#problem = undefined;
       this.#watches.start();
     } catch (error) {
-      const problem = `The cluster does not answer: ${causeOf(
+      const problem = `The cluster does not answer: ${describeFetchError(
         error,
       )}. The portal tries again. An administrator can check agentWorkloads.clusters`;
       // It tries every few seconds.
@@ -449,7 +451,7 @@ export class KubeClusterStore {
       this.#problem = problem;
       if (!this.#stopped)
         this.#cancel = clock.schedule(
-          () => void this.#identify(),
+          () => void this.#fetchClusterUid(),
           IDENTITY_RETRY_MS,
         );
     }

@@ -11,9 +11,9 @@ import {
 import type { ArgoNode, Workflow } from '../domain/run/argo';
 import { readNodes, replacePackedNode } from '../domain/run/nodes';
 import type { ClusterStore } from './ClusterStore';
-import { shutdownPatch } from './stopWorkflow';
+import { buildShutdownPatch } from './stopWorkflow';
 
-type Resolved = Awaited<ReturnType<GateResolver['resolveGate']>>;
+type ResolveResult = Awaited<ReturnType<GateResolver['resolveGate']>>;
 
 type Store = Pick<
   ClusterStore,
@@ -35,11 +35,11 @@ export class KubeGateResolver implements GateResolver {
     gate: GateAddress,
     resolution: GateResolution,
     { signal }: { signal: AbortSignal },
-  ): Promise<Resolved> {
+  ): Promise<ResolveResult> {
     const ref = { namespace: gate.namespace, name: gate.workflowName };
     const workflow = await this.#store.readWorkflow(ref);
     if (workflow?.metadata.uid !== gate.workflowUid) return 'gone';
-    assertJudged(gate, workflow);
+    assertWorkflowUnchanged(gate, workflow);
     const reading = readNodes(workflow.status);
     if ('problem' in reading) {
       if (reading.offloaded && this.#offloaded)
@@ -55,11 +55,16 @@ export class KubeGateResolver implements GateResolver {
       if (packed === undefined)
         await this.#store.patchWorkflow(
           ref,
-          patchOf(workflow, node, resolution, gate.resourceVersion),
+          buildResolutionPatch(
+            workflow,
+            node,
+            resolution,
+            gate.resourceVersion,
+          ),
         );
       else
         await this.#store.replaceWorkflow(
-          replaced(workflow, resolution, {
+          buildResolvedWorkflow(workflow, resolution, {
             ...workflow.status,
             compressedNodes: replacePackedNode(packed, {
               ...node,
@@ -76,7 +81,7 @@ export class KubeGateResolver implements GateResolver {
 }
 
 /** Throws if the Workflow changed after its gate was judged. */
-export function assertJudged(
+export function assertWorkflowUnchanged(
   { workflowName, resourceVersion }: GateAddress,
   { metadata }: Workflow,
 ): void {
@@ -87,13 +92,13 @@ export function assertJudged(
 }
 
 /** Writes node and shutdown together for a rejection: a failed node alone does not end a run. */
-function patchOf(
+function buildResolutionPatch(
   workflow: Workflow,
   node: ArgoNode,
   resolution: GateResolution,
   resourceVersion: string | undefined,
 ): object[] {
-  const path = `/status/nodes/${escaped(node.id)}`;
+  const path = `/status/nodes/${escapeJsonPointer(node.id)}`;
   const { phase, finishedAt, message } = resolution;
   return [
     { op: 'test', path: '/metadata/uid', value: workflow.metadata.uid },
@@ -110,11 +115,13 @@ function patchOf(
     { op: 'replace', path: `${path}/phase`, value: phase },
     { op: 'add', path: `${path}/finishedAt`, value: finishedAt },
     { op: 'add', path: `${path}/message`, value: message },
-    ...(stops(workflow, resolution) ? shutdownPatch(workflow, 'Stop') : []),
+    ...(shouldStopWorkflow(workflow, resolution)
+      ? buildShutdownPatch(workflow, 'Stop')
+      : []),
   ];
 }
 
-function replaced(
+function buildResolvedWorkflow(
   workflow: Workflow,
   resolution: GateResolution,
   status: Workflow['status'],
@@ -122,17 +129,17 @@ function replaced(
   const { suspend: _, ...spec } = workflow.spec;
   return {
     ...workflow,
-    spec: stops(workflow, resolution)
+    spec: shouldStopWorkflow(workflow, resolution)
       ? { ...spec, shutdown: 'Stop' }
       : workflow.spec,
     status,
   };
 }
 
-function stops({ spec }: Workflow, { phase }: GateResolution) {
+function shouldStopWorkflow({ spec }: Workflow, { phase }: GateResolution) {
   return phase === 'Failed' && spec.shutdown === undefined;
 }
 
-function escaped(key: string) {
+function escapeJsonPointer(key: string) {
   return key.replaceAll('~', '~0').replaceAll('/', '~1');
 }

@@ -23,9 +23,9 @@ type Dispatcher = NonNullable<ReturnType<RequestContext['getDispatcher']>>;
 
 const TIMEOUT_MS = 20_000;
 /** Certificates on disk may be renewed. */
-const DISPATCHER_MS = 10 * 60_000;
+const DISPATCHER_TTL_MS = 10 * 60_000;
 /** Credentials that the server refuses are loaded again at most this often. */
-const RELOAD_MS = 30_000;
+const MIN_RELOAD_INTERVAL_MS = 30_000;
 
 /**
  * Sends and receives plain JSON with client-node's connection and credentials. The generated clients would convert
@@ -114,7 +114,8 @@ export class KubeHttp {
       return await this.#sendOnce(request);
     } catch (error) {
       const refused = error instanceof KubeApiError && error.statusCode === 401;
-      if (!refused || Date.now() - this.#reloadedAt < RELOAD_MS) throw error;
+      if (!refused || Date.now() - this.#reloadedAt < MIN_RELOAD_INTERVAL_MS)
+        throw error;
       this.#reloadedAt = Date.now();
       this.#config = this.#load();
       this.#dispatcher = undefined;
@@ -145,7 +146,7 @@ export class KubeHttp {
       throw new KubeApiError({
         statusCode: response.httpStatusCode,
         status: readStatus(await response.body.text()),
-        retryAfterMs: retryAfter(response.headers['retry-after']),
+        retryAfterMs: parseRetryAfter(response.headers['retry-after']),
       });
     return response;
   }
@@ -166,13 +167,13 @@ export class KubeHttp {
               handler,
             ),
         ),
-        until: Date.now() + DISPATCHER_MS,
+        until: Date.now() + DISPATCHER_TTL_MS,
       };
     context.setDispatcher(this.#dispatcher.value);
   }
 }
 
-function retryAfter(header: string | undefined): number | undefined {
+function parseRetryAfter(header: string | undefined): number | undefined {
   const seconds = Number(header);
   return header !== undefined && seconds >= 0 ? seconds * 1000 : undefined;
 }

@@ -2,7 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { KubeApiError } from './errors';
 import type { KubeRequest } from './KubeHttp';
 import { KubeLease } from './KubeLease';
-import type { Lease } from './PortalMark';
+import type { Lease } from './InstanceIdentity';
 
 const SYSTEM = 'agent-workloads-system';
 

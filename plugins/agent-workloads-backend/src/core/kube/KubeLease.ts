@@ -1,23 +1,23 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ServiceUnavailableError } from '@backstage/errors';
-import type { LeasePort, LeaseRecord } from '../runtime/LeaderLease';
+import type { LeaseLock, LeaseRecord } from '../runtime/LeaderElector';
 import { KubeApiError } from './errors';
 import type { KubeHttp, KubeRequest } from './KubeHttp';
-import { KINDS, pathOf } from './kinds';
+import { KINDS, buildResourcePath } from './kinds';
 import {
-  markMetadata,
-  describeRival,
-  findRival,
+  toLeaseMetadata,
+  describeLeaseConflict,
+  findConflictingLease,
   type Lease,
-  type PortalMark,
-} from './PortalMark';
+  type InstanceIdentity,
+} from './InstanceIdentity';
 
 export interface KubeLeaseOptions {
   http: Pick<KubeHttp, 'request'>;
   cluster: string;
   at: { namespace: string; name: string };
   /** Without it, the portal may take any Lease. */
-  mark: PortalMark | undefined;
+  mark: InstanceIdentity | undefined;
   logger: LoggerService;
 }
 
@@ -25,7 +25,7 @@ export interface KubeLeaseOptions {
 const TIMEOUT_MS = 4_000;
 
 /** The portal's Lease in one cluster. Elects a replica, and keeps portals with different keys apart. */
-export class KubeLease implements LeasePort {
+export class KubeLease implements LeaseLock {
   readonly #options: KubeLeaseOptions;
   #wasRead = false;
   #rival: string | undefined;
@@ -49,38 +49,39 @@ export class KubeLease implements LeasePort {
   async read(): Promise<LeaseRecord | 'foreign' | undefined> {
     const { at, mark } = this.#options;
     const { items } = await this.#request<{ items: Lease[] }>({
-      path: pathOf(KINDS.leases, { namespace: at.namespace }),
+      path: buildResourcePath(KINDS.leases, { namespace: at.namespace }),
     });
-    const rival = mark && findRival(items, mark, at.name);
-    this.#tell(rival);
+    const rival = mark && findConflictingLease(items, mark, at.name);
+    this.#setConflictingLease(rival);
     this.#wasRead = true;
     if (rival) return 'foreign';
     const own = items.find(({ metadata }) => metadata.name === at.name);
     if (!own) return undefined;
     this.#refusal = undefined;
-    return recordOf(own);
+    return toLeaseRecord(own);
   }
 
   create(lease: Omit<LeaseRecord, 'resourceVersion'>): Promise<boolean> {
     const { namespace } = this.#options.at;
     return this.#write(lease, undefined, {
       method: 'POST',
-      path: pathOf(KINDS.leases, { namespace }),
+      path: buildResourcePath(KINDS.leases, { namespace }),
     });
   }
 
   update(lease: LeaseRecord): Promise<boolean> {
     return this.#write(lease, lease.resourceVersion, {
       method: 'PUT',
-      path: pathOf(KINDS.leases, this.#options.at),
+      path: buildResourcePath(KINDS.leases, this.#options.at),
     });
   }
 
-  #tell(rival: Lease | undefined): void {
+  #setConflictingLease(rival: Lease | undefined): void {
     const { cluster, at, logger } = this.#options;
     const before = this.#rival;
     this.#rival =
-      rival && describeRival(rival, { cluster, namespace: at.namespace });
+      rival &&
+      describeLeaseConflict(rival, { cluster, namespace: at.namespace });
     if (this.#rival && !before) logger.error(this.#rival);
     if (before && !this.#rival)
       logger.info('no other portal holds the cluster any more');
@@ -95,7 +96,7 @@ export class KubeLease implements LeasePort {
     const body = {
       apiVersion: KINDS.leases.apiVersion,
       kind: KINDS.leases.kind,
-      metadata: { ...at, resourceVersion, ...(mark && markMetadata(mark)) },
+      metadata: { ...at, resourceVersion, ...(mark && toLeaseMetadata(mark)) },
       spec: {
         holderIdentity: lease.holder ?? '',
         leaseDurationSeconds: lease.durationSeconds,
@@ -132,7 +133,7 @@ export class KubeLease implements LeasePort {
   }
 }
 
-function recordOf({ metadata, spec }: Lease): LeaseRecord {
+function toLeaseRecord({ metadata, spec }: Lease): LeaseRecord {
   return {
     holder: spec?.holderIdentity || undefined,
     renewedAt: spec?.renewTime ? new Date(spec.renewTime) : undefined,

@@ -193,13 +193,13 @@ describe('discovery', () => {
       plural: 'deployments',
       namespaced: true,
     };
-    await expect(objects.kindOf(type)).resolves.toEqual(known);
+    await expect(objects.discoverKind(type)).resolves.toEqual(known);
     await expect(
-      objects.kindOf({ ...type, kind: 'Other' }),
+      objects.discoverKind({ ...type, kind: 'Other' }),
     ).resolves.toBeUndefined();
     expect(seen.map(({ path }) => path)).toEqual(['/apis/apps/v1']);
     await clock.advance(61_000);
-    await objects.kindOf(type);
+    await objects.discoverKind(type);
     expect(seen).toHaveLength(2);
   });
 
@@ -209,15 +209,15 @@ describe('discovery', () => {
       served ? [200, { resources }] : status(404),
     );
     const type = { apiVersion: 'apps/v1', kind: 'Deployment' };
-    await expect(objects.kindOf(type)).resolves.toBeUndefined();
+    await expect(objects.discoverKind(type)).resolves.toBeUndefined();
     served = true;
-    await expect(objects.kindOf(type)).resolves.toBeDefined();
+    await expect(objects.discoverKind(type)).resolves.toBeDefined();
   });
 
   it('says what to do about an account that the cluster does not accept', async () => {
     const { objects } = await anApi(() => status(401, 'Unauthorized'));
     await expect(
-      objects.kindOf({ apiVersion: 'v1', kind: 'ConfigMap' }),
+      objects.discoverKind({ apiVersion: 'v1', kind: 'ConfigMap' }),
     ).rejects.toMatchObject({
       name: 'ServiceUnavailableError',
       message: expect.stringMatching(
@@ -234,7 +234,7 @@ it.each<[Answer, boolean | undefined]>([
 ])('asks what it may: %j means %s', async (answer, expected) => {
   const { objects } = await anApi(() => answer);
   await expect(
-    objects.may({
+    objects.checkAccess({
       verb: 'patch',
       group: '',
       resource: 'configmaps',

@@ -7,9 +7,9 @@ import type {
   WriteOptions,
 } from './ClusterObjects';
 import { KubeApiError } from './errors';
-import { hasStatus, KubeApi, queryOf } from './KubeApi';
+import { hasStatus, KubeApi, toWriteQuery } from './KubeApi';
 import type { KubeHttp, KubeRequest } from './KubeHttp';
-import { pathOf, type KindInfo } from './kinds';
+import { buildResourcePath, type KindInfo } from './kinds';
 
 interface ResourceList {
   resources: Array<{ name: string; kind: string; namespaced: boolean }>;
@@ -24,8 +24,8 @@ interface Options {
 }
 
 /** Kinds come and go with CustomResourceDefinitions. */
-const DISCOVERY_MS = 60_000;
-const PAGE = '500';
+const DISCOVERY_TTL_MS = 60_000;
+const PAGE_SIZE = '500';
 
 /** Objects of any kind in a cluster with an API server. */
 export class KubeObjects extends KubeApi implements ClusterObjects {
@@ -37,7 +37,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
   >();
 
   constructor(options: Options) {
-    super(verified(options), error =>
+    super(withClusterUidCheck(options), error =>
       error instanceof KubeApiError || ServiceUnavailableError.is(error)
         ? error
         : new ServiceUnavailableError(
@@ -49,7 +49,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
     this.#clock = options.clock;
   }
 
-  async kindOf({
+  async discoverKind({
     apiVersion,
     kind,
   }: {
@@ -72,8 +72,8 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
     do {
       const page: { items: KubeObject[]; metadata?: { continue?: string } } =
         await this.call<typeof page>(`listing ${kind.plural}`, {
-          path: pathOf(kind, { namespace }),
-          query: { ...selectors, limit: PAGE, continue: next },
+          path: buildResourcePath(kind, { namespace }),
+          query: { ...selectors, limit: PAGE_SIZE, continue: next },
         }).catch(error => {
           if (hasStatus(error, 404)) return { items: [] };
           throw error;
@@ -96,21 +96,26 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
     const { namespace, name } = manifest.metadata;
     return this.call(`applying ${kind.kind} ${name}`, {
       method: 'PATCH',
-      path: pathOf(kind, { namespace, name }),
-      query: { ...queryOf(options), force: String(options.force ?? false) },
+      path: buildResourcePath(kind, { namespace, name }),
+      query: {
+        ...toWriteQuery(options),
+        force: String(options.force ?? false),
+      },
       // JSON is valid YAML.
       contentType: 'application/apply-patch+yaml',
       body: manifest,
     });
   }
 
-  async may(resourceAttributes: {
+  async checkAccess(resourceAttributes: {
     verb: string;
     group: string;
     resource: string;
     namespace: string;
   }): Promise<boolean | undefined> {
-    const answer = await this.#question<{ status?: { allowed?: boolean } }>({
+    const answer = await this.#requestOptional<{
+      status?: { allowed?: boolean };
+    }>({
       method: 'POST',
       path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
       body: {
@@ -127,7 +132,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
     const now = this.#clock.now().getTime();
     if (cached && cached.until > now) return cached.kinds;
     const root = apiVersion.includes('/') ? '/apis/' : '/api/';
-    const resourceList = await this.#question<ResourceList>({
+    const resourceList = await this.#requestOptional<ResourceList>({
       path: root + apiVersion.split('/').map(encodeURIComponent).join('/'),
     });
     const kinds = (resourceList?.resources ?? [])
@@ -141,12 +146,15 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
       }));
     // Do not cache a missing kind: it may appear soon, e.g. while somebody applies install/.
     if (kinds.length > 0)
-      this.#discovered.set(apiVersion, { kinds, until: now + DISCOVERY_MS });
+      this.#discovered.set(apiVersion, {
+        kinds,
+        until: now + DISCOVERY_TTL_MS,
+      });
     return kinds;
   }
 
   /** For requests that every account may send. Undefined if the cluster does not know them. */
-  async #question<T>(request: KubeRequest): Promise<T | undefined> {
+  async #requestOptional<T>(request: KubeRequest): Promise<T | undefined> {
     try {
       return await this.call<T>('asking', request);
     } catch (error) {
@@ -164,7 +172,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
 }
 
 /** Sends nothing to another cluster than the portal's. */
-function verified({ http, cluster, clusterUid }: Options) {
+function withClusterUidCheck({ http, cluster, clusterUid }: Options) {
   let isVerified = false;
   return {
     async request<T>(request: KubeRequest): Promise<T> {

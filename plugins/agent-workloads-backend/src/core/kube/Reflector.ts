@@ -29,7 +29,7 @@ export interface ReflectorOptions<T> {
 const BASE_DELAY_MS = 200;
 const MAX_DELAY_MS = 30_000;
 /** Lists again after this time, even if the watch works. */
-const RELIST_MS = 10 * 60_000;
+const RELIST_INTERVAL_MS = 10 * 60_000;
 
 /**
  * Keeps a cache of one kind. After any error it lists again, with capped backoff or after the server's `Retry-After`.
@@ -61,11 +61,11 @@ export class Reflector<T extends { metadata: ObjectMeta }>
   }
 
   /** A reflector has one scope, so its state holds for each namespace in it. */
-  listed(): boolean {
+  hasSynced(): boolean {
     return this.#synced;
   }
 
-  problemIn(): string | undefined {
+  getNamespaceProblem(): string | undefined {
     return this.#problem;
   }
 
@@ -101,7 +101,7 @@ export class Reflector<T extends { metadata: ObjectMeta }>
         await this.#listAndWatch(signal);
       } catch (error) {
         if (signal.aborted) return;
-        const retryInMs = this.#delay(error);
+        const retryInMs = this.#nextRetryDelay(error);
         if (!isGone(error)) {
           this.#problem = stringifyError(error);
           this.#options.onError(error, retryInMs);
@@ -118,7 +118,7 @@ export class Reflector<T extends { metadata: ObjectMeta }>
     this.#replace(listed.items);
     this.#synced = true;
     this.#problem = undefined;
-    const relistAt = clock.now().getTime() + RELIST_MS;
+    const relistAt = clock.now().getTime() + RELIST_INTERVAL_MS;
     this.#version = listed.resourceVersion;
     while (!signal.aborted && clock.now().getTime() < relistAt) {
       await source.watch(this.#version, event => this.#apply(event), signal);
@@ -132,31 +132,31 @@ export class Reflector<T extends { metadata: ObjectMeta }>
     this.#version = object.metadata.resourceVersion || this.#version;
     this.#failures = 0;
     if (type === 'BOOKMARK') return;
-    const key = keyOf(object);
+    const key = toCacheKey(object);
     if (type === 'DELETED') this.#objects.delete(key);
     else this.#objects.set(key, object);
-    this.#tell(object, type === 'DELETED');
+    this.#notifyListeners(object, type === 'DELETED');
   }
 
   #replace(items: readonly T[]): void {
     const before = this.#objects;
-    this.#objects = new Map(items.map(item => [keyOf(item), item]));
+    this.#objects = new Map(items.map(item => [toCacheKey(item), item]));
     for (const [key, item] of before)
-      if (!this.#objects.has(key)) this.#tell(item, true);
+      if (!this.#objects.has(key)) this.#notifyListeners(item, true);
     for (const [key, item] of this.#objects) {
       const old = before.get(key)?.metadata;
       const same =
         old?.resourceVersion === item.metadata.resourceVersion &&
         old.uid === item.metadata.uid;
-      if (!same) this.#tell(item, false);
+      if (!same) this.#notifyListeners(item, false);
     }
   }
 
-  #tell(object: T, deleted: boolean): void {
+  #notifyListeners(object: T, deleted: boolean): void {
     for (const listener of this.#listeners) listener(object, deleted);
   }
 
-  #delay(error: unknown): number {
+  #nextRetryDelay(error: unknown): number {
     if (isGone(error)) return BASE_DELAY_MS;
     const retryAfter =
       error instanceof KubeApiError ? error.retryAfterMs ?? 0 : 0;
@@ -189,6 +189,6 @@ function isGone(error: unknown) {
   return error instanceof KubeApiError && error.statusCode === 410;
 }
 
-function keyOf({ metadata }: { metadata: ObjectMeta }) {
+function toCacheKey({ metadata }: { metadata: ObjectMeta }) {
   return `${metadata.namespace ?? ''}/${metadata.name}`;
 }

@@ -3,14 +3,14 @@ import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { ClusterConfig } from '../config/readConfig';
 import type { Clock } from '../runtime/Clock';
 import { ArgoServerGateResolver, connectArgoServer } from './argoServer';
-import { askWith } from './askWith';
+import { createApiServerFetch } from './createApiServerFetch';
 import { KubeClusterStore } from './KubeClusterStore';
 import { KubeHttp } from './KubeHttp';
 import { KubeLease } from './KubeLease';
-import { KubeMarker } from './KubeMarker';
+import { KubeRestoreMarker } from './KubeRestoreMarker';
 import { KubeGateResolver } from './KubeGateResolver';
 import { loadKubeConfig } from './loadKubeConfig';
-import { watchesOf, type PortalMark } from './PortalMark';
+import { formatWatchScope, type InstanceIdentity } from './InstanceIdentity';
 
 /** A cluster that is ready to start. */
 export interface ClusterConnection {
@@ -18,9 +18,9 @@ export interface ClusterConnection {
   resolver: GateResolver;
   /** Elects the replica that reconciles this cluster. */
   lease: KubeLease;
-  marker: KubeMarker;
+  marker: KubeRestoreMarker;
   /** Asks the API server. Changes nothing, so it needs no lease. */
-  ask: ReturnType<typeof askWith>;
+  ask: ReturnType<typeof createApiServerFetch>;
 }
 
 export interface ConnectOptions {
@@ -33,7 +33,7 @@ export interface ConnectOptions {
   /** Name and namespace of the Lease. */
   lease: { namespace: string; name: string };
   /** Keeps the portal out of a cluster that another portal holds. Without it, the portal does not check. */
-  mark?: Omit<PortalMark, 'watches'>;
+  mark?: Omit<InstanceIdentity, 'watches'>;
   clock: Clock;
   logger: LoggerService;
 }
@@ -48,7 +48,7 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
     http: new KubeHttp(load),
     cluster: name,
     at: options.lease,
-    mark: mark && { ...mark, watches: watchesOf(options) },
+    mark: mark && { ...mark, watches: formatWatchScope(options) },
     logger,
   });
   const beforeWrite = mark && (() => lease.assertMayWrite());
@@ -70,11 +70,11 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
         ? offloaded
         : new KubeGateResolver(store, { offloaded }),
     lease,
-    marker: new KubeMarker({
+    marker: new KubeRestoreMarker({
       http,
       at: options.lease,
       assertOwner: async () => beforeWrite?.(),
     }),
-    ask: askWith(new KubeHttp(load)),
+    ask: createApiServerFetch(new KubeHttp(load)),
   };
 }

@@ -21,9 +21,12 @@ export function connectProvisioner(
   const { store, lease, clock } = options;
   if (!cluster.provisioner) return undefined;
   const { provisioner } = cluster;
-  const http = new KubeHttp(() => configOf(cluster, provisioner), {
-    beforeWrite: lease && (() => lease.assertMayWrite()),
-  });
+  const http = new KubeHttp(
+    () => buildProvisionerKubeConfig(cluster, provisioner),
+    {
+      beforeWrite: lease && (() => lease.assertMayWrite()),
+    },
+  );
   return new KubeObjects({
     http,
     cluster: cluster.name,
@@ -33,7 +36,7 @@ export function connectProvisioner(
 }
 
 /** The provisioner's account. Tokens are for the API server of the portal's account. */
-function configOf(
+function buildProvisionerKubeConfig(
   cluster: ClusterConfig,
   access: ProvisionerAccess,
 ): KubeConfig {

@@ -60,7 +60,7 @@ export function translateError(
       `${who} did not answer while ${doing}`,
       error,
     );
-  const explanation = `${doing}: ${explain(error)}`;
+  const explanation = `${doing}: ${formatKubeApiError(error)}`;
   switch (error.statusCode) {
     case 404:
       return new NotFoundError(explanation, error);
@@ -90,7 +90,7 @@ export function isFailedPatchTest(error: unknown): boolean {
 }
 
 /** The message of the API server, with the fields that it does not name there. */
-export function explain({ message, status }: KubeApiError): string {
+export function formatKubeApiError({ message, status }: KubeApiError): string {
   const fields = (status.details?.causes ?? [])
     .filter(cause => cause.field && !message.includes(cause.field))
     .map(cause => `${cause.field}: ${cause.message}`);

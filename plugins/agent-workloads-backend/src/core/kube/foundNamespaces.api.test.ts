@@ -144,7 +144,7 @@ it('watches the namespaces that match, those to come too, and no longer those th
   expect([...api.selectors]).toEqual([SELECTOR]);
   expect(store).toMatchObject({ namespaces: ['a'], watchesAll: false });
   api.make('b');
-  await until(() => store.environments.listed('b'));
+  await until(() => store.environments.hasSynced('b'));
   await until(() => uidsIn(store).length === 2);
   api.leave('a', { exists: true });
   await until(() => !store.watches('a'));
@@ -160,13 +160,13 @@ it('serves the others while one is forbidden, says so of that one, and reads it 
     server.forbidden.add('b');
   });
   expect(store.workloads).toMatchObject({ synced: true, problem: undefined });
-  expect(store.workloads.listed('a')).toBe(true);
-  expect(store.workloads.listed('b')).toBe(false);
-  await until(() => store.workloads.problemIn('b') !== undefined);
-  expect(store.workloads.problemIn('b')).toContain('forbidden in b');
+  expect(store.workloads.hasSynced('a')).toBe(true);
+  expect(store.workloads.hasSynced('b')).toBe(false);
+  await until(() => store.workloads.getNamespaceProblem('b') !== undefined);
+  expect(store.workloads.getNamespaceProblem('b')).toContain('forbidden in b');
   api.forbidden.delete('b');
-  await until(() => store.workloads.listed('b'));
-  expect(store.workloads.problemIn('b')).toBeUndefined();
+  await until(() => store.workloads.hasSynced('b'));
+  expect(store.workloads.getNamespaceProblem('b')).toBeUndefined();
 });
 
 it('keeps nothing of a namespace that was deleted and made again', async () => {

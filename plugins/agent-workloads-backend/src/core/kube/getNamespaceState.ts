@@ -10,7 +10,7 @@ export function getNamespaceState(
   const caches = [workloads, workflows, templates, environments];
   if (store.watches(namespace)) {
     const isListed =
-      caches.every(cache => cache.listed(namespace)) &&
+      caches.every(cache => cache.hasSynced(namespace)) &&
       (clusterTemplates?.synced ?? true);
     return isListed ? 'synced' : 'syncing';
   }

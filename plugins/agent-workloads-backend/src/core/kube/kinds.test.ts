@@ -1,8 +1,8 @@
-import { inNamespaces, KINDS, pathOf } from './kinds';
+import { namespacedKind, KINDS, buildResourcePath } from './kinds';
 
 it('knows the plurals of Kubernetes', () => {
   const kinds = ['NetworkPolicy', 'PodDisruptionBudget', 'Service'];
-  expect(kinds.map(kind => inNamespaces('v1', kind).plural)).toEqual([
+  expect(kinds.map(kind => namespacedKind('v1', kind).plural)).toEqual([
     'networkpolicies',
     'poddisruptionbudgets',
     'services',
@@ -11,7 +11,9 @@ it('knows the plurals of Kubernetes', () => {
 
 describe('pathOf', () => {
   it('names an object', () => {
-    expect(pathOf(KINDS.workloads, { namespace: 'demo', name: 'a:b' })).toBe(
+    expect(
+      buildResourcePath(KINDS.workloads, { namespace: 'demo', name: 'a:b' }),
+    ).toBe(
       '/apis/agent-workloads.io/v1alpha1/namespaces/demo/agentworkloads/a%3Ab',
     );
   });
@@ -20,7 +22,8 @@ describe('pathOf', () => {
     'refuses the name %s, which would lead elsewhere',
     name => {
       const refused = { statusCode: 400 };
-      const at = (place: object) => () => pathOf(KINDS.workloads, place);
+      const at = (place: object) => () =>
+        buildResourcePath(KINDS.workloads, place);
       expect(at({ namespace: 'demo', name })).toThrow(
         expect.objectContaining(refused),
       );

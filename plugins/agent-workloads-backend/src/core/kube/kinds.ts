@@ -21,43 +21,49 @@ export interface KindInfo {
 }
 
 /** A kind whose objects are in namespaces. Its plural is that of Kubernetes. */
-export function inNamespaces(apiVersion: string, kind: string): KindInfo {
+export function namespacedKind(apiVersion: string, kind: string): KindInfo {
   const plural = `${kind.toLowerCase().replace(/y$/, 'ie')}s`;
   return { apiVersion, kind, plural, namespaced: true };
 }
 
-const clusterWide = (apiVersion: string, kind: string): KindInfo => ({
-  ...inNamespaces(apiVersion, kind),
+const clusterScopedKind = (apiVersion: string, kind: string): KindInfo => ({
+  ...namespacedKind(apiVersion, kind),
   namespaced: false,
 });
 
 export const KINDS = {
-  workloads: inNamespaces(API_VERSION, KIND),
-  schedules: { ...inNamespaces(API_VERSION, SCHEDULE_KIND), isNew: true },
+  workloads: namespacedKind(API_VERSION, KIND),
+  schedules: { ...namespacedKind(API_VERSION, SCHEDULE_KIND), isNew: true },
   workflows: {
-    ...inNamespaces(ARGO_API_VERSION, 'Workflow'),
+    ...namespacedKind(ARGO_API_VERSION, 'Workflow'),
     labelSelector: LABELS.workloadUid,
   },
-  templates: inNamespaces(ARGO_API_VERSION, 'WorkflowTemplate'),
-  clusterTemplates: clusterWide(ARGO_API_VERSION, 'ClusterWorkflowTemplate'),
+  templates: namespacedKind(ARGO_API_VERSION, 'WorkflowTemplate'),
+  clusterTemplates: clusterScopedKind(
+    ARGO_API_VERSION,
+    'ClusterWorkflowTemplate',
+  ),
   environments: {
-    ...inNamespaces('v1', 'ConfigMap'),
+    ...namespacedKind('v1', 'ConfigMap'),
     fieldSelector: `metadata.name=${ENVIRONMENT_CONFIGMAP}`,
   },
-  configMaps: inNamespaces('v1', 'ConfigMap'),
-  namespaces: clusterWide('v1', 'Namespace'),
-  secrets: inNamespaces('v1', 'Secret'),
-  pods: inNamespaces('v1', 'Pod'),
-  leases: inNamespaces('coordination.k8s.io/v1', 'Lease'),
-  events: inNamespaces('v1', 'Event'),
-  quotas: inNamespaces('v1', 'ResourceQuota'),
-  claims: inNamespaces('v1', 'PersistentVolumeClaim'),
-  jobs: inNamespaces('batch/v1', 'Job'),
-  clusterRoles: clusterWide('rbac.authorization.k8s.io/v1', 'ClusterRole'),
+  configMaps: namespacedKind('v1', 'ConfigMap'),
+  namespaces: clusterScopedKind('v1', 'Namespace'),
+  secrets: namespacedKind('v1', 'Secret'),
+  pods: namespacedKind('v1', 'Pod'),
+  leases: namespacedKind('coordination.k8s.io/v1', 'Lease'),
+  events: namespacedKind('v1', 'Event'),
+  quotas: namespacedKind('v1', 'ResourceQuota'),
+  claims: namespacedKind('v1', 'PersistentVolumeClaim'),
+  jobs: namespacedKind('batch/v1', 'Job'),
+  clusterRoles: clusterScopedKind(
+    'rbac.authorization.k8s.io/v1',
+    'ClusterRole',
+  ),
 } satisfies Record<string, KindInfo>;
 
 /** The path of a collection, of an object or of a subresource. */
-export function pathOf(
+export function buildResourcePath(
   { apiVersion, plural, namespaced }: KindInfo,
   at: { namespace?: string; name?: string; subresource?: string } = {},
 ): string {

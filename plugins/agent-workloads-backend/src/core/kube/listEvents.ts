@@ -2,8 +2,8 @@ import type { KubeEvent } from '../domain/pods/KubeEvent';
 import type { EventTarget } from './storedObjects';
 import { KubeApiError, translateError } from './errors';
 import type { KubeHttp } from './KubeHttp';
-import { KINDS, pathOf } from './kinds';
-import { missingRight } from './missingRight';
+import { KINDS, buildResourcePath } from './kinds';
+import { createRbacError } from './createRbacError';
 
 type List = (query: Record<string, string | undefined>) => Promise<EventList>;
 
@@ -12,8 +12,11 @@ interface EventList {
   metadata?: { continue?: string; remainingItemCount?: number };
 }
 
-const RIGHT = { doing: 'read events', needs: '"list" on "events"' };
-const PAGE = 500;
+const REQUIRED_PERMISSION = {
+  doing: 'read events',
+  needs: '"list" on "events"',
+};
+const PAGE_SIZE = 500;
 /** Of the whole namespace. */
 const MAX_EVENTS = 10_000;
 /** The API server reads all events of the namespace for each selector, so more selectors cost more than all pages. */
@@ -31,24 +34,24 @@ export async function listEvents(
 ): Promise<KubeEvent[]> {
   const list: List = query =>
     http.request<EventList>({
-      path: pathOf(KINDS.events, { namespace }),
-      query: { ...query, limit: String(PAGE) },
+      path: buildResourcePath(KINDS.events, { namespace }),
+      query: { ...query, limit: String(PAGE_SIZE) },
       signal,
     });
   try {
     const events =
       about.length > MAX_SELECTORS
-        ? await searchAll(list, isAbout(about))
+        ? await searchAll(list, createTargetMatcher(about))
         : undefined;
     if (events) return events;
     const first = about.slice(0, MAX_SELECTORS);
     const pages = await Promise.all(
-      first.map(target => list({ fieldSelector: selectorOf(target) })),
+      first.map(target => list({ fieldSelector: toFieldSelector(target) })),
     );
     return pages.flatMap(({ items }) => items);
   } catch (error) {
     if (error instanceof KubeApiError && error.statusCode === 403)
-      throw missingRight(RIGHT, namespace, error);
+      throw createRbacError(REQUIRED_PERMISSION, namespace, error);
     throw translateError(error, `reading events in ${namespace}`);
   }
 }
@@ -60,18 +63,18 @@ async function searchAll(
 ): Promise<KubeEvent[] | undefined> {
   const events: KubeEvent[] = [];
   let next: string | undefined;
-  for (let read = 0; read < MAX_EVENTS; read += PAGE) {
+  for (let read = 0; read < MAX_EVENTS; read += PAGE_SIZE) {
     const { items, metadata = {} } = await list({ continue: next });
     events.push(...items.filter(isWanted));
     next = metadata.continue;
     if (!next) return events;
     const { remainingItemCount = 0 } = metadata;
-    if (read + PAGE + remainingItemCount > MAX_EVENTS) return undefined;
+    if (read + PAGE_SIZE + remainingItemCount > MAX_EVENTS) return undefined;
   }
   return undefined;
 }
 
-function selectorOf({ kind, name, uid }: EventTarget): string {
+function toFieldSelector({ kind, name, uid }: EventTarget): string {
   return [
     `involvedObject.kind=${kind}`,
     `involvedObject.name=${name}`,
@@ -79,7 +82,7 @@ function selectorOf({ kind, name, uid }: EventTarget): string {
   ].join(',');
 }
 
-function isAbout(targets: readonly EventTarget[]) {
+function createTargetMatcher(targets: readonly EventTarget[]) {
   const uids = new Map(
     targets.map(({ kind, name, uid }) => [`${kind}/${name}`, uid]),
   );

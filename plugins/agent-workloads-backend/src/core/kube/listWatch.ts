@@ -1,9 +1,9 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { KubeApiError, type KubeStatus } from './errors';
 import type { KubeHttp } from './KubeHttp';
-import { pathOf, type KindInfo } from './kinds';
+import { buildResourcePath, type KindInfo } from './kinds';
 import type { ListWatch, WatchEvent } from './Reflector';
-import { slim } from './slim';
+import { compactForCache } from './compactForCache';
 
 interface ListResponse<T> {
   items: T[];
@@ -14,11 +14,11 @@ type WatchLine<T> =
   | WatchEvent<T>
   | { type: 'ERROR'; object: KubeStatus & { code?: number } };
 
-const PAGE = 500;
+const PAGE_SIZE = 500;
 /** The server ends a watch after this time. It may send nothing before: Kubernetes does not promise bookmarks. */
-const WATCH_SECONDS = 100;
+const WATCH_TIMEOUT_SECONDS = 100;
 /** After this time without a line, the connection is lost. */
-const SILENCE_MS = 120_000;
+const IDLE_TIMEOUT_MS = 120_000;
 
 /** Lists and watches a kind in one namespace, or in all. */
 export function listWatch<T extends { metadata: ObjectMeta }>(
@@ -26,14 +26,14 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
   kind: KindInfo,
   namespace: string | undefined,
 ): ListWatch<T> {
-  const path = pathOf(kind, { namespace });
+  const path = buildResourcePath(kind, { namespace });
   const selectors = {
     labelSelector: kind.labelSelector,
     fieldSelector: kind.fieldSelector,
   };
   // List items have no apiVersion and kind.
   const named = (item: T): T => ({
-    ...slim(item),
+    ...compactForCache(item),
     apiVersion: kind.apiVersion,
     kind: kind.kind,
   });
@@ -43,7 +43,11 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
       let next: string | undefined;
       let resourceVersion = '';
       do {
-        const query = { ...selectors, limit: String(PAGE), continue: next };
+        const query = {
+          ...selectors,
+          limit: String(PAGE_SIZE),
+          continue: next,
+        };
         const page = await http
           .request<ListResponse<T>>({ path, query, signal })
           .catch(error => {
@@ -60,11 +64,11 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
         ...selectors,
         watch: 'true',
         allowWatchBookmarks: 'true',
-        timeoutSeconds: String(WATCH_SECONDS),
+        timeoutSeconds: String(WATCH_TIMEOUT_SECONDS),
         resourceVersion,
       };
       return http.stream(
-        { path, query, signal, silenceMs: SILENCE_MS },
+        { path, query, signal, silenceMs: IDLE_TIMEOUT_MS },
         line => {
           const event: WatchLine<T> = JSON.parse(line);
           if (event.type === 'ERROR')
@@ -72,7 +76,7 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
               statusCode: event.object.code ?? 500,
               status: event.object,
             });
-          onEvent({ ...event, object: slim(event.object) });
+          onEvent({ ...event, object: compactForCache(event.object) });
         },
       );
     },

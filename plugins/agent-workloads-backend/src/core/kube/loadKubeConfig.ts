@@ -16,7 +16,7 @@ export function loadKubeConfig(
   podRoot = '',
 ): KubeConfig {
   const config = new KubeConfig();
-  if (access.kind === 'inCluster') loadPod(config, name, podRoot);
+  if (access.kind === 'inCluster') loadInCluster(config, name, podRoot);
   else if (access.kind === 'kubeconfig') loadFile(config, name, access);
   else
     config.loadFromClusterAndUser(
@@ -31,7 +31,11 @@ export function loadKubeConfig(
   return config;
 }
 
-function loadPod(config: KubeConfig, cluster: string, podRoot: string): void {
+function loadInCluster(
+  config: KubeConfig,
+  cluster: string,
+  podRoot: string,
+): void {
   if (!process.env.KUBERNETES_SERVICE_HOST)
     throw new Error(
       `Cluster ${cluster} has inCluster: true, but the backend does not run in a pod. Use kubeconfig or url in agentWorkloads.clusters`,

@@ -15,7 +15,7 @@ export async function stopWorkflow(
   try {
     await store.patchWorkflow(ref, [
       { op: 'test', path: '/metadata/uid', value: live.metadata.uid },
-      ...shutdownPatch(live, strategy),
+      ...buildShutdownPatch(live, strategy),
     ]);
     return true;
   } catch (error) {
@@ -25,7 +25,10 @@ export async function stopWorkflow(
 }
 
 /** The changes that end a run. Argo ignores a shutdown while the whole run is suspended. */
-export function shutdownPatch({ spec }: Workflow, strategy: string): object[] {
+export function buildShutdownPatch(
+  { spec }: Workflow,
+  strategy: string,
+): object[] {
   return [
     { op: 'add', path: '/spec/shutdown', value: strategy },
     ...(spec.suspend === undefined

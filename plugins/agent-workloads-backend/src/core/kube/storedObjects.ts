@@ -22,9 +22,9 @@ export interface ObjectCache<T extends { metadata: ObjectMeta }> {
   /** Why the cache may be stale: the error of its watch. */
   readonly problem: string | undefined;
   /** Whether the namespace is watched and was listed: only then, a missing object does not exist. */
-  listed(namespace: string): boolean;
+  hasSynced(namespace: string): boolean;
   /** Why data of a watched namespace may be stale or missing. */
-  problemIn(namespace: string): string | undefined;
+  getNamespaceProblem(namespace: string): string | undefined;
   /** Calls the listener for each added, changed or deleted object. It must not throw or block. */
   onChange(listener: (object: T, deleted: boolean) => void): () => void;
 }

@@ -4,7 +4,7 @@ import type { TemplateLookup } from '../domain/pipeline/walkPipeline';
 import type { ClusterStore } from './ClusterStore';
 
 /** Finds the templates that a workload in this namespace may use. */
-export function templateLookup(
+export function createTemplateLookup(
   store: ClusterStore,
   namespace: string,
 ): TemplateLookup {
@@ -15,7 +15,7 @@ export function templateLookup(
 }
 
 /** The template that a workload refers to. */
-export function templateOf(
+export function findWorkloadTemplate(
   store: ClusterStore,
   workload: {
     spec: AgentWorkload['spec'];
@@ -23,6 +23,6 @@ export function templateOf(
   },
 ): WorkflowTemplate | undefined {
   const { name, kind } = workload.spec.orchestration.workflowTemplateRef;
-  const lookup = templateLookup(store, workload.metadata.namespace);
+  const lookup = createTemplateLookup(store, workload.metadata.namespace);
   return lookup(name, kind === 'ClusterWorkflowTemplate');
 }

@@ -5,14 +5,15 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { isError } from '@backstage/errors';
 import { z } from 'zod';
-import { certificateAdvice } from '../domain/certificateAdvice';
-import { boundedText } from './boundedText';
-import { DECISION, readAnswer } from './readAnswer';
+import { describeCertificateError } from '../domain/describeCertificateError';
+import { readBoundedText } from './readBoundedText';
+import { DECISION_PATH, parsePolicyDecision } from './parsePolicyDecision';
 import { withDeadline } from './withDeadline';
 
 /** A real answer has a few sentences for each of at most 1,000 actions. */
 const MAX_BYTES = 1024 * 1024;
-const SEE = 'Check agentWorkloads.policy.opa in the config of the portal';
+const CONFIG_HINT =
+  'Check agentWorkloads.policy.opa in the config of the portal';
 
 export interface OpaPolicyOptions {
   /** Address of OPA. It may have a path, e.g. behind a proxy. */
@@ -49,14 +50,17 @@ export class OpaPolicyEvaluator implements PolicyEngine {
     input: PolicyInput,
     { signal }: { signal: AbortSignal },
   ): Promise<PolicyVerdict> {
-    const text = await this.#ask(`v1/data/${DECISION}?provenance=true`, {
-      body: JSON.stringify({ input }),
-      signal,
-    });
+    const text = await this.#request(
+      `v1/data/${DECISION_PATH}?provenance=true`,
+      {
+        body: JSON.stringify({ input }),
+        signal,
+      },
+    );
     const { result, decision_id: decisionId, provenance } = readEnvelope(text);
-    const revision = revisionOf(provenance);
+    const revision = formatBundleRevision(provenance);
     return {
-      ...readAnswer(result),
+      ...parsePolicyDecision(result),
       ...(revision && { revision }),
       ...(decisionId && { decisionId }),
     };
@@ -64,7 +68,7 @@ export class OpaPolicyEvaluator implements PolicyEngine {
 
   /** OPA is healthy when it answers and has activated its bundles. */
   async probe({ signal }: { signal: AbortSignal }): Promise<void> {
-    await this.#ask('health?bundles=true', { signal });
+    await this.#request('health?bundles=true', { signal });
   }
 
   async source(): Promise<{ server: string }> {
@@ -75,16 +79,16 @@ export class OpaPolicyEvaluator implements PolicyEngine {
     // Open requests end at their own timeout.
   }
 
-  async #ask(
+  async #request(
     path: string,
     { body, signal }: { body?: string; signal: AbortSignal },
   ): Promise<string> {
     const { url, token, timeoutMs } = this.#options;
-    const timedOut = `OPA did not answer within ${timeoutMs} ms. ${SEE}`;
+    const timedOut = `OPA did not answer within ${timeoutMs} ms. ${CONFIG_HINT}`;
     return withDeadline({ signal, timeoutMs, timedOut }, async ending => {
       ending.throwIfAborted();
       try {
-        const response = await fetch(new URL(path, withSlash(url)), {
+        const response = await fetch(new URL(path, withTrailingSlash(url)), {
           method: body === undefined ? 'GET' : 'POST',
           headers: {
             ...(body !== undefined && { 'content-type': 'application/json' }),
@@ -94,9 +98,9 @@ export class OpaPolicyEvaluator implements PolicyEngine {
           redirect: 'manual',
           signal: ending,
         });
-        return await textOf(response);
+        return await readResponseText(response);
       } catch (error) {
-        throw ending.aborted ? ending.reason : inWords(error);
+        throw ending.aborted ? ending.reason : toOpaError(error);
       }
     });
   }
@@ -105,17 +109,17 @@ export class OpaPolicyEvaluator implements PolicyEngine {
 /** An error whose message already explains the problem. */
 class OpaError extends Error {}
 
-async function textOf(response: Response): Promise<string> {
+async function readResponseText(response: Response): Promise<string> {
   const { status, body } = response;
   if (status === 200) {
-    return boundedText(body, MAX_BYTES).catch(error => {
+    return readBoundedText(body, MAX_BYTES).catch(error => {
       throw new OpaError(
-        `The portal can't read OPA's answer: ${wordsOf(error)}`,
+        `The portal can't read OPA's answer: ${describeError(error)}`,
       );
     });
   }
   await body?.cancel();
-  throw new OpaError(`OPA answered with status ${status}. ${SEE}`);
+  throw new OpaError(`OPA answered with status ${status}. ${CONFIG_HINT}`);
 }
 
 function readEnvelope(text: string): z.infer<typeof envelopeSchema> {
@@ -132,12 +136,12 @@ function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new OpaError(`OPA's answer is not JSON. ${SEE}`);
+    throw new OpaError(`OPA's answer is not JSON. ${CONFIG_HINT}`);
   }
 }
 
 /** Returns the revision of the bundle. If there are several bundles, adds their names. */
-function revisionOf(
+function formatBundleRevision(
   provenance: z.infer<typeof envelopeSchema>['provenance'],
 ): string | undefined {
   const bundles = Object.entries(provenance?.bundles ?? {}).flatMap(
@@ -156,15 +160,17 @@ function revisionOf(
 }
 
 /** The message `fetch failed` explains nothing, but its cause does. */
-function inWords(error: unknown): Error {
-  const advice = certificateAdvice(error);
+function toOpaError(error: unknown): Error {
+  const advice = describeCertificateError(error);
   if (advice) return new OpaError(`OPA ${advice}`);
   return error instanceof OpaError
     ? error
-    : new OpaError(`The portal can't reach OPA (${wordsOf(error)}). ${SEE}`);
+    : new OpaError(
+        `The portal can't reach OPA (${describeError(error)}). ${CONFIG_HINT}`,
+      );
 }
 
-function wordsOf(error: unknown): string {
+function describeError(error: unknown): string {
   if (!isError(error)) {
     return String(error);
   }
@@ -174,6 +180,6 @@ function wordsOf(error: unknown): string {
     : message;
 }
 
-function withSlash(url: string): string {
+function withTrailingSlash(url: string): string {
   return url.endsWith('/') ? url : `${url}/`;
 }

@@ -1,15 +1,18 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Clock } from '../runtime/Clock';
-import { originOf } from '../domain/rules/origins';
-import type { OwnVerdict } from '../domain/rules/overrule';
+import { findRuleOrigin } from '../domain/rules/origins';
+import type { PipelineVerdict } from '../domain/rules/overruleWithTeamRules';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { readPolicy, type PipelineKey } from './findPolicy';
-import { leftOverReason, type LeftOverPolicies } from './LeftOverPolicies';
-import type { PolicyChanges } from './PolicyChanges';
+import {
+  buildOrphanedPolicyReason,
+  type OrphanedPolicies,
+} from './OrphanedPolicies';
+import type { PolicyChangeStore } from './PolicyChangeStore';
 import type { RegoEngine } from './RegoEngine';
 
 /** An unused thread ends after this time. */
-const IDLE_MS = 60_000;
+const IDLE_TIMEOUT_MS = 60_000;
 
 interface Options {
   store: Pick<
@@ -20,8 +23,8 @@ interface Options {
     | 'templates'
     | 'clusterTemplates'
   >;
-  leftOvers: Pick<LeftOverPolicies, 'perhapsFor'>;
-  changes: Pick<PolicyChanges, 'newest'>;
+  leftOvers: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
+  changes: Pick<PolicyChangeStore, 'getLatest'>;
   openEngine(): RegoEngine;
   clock: Clock;
 }
@@ -46,26 +49,30 @@ export class PipelinePolicies {
     key: PipelineKey,
     input: PolicyInput,
     { signal }: { signal: AbortSignal },
-  ): Promise<OwnVerdict | undefined> {
+  ): Promise<PipelineVerdict | undefined> {
     const { leftOvers, store, changes } = this.#options;
     const { policies, found } = await readPolicy(store, key);
     if (!found) {
-      const leftOver = await leftOvers.perhapsFor(store, key, policies);
+      const leftOver = await leftOvers.findPossiblePredecessors(
+        store,
+        key,
+        policies,
+      );
       return leftOver.length > 0
-        ? { verdict: 'review', reasons: [leftOverReason(leftOver)] }
+        ? { verdict: 'review', reasons: [buildOrphanedPolicyReason(leftOver)] }
         : undefined;
     }
     if ('problem' in found) throw new Error(found.problem);
-    const rego = this.#engineOf(key.namespace);
+    const rego = this.#getEngine(key.namespace);
     const verdict = await rego.decide(found, input, signal);
-    const rules = await rego.teamRules(found, input, signal);
+    const rules = await rego.evaluateTeamRules(found, input, signal);
     if (rules.length === 0) return verdict;
-    const last = await changes.newest(store.clusterUid, key);
+    const last = await changes.getLatest(store.clusterUid, key);
     return {
       ...verdict,
       rules: rules.map(rule => ({
         ...rule,
-        origin: originOf(last, found.text, rule.name),
+        origin: findRuleOrigin(last, found.text, rule.name),
       })),
     };
   }
@@ -77,14 +84,14 @@ export class PipelinePolicies {
     await Promise.all(engines.map(({ rego }) => rego.stop()));
   }
 
-  #engineOf(namespace: string): RegoEngine {
+  #getEngine(namespace: string): RegoEngine {
     const running = this.#engines.get(namespace);
     running?.rest();
     const rego = running?.rego ?? this.#options.openEngine();
     const rest = this.#options.clock.schedule(() => {
       this.#engines.delete(namespace);
       void rego.stop();
-    }, IDLE_MS);
+    }, IDLE_TIMEOUT_MS);
     this.#engines.set(namespace, { rego, rest });
     return rego;
   }

@@ -35,7 +35,7 @@ export class PolicyEngines implements PolicyEnginesExtensionPoint {
 }
 
 /** Adds the engines that come with the plugin, in the same way as modules do. */
-export function addOwnEngines(
+export function addBuiltInEngines(
   engines: PolicyEnginesExtensionPoint,
   { file, settings, opa }: PolicyConfig,
 ): void {

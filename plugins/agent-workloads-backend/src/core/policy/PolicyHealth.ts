@@ -4,23 +4,23 @@ import type { Clock } from '../runtime/Clock';
 import { withDeadline } from './withDeadline';
 
 /** Health of the policy engine, as this replica sees it. */
-export interface PolicyState {
+export interface PolicyHealthStatus {
   engine: string;
   healthy: boolean;
   message?: string;
 }
 
 /** Shortest time between two checks, however often people look. */
-const FRESH_MS = 15_000;
+const CACHE_TTL_MS = 15_000;
 /** A page waits for this check. */
-const PROBE_MS = 2_000;
+const PROBE_TIMEOUT_MS = 2_000;
 
 /** Checks if the policy engine answers. Logs when that changes. */
 export class PolicyHealth {
   readonly #engine: PolicyEngine;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
-  #last: { at: number; state: Promise<PolicyState> } | undefined;
+  #last: { at: number; state: Promise<PolicyHealthStatus> } | undefined;
   #wasHealthy = true;
 
   constructor(options: {
@@ -34,22 +34,22 @@ export class PolicyHealth {
   }
 
   /** Never rejects. Takes at most two seconds. */
-  read(): Promise<PolicyState> {
+  read(): Promise<PolicyHealthStatus> {
     const at = this.#clock.now().getTime();
-    if (!this.#last || at - this.#last.at >= FRESH_MS) {
+    if (!this.#last || at - this.#last.at >= CACHE_TTL_MS) {
       this.#last = { at, state: this.#probe() };
     }
     return this.#last.state;
   }
 
-  async #probe(): Promise<PolicyState> {
+  async #probe(): Promise<PolicyHealthStatus> {
     const { engine } = this.#engine;
     try {
       await withDeadline(
         {
           signal: new AbortController().signal,
-          timeoutMs: PROBE_MS,
-          timedOut: `${engine} did not answer within ${PROBE_MS} ms`,
+          timeoutMs: PROBE_TIMEOUT_MS,
+          timedOut: `${engine} did not answer within ${PROBE_TIMEOUT_MS} ms`,
         },
         async signal => this.#engine.probe?.({ signal }),
       );

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
-import { engineWords } from './engineWords';
+import { formatRegoError } from './formatRegoError';
 
 /** Rego texts, and the rule to evaluate with them. */
 export interface RegoRequest {
@@ -12,13 +12,13 @@ export interface RegoRequest {
   query: string;
 }
 
-interface Answer {
+interface WorkerResponse {
   id: number;
   result?: unknown;
   error?: string;
 }
 
-interface Call {
+interface PendingCall {
   request: RegoRequest;
   resolve(result: unknown): void;
   reject(error: Error): void;
@@ -26,7 +26,7 @@ interface Call {
 
 /** A thread that evaluates Rego. It starts with the first evaluation, and again after a stop. */
 export class PolicyWorker {
-  readonly #calls = new Map<number, Call>();
+  readonly #calls = new Map<number, PendingCall>();
   #worker: Worker | undefined;
   #lastId = 0;
 
@@ -38,7 +38,7 @@ export class PolicyWorker {
     signal.throwIfAborted();
     const worker = this.#start();
     const id = ++this.#lastId;
-    const onAbort = () => this.#drop(worker, signal.reason);
+    const onAbort = () => this.#terminate(worker, signal.reason);
     try {
       return await new Promise((resolve, reject) => {
         this.#calls.set(id, { request, resolve, reject });
@@ -54,7 +54,7 @@ export class PolicyWorker {
   async stop(): Promise<void> {
     const worker = this.#worker;
     if (worker) {
-      this.#drop(worker, new Error('The policy engine was stopped'));
+      this.#terminate(worker, new Error('The policy engine was stopped'));
       await worker.terminate();
     }
   }
@@ -70,27 +70,30 @@ export class PolicyWorker {
     const worker = new Worker(program, { env: {}, execArgv: [] });
     // The process may exit while the thread waits for messages.
     worker.unref();
-    worker.on('message', (answer: Answer) => this.#settle(answer));
-    worker.on('error', error => this.#drop(worker, error));
+    worker.on('message', (answer: WorkerResponse) => this.#settle(answer));
+    worker.on('error', error => this.#terminate(worker, error));
     worker.on('exit', () =>
-      this.#drop(worker, new Error('The policy engine stopped unexpectedly')),
+      this.#terminate(
+        worker,
+        new Error('The policy engine stopped unexpectedly'),
+      ),
     );
     this.#worker = worker;
     return worker;
   }
 
-  #settle({ id, result, error }: Answer): void {
+  #settle({ id, result, error }: WorkerResponse): void {
     const call = this.#calls.get(id);
     if (!call) return;
     if (error === undefined) call.resolve(result);
     else {
-      const why = engineWords(error, call.request);
+      const why = formatRegoError(error, call.request);
       call.reject(new Error(`The policy failed: ${why}`));
     }
   }
 
   /** Stops a thread and rejects all of its calls, because a thread that hangs answers none. */
-  #drop(worker: Worker, reason: Error): void {
+  #terminate(worker: Worker, reason: Error): void {
     if (this.#worker !== worker) {
       return;
     }

@@ -3,19 +3,23 @@ import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { regoRules } from '../domain/rules/regoRules';
-import { TEAM_RULES, type TeamRule } from '../domain/rules/teamRule';
+import { parseRegoRules } from '../domain/rules/parseRegoRules';
+import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
 import { PolicyWorker, type RegoRequest } from './PolicyWorker';
-import { DECISION, readAnswer, readTeamRules } from './readAnswer';
+import {
+  DECISION_PATH,
+  parsePolicyDecision,
+  readTeamRules,
+} from './parsePolicyDecision';
 import { withDeadline } from './withDeadline';
 import { withSafeSprintf } from './withSafeSprintf';
 
-const DECISION_RULE = `data.${DECISION.replaceAll('/', '.')}`;
+const DECISION_RULE = `data.${DECISION_PATH.replaceAll('/', '.')}`;
 
 /** Asks for the decision as a policy would. Only so does the engine join rules like `decision.verdict := "allow"`. */
-const ASKING = {
+const ENTRYPOINT_MODULE = {
   name: 'portal.rego',
-  text: `package agent_workloads.portal\n\nanswer := ${DECISION_RULE}\n\nteam_rules := data.agent_workloads.gate.${TEAM_RULES}`,
+  text: `package agent_workloads.portal\n\nanswer := ${DECISION_RULE}\n\nteam_rules := data.agent_workloads.gate.${TEAM_RULES_ENTRYPOINT}`,
 };
 
 /** A Rego text. Messages contain its name. */
@@ -25,7 +29,10 @@ export interface PolicyText {
 }
 
 /** Identifies a text, and the settings that it reads. */
-export function revisionOf(text: string, settings: object = {}): string {
+export function computePolicyRevision(
+  text: string,
+  settings: object = {},
+): string {
   const hash = createHash('sha256').update(text);
   if (Object.keys(settings).length > 0) hash.update(JSON.stringify(settings));
   return `sha256:${hash.digest('hex').slice(0, 16)}`;
@@ -51,23 +58,28 @@ export class RegoEngine {
     input: PolicyInput,
     signal: AbortSignal,
   ): Promise<PolicyVerdict> {
-    const answer = await this.#decisionOf(policy, input, signal);
+    const answer = await this.#queryDecision(policy, input, signal);
     return {
-      ...readAnswer(answer),
-      revision: this.revisionOf(policy),
+      ...parsePolicyDecision(answer),
+      revision: this.getRevision(policy),
     };
   }
 
   /** The team rules of a pipeline's policy, with the actions that they pass. */
-  async teamRules(
+  async evaluateTeamRules(
     policy: PolicyText,
     input: PolicyInput | Record<string, never>,
     signal: AbortSignal,
   ): Promise<TeamRule[]> {
-    if (!policy.text.includes(TEAM_RULES)) return [];
+    if (!policy.text.includes(TEAM_RULES_ENTRYPOINT)) return [];
     const rule = 'data.agent_workloads.portal.team_rules';
-    const answer = await this.query([policy, ASKING], rule, input, signal);
-    const written = regoRules(policy.text);
+    const answer = await this.query(
+      [policy, ENTRYPOINT_MODULE],
+      rule,
+      input,
+      signal,
+    );
+    const written = parseRegoRules(policy.text);
     return readTeamRules(answer).map(one => ({
       ...one,
       title: written.find(({ teamRule }) => teamRule === one.name)?.title,
@@ -75,8 +87,8 @@ export class RegoEngine {
   }
 
   /** Identifies the policy together with its settings, because both affect the verdict. */
-  revisionOf({ text }: PolicyText): string {
-    return revisionOf(text, this.#settings);
+  getRevision({ text }: PolicyText): string {
+    return computePolicyRevision(text, this.#settings);
   }
 
   /** The value of a rule. Rejects if a text is not valid or has no such rule. */
@@ -106,16 +118,21 @@ export class RegoEngine {
 
   /** Rejects if the text is not valid or has no decision. Returns its unchecked answer to an empty input. */
   check(policy: PolicyText, signal: AbortSignal): Promise<unknown> {
-    return this.#decisionOf(policy, {}, signal);
+    return this.#queryDecision(policy, {}, signal);
   }
 
-  async #decisionOf(
+  async #queryDecision(
     policy: PolicyText,
     input: unknown,
     signal: AbortSignal,
   ): Promise<unknown> {
     const rule = 'data.agent_workloads.portal.answer';
-    const answer = await this.query([policy, ASKING], rule, input, signal);
+    const answer = await this.query(
+      [policy, ENTRYPOINT_MODULE],
+      rule,
+      input,
+      signal,
+    );
     // The engine says only of a direct question whether there is such a rule.
     return answer ?? this.query([policy], DECISION_RULE, input, signal);
   }

@@ -7,7 +7,11 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { RegoEngine, revisionOf, type PolicyText } from './RegoEngine';
+import {
+  RegoEngine,
+  computePolicyRevision,
+  type PolicyText,
+} from './RegoEngine';
 
 /** The policy that comes with the plugin. */
 export const SHIPPED_POLICY = resolvePackagePath(
@@ -41,7 +45,7 @@ export class RegoPolicyEvaluator implements PolicyEngine {
     const policy = await this.#read();
     const verdict = await this.#rego.decide(policy, input, signal);
     return this.#file === SHIPPED_POLICY
-      ? { ...verdict, shipped: revisionOf(policy.text) }
+      ? { ...verdict, shipped: computePolicyRevision(policy.text) }
       : verdict;
   }
 

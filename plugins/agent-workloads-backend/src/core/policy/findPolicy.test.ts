@@ -1,4 +1,4 @@
-import { policyFiles } from '../kube/policyFiles';
+import { decodePolicyFiles } from '../kube/decodePolicyFiles';
 import { findPolicy } from './findPolicy';
 
 const bytes = (text: string, encoding: BufferEncoding) =>
@@ -9,7 +9,7 @@ it.each([
   ['UTF-16 with a mark', bytes(`\ufeff${limit}`, 'utf16le')],
   ['UTF-16 without a mark', bytes(limit, 'utf16le')],
 ])('reads a policy that an editor saved as %s', (_, base64) => {
-  const files = policyFiles({ binaryData: { 'pay.rego': base64 } });
+  const files = decodePolicyFiles({ binaryData: { 'pay.rego': base64 } });
   expect(findPolicy(files, 'pay')).toMatchObject({
     text: expect.stringContaining(limit),
   });
@@ -17,7 +17,7 @@ it.each([
 
 it('names a policy without a certain text, instead of ignoring it', () => {
   const binaryData = { 'pay.rego': bytes(limit, 'latin1') };
-  expect(findPolicy(policyFiles({ binaryData }), 'pay')).toEqual({
+  expect(findPolicy(decodePolicyFiles({ binaryData }), 'pay')).toEqual({
     problem:
       "The portal can't read pay.rego: it is not UTF-8: it looks like windows-1252. Save it as UTF-8",
   });
@@ -26,7 +26,7 @@ it('names a policy without a certain text, instead of ignoring it', () => {
 it.each(['pay.rego.txt', 'Pay.rego', 'PAY.REGO', 'pay.rego '])(
   'names a policy whose file has the name %j',
   name => {
-    const files = policyFiles({ data: { [name]: limit } });
+    const files = decodePolicyFiles({ data: { [name]: limit } });
     expect(findPolicy(files, 'pay')).toMatchObject({
       problem: expect.stringContaining(`the policy ${name}, because`),
     });
@@ -35,7 +35,7 @@ it.each(['pay.rego.txt', 'Pay.rego', 'PAY.REGO', 'pay.rego '])(
 
 it('finds no policy where the pipeline has none', () => {
   const data = { 'refunds.rego': limit, 'pay_test.rego': limit };
-  expect(findPolicy(policyFiles({ data }), 'pay')).toBeUndefined();
-  const removed = policyFiles({ data: { 'pay.rego': '\n' } });
+  expect(findPolicy(decodePolicyFiles({ data }), 'pay')).toBeUndefined();
+  const removed = decodePolicyFiles({ data: { 'pay.rego': '\n' } });
   expect(findPolicy(removed, 'pay')).toBeUndefined();
 });

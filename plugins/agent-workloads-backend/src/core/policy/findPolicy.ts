@@ -8,7 +8,7 @@ export interface PipelineKey {
 }
 
 /** The keys of a pipeline's policy and of its tests in the ConfigMap. */
-export const policyKeys = (pipeline: string) => ({
+export const getPolicyFileNames = (pipeline: string) => ({
   text: `${pipeline}.rego`,
   tests: `${pipeline}_test.rego`,
 });
@@ -23,7 +23,7 @@ export async function readPolicy(
   store: Policies,
   { namespace, pipeline }: PipelineKey,
 ): Promise<{ policies: PolicyFiles; found?: FoundPolicy }> {
-  const { text: name } = policyKeys(pipeline);
+  const { text: name } = getPolicyFileNames(pipeline);
   const [policies, copies] = await Promise.all([
     store.readPolicies(namespace),
     store.findPolicyCopies(namespace),
@@ -55,7 +55,7 @@ export function findPolicy(
   { files, unreadable }: Pick<PolicyFiles, 'files' | 'unreadable'>,
   pipeline: string,
 ): FoundPolicy | undefined {
-  const { text: name } = policyKeys(pipeline);
+  const { text: name } = getPolicyFileNames(pipeline);
   const text = files[name];
   if (Object.hasOwn(unreadable, name))
     return { problem: `The portal can't read ${name}: ${unreadable[name]}` };

@@ -1,2 +1,2 @@
 export { PolicyHealth } from './PolicyHealth';
-export { addOwnEngines, PolicyEngines } from './PolicyEngines';
+export { addBuiltInEngines, PolicyEngines } from './PolicyEngines';

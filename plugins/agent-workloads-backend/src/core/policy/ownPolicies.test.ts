@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { FakeClock, InMemoryClusterStore } from '../../testUtils';
-import type { GateCase } from './GateCases';
+import type { GateEvaluation } from './GateEvaluationStore';
 import { PipelinePolicies } from './PipelinePolicies';
 import { RegoEngine, type PolicyText } from './RegoEngine';
-import { replay } from '../../features/policies/replay';
+import { replayPolicy } from '../../features/policies/replayPolicy';
 import { runTests } from '../../features/policies/runTests';
 
 // A busy machine may need seconds to start a thread.
@@ -31,9 +31,9 @@ decision := {"verdict": "allow", "reasons": [], "actions": [verdict |
 
 function aCase(
   amount: number,
-  outcome: GateCase['outcome'],
+  outcome: GateEvaluation['outcome'],
   { mode = 'PolicyThenManual', byPolicy = false, count = 1 } = {},
-): GateCase {
+): GateEvaluation {
   const actions = Array.from({ length: count }, (_, place) => ({
     id: `T-${place}`,
     title: 'Refund',
@@ -58,7 +58,7 @@ function aCase(
   };
 }
 
-async function* pagesOf(...pages: GateCase[][]) {
+async function* pagesOf(...pages: GateEvaluation[][]) {
   yield* pages;
 }
 
@@ -71,9 +71,9 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   const { text } = limit(100);
   await store.changePolicies('good', { 'refunds.rego': text }, '');
   const policies = new PipelinePolicies({
-    changes: { newest: async () => undefined },
+    changes: { getLatest: async () => undefined },
     store,
-    leftOvers: { perhapsFor: async () => [] },
+    leftOvers: { findPossiblePredecessors: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs: 10_000 }),
     clock: new FakeClock(),
   });
@@ -110,9 +110,9 @@ it('gives no verdict while the portal can not read the policy', async () => {
   const unreadable = { 'refunds.rego': 'it is not UTF-8' };
   store.policies.set('demo', { files: {}, unreadable, version: '1' });
   const policies = new PipelinePolicies({
-    changes: { newest: async () => undefined },
+    changes: { getLatest: async () => undefined },
     store,
-    leftOvers: { perhapsFor: async () => [] },
+    leftOvers: { findPossiblePredecessors: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs: 10_000 }),
     clock: new FakeClock(),
   });
@@ -130,7 +130,7 @@ describe('replay', () => {
       [aCase(20, 'Approved'), aCase(40, 'Rejected'), aCase(900, 'Approved')],
       [aCase(20, 'Approved', { mode: 'Manual' })],
     );
-    const result = await replay(rego, limit(100), past, signal);
+    const result = await replayPolicy(rego, limit(100), past, signal);
     expect(result).toEqual({
       gates: 4,
       automatic: 0,
@@ -156,7 +156,7 @@ describe('replay', () => {
 
   it('names the gates that people would have to decide', async () => {
     const past = pagesOf([aCase(40, 'Approved', { byPolicy: true })]);
-    const result = await replay(rego, limit(10), past, signal);
+    const result = await replayPolicy(rego, limit(10), past, signal);
     expect(result).toMatchObject({
       automatic: 1,
       changed: [{ verdict: 'review', nodeId: 'gate', reasons: ['It is much'] }],
@@ -166,7 +166,7 @@ describe('replay', () => {
   it('never lets a policy pass what the platform does not allow', async () => {
     const platform = { verdict: 'deny' as const, reasons: [] };
     const past = pagesOf([{ ...aCase(20, 'Rejected'), platform }]);
-    const { verdicts } = await replay(rego, limit(100), past, signal);
+    const { verdicts } = await replayPolicy(rego, limit(100), past, signal);
     expect(verdicts.deny.Rejected).toBe(1);
   });
 
@@ -174,7 +174,7 @@ describe('replay', () => {
     const large = Array.from({ length: 10 }, () =>
       aCase(900, 'Approved', { count: 1000 }),
     );
-    const result = await replay(rego, limit(100), pagesOf(large), signal);
+    const result = await replayPolicy(rego, limit(100), pagesOf(large), signal);
     expect(result.verdicts.review.Approved).toBe(10);
   });
 });

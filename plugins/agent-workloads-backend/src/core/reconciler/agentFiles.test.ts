@@ -1,4 +1,4 @@
-import { standingOf } from '../domain/workload/standing';
+import { computeStanding } from '../domain/workload/standing';
 import { aTemplate, NODE_IDS } from '../../testUtils';
 import { ACTIONS, DOM, PROPOSAL, proposing } from '../../testUtils/proposing';
 import {
@@ -383,7 +383,7 @@ describe('what the step after the gate reports', () => {
       message: says,
     });
     expect(cluster.status()?.message).toBe(`The run completed. ${says}`);
-    expect(standingOf(cluster.status() ?? {})).toMatchObject({
+    expect(computeStanding(cluster.status() ?? {})).toMatchObject({
       state: 'Completed',
       standing: 'Differs',
     });

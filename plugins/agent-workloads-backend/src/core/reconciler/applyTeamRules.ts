@@ -9,27 +9,33 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { canonicalJson } from '../domain/digest';
 import { isDoneBefore } from '../domain/gate/doneBefore';
-import { earlyPlaces } from '../domain/gate/earlyActions';
-import { finalVerdict, type FinalVerdict } from '../domain/gate/finalVerdict';
+import { findEarlyActionIndexes } from '../domain/gate/earlyActions';
 import {
-  isClosed,
-  standingVotes,
-  type VotedGate,
-} from '../domain/gate/judgeGate';
+  computeFinalVerdict,
+  type FinalVerdict,
+} from '../domain/gate/computeFinalVerdict';
+import {
+  isGateClosed,
+  getEffectiveVotes,
+  type GateWithDecisions,
+} from '../domain/gate/evaluateGate';
 import type { ObjectedActions } from '../domain/gate/objections';
 import { pauseTeamRules } from '../domain/restore/pauseTeamRules';
-import { dayIn } from '../domain/rules/days';
-import type { OwnVerdict } from '../domain/rules/overrule';
-import type { Pass } from '../domain/rules/teamRule';
-import type { Observed } from '../domain/workload/observed';
-import type { Account, PassPlace } from './AutoApprovalLedger';
+import { toLocalDay } from '../domain/rules/days';
+import type { PipelineVerdict } from '../domain/rules/overruleWithTeamRules';
+import type { AutoApproval } from '../domain/rules/teamRule';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import type {
+  AutoApprovalUsage,
+  AutoApprovalScope,
+} from './AutoApprovalLedger';
 import type { ReconcilerPorts } from './ports';
 
-interface Said {
-  gate: VotedGate & Omit<WorkloadGate, 'decisions'>;
+interface TeamRulesInput {
+  gate: GateWithDecisions & Omit<WorkloadGate, 'decisions'>;
   input: PolicyInput;
   platform: PolicyVerdict;
-  own: OwnVerdict | undefined;
+  own: PipelineVerdict | undefined;
   forPeople: readonly PolicyReason[];
   objected?: ObjectedActions;
   /** True if the policy denies what would run. */
@@ -38,13 +44,13 @@ interface Said {
   shared: ReadonlySet<number>;
 }
 
-interface Applied {
+interface TeamRulesResult {
   joined: FinalVerdict;
-  passes: Pass[];
+  passes: AutoApproval[];
   /** Ids of the actions that the portal begins now. */
   early: string[];
   /** The passes that are approved with this verdict, and not counted yet. */
-  due: Pass[];
+  due: AutoApproval[];
 }
 
 /** Other gates can take the room between a look and the count. Each time, there is less of it. */
@@ -52,79 +58,88 @@ const MAX_TRIES = 5;
 
 /** The verdict with the team's rules. What they approve is counted before anybody learns of it. */
 export async function applyTeamRules(
-  { rulePasses }: ReconcilerPorts,
-  observed: Observed,
-  said: Said,
-): Promise<Applied> {
+  { autoApprovals }: ReconcilerPorts,
+  observed: ObservedWorkload,
+  said: TeamRulesInput,
+): Promise<TeamRulesResult> {
   const { gate, platform, own } = said;
-  const apply = (account: Account) => {
-    const result = applied(observed, said, account);
+  const apply = (account: AutoApprovalUsage) => {
+    const result = evaluateTeamRules(observed, said, account);
     if (!isToday(account.restoredAt, observed)) return result;
     const ids = result.passes.flatMap(
       ({ place }) => said.input.actions[place]?.id ?? [],
     );
     const paused = { ...said, platform: pauseTeamRules(platform, ids) };
-    return applied(observed, paused, account);
+    return evaluateTeamRules(observed, paused, account);
   };
   if (!platform.teamsMayOverrule || !own?.rules?.length)
     return apply({ spent: new Map(), counted: new Set() });
-  if (!rulePasses) throw new Error('this portal counts no limits');
-  const { place, link } = passPlaceOf(observed, gate);
+  if (!autoApprovals) throw new Error('this portal counts no limits');
+  const { place, link } = getAutoApprovalScope(observed, gate);
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-    const result = apply(await rulePasses.accountAt(place));
+    const result = apply(await autoApprovals.getUsage(place));
     const { due: passes } = result;
-    const isSame = (account: Account) =>
+    const isSame = (account: AutoApprovalUsage) =>
       canonicalJson(apply(account).passes) === canonicalJson(result.passes);
     if (
       passes.length === 0 ||
-      (await rulePasses.count(place, { passes, link }, isSame))
+      (await autoApprovals.record(place, { passes, link }, isSame))
     )
       return result;
   }
   throw new Error('too many gates count against the limits of the team');
 }
 
-function isToday(time: string | undefined, { now, settings }: Observed) {
+function isToday(
+  time: string | undefined,
+  { now, settings }: ObservedWorkload,
+) {
   const { timeZone } = settings;
-  return time !== undefined && dayIn(time, timeZone) === dayIn(now, timeZone);
+  return (
+    time !== undefined &&
+    toLocalDay(time, timeZone) === toLocalDay(now, timeZone)
+  );
 }
 
 /** Where passes of this gate count now. */
-export function passPlaceOf(
-  { cluster, seals, spec, now, settings, workload }: Observed,
+export function getAutoApprovalScope(
+  { cluster, seals, spec, now, settings, workload }: ObservedWorkload,
   gate: Pick<WorkloadGate, 'workflowUid' | 'nodeId' | 'attempt' | 'openedAt'>,
-): { place: PassPlace; link: GateLink } {
+): { place: AutoApprovalScope; link: GateLink } {
   const { clusterUid, namespace, workloadUid: uid } = seals.place;
   const { workflowUid, nodeId, attempt, openedAt: at } = gate;
   return {
     place: {
       ...{ cluster, clusterUid, namespace, workflowUid, nodeId },
       pipeline: spec.orchestration.workflowTemplateRef.name,
-      day: dayIn(now, settings.timeZone),
+      day: toLocalDay(now, settings.timeZone),
     },
     link: { workload: workload.metadata.name, uid, attempt, nodeId, at },
   };
 }
 
-function applied(
-  { settings, now }: Observed,
-  said: Said,
-  { spent, counted }: Account,
-): Applied {
+function evaluateTeamRules(
+  { settings, now }: ObservedWorkload,
+  said: TeamRulesInput,
+  { spent, counted }: AutoApprovalUsage,
+): TeamRulesResult {
   const { gate, input, forPeople } = said;
   const isFree = (place: number) =>
     counted.has(place) || isDoneBefore(gate.doneBefore, place);
-  const { joined, passes } = finalVerdict({
+  const { joined, passes } = computeFinalVerdict({
     ...{ ...said, spent, isFree },
     openedAt: gate.openedAt,
     trustsUnknown: settings.unknownRequester === 'allow',
   });
-  const { veto, approvals } = standingVotes(gate);
+  const { veto, approvals } = getEffectiveVotes(gate);
   const isUndecided =
-    !veto && approvals.length === 0 && !said.isDenied && !isClosed(gate, now);
+    !veto &&
+    approvals.length === 0 &&
+    !said.isDenied &&
+    !isGateClosed(gate, now);
   const early =
     isUndecided && joined.verdict === 'review'
-      ? earlyPlaces({
+      ? findEarlyActionIndexes({
           ...{ gate, forPeople, actions: input.actions },
           actionVerdicts: joined.actionVerdicts,
           withoutPeople: settings.withoutPeople,

@@ -1,10 +1,10 @@
 import { stringifyError } from '@backstage/errors';
-import { RESULT } from '../domain/contract/result';
-import { runsIn } from '../domain/gate/dossier';
-import { begunEarly } from '../domain/portalActions/work';
-import type { Observed } from '../domain/workload/observed';
-import { resultProblems } from '../domain/workload/resultProblems';
-import { filesOf } from './gateEvidence';
+import { RESULT_ARTIFACT } from '../domain/contract/result';
+import { listActionsToRun } from '../domain/gate/dossier';
+import { listStartedEarlyActions } from '../domain/actions/actionRecords';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import { findResultProblems } from '../domain/workload/findResultProblems';
+import { openRunFiles } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
 
 /**
@@ -13,35 +13,37 @@ import type { ReconcilerPorts } from './ports';
  */
 export async function checkResults(
   ports: ReconcilerPorts,
-  observed: Observed,
+  observed: ObservedWorkload,
   signal: AbortSignal,
 ): Promise<string[]> {
   const { run, stage, gates } = observed;
   const proposed = gates.filter(({ record }) => record?.proposalDigest);
   if (stage !== 'over' || !run || proposed.length === 0) return [];
-  const files = filesOf(ports, { observed, run, signal });
+  const files = openRunFiles(ports, { observed, run, signal });
   const hasReports =
-    run.artifacts.some(({ artifact }) => artifact === RESULT) ||
-    (await files.work()).some(({ items }) => items.length > 0);
+    run.artifacts.some(({ artifact }) => artifact === RESULT_ARTIFACT) ||
+    (await files.listGateActions()).some(({ items }) => items.length > 0);
   if (!hasReports || !files.store || files.run.bucket === undefined) return [];
   try {
     const approved = new Set<string>();
     for (const { record, resolution } of proposed) {
       if (!record) continue;
-      const dossier = await files.dossierOf({ ...record, resolution });
+      const dossier = await files.loadDossier({ ...record, resolution });
       if (!dossier.proposal)
         return [
           `Somebody changed the proposal of the gate ${record.name} in the object store, so the portal can't compare it with the results. Check what the steps did`,
         ];
       // The rules allowed them, however the gate ended.
-      begunEarly(dossier.work).forEach(({ action }) => approved.add(action.id));
+      listStartedEarlyActions(dossier.work).forEach(({ action }) =>
+        approved.add(action.id),
+      );
       if (resolution?.state === 'Approved')
-        runsIn(dossier)
+        listActionsToRun(dossier)
           // The program that asked does the others, and reports nothing.
           .filter(({ use }) => use !== undefined || !run.request)
           .forEach(({ id }) => approved.add(id));
     }
-    return resultProblems(approved, await files.results());
+    return findResultProblems(approved, await files.readResults());
   } catch (error) {
     signal.throwIfAborted();
     // The run has ended, whether the object store answers or not.

@@ -1,25 +1,28 @@
-import { RESULT } from '../domain/contract/result';
-import { diedAfterGate } from '../domain/gate/diedAfterGate';
+import { RESULT_ARTIFACT } from '../domain/contract/result';
+import { hasPostApprovalCrash } from '../domain/gate/hasPostApprovalCrash';
 import {
-  contentDigest,
-  MAX_AGO,
-  type DoneAction,
+  computeActionDigest,
+  MAX_ATTEMPTS_AGO,
+  type PriorAction,
 } from '../domain/gate/doneBefore';
-import { dossierOf } from '../domain/gate/dossier';
+import { buildDossier } from '../domain/gate/dossier';
 import { readSelection } from '../domain/gate/selection';
 import { isBeforeRestore } from '../domain/restore/marker';
-import type { Observed } from '../domain/workload/observed';
-import type { StepReport } from '../domain/workload/resultProblems';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import type { StepReport } from '../domain/workload/findResultProblems';
 import type { AttemptRecord } from '../storage/history/History';
 import { RunFiles } from '../storage/runFiles/RunFiles';
-import { archivedRunOf } from '../storage/runFiles/storedRun';
+import { toArchivedRun } from '../storage/runFiles/storedRun';
 import type { ReconcilerPorts } from './ports';
 
 type Ports = Pick<
   ReconcilerPorts,
-  'artifacts' | 'artifactTimeoutMs' | 'history' | 'portal'
+  'artifacts' | 'artifactTimeoutMs' | 'history' | 'execution'
 >;
-type Current = Pick<Observed, 'attempt' | 'seals' | 'cluster' | 'workload'>;
+type CurrentAttempt = Pick<
+  ObservedWorkload,
+  'attempt' | 'seals' | 'cluster' | 'workload'
+>;
 
 /** What the steps of an earlier attempt reported. */
 export interface EarlierAttempt {
@@ -30,16 +33,16 @@ export interface EarlierAttempt {
 /** Reads what earlier attempts reported, newest first. Rejects if the object store does not answer. */
 export async function readEarlierReports(
   ports: Ports,
-  current: Current,
+  current: CurrentAttempt,
   signal: AbortSignal,
 ): Promise<EarlierAttempt[]> {
   const attempts: EarlierAttempt[] = [];
-  for (const [{ attempt }, files] of await earlierFiles(
+  for (const [{ attempt }, files] of await loadEarlierRunFiles(
     ports,
     current,
     signal,
   )) {
-    const reports = await files.results();
+    const reports = await files.readResults();
     if (reports.length > 0) attempts.push({ attempt, reports });
   }
   return attempts;
@@ -51,23 +54,31 @@ export async function readEarlierReports(
  */
 export async function readDoneActions(
   ports: Ports,
-  current: Current,
+  current: CurrentAttempt,
   signal: AbortSignal,
-): Promise<DoneAction[]> {
-  const done = new Map<string, DoneAction>();
-  for (const [record, files] of await earlierFiles(ports, current, signal)) {
+): Promise<PriorAction[]> {
+  const done = new Map<string, PriorAction>();
+  for (const [record, files] of await loadEarlierRunFiles(
+    ports,
+    current,
+    signal,
+  )) {
     const { attempt } = record;
-    const reports = await files.results(record.status.gates);
+    const reports = await files.readResults(record.status.gates);
     const reported = reports.flatMap(({ result }) => result.done);
     const known = new Set(reported.map(({ id }) => id));
     const ok = new Set(reported.filter(each => each.ok).map(({ id }) => id));
     const isPartial =
-      hasDied(record) || reports.some(({ result }) => result.problem);
+      hasCrashedAfterGate(record) ||
+      reports.some(({ result }) => result.problem);
     const perhapsDone = reports.flatMap(report => report.perhapsDone ?? []);
     if (ok.size + perhapsDone.length === 0 && !isPartial) continue;
-    const { contents, approved, isLost } = await actionsOf(record, files);
+    const { contents, approved, isLost } = await readAttemptActions(
+      record,
+      files,
+    );
     // What nobody can read may be the same as any action now.
-    const add = (action: Omit<DoneAction, 'attempt'>) => {
+    const add = (action: Omit<PriorAction, 'attempt'>) => {
       const key = JSON.stringify([action.id, ...action.contents]);
       if (!done.has(key)) done.set(key, { attempt, ...action });
     };
@@ -89,50 +100,54 @@ export async function readDoneActions(
 
 /** The newest earlier attempt whose end the archive lost in a restore. It may have done any action. */
 async function findLostAttempt(
-  { history, portal }: Ports,
-  { attempt, seals, cluster, workload }: Current,
+  { history, execution }: Ports,
+  { attempt, seals, cluster, workload }: CurrentAttempt,
 ): Promise<number | undefined> {
-  const records = await history.attemptsOf(seals.place);
+  const records = await history.listAttempts(seals.place);
   const lost = Array.from(
-    { length: Math.min(attempt - 1, MAX_AGO) },
+    { length: Math.min(attempt - 1, MAX_ATTEMPTS_AGO) },
     (_, ago) => attempt - 1 - ago,
   ).find(earlier => !records.some(one => one.attempt === earlier && one.ended));
   if (lost === undefined) return undefined;
   // Attempts that never started have no record either.
-  await portal?.restores?.check(cluster);
-  const restoredAt = await portal?.restores?.restoredAt(seals.place.clusterUid);
+  await execution?.restores?.check(cluster);
+  const restoredAt = await execution?.restores?.restoredAt(
+    seals.place.clusterUid,
+  );
   const { creationTimestamp } = workload.metadata;
   return isBeforeRestore(creationTimestamp, restoredAt) ? lost : undefined;
 }
 
-function hasDied({ nodes, status }: AttemptRecord): boolean {
-  return diedAfterGate(nodes, status.gates);
+function hasCrashedAfterGate({ nodes, status }: AttemptRecord): boolean {
+  return hasPostApprovalCrash(nodes, status.gates);
 }
 
-async function earlierFiles(
-  { history, portal, artifacts: store, artifactTimeoutMs: timeoutMs }: Ports,
-  { attempt, seals }: Current,
+async function loadEarlierRunFiles(
+  { history, execution, artifacts: store, artifactTimeoutMs: timeoutMs }: Ports,
+  { attempt, seals }: CurrentAttempt,
   signal: AbortSignal,
 ): Promise<Array<[AttemptRecord, RunFiles]>> {
   if (attempt === 1) return [];
-  const records = await history.attemptsOf(seals.place);
+  const records = await history.listAttempts(seals.place);
   return records
     .filter(
       record =>
         record.attempt < attempt &&
-        record.attempt >= attempt - MAX_AGO &&
-        (hasDied(record) ||
+        record.attempt >= attempt - MAX_ATTEMPTS_AGO &&
+        (hasCrashedAfterGate(record) ||
           // The portal may have run actions there, also early ones without an approval.
           record.status.gates?.some(
             ({ state, proposalDigest }) =>
               state === 'Approved' || proposalDigest,
           ) ||
-          record.artifacts.some(({ artifact }) => artifact === RESULT)),
+          record.artifacts.some(
+            ({ artifact }) => artifact === RESULT_ARTIFACT,
+          )),
     )
     .flatMap(record => {
       if (!record.workflow) return [];
-      const run = archivedRunOf(record, record.workflow.uid);
-      const files = new RunFiles(store, run, { timeoutMs, signal, portal });
+      const run = toArchivedRun(record, record.workflow.uid);
+      const files = new RunFiles(store, run, { timeoutMs, signal, execution });
       return files.store && files.run.bucket !== undefined
         ? [[record, files]]
         : [];
@@ -140,7 +155,7 @@ async function earlierFiles(
 }
 
 /** What was proposed and approved at the gates of an attempt. */
-async function actionsOf(
+async function readAttemptActions(
   { status: { gates = [] } }: AttemptRecord,
   files: RunFiles,
 ): Promise<{
@@ -155,7 +170,7 @@ async function actionsOf(
   let isLost = false;
   for (const gate of gates) {
     // As the agent wrote it, because the next proposal is compared with it.
-    const dossier = dossierOf(gate, await files.proposalOf(gate));
+    const dossier = buildDossier(gate, await files.readVerifiedProposal(gate));
     const isApproved = gate.state === 'Approved';
     isLost ||= isApproved && !!gate.proposalDigest && !dossier.proposal;
     const { edited = {} } = readSelection(gate.resolution ?? {});
@@ -164,7 +179,9 @@ async function actionsOf(
       const changed = Object.hasOwn(edited, id)
         ? [{ ...proposed, parameters: edited[id] }]
         : [];
-      const digests = [proposed, ...changed].map(each => contentDigest(each));
+      const digests = [proposed, ...changed].map(each =>
+        computeActionDigest(each),
+      );
       contents.set(id, new Set(digests));
       if (isApproved && runs) approved.add(id);
     }

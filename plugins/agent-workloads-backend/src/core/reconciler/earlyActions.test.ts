@@ -9,18 +9,18 @@ import {
   TestDatabases,
 } from '@backstage/backend-test-utils';
 import { AuthorizedApprovals } from '../api/gates/AuthorizedApprovals';
-import { runsIn } from '../domain/gate/dossier';
+import { listActionsToRun } from '../domain/gate/dossier';
 import { DatabaseHistory } from '../storage/history';
 import { aBackstage } from '../execution/__testUtils__/aBackstage';
 import { ActionRunner } from '../execution/ActionRunner';
-import type { Invoked } from '../execution/BackstageActions';
-import { isOpenGate } from '../api/gates/isOpenGate';
-import { SignIns } from '../execution/SignIns';
-import { keyOfGate, WorkTable } from '../storage/WorkTable';
-import { approvalView } from '../../features/requests/approvalView';
-import { RequestTable } from '../../features/requests/RequestTable';
+import type { InvocationResult } from '../execution/BackstageActions';
+import { canRunActionNow } from '../api/gates/canRunAction';
+import { ApproverCredentials } from '../execution/ApproverCredentials';
+import { toGateKey, ActionStore } from '../storage/ActionStore';
+import { toApprovalView } from '../../features/requests/toApprovalView';
+import { RequestStore } from '../../features/requests/RequestStore';
 import { RunFiles } from '../storage/runFiles/RunFiles';
-import { archivedRunOf } from '../storage/runFiles/storedRun';
+import { toArchivedRun } from '../storage/runFiles/storedRun';
 import { FakeClock, TEST_SEALER } from '../../testUtils';
 import { DOM, proposing } from '../../testUtils/proposing';
 import {
@@ -50,20 +50,23 @@ async function aGate({
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
   const clock = new FakeClock();
-  const work = new WorkTable(knex, clock);
+  const work = new ActionStore(knex, clock);
   const { registry } = aBackstage();
-  const portal = { work, registry, requests: new RequestTable(knex) };
+  const execution = { work, registry, requests: new RequestStore(knex) };
   const withoutPeople = { actions: listed, templates: [] };
   const text = JSON.stringify({ actions: ACTIONS, ...proposal });
   const options = { mode, settings: { withoutPeople } };
-  const cluster = await proposing(text, DOM, 1, portal, options);
+  const cluster = await proposing(text, DOM, 1, execution, options);
   const { store, history, says, settle } = cluster;
   says.verdict = 'allow';
   says.actions = [{ id: 'big', verdict: 'review', reasons: [] }];
   await settle();
 
   const ran: string[] = [];
-  const answers: Record<string, () => Invoked | Promise<Invoked>> = {};
+  const answers: Record<
+    string,
+    () => InvocationResult | Promise<InvocationResult>
+  > = {};
   jest
     .spyOn(registry, 'invoke')
     .mockImplementation(async (_use, { id }, { principal }) => {
@@ -72,10 +75,16 @@ async function aGate({
     });
   const clusters = new Map([[store.name, store]]);
   const live = new LiveWorkloads({ clusters, history, sealer: TEST_SEALER });
-  const signIns = new SignIns(clock);
+  const approverCredentials = new ApproverCredentials(clock);
   const runner = new ActionRunner({
-    ...{ portal, signIns, withoutPeople, clock, logger: SILENT_LOGGER },
-    isOpen: start => isOpenGate(live, start),
+    ...{
+      execution,
+      approverCredentials,
+      withoutPeople,
+      clock,
+      logger: SILENT_LOGGER,
+    },
+    isOpen: start => canRunActionNow(live, start),
     auth: mockServices.auth(),
     auditor: {
       createEvent: async () => ({ async success() {}, async fail() {} }),
@@ -86,16 +95,16 @@ async function aGate({
     if (!found) throw new Error('there is no gate');
     return found;
   };
-  const key = keyOfGate(gate());
+  const key = toGateKey(gate());
   const files = async () => {
-    const [record] = await history.attemptsOf({
+    const [record] = await history.listAttempts({
       clusterUid: store.clusterUid,
       workloadUid: workloadOf(cluster).metadata.uid,
     });
     if (!record) throw new Error('the archive has no attempt');
-    const run = archivedRunOf(record, gate().workflowUid);
+    const run = toArchivedRun(record, gate().workflowUid);
     const { signal } = new AbortController();
-    const reading = { portal, signal, timeoutMs: 1000 };
+    const reading = { execution, signal, timeoutMs: 1000 };
     return new RunFiles(cluster.artifacts.store, run, reading);
   };
   const all = { includes: () => true };
@@ -104,23 +113,23 @@ async function aGate({
     ownershipEntityRefs: [GRACE, 'group:default/risk'],
   };
   const run = async () => {
-    while (await runner.pass(key));
+    while (await runner.reconcileGate(key));
   };
   return {
     ...{ ...cluster, ran, answers, run },
-    dossier: async () => (await files()).dossierOf(gate()),
+    dossier: async () => (await files()).loadDossier(gate()),
     states: async () =>
-      (await work.ofGate(key))?.items.map(
+      (await work.getByGate(key))?.items.map(
         ({ action, state }) => `${action.id} ${state}`,
       ),
-    items: async () => (await work.ofGate(key))?.items,
+    items: async () => (await work.getByGate(key))?.items,
     /** The reconciler and the runner take turns. */
     async goOn() {
       for (const turn of [settle, run, settle, run, settle]) await turn();
     },
     async continue() {
       await work.continue(key, GRACE);
-      signIns.keep(key, {
+      approverCredentials.set(key, {
         user: GRACE,
         credentials: mockCredentials.user(GRACE),
       });
@@ -128,7 +137,7 @@ async function aGate({
     async approve(selection?: Selection) {
       const stored = await files();
       const approvals = new AuthorizedApprovals({
-        ...{ live, signIns, clock: cluster.clock },
+        ...{ live, approverCredentials, clock: cluster.clock },
         callers: {
           resolve: jest.fn().mockResolvedValue({
             person,
@@ -137,9 +146,9 @@ async function aGate({
             artifacts: all,
           }),
         },
-        members: { groupsOf: async () => [] },
-        attempts: { ofLive: jest.fn().mockResolvedValue({}) },
-        artifacts: { filesOf: () => stored },
+        members: { getOwnershipRefs: async () => [] },
+        attempts: { getLive: jest.fn().mockResolvedValue({}) },
+        artifacts: { getRunFiles: () => stored },
       });
       const { nodeId, evidenceDigest } = gate();
       await approvals.decide(
@@ -287,7 +296,7 @@ it('starts nothing that the policy denies later, and keeps what has run', async 
   };
   await gate.run();
   expect(await gate.states()).toEqual(['a done', 'b notDone']);
-  expect(runsIn(await gate.dossier()).map(({ id }) => id)).toEqual([
+  expect(listActionsToRun(await gate.dossier()).map(({ id }) => id)).toEqual([
     'big',
     'a',
   ]);
@@ -330,7 +339,7 @@ it('ends a rejected gate when the running action has ended, and says that it ran
   expect(gate.condition('ResultDiffers')).toBeUndefined();
   const dossier = await gate.dossier();
   const { resolution: outcome, ...record } = dossier.gate;
-  const answer = approvalView({
+  const answer = toApprovalView({
     workload: { phase: 'Failed', conditions: [] } as unknown as WorkloadDetail,
     gate: { ...record, outcome, given: [] } as unknown as GateView,
     ...{ dossier, proposal: undefined, portalUrl: '' },
@@ -349,12 +358,12 @@ it('tells the next attempt what is done, and runs nothing early after Send back'
   const file = (name: string) =>
     JSON.parse(gate.store.files.get(`competitors-2-${name}`) ?? '');
   expect(file('results').done).toEqual([{ id: 'a', ok: true, attempt: 1 }]);
-  expect(file('previous').portal).toEqual([
+  expect(file('previous').execution).toEqual([
     { id: 'a', state: 'done' },
     { id: 'b', state: 'notDone' },
   ]);
   gate.write('waiting', FILES, SECOND);
   await gate.settle();
   expect(gate.gate()).toMatchObject({ attempt: 2, doneBefore: '-1-' });
-  expect(await gate.ports.portal?.work.moving()).toEqual([]);
+  expect(await gate.ports.execution?.work.listPendingGates()).toEqual([]);
 });

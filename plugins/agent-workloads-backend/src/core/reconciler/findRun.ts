@@ -3,13 +3,13 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../domain/run/argo';
-import { workflowName } from '../domain/run/attempts';
+import { getWorkflowName } from '../domain/run/attempts';
 import type {
   AttemptStart,
   WorkloadSeals,
 } from '../domain/seals/WorkloadSeals';
 import type { ClusterStore } from '../kube/ClusterStore';
-import { withLabel } from '../kube/withLabel';
+import { listByLabel } from '../kube/listByLabel';
 
 /** The Workflow of an attempt. */
 export interface FoundRun {
@@ -28,8 +28,8 @@ export async function findRun(
   seals: WorkloadSeals,
   attempt: number,
 ): Promise<FoundRun> {
-  const recorded = recordedUid(workload, attempt);
-  const workflow = await workflowOf(store, workload, attempt);
+  const recorded = getRecordedWorkflowUid(workload, attempt);
+  const workflow = await getAttemptWorkflow(store, workload, attempt);
   const start = workflow && seals.readStart(workflow, attempt);
   // People who edit Workflows can change the owner. Only the uid in the status or a seal proves whose run it is.
   const isMine =
@@ -45,14 +45,14 @@ export async function findRun(
  * The attempt of a Workflow that the status does not name yet: the pass that created it was interrupted. It comes before
  * any attempt that was asked for since.
  */
-export function begunAttempt(
+export function findUnrecordedAttempt(
   store: ClusterStore,
   workload: AgentWorkload,
   seals: WorkloadSeals,
 ): number | undefined {
   const { status } = workload;
   if (status?.argoWorkflow) return undefined;
-  const attempts = workflowsOf(store, workload)
+  const attempts = listOwnedWorkflows(store, workload)
     .map(workflow => ({
       workflow,
       attempt: Number(workflow.metadata.labels?.[LABELS.attempt]),
@@ -66,11 +66,11 @@ export function begunAttempt(
 }
 
 /** The Workflows with the label of a workload. */
-export function workflowsOf(
+export function listOwnedWorkflows(
   store: ClusterStore,
   { metadata: { namespace, uid } }: AgentWorkload,
 ): Workflow[] {
-  return withLabel(store.workflows, {
+  return listByLabel(store.workflows, {
     namespace,
     label: LABELS.workloadUid,
     value: uid,
@@ -78,24 +78,24 @@ export function workflowsOf(
 }
 
 /** The Workflow cache may lag behind the workload cache. If it contradicts the status, read live. */
-async function workflowOf(
+async function getAttemptWorkflow(
   store: ClusterStore,
   workload: AgentWorkload,
   attempt: number,
 ): Promise<Workflow | undefined> {
   const ref = {
     namespace: workload.metadata.namespace,
-    name: workflowName(workload, attempt),
+    name: getWorkflowName(workload, attempt),
   };
   const cached = store.workflows.get(ref);
-  const known = recordedUid(workload, attempt);
+  const known = getRecordedWorkflowUid(workload, attempt);
   const fits = cached && (known === undefined || cached.metadata.uid === known);
   if (fits || (known === undefined && !cached)) return cached;
   return store.readWorkflow(ref);
 }
 
 /** The uid of the attempt's Workflow, if an earlier pass wrote it to the status. */
-function recordedUid(
+function getRecordedWorkflowUid(
   { status }: AgentWorkload,
   attempt: number,
 ): string | undefined {

@@ -21,7 +21,7 @@ import { KubeGateResolver } from '../kube/KubeGateResolver';
 import {
   FakeClock,
   InMemoryClusterStore,
-  InMemoryGateCases,
+  InMemoryGateEvaluationStore,
   NODE_IDS,
   TEST_SEALER,
   aTemplate,
@@ -36,10 +36,10 @@ import {
   SILENT_LOGGER,
   launched,
 } from '../../testUtils/reconcilerHarness';
-import type { CallerWith } from '../api/workloads/Callers';
+import type { CallerWith } from '../api/workloads/CallerResolver';
 import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
 import { WorkloadControl } from '../api/workloads/WorkloadControl';
-import { PendingPods } from './PendingPods';
+import { PendingPodInspector } from './PendingPodInspector';
 import type { ReconcilerPorts } from './ports';
 import { reconcile } from './reconcile';
 
@@ -225,7 +225,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   store.put(anEnvironment());
   const portsOf = ({ view }: (typeof replicas)[number]): ReconcilerPorts => ({
     store: view,
-    pendingPods: new PendingPods(),
+    pendingPods: new PendingPodInspector(),
     resolver: new KubeGateResolver(view),
     policy: {
       engine: 'test',
@@ -235,7 +235,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
         return { verdict: policy.says, reasons: [] };
       },
     },
-    gateCases: new InMemoryGateCases(),
+    gateEvaluations: new InMemoryGateEvaluationStore(),
     history,
     sealer: TEST_SEALER,
     settings: SETTINGS,
@@ -289,13 +289,13 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
     },
     clock,
     // Only gates with a proposal need it.
-    attempts: { ofLive: async () => undefined },
-    artifacts: { filesOf: unused },
-    members: { groupsOf: async () => [RISK] },
+    attempts: { getLive: async () => undefined },
+    artifacts: { getRunFiles: unused },
+    members: { getOwnershipRefs: async () => [RISK] },
   };
   const approvals = new AuthorizedApprovals({
     ...parts,
-    signIns: { keep() {}, forget() {} },
+    approverCredentials: { set() {}, delete() {} },
   });
   const control = new WorkloadControl({
     ...parts,

@@ -1,28 +1,31 @@
 import { stringifyError } from '@backstage/errors';
 import {
-  evidenceDigest,
-  evidenceOf,
+  computeEvidenceDigest,
+  buildEvidence,
   type EvidenceCheck,
-  type EvidenceReading,
+  type EvidenceReadResult,
 } from '../domain/gate/evidence';
 import type { Proposal } from '../domain/contract/proposal';
-import { hasUses } from '../domain/portalActions/uses';
-import { readUses } from '../execution/readUses';
-import { digestOf } from '../domain/digest';
-import { doneBeforeOf, MAX_AGO } from '../domain/gate/doneBefore';
-import { POLICY } from '../domain/gate/judgeGate';
+import { hasBackendActions } from '../domain/actions/actionDescriptors';
+import { resolveActionDescriptors } from '../execution/resolveActionDescriptors';
+import { computeDigest } from '../domain/digest';
+import { encodeDoneBefore, MAX_ATTEMPTS_AGO } from '../domain/gate/doneBefore';
+import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
 import type { ObservedGate } from '../domain/gate/observedGates';
-import { messageOf } from '../domain/text';
-import type { Observed } from '../domain/workload/observed';
+import { getErrorMessage } from '../domain/text';
+import type { ObservedWorkload } from '../domain/workload/observed';
 import type { Run } from '../domain/run/readWorkflow';
-import { placeholderUses, REQUEST_LOST } from '../domain/restore/lostWork';
+import {
+  buildPlaceholderDescriptors,
+  REQUEST_LOST_MESSAGE,
+} from '../domain/restore/lostActions';
 import { RunFiles } from '../storage/runFiles/RunFiles';
 import { readDoneActions } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
 
 /** A gate, as one pass sees it. */
-export interface GateInPass {
-  observed: Observed;
+export interface GateReconcileContext {
+  observed: ObservedWorkload;
   run: Run;
   gate: ObservedGate;
   /** Aborts with the pass. */
@@ -30,34 +33,36 @@ export interface GateInPass {
 }
 
 /** The files of the run that a pass looks at. */
-export function filesOf(
-  { artifacts, portal, artifactTimeoutMs: timeoutMs }: ReconcilerPorts,
-  { observed, run, signal }: Omit<GateInPass, 'gate'>,
+export function openRunFiles(
+  { artifacts, execution, artifactTimeoutMs: timeoutMs }: ReconcilerPorts,
+  { observed, run, signal }: Omit<GateReconcileContext, 'gate'>,
 ): RunFiles {
   const stored = { ...run, bucket: observed.environment?.bucket };
-  return new RunFiles(artifacts, stored, { timeoutMs, signal, portal });
+  return new RunFiles(artifacts, stored, { timeoutMs, signal, execution });
 }
 
 /** Reads the evidence for a gate that is about to open. */
-export async function openingEvidence(
+export async function readOpeningEvidence(
   ports: ReconcilerPorts,
-  seen: GateInPass,
-): Promise<EvidenceReading> {
+  seen: GateReconcileContext,
+): Promise<EvidenceReadResult> {
   const { observed, run } = seen;
   const { nodeId, node } = seen.gate;
   try {
-    const { evidence } = await filesOf(ports, seen).evidenceAt({ nodeId });
+    const { evidence } = await openRunFiles(ports, seen).readEvidence({
+      nodeId,
+    });
     const { proposal } = evidence;
-    const digest = evidenceDigest(evidence);
+    const digest = computeEvidenceDigest(evidence);
     if (!proposal || 'problem' in proposal) return { digest };
-    if (hasUses(proposal.proposal))
-      await describeUses(ports, seen, proposal.proposal);
+    if (hasBackendActions(proposal.proposal))
+      await recordActionDescriptors(ports, seen, proposal.proposal);
     const { attempt } = observed;
-    const known = { digest, proposalDigest: digestOf(proposal.proposal) };
-    if (attempt === 1 || attempt - 1 > MAX_AGO) return known;
+    const known = { digest, proposalDigest: computeDigest(proposal.proposal) };
+    if (attempt === 1 || attempt - 1 > MAX_ATTEMPTS_AGO) return known;
     const done = await readDoneActions(ports, observed, seen.signal);
     const { actions } = proposal.proposal;
-    return { ...known, doneBefore: doneBeforeOf(actions, done, attempt) };
+    return { ...known, doneBefore: encodeDoneBefore(actions, done, attempt) };
   } catch (error) {
     ports.logger.warn('evidence is not readable', {
       gate: nodeId,
@@ -66,75 +71,83 @@ export async function openingEvidence(
     return {
       problem: `Gate ${
         node?.displayName
-      } can't open, because its evidence is not readable: ${messageOf(error)}`,
-      fallback: evidenceDigest(evidenceOf(run, nodeId, [])),
+      } can't open, because its evidence is not readable: ${getErrorMessage(
+        error,
+      )}`,
+      fallback: computeEvidenceDigest(buildEvidence(run, nodeId, [])),
     };
   }
 }
 
 /** Records what Backstage says about the actions that the portal would run, before anybody sees them, or again after a restore. */
-async function describeUses(
-  { portal }: ReconcilerPorts,
-  { observed, run, gate }: GateInPass,
+async function recordActionDescriptors(
+  { execution }: ReconcilerPorts,
+  { observed, run, gate }: GateReconcileContext,
   proposal: Proposal,
   restoredAt?: string,
 ): Promise<void> {
-  if (!portal) throw new Error('this portal runs no actions');
+  if (!execution) throw new Error('this portal runs no actions');
   const { namespace, name, uid: workloadUid } = observed.workload.metadata;
   const { cluster } = observed;
   const { nodeId } = gate;
-  const reading = await readUses(proposal, portal.registry);
+  const reading = await resolveActionDescriptors(proposal, execution.registry);
   const mustEnd = 'problem' in reading && gate.resolution?.state === 'Approved';
-  await portal.work.open(
+  await execution.work.registerGate(
     { cluster, namespace, name, workloadUid, workflowUid: run.uid, nodeId },
-    mustEnd ? { uses: placeholderUses(proposal) } : reading,
+    mustEnd ? { uses: buildPlaceholderDescriptors(proposal) } : reading,
     restoredAt,
   );
 }
 
 /** After a restore, records the gate again if its row is gone, and the actions that may have started early. */
-async function recoverWork(
+async function recoverGateActions(
   ports: ReconcilerPorts,
-  place: GateInPass,
+  place: GateReconcileContext,
   { files, proposal }: { files: RunFiles; proposal: Proposal },
 ): Promise<void> {
-  const { portal } = ports;
+  const { execution } = ports;
   const { cluster, now } = place.observed;
   const { nodeId, record } = place.gate;
-  if (!portal || !record) return;
-  await portal.restores?.check(cluster);
-  const stored = (await files.work()).find(one => one.nodeId === nodeId);
-  if (!stored) await describeUses(ports, place, proposal, now.toISOString());
+  if (!execution || !record) return;
+  await execution.restores?.check(cluster);
+  const stored = (await files.listGateActions()).find(
+    one => one.nodeId === nodeId,
+  );
+  if (!stored)
+    await recordActionDescriptors(ports, place, proposal, now.toISOString());
   else if (!stored.restoredAt) return;
-  // Without the outcome, so that an approval hides no early action. `attendGate` records the approved ones.
-  const { lost = [] } = await files.dossierOf({
+  // Without the outcome, so that an approval hides no early action. `planGateActions` records the approved ones.
+  const { lost = [] } = await files.loadDossier({
     ...record,
     resolution: undefined,
   });
   if (lost.length > 0)
-    await portal.work.begin(record, {
+    await execution.work.enqueue(record, {
       actions: lost,
-      by: POLICY,
+      by: POLICY_ACTOR,
       isEarly: true,
       approvedAt: record.openedAt,
     });
 }
 
 /** Adds what the portal knows besides the evidence. */
-async function withPortalFacts(
+async function withStoredGateState(
   ports: ReconcilerPorts,
-  place: GateInPass,
+  place: GateReconcileContext,
   files: RunFiles,
   seen: Pick<Extract<EvidenceCheck, { kind: 'same' }>, 'evidence' | 'files'>,
 ): Promise<EvidenceCheck> {
   const { proposal } = seen.evidence;
   if (proposal && 'problem' in proposal)
     return { kind: 'invalid', problem: proposal.problem };
-  const asked = await files.asked();
+  const asked = await files.getRequestOutputs();
   const same = { kind: 'same', ...seen, ...(asked && { asked }) } as const;
-  if (!proposal || !hasUses(proposal.proposal)) return same;
-  await recoverWork(ports, place, { files, proposal: proposal.proposal });
-  const { reading, items } = await files.workAt(place.gate.nodeId);
+  if (!proposal || !hasBackendActions(proposal.proposal)) return same;
+  await recoverGateActions(ports, place, {
+    files,
+    proposal: proposal.proposal,
+  });
+  const { reading, items } = await files.getGateActions(place.gate.nodeId);
   return 'problem' in reading
     ? { kind: 'invalid', problem: reading.problem }
     : { ...same, uses: reading.uses, work: items };
@@ -143,7 +156,7 @@ async function withPortalFacts(
 /** Compares the evidence with that at the gate's opening. */
 export async function compareEvidence(
   ports: ReconcilerPorts,
-  place: GateInPass,
+  place: GateReconcileContext,
 ): Promise<EvidenceCheck> {
   const { observed: o } = place;
   const { nodeId, record, pipelineChanged } = place.gate;
@@ -152,11 +165,11 @@ export async function compareEvidence(
     return { kind: 'changed', what: 'the steps that the run executes' };
   try {
     if (!record) return { kind: 'changed', what: 'its evidence' };
-    const files = filesOf(ports, place);
-    const { seen, hasProposal } = await files.seenAt(record);
-    if (seen) return await withPortalFacts(ports, place, files, seen);
+    const files = openRunFiles(ports, place);
+    const { seen, hasProposal } = await files.readVerifiedEvidence(record);
+    if (seen) return await withStoredGateState(ports, place, files, seen);
     if (await files.isRequestLost())
-      return { kind: 'invalid', problem: REQUEST_LOST };
+      return { kind: 'invalid', problem: REQUEST_LOST_MESSAGE };
     // An older version of the portal could not read some files that are readable now. Nobody changed them.
     if (hasProposal && record.proposalDigest === undefined)
       return {

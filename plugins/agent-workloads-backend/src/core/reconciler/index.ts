@@ -1,3 +1,3 @@
-export * from './ClusterOperator';
-export * from './createOperator';
+export * from './ClusterController';
+export * from './createControllerManager';
 export * from './reconcile';

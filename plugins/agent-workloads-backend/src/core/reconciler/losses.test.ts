@@ -1,6 +1,9 @@
 import { TestDatabases } from '@backstage/backend-test-utils';
-import { digestOf } from '../domain/digest';
-import { OUTCOME_LOST, REQUEST_LOST } from '../domain/restore/lostWork';
+import { computeDigest } from '../domain/digest';
+import {
+  OUTCOME_LOST_MESSAGE,
+  REQUEST_LOST_MESSAGE,
+} from '../domain/restore/lostActions';
 import type { Workflow } from '../domain/run/argo';
 import { readDatabaseMetrics } from './metrics/readDatabaseMetrics';
 import { lose } from '../storage/restore/__testUtils__/restorableDatabase';
@@ -19,7 +22,7 @@ import {
   runAgain,
   waitingCluster,
 } from '../../testUtils/reconcilerHarness';
-import { RequestTable } from '../../features/requests/RequestTable';
+import { RequestStore } from '../../features/requests/RequestStore';
 
 /** docs/how-to/run-in-production.md promises these. */
 describe('a portal that lost', () => {
@@ -96,8 +99,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       await gate.finish();
       expect([gate.ran, await gate.states()]).toEqual([['a', 'b'], UNKNOWN]);
       expect(gate.node()?.phase).toBe('Succeeded');
-      const { work } = await gate.files().dossierOf(gate.gate());
-      expect(work?.[0]?.message).toBe(OUTCOME_LOST);
+      const { work } = await gate.files().loadDossier(gate.gate());
+      expect(work?.[0]?.message).toBe(OUTCOME_LOST_MESSAGE);
       expect([
         await metricsOf(gate),
         await metricsOf(gate, DAY_MS),
@@ -115,8 +118,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       await strike();
       expect(await gate.states()).toEqual(UNKNOWN);
       // The gate's page shows results only for actions that have a description.
-      expect((await gate.files().dossierOf(gate.gate())).uses).toBeDefined();
-      expect(await gate.files().results([gate.gate()])).toMatchObject([
+      expect((await gate.files().loadDossier(gate.gate())).uses).toBeDefined();
+      expect(await gate.files().readResults([gate.gate()])).toMatchObject([
         { perhapsDone: ['a', 'b'] },
       ]);
       await runAgain(gate);
@@ -149,8 +152,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
     it('lets team rules pass nothing more that day', async () => {
       const gate = await aGate([refund('a')]);
       const strike = await gate.prepare(disaster);
-      const { rulePasses, policy } = gate.ports;
-      await rulePasses?.count(
+      const { autoApprovals, policy } = gate.ports;
+      await autoApprovals?.record(
         {
           ...{
             cluster: 'embedded',
@@ -241,7 +244,7 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       ...{ proposal: JSON.stringify({ actions: [refund('a')] }), evidence: [] },
       outputs: { template: '', parameters: '' },
     };
-    await new RequestTable(db).add(
+    await new RequestStore(db).add(
       {
         id: KEY.name,
         cluster: 'embedded',
@@ -252,7 +255,7 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       content,
     );
     const cluster = aCluster();
-    cluster.ports.portal = ports.portal;
+    cluster.ports.execution = ports.execution;
     const onlyGate = {
       entrypoint: 'suspend-gate',
       templates: [{ name: 'suspend-gate', suspend: {} }],
@@ -269,7 +272,7 @@ describe.each(databases.eachSupportedId())('on %p', database => {
     const template = aTemplate({ metadata: { annotations } });
     cluster.store.put({ ...template, spec: onlyGate });
     const { orchestration } = launched().spec;
-    const parameters = { portal_request: digestOf(content) };
+    const parameters = { portal_request: computeDigest(content) };
     cluster.store.put(
       launched({ spec: { orchestration: { ...orchestration, parameters } } }),
     );
@@ -306,7 +309,7 @@ describe.each(databases.eachSupportedId())('on %p', database => {
     await argo('Failed');
     expect(cluster.status()).toMatchObject({
       phase: 'Failed',
-      message: REQUEST_LOST,
+      message: REQUEST_LOST_MESSAGE,
     });
     expect(JSON.stringify(cluster.status())).not.toMatch(/changed/i);
   });

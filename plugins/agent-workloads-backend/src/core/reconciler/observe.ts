@@ -6,31 +6,38 @@ import {
   type AgentWorkload,
   type GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { pipelineApproval } from '../domain/gate/floor';
+import { readPipelineApproval } from '../domain/gate/floor';
 import { readGates } from '../domain/gate/observedGates';
-import { effectiveTerms } from '../domain/gate/terms';
+import { computeEffectiveTerms } from '../domain/gate/terms';
 import { preflight } from '../domain/pipeline/preflight';
-import { requestKeyOf } from '../domain/request/requestKey';
+import { getRequestKey } from '../domain/request/requestKey';
 import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
-import { currentAttempt } from '../domain/run/attempts';
+import { getCurrentAttempt } from '../domain/run/attempts';
 import { readWorkflow, type Run } from '../domain/run/readWorkflow';
-import { scopeOf } from '../domain/run/scope';
-import { sealsOf } from '../domain/seals/WorkloadSeals';
-import type { Observed } from '../domain/workload/observed';
-import { askSame, defaultedSpec, withChanges } from '../domain/workload/spec';
-import { stageOf } from '../domain/workload/stage';
-import { stopOf, stoppedBeforeStart } from '../domain/workload/stop';
-import { templateLookup, templateOf } from '../kube/templates';
+import { getRunScope } from '../domain/run/scope';
+import { createWorkloadSeals } from '../domain/seals/WorkloadSeals';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import {
+  areSpecsEquivalent,
+  applySpecDefaults,
+  applyRunChanges,
+} from '../domain/workload/spec';
+import { computeStage } from '../domain/workload/stage';
+import {
+  getStopIntent,
+  checkStoppedBeforeStart,
+} from '../domain/workload/stop';
+import { createTemplateLookup, findWorkloadTemplate } from '../kube/templates';
 import type { ObjectRef } from '../kube/ClusterStore';
 import { checkResults } from './checkResults';
-import { begunAttempt, findRun, workflowsOf } from './findRun';
-import { filesOf } from './gateEvidence';
-import { gatherAtGates } from './gatherAtGates';
+import { findUnrecordedAttempt, findRun, listOwnedWorkflows } from './findRun';
+import { openRunFiles } from './gateEvidence';
+import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
-import { failedBefore, readGateRecords } from './readArchive';
+import { listFailedWorkflowUids, readGateRecords } from './readArchive';
 
 /** For a run without valid sealed terms. Otherwise a person could break the seal to get other terms. */
-const NOBODY_APPROVES: Partial<GateTerms> = {
+const NO_APPROVER_TERMS: Partial<GateTerms> = {
   mode: 'Manual',
   approvers: [],
   allowSelfApproval: false,
@@ -42,37 +49,37 @@ export async function observe(
   ports: ReconcilerPorts,
   key: ObjectRef,
   signal: AbortSignal,
-): Promise<Observed | undefined> {
+): Promise<ObservedWorkload | undefined> {
   const { store, history, settings } = ports;
   const workload = store.workloads.get(key);
   if (!workload) return undefined;
-  const seals = sealsOf(ports.sealer, store.clusterUid, workload);
+  const seals = createWorkloadSeals(ports.sealer, store.clusterUid, workload);
   const asked = seals.readRequests(workload.status);
   const { requests } = asked;
   const attempt =
-    begunAttempt(store, workload, seals) ??
-    currentAttempt(
+    findUnrecordedAttempt(store, workload, seals) ??
+    getCurrentAttempt(
       workload,
       requests.map(request => request.attempt),
     );
   const request = requests.find(one => one.attempt === attempt);
-  const stop = stopOf(workload, attempt, asked.stopRequest);
+  const stop = getStopIntent(workload, attempt, asked.stopRequest);
   const found = await findRun(store, workload, seals, attempt);
   const { start } = found;
   const { attempt: _attempt, shutdown, ...present } = workload.spec;
-  const edited = withChanges(present, request?.changes);
-  const spec = defaultedSpec({ ...(start?.spec ?? edited), shutdown });
+  const edited = applyRunChanges(present, request?.changes);
+  const spec = applySpecDefaults({ ...(start?.spec ?? edited), shutdown });
   const started = { ...workload, spec };
-  const template = templateOf(store, workload);
+  const template = findWorkloadTemplate(store, workload);
   const run = found.workflow && readRun(found.workflow, started, template);
-  const requester = seals.requesterOf(started, attempt, asked);
-  const rules = effectiveTerms({
+  const requester = seals.getRequester(started, attempt, asked);
+  const rules = computeEffectiveTerms({
     spec,
-    pipelineFloor: pipelineApproval(template).floor,
+    pipelineFloor: readPipelineApproval(template).floor,
     settings,
     requester: requester.kind === 'known' ? requester.by : undefined,
   });
-  const stage = stageOf({ workload, attempt, run });
+  const stage = computeStage({ workload, attempt, run });
   const records = await readGateRecords(history, workload, seals, {
     attempt,
     run,
@@ -82,7 +89,7 @@ export async function observe(
     name: ENVIRONMENT_CONFIGMAP,
   });
   const marks = environment?.metadata.annotations;
-  const facts: Observed = {
+  const facts: ObservedWorkload = {
     now: ports.clock.now(),
     cluster: store.name,
     seals,
@@ -90,7 +97,8 @@ export async function observe(
     workload,
     spec,
     // Without its seal, nobody knows what the run started with.
-    specChanged: run !== undefined && !(start && askSame(start.spec, edited)),
+    specChanged:
+      run !== undefined && !(start && areSpecsEquivalent(start.spec, edited)),
     requester,
     requests,
     attempt,
@@ -101,10 +109,10 @@ export async function observe(
     ...(marks?.[ANNOTATIONS.removing] && {
       removedBy: marks[ANNOTATIONS.removedBy],
     }),
-    lookup: templateLookup(store, key.namespace),
+    lookup: createTemplateLookup(store, key.namespace),
     ...rules,
     ...(start && { terms: start.terms }),
-    ...(run && !start && { terms: { ...rules.terms, ...NOBODY_APPROVES } }),
+    ...(run && !start && { terms: { ...rules.terms, ...NO_APPROVER_TERMS } }),
     stage,
     problems: [],
     run,
@@ -112,7 +120,7 @@ export async function observe(
     gates: readGates({ records: records.gates, run, attempt, seals }),
     archivedGates: records.archived,
     archiveIsBehind: records.archiveIsBehind,
-    held: workflowsOf(store, workload).filter(({ metadata }) =>
+    held: listOwnedWorkflows(store, workload).filter(({ metadata }) =>
       metadata.finalizers?.includes(ARCHIVE_FINALIZER),
     ),
     tampered: [
@@ -124,15 +132,15 @@ export async function observe(
         : []),
     ],
   };
-  return { ...facts, ...(await readOutside(ports, facts, signal)) };
+  return { ...facts, ...(await gatherExternalState(ports, facts, signal)) };
 }
 
 /** Reads what is in no cache: the archive, the files of steps, the answers of policies, and events of pods. */
-async function readOutside(
+async function gatherExternalState(
   ports: ReconcilerPorts,
-  facts: Observed,
+  facts: ObservedWorkload,
   signal: AbortSignal,
-): Promise<Partial<Observed>> {
+): Promise<Partial<ObservedWorkload>> {
   const { store, history } = ports;
   const { run, stage, seals, attempt, stop, spec } = facts;
   const workload = { ...facts.workload, spec };
@@ -141,21 +149,21 @@ async function readOutside(
       run &&
       !run.ended && { retried: await isRunning(store, run) }),
     ...(stage === 'new' && {
-      continues: await failedBefore(history, seals, attempt),
+      continues: await listFailedWorkflowUids(history, seals, attempt),
       problems: [
-        ...stoppedBeforeStart(stop, attempt),
+        ...checkStoppedBeforeStart(stop, attempt),
         ...preflight({ ...facts, workload }),
       ],
     }),
     ...(run?.request &&
       stage !== 'ended' && {
-        isRequestLost: await filesOf(ports, {
+        isRequestLost: await openRunFiles(ports, {
           observed: facts,
           run,
           signal,
         }).isRequestLost(),
       }),
-    gates: await gatherAtGates(ports, facts, signal),
+    gates: await observeGates(ports, facts, signal),
     ...(await ports.pendingPods.explain(ports, facts, signal)),
     resultProblems: await checkResults(ports, facts, signal),
   };
@@ -183,7 +191,7 @@ function readRun(
   const { name, uid: workloadUid } = workload.metadata;
   return readWorkflow(workflow, {
     template: template?.spec,
-    prefix: runPrefix(scopeOf(workload), workflow.metadata.uid),
-    request: requestKeyOf({ name, workloadUid, spec: workload.spec }),
+    prefix: runPrefix(getRunScope(workload), workflow.metadata.uid),
+    request: getRequestKey({ name, workloadUid, spec: workload.spec }),
   });
 }

@@ -1,8 +1,12 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { DatabaseHistory } from '../storage/history';
 import { aBackstage, aDatabase } from '../execution/__testUtils__/aBackstage';
-import { keyOfGate, WorkTable, type Ending } from '../storage/WorkTable';
-import { RequestTable } from '../../features/requests/RequestTable';
+import {
+  toGateKey,
+  ActionStore,
+  type ActionResult,
+} from '../storage/ActionStore';
+import { RequestStore } from '../../features/requests/RequestStore';
 import { FakeClock } from '../../testUtils';
 import { DOM, proposing } from '../../testUtils/proposing';
 import { RUN, workloadOf } from '../../testUtils/reconcilerHarness';
@@ -16,18 +20,23 @@ async function aGate(
 ) {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const work = new WorkTable(knex, new FakeClock());
-  const portal = {
+  const work = new ActionStore(knex, new FakeClock());
+  const execution = {
     work,
-    requests: new RequestTable(knex),
+    requests: new RequestStore(knex),
     registry: backstage.registry,
   };
   const claimed = { destructive: false, schema: { type: 'object' } };
   const actions = [{ ...aDatabase(values), ...claimed }, OF_STEP];
-  const cluster = await proposing(JSON.stringify({ actions }), DOM, 1, portal);
+  const cluster = await proposing(
+    JSON.stringify({ actions }),
+    DOM,
+    1,
+    execution,
+  );
   const key = () =>
-    keyOfGate({ workflowUid: '', nodeId: '', ...cluster.gate() });
-  const items = async () => (await work.ofGate(key()))?.items ?? [];
+    toGateKey({ workflowUid: '', nodeId: '', ...cluster.gate() });
+  const items = async () => (await work.getByGate(key()))?.items ?? [];
   return {
     ...cluster,
     items,
@@ -35,10 +44,10 @@ async function aGate(
       await cluster.decide();
       await cluster.settle();
     },
-    async end(ending: Ending) {
+    async end(ending: ActionResult) {
       for (const item of await items()) {
         await work.claim(key(), item, 'try');
-        await work.record(key(), { ...item, claim: 'try' }, ending);
+        await work.recordResult(key(), { ...item, claim: 'try' }, ending);
       }
       await cluster.settle();
     },

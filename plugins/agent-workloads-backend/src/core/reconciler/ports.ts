@@ -11,10 +11,10 @@ import type { History } from '../storage/history/History';
 import type { Sealer } from '../domain/seals/Sealer';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { Metrics } from './metrics/Metrics';
-import type { GateCases } from '../policy/GateCases';
+import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import type { PipelinePolicies } from '../policy/PipelinePolicies';
-import type { Portal } from '../execution/Portal';
-import type { PendingPods } from './PendingPods';
+import type { ExecutionServices } from '../execution/ExecutionServices';
+import type { PendingPodInspector } from './PendingPodInspector';
 import type { AutoApprovalLedger } from './AutoApprovalLedger';
 
 /** Dependencies of the reconciler of one cluster. */
@@ -25,20 +25,23 @@ export interface ReconcilerPorts {
   policy: PolicyEvaluator;
   /** Without it, only the platform's policy counts. */
   pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
-  gateCases: Pick<GateCases, 'open' | 'add' | 'hasApproved'>;
+  gateEvaluations: Pick<
+    GateEvaluationStore,
+    'recordOpened' | 'add' | 'hasApproved'
+  >;
   /** Without it, no gate passes at which team rules could count. */
-  rulePasses?: AutoApprovalLedger;
+  autoApprovals?: AutoApprovalLedger;
   /** Without it, objections count only at their own gate. */
   objections?: Pick<ObjectionStore, 'add' | 'find' | 'clear'>;
   /** For the file lists of steps. Without it, gates show artifact keys without checksums. */
   artifacts?: ArtifactStore;
   /** Without it, no gate opens for a request, or for actions that the portal runs. */
-  portal?: Portal;
-  pendingPods: Pick<PendingPods, 'explain'>;
+  execution?: ExecutionServices;
+  pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;
   sealer: Sealer;
   settings: DomainSettings;
-  metrics?: Pick<Metrics, 'changed'>;
+  metrics?: Pick<Metrics, 'recordStatusChange'>;
   clock: Clock;
   logger: LoggerService;
   policyTimeoutMs: number;

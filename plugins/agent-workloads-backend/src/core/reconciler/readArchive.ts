@@ -3,7 +3,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  keepDecisions,
+  mergeStatusDecisions,
   restoreDecisions,
   type RestoredGates,
 } from '../domain/gate/restoreDecisions';
@@ -12,21 +12,21 @@ import type { WorkloadSeals } from '../domain/seals/WorkloadSeals';
 import type { History } from '../storage/history/History';
 
 /** More failures in a row are not worth a longer parameter. */
-const MAX_CONTINUED = 10;
+const MAX_FAILED_WORKFLOWS = 10;
 
 /** Uids of the Workflows that failed since the last success, newest first. */
-export async function failedBefore(
+export async function listFailedWorkflowUids(
   history: History,
   { place }: WorkloadSeals,
   attempt: number,
 ): Promise<string[]> {
   if (attempt === 1) return [];
-  const earlier = await history.attemptsOf(place);
+  const earlier = await history.listAttempts(place);
   const success = earlier.findIndex(({ phase }) => phase === 'Completed');
   return earlier
     .slice(0, success === -1 ? undefined : success)
     .flatMap(({ workflow }) => (workflow ? [workflow.uid] : []))
-    .slice(0, MAX_CONTINUED);
+    .slice(0, MAX_FAILED_WORKFLOWS);
 }
 
 /** Reads gate records from the status. Restores removed decisions and old outcomes from the archive. */
@@ -48,7 +48,7 @@ export async function readGateRecords(
   return {
     ...restored,
     ...(archived?.ended && {
-      archived: keepDecisions(before, restored.gates),
+      archived: mergeStatusDecisions(before, restored.gates),
     }),
   };
 }

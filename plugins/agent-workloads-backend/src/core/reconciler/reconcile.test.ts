@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { blockedIn } from '../domain/run/blockedStep';
+import { findBlockedMessage } from '../domain/run/blockedStep';
 import type { Workflow } from '../domain/run/argo';
 import {
   aDecision,
@@ -411,7 +411,9 @@ describe('the reconciler', () => {
       message: expect.stringContaining('store is down'),
     });
     // So the page of the run shows it.
-    expect(blockedIn(cluster.status() ?? {})).toContain('store is down');
+    expect(findBlockedMessage(cluster.status() ?? {})).toContain(
+      'store is down',
+    );
     await cluster.expire();
     expect(cluster.gate()?.state).toBe('TimedOut');
   });

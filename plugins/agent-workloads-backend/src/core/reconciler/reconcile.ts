@@ -4,17 +4,17 @@ import {
   type AgentWorkload,
   type AgentWorkloadStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { decide, type Action } from '../domain/workload/decide';
+import { planReconcile, type Effect } from '../domain/workload/planReconcile';
 import { canonicalJson } from '../domain/digest';
 import type { Problem } from '../domain/pipeline/problem';
-import { statusOf } from '../domain/workload/statusOf';
-import { transitionsBetween } from '../domain/workload/transitions';
+import { buildWorkloadStatus } from '../domain/workload/buildWorkloadStatus';
+import { listStatusTransitions } from '../domain/workload/transitions';
 import type { ObjectRef } from '../kube/ClusterStore';
-import { withLabel } from '../kube/withLabel';
-import { endRemoved } from './endRemoved';
-import { execute, ignoreMissing, withoutFinalizer } from './execute';
+import { listByLabel } from '../kube/listByLabel';
+import { failOrphanedAttempts } from './failOrphanedAttempts';
+import { applyEffect, ignoreNotFound, withoutFinalizer } from './applyEffect';
 import { observe } from './observe';
-import { keepCases } from './keepCases';
+import { recordGateEvaluations } from './recordGateEvaluations';
 import type { ReconcilerPorts } from './ports';
 
 export interface ReconcileResult {
@@ -23,7 +23,7 @@ export interface ReconcileResult {
 }
 
 /** Retry interval for problems that a person must fix. */
-const MEND_MS = 30_000;
+const RETRY_INTERVAL_MS = 30_000;
 
 /** One pass for one workload. Defines the order of its effects. A write conflict rejects, and the queue retries. */
 export async function reconcile(
@@ -36,31 +36,31 @@ export async function reconcile(
   signal.throwIfAborted();
   await releaseOrphans(ports, key);
   // Deleted, or recreated under the same name.
-  if (!observed?.workload.status?.phase) await endRemoved(ports, key);
+  if (!observed?.workload.status?.phase) await failOrphanedAttempts(ports, key);
   if (!observed) return {};
-  const next = statusOf(observed);
-  const { actions, recheckAt } = decide(observed, next);
+  const next = buildWorkloadStatus(observed);
+  const { actions, recheckAt } = planReconcile(observed, next);
   let trouble: Problem | undefined;
   for (const action of actions) {
-    trouble = await execute(ports, action, { observed, next, signal });
+    trouble = await applyEffect(ports, action, { observed, next, signal });
     if (trouble) break;
   }
   // The changed object starts the next pass at once, and that one knows more.
-  if (!trouble && actions.some(isFirstStep)) return {};
-  const status = trouble ? statusOf({ ...observed, trouble }) : next;
+  if (!trouble && actions.some(triggersNextReconcile)) return {};
+  const status = trouble ? buildWorkloadStatus({ ...observed, trouble }) : next;
   await writeStatus(ports, observed.workload, status);
   // Only a recorded outcome counts as an approval. If the portal dies here, trials and offers never see this gate.
-  await keepCases(ports, observed, status);
+  await recordGateEvaluations(ports, observed, status);
   ports.logger.debug('reconciled', {
     phase: status.phase ?? '',
     actions: actions.map(action => action.type).join(' '),
   });
   return trouble
-    ? { recheckAt: new Date(observed.now.getTime() + MEND_MS) }
+    ? { recheckAt: new Date(observed.now.getTime() + RETRY_INTERVAL_MS) }
     : { recheckAt };
 }
 
-function isFirstStep({ type }: Action): boolean {
+function triggersNextReconcile({ type }: Effect): boolean {
   return type === 'hold' || type === 'createWorkflow';
 }
 
@@ -73,8 +73,8 @@ async function writeStatus(
   if (workload.metadata.deletionTimestamp) return;
   if (canonicalJson(status) === canonicalJson(workload.status ?? {})) return;
   const written = await store.replaceStatus(workload, status);
-  metrics?.changed(store.name, workload.status, status);
-  for (const transition of transitionsBetween(workload.status, status)) {
+  metrics?.recordStatusChange(store.name, workload.status, status);
+  for (const transition of listStatusTransitions(workload.status, status)) {
     store.recordEvent(written, transition);
     logger.info('transition', {
       reason: transition.reason,
@@ -92,7 +92,7 @@ async function releaseOrphans(
   key: ObjectRef,
 ): Promise<void> {
   const uid = store.workloads.get(key)?.metadata.uid;
-  const orphans = withLabel(store.workflows, {
+  const orphans = listByLabel(store.workflows, {
     namespace: key.namespace,
     label: LABELS.workload,
     value: key.name,
@@ -106,7 +106,7 @@ async function releaseOrphans(
   const live = await store.readWorkload(key);
   if (live?.metadata.uid !== uid) return;
   for (const workflow of orphans)
-    await ignoreMissing(
+    await ignoreNotFound(
       store.setFinalizers(
         'Workflow',
         workflow,

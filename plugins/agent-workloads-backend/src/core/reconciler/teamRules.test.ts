@@ -3,10 +3,10 @@ import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workload
 import { ALL_RULES } from '../domain/rules/dailyLimits';
 import { DatabaseHistory } from '../storage/history';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
-import { PolicyChanges } from '../policy/PolicyChanges';
+import { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import { RegoEngine } from '../policy/RegoEngine';
 import { RegoPolicyEvaluator } from '../policy/RegoPolicyEvaluator';
-import { RulePasses } from '../../features/policies/RulePasses';
+import { AutoApprovalStore } from '../../features/policies/AutoApprovalStore';
 import { DOM, proposing } from '../../testUtils/proposing';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
@@ -57,7 +57,7 @@ async function aGate({
     { [`${KEY.pipeline}.rego`]: text },
     version,
   );
-  const changes = new PolicyChanges(knex);
+  const changes = new PolicyChangeStore(knex);
   await changes.add(
     store.clusterUid,
     KEY,
@@ -69,10 +69,10 @@ async function aGate({
     },
     { all: { people, since } },
   );
-  const passes = new RulePasses(knex);
+  const passes = new AutoApprovalStore(knex);
   const pipeline = { ...KEY, clusterUid: store.clusterUid };
   for (const [day, value] of spent)
-    await passes.count(
+    await passes.record(
       { ...pipeline, day, workflowUid: day + value, nodeId: 'gate' },
       {
         passes: [
@@ -86,14 +86,14 @@ async function aGate({
   const shipped = new RegoPolicyEvaluator({ settings, timeoutMs });
   const own = new PipelinePolicies({
     ...{ store, changes, clock },
-    leftOvers: { perhapsFor: async () => [] },
+    leftOvers: { findPossiblePredecessors: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs }),
   });
   running.push(shipped, own);
   Object.assign(ports, {
     policy: shipped,
     pipelinePolicies: own,
-    rulePasses: passes,
+    autoApprovals: passes,
   });
   ports.policyTimeoutMs = timeoutMs;
   await cluster.settle();
@@ -101,7 +101,7 @@ async function aGate({
     ...cluster,
     codes: () => cluster.gate()?.policy?.reasons?.map(({ code }) => code),
     counted: async (days = DAY) =>
-      (await passes.spentBetween(pipeline, days))
+      (await passes.getSpentBetween(pipeline, days))
         .get(ALL_RULES)
         ?.sums.map(one => one.value),
   };

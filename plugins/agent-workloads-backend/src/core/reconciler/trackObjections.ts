@@ -2,18 +2,18 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import type { PolicyAction } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { stringifyError } from '@backstage/errors';
 import type { ObjectionScope } from '../storage/ObjectionStore';
-import { dossierOf, runsIn } from '../domain/gate/dossier';
-import { standingVotes } from '../domain/gate/judgeGate';
+import { buildDossier, listActionsToRun } from '../domain/gate/dossier';
+import { getEffectiveVotes } from '../domain/gate/evaluateGate';
 import {
   findObjections,
-  isObjecting,
-  OBJECTED,
-  objectionKey,
-  OBJECTIONS_UNREADABLE,
+  hasObjection,
+  OBJECTED_REASON,
+  computeObjectionKey,
+  OBJECTIONS_UNREADABLE_REASON,
   type ObjectedActions,
 } from '../domain/gate/objections';
-import type { Observed } from '../domain/workload/observed';
-import { filesOf, type GateInPass } from './gateEvidence';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import { openRunFiles, type GateReconcileContext } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
 
 /**
@@ -22,16 +22,16 @@ import type { ReconcilerPorts } from './ports';
  */
 export async function recordObjections(
   ports: ReconcilerPorts,
-  seen: GateInPass,
+  seen: GateReconcileContext,
 ): Promise<void> {
   const { objections, logger } = ports;
   const { observed, gate } = seen;
   const { record, trusted, decisions } = gate;
   if (!objections || !trusted || record?.state !== 'Waiting') return;
-  if (!record.proposalDigest || !decisions.some(isObjecting)) return;
+  if (!record.proposalDigest || !decisions.some(hasObjection)) return;
   // People must be able to reject while the bucket is unavailable.
-  const dossier = await filesOf(ports, seen)
-    .dossierOf(record)
+  const dossier = await openRunFiles(ports, seen)
+    .loadDossier(record)
     .catch(() => undefined);
   if (!dossier?.proposal) {
     logger.warn('Failed to record objections: the proposal is not readable', {
@@ -44,47 +44,52 @@ export async function recordObjections(
   const found = findObjections(decisions, dossier.proposal.actions);
   for (const objection of found.values())
     objection.gate = { workload, uid, attempt, nodeId, at: objection.at };
-  await objections.add(scopeOf(observed, record), found);
+  await objections.add(toObjectionScope(observed, record), found);
 }
 
 /** Undefined if the policy alone may approve all of these actions. */
 export async function findObjectedActions(
   { objections, logger }: ReconcilerPorts,
-  observed: Observed,
+  observed: ObservedWorkload,
   gate: WorkloadGate,
   actions: readonly PolicyAction[],
 ): Promise<ObjectedActions | undefined> {
   // In the mode Policy, the gate would wait for people who have no vote.
   if (!objections || gate.terms.mode === 'Policy' || actions.length === 0)
     return undefined;
-  const keys = actions.map(objectionKey);
+  const keys = actions.map(computeObjectionKey);
   try {
-    const found = await objections.find(scopeOf(observed, gate), keys);
+    const found = await objections.find(toObjectionScope(observed, gate), keys);
     const ids = actions.flatMap(({ id }, index) =>
       found.has(keys[index] ?? '') ? id : [],
     );
-    return ids.length > 0 ? { ids, reason: OBJECTED } : undefined;
+    return ids.length > 0 ? { ids, reason: OBJECTED_REASON } : undefined;
   } catch (error) {
     logger.warn('Failed to read objections', { error: stringifyError(error) });
-    return { ids: actions.map(({ id }) => id), reason: OBJECTIONS_UNREADABLE };
+    return {
+      ids: actions.map(({ id }) => id),
+      reason: OBJECTIONS_UNREADABLE_REASON,
+    };
   }
 }
 
 /** Clears the objections to the actions that people have just approved, in the form in which they run. */
 export async function clearObjections(
   { objections }: ReconcilerPorts,
-  observed: Observed,
+  observed: ObservedWorkload,
   gate: Required<Pick<WorkloadGate, 'decisions'>> & WorkloadGate,
   actions: PolicyAction[],
 ): Promise<void> {
-  const last = standingVotes(gate).approvals.at(-1);
+  const last = getEffectiveVotes(gate).approvals.at(-1);
   if (gate.resolution?.state !== 'Approved' || !last) return;
-  const keys = runsIn(dossierOf(gate, { actions })).map(objectionKey);
-  await objections?.clear(scopeOf(observed, gate), keys, last.at);
+  const keys = listActionsToRun(buildDossier(gate, { actions })).map(
+    computeObjectionKey,
+  );
+  await objections?.clear(toObjectionScope(observed, gate), keys, last.at);
 }
 
-function scopeOf(
-  { seals, spec }: Observed,
+function toObjectionScope(
+  { seals, spec }: ObservedWorkload,
   { workflowUid, nodeId, openedAt }: WorkloadGate,
 ): ObjectionScope {
   const { clusterUid, namespace } = seals.place;

@@ -43,7 +43,7 @@ export class Controller {
   start(): void {
     if (this.#workers.length > 0) return;
     this.#workers = Array.from({ length: this.#options.concurrency }, () =>
-      this.#work(),
+      this.#runWorker(),
     );
   }
 
@@ -54,18 +54,18 @@ export class Controller {
     await Promise.all(this.#workers);
   }
 
-  async #work(): Promise<void> {
+  async #runWorker(): Promise<void> {
     for (;;) {
       const key = await this.#queue.take();
       if (key === undefined) return;
-      await this.#pass(key);
+      await this.#reconcileKey(key);
       this.#queue.done(key);
       // A pass may wait for nothing. Thousands of them would keep Backstage from answering.
       await immediately();
     }
   }
 
-  async #pass(key: string): Promise<void> {
+  async #reconcileKey(key: string): Promise<void> {
     const { reconcile, clock, timeoutMs, isConflict, onError } = this.#options;
     const timeout = new AbortController();
     const cancel = clock.schedule(() => {
@@ -78,7 +78,7 @@ export class Controller {
       this.#queue.forget(key);
       if (recheckAt) this.#queue.addAt(key, recheckAt);
     } catch (error) {
-      const retryInMs = this.#queue.addRetry(key);
+      const retryInMs = this.#queue.addRateLimited(key);
       if (!isConflict(error) && !this.#abort.signal.aborted)
         onError(key, error, retryInMs);
     } finally {

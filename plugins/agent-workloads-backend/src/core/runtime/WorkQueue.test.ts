@@ -32,11 +32,11 @@ it('never gives a key out twice at a time, and forgets no addition meanwhile', a
 
 it('tries again later and later, up to five minutes, until all went well', async () => {
   const { queue } = aQueue();
-  const delays = Array.from({ length: 20 }, () => queue.addRetry('a'));
+  const delays = Array.from({ length: 20 }, () => queue.addRateLimited('a'));
   expect(delays.slice(0, 4)).toEqual([5, 10, 20, 40]);
   expect(delays.at(-1)).toBe(300_000);
   queue.forget('a');
-  expect(queue.addRetry('a')).toBe(5);
+  expect(queue.addRateLimited('a')).toBe(5);
 });
 
 it('counts the earliest of several times', async () => {
@@ -57,7 +57,7 @@ it('wakes who waits when it closes, and takes nothing more', async () => {
   const waiting = queue.take();
   queue.close();
   queue.add('a');
-  queue.addRetry('a');
+  queue.addRateLimited('a');
   expect([await waiting, await queue.take(), clock.pending()]).toEqual([
     undefined,
     undefined,

@@ -30,7 +30,7 @@ export class WorkQueue {
     if (this.#closed || this.#dirty.has(key)) return;
     this.#dirty.add(key);
     if (this.#active.has(key)) return;
-    this.#give(key);
+    this.#dispatch(key);
   }
 
   /** Adds the key at a time. If it has several times, the earliest counts. */
@@ -51,7 +51,7 @@ export class WorkQueue {
   }
 
   /** Adds the key after a delay. The delay doubles with every call since `forget`. */
-  addRetry(key: string): number {
+  addRateLimited(key: string): number {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
     const delay = Math.min(
@@ -71,13 +71,13 @@ export class WorkQueue {
   take(): Promise<string | undefined> {
     if (this.#closed) return Promise.resolve(undefined);
     const key = this.#ready.shift();
-    if (key !== undefined) return Promise.resolve(this.#start(key));
+    if (key !== undefined) return Promise.resolve(this.#markActive(key));
     return new Promise(resolve => this.#takers.push(resolve));
   }
 
   done(key: string): void {
     this.#active.delete(key);
-    if (this.#dirty.has(key) && !this.#closed) this.#give(key);
+    if (this.#dirty.has(key) && !this.#closed) this.#dispatch(key);
   }
 
   close(): void {
@@ -89,13 +89,13 @@ export class WorkQueue {
     for (const taker of this.#takers.splice(0)) taker(undefined);
   }
 
-  #give(key: string): void {
+  #dispatch(key: string): void {
     const taker = this.#takers.shift();
-    if (taker) taker(this.#start(key));
+    if (taker) taker(this.#markActive(key));
     else this.#ready.push(key);
   }
 
-  #start(key: string): string {
+  #markActive(key: string): string {
     this.#dirty.delete(key);
     this.#active.add(key);
     return key;

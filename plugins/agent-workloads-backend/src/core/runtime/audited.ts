@@ -5,7 +5,7 @@ import type {
 import type { JsonObject } from '@backstage/types';
 
 /** Runs an action and records an audit event with its result. */
-export async function audited<T>(
+export async function withAuditEvent<T>(
   auditor: AuditorService,
   event: AuditorServiceCreateEventOptions,
   act: () => Promise<T>,

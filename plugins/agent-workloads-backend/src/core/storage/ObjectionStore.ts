@@ -3,9 +3,9 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import { digestOf } from '../domain/digest';
+import { computeDigest } from '../domain/digest';
 import { OBJECTION_DAYS } from '../domain/gate/objections';
-import { toSeconds } from '../domain/time';
+import { toKubeTimestamp } from '../domain/time';
 
 /** A gate, and the pipeline whose objections count there. */
 export interface ObjectionScope
@@ -27,7 +27,7 @@ interface Row {
 
 const DAY_MS = 24 * 60 * 60_000;
 /** A gate judges by the time when it opened, and can wait for days. */
-const KEEP_DAYS = 2 * OBJECTION_DAYS;
+const RETENTION_DAYS = 2 * OBJECTION_DAYS;
 
 /** People's objections to actions, in the plugin's database. */
 export class ObjectionStore {
@@ -60,7 +60,7 @@ export class ObjectionStore {
         .merge()
         .whereRaw('objections.at < excluded.at');
     await this.#rows()
-      .where('at', '<', daysBefore(scope.openedAt, KEEP_DAYS))
+      .where('at', '<', daysBefore(scope.openedAt, RETENTION_DAYS))
       .delete();
   }
 
@@ -74,7 +74,7 @@ export class ObjectionStore {
     until?: string,
   ): Promise<Map<string, Objection>> {
     const { workflowUid, nodeId, openedAt } = scope;
-    const query = this.#ofActions(scope, keys)
+    const query = this.#selectByActions(scope, keys)
       .where('at', '>', daysBefore(openedAt, OBJECTION_DAYS))
       .whereNot(own =>
         own.where({ workflow_uid: workflowUid, node_id: nodeId }),
@@ -96,7 +96,7 @@ export class ObjectionStore {
     keys: readonly string[],
     approvedAt: string,
   ): Promise<void> {
-    await this.#ofActions(scope, keys)
+    await this.#selectByActions(scope, keys)
       .whereNull('cleared_at')
       .where('at', '<=', approvedAt)
       .where(rows =>
@@ -104,10 +104,10 @@ export class ObjectionStore {
           .whereNot({ workflow_uid: scope.workflowUid })
           .orWhere({ node_id: scope.nodeId }),
       )
-      .update({ cleared_at: toSeconds(new Date(approvedAt)) });
+      .update({ cleared_at: toKubeTimestamp(new Date(approvedAt)) });
   }
 
-  #ofActions(scope: ObjectionScope, keys: readonly string[]) {
+  #selectByActions(scope: ObjectionScope, keys: readonly string[]) {
     return this.#rows()
       .where({ pipeline: pipelineKey(scope) })
       .whereIn('action', keys);
@@ -123,7 +123,7 @@ function pipelineKey({
   namespace,
   pipeline,
 }: ObjectionScope): string {
-  return digestOf([clusterUid, namespace, pipeline]);
+  return computeDigest([clusterUid, namespace, pipeline]);
 }
 
 function daysBefore(time: string, days: number): string {

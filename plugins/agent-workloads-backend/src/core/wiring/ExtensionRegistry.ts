@@ -22,7 +22,7 @@ export class ExtensionRegistry {
 
   /** Without a source, no request has content, so its gate can't be approved. */
   readonly requestSource: RequestSource = {
-    contentOf: async key => this.#requestSource?.contentOf(key),
+    getContent: async key => this.#requestSource?.getContent(key),
     recordDeletion: async (...args) =>
       this.#requestSource?.recordDeletion(...args),
   };

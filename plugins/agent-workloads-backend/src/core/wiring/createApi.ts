@@ -2,18 +2,18 @@ import type { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
 import { AuthorizedApprovals } from '../api/gates';
 import { AuthorizedObjections } from '../api/gates/AuthorizedObjections';
-import { Continuations } from '../api/gates/Continuations';
-import { isOpenGate } from '../api/gates/isOpenGate';
+import { AuthorizedContinuations } from '../api/gates/AuthorizedContinuations';
+import { canRunActionNow } from '../api/gates/canRunAction';
 import { PastGates } from '../api/gates/PastGates';
 import { InventoryEvents } from '../api/inventory/InventoryEvents';
 import { addCoreRoutes } from '../api/rest/addCoreRoutes';
 import { createHandlers } from '../api/rest/handlers';
-import { createValidation } from '../api/rest/validation';
+import { createValidationRouter } from '../api/rest/validation';
 import { WorkloadControl } from '../api/workloads/WorkloadControl';
 import { WorkloadSignals } from '../api/workloads/WorkloadSignals';
 import { ActionRunner } from '../execution/ActionRunner';
-import type { Portal } from '../execution/Portal';
-import { SignIns } from '../execution/SignIns';
+import type { ExecutionServices } from '../execution/ExecutionServices';
+import { ApproverCredentials } from '../execution/ApproverCredentials';
 import { ObjectionStore } from '../storage/ObjectionStore';
 import { createCoreServices, type CoreOptions } from './createCoreServices';
 import type { Feature } from './createFeature';
@@ -31,14 +31,14 @@ export interface Api {
   signals: WorkloadSignals;
   inventory: InventoryEvents;
   actionRunner: ActionRunner;
-  portal: Portal;
+  execution: ExecutionServices;
   extensions: ExtensionRegistry;
 }
 
 /** Creates the core services, initializes the features, and puts their routes together. */
 export function createApi({
   features,
-  validation = createValidation(),
+  validation = createValidationRouter(),
   ...options
 }: ApiOptions): Api {
   const extensions = new ExtensionRegistry();
@@ -46,7 +46,7 @@ export function createApi({
   for (const feature of features) feature.init(services, extensions.points);
 
   // Features never get the approvers' credentials.
-  const signIns = new SignIns(services.clock);
+  const approverCredentials = new ApproverCredentials(services.clock);
   const helpers = createHandlers(services);
   const router = PromiseRouter();
   router.use(...extensions.bodyParsers, validation);
@@ -55,12 +55,15 @@ export function createApi({
     ...helpers,
     pipelineChecks: extensions.pipelineChecks,
     control: new WorkloadControl(services),
-    approvals: new AuthorizedApprovals({ ...services, signIns }),
+    approvals: new AuthorizedApprovals({ ...services, approverCredentials }),
     objections: new AuthorizedObjections({
       ...services,
       objections: new ObjectionStore(services.db),
     }),
-    continuations: new Continuations({ ...services, signIns }),
+    continuations: new AuthorizedContinuations({
+      ...services,
+      approverCredentials,
+    }),
     pastGates: new PastGates(services),
   });
   for (const addRoutes of extensions.routes) addRoutes(router, helpers);
@@ -70,11 +73,11 @@ export function createApi({
     inventory: new InventoryEvents(services),
     actionRunner: new ActionRunner({
       ...services,
-      signIns,
+      approverCredentials,
       withoutPeople: services.approvalsConfig.withoutPeople,
-      isOpen: start => isOpenGate(services.live, start),
+      isOpen: start => canRunActionNow(services.live, start),
     }),
-    portal: services.portal,
+    execution: services.execution,
     extensions,
   };
 }

@@ -15,27 +15,27 @@ import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { SignalsService } from '@backstage/plugin-signals-node';
 import type { Knex } from 'knex';
 import { AuthorizedArtifacts } from '../api/artifacts/AuthorizedArtifacts';
-import type { Members } from '../api/gates/Members';
+import type { GroupMembership } from '../api/gates/GroupMembership';
 import { createPermissions } from '../api/permissions';
-import { rememberReads } from '../api/permissions/rememberReads';
+import { withReadAuthCache } from '../api/permissions/withReadAuthCache';
 import type { WorkloadRef } from '../api/permissions/resource';
-import type { AbsentApprovers } from '../api/workloads/AbsentApprovers';
-import { Attempts } from '../api/workloads/Attempts';
-import { Audience } from '../api/workloads/Audience';
+import type { ApproverValidator } from '../api/workloads/ApproverValidator';
+import { AttemptReader } from '../api/workloads/AttemptReader';
+import { ActiveViewers } from '../api/workloads/ActiveViewers';
 import { AuthorizedWorkloads } from '../api/workloads/AuthorizedWorkloads';
-import { Callers } from '../api/workloads/Callers';
+import { CallerResolver } from '../api/workloads/CallerResolver';
 import { Launcher } from '../api/workloads/Launcher';
 import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
 import { loadResources } from '../api/workloads/loadResources';
 import type { ApprovalsConfig } from '../config/approvalsConfig';
 import type { TermsSettings } from '../domain/gate/terms';
 import type { Sealer } from '../domain/seals/Sealer';
-import type { Portal } from '../execution/Portal';
+import type { ExecutionServices } from '../execution/ExecutionServices';
 import type { Clusters } from '../kube/Clusters';
 import type { PolicyHealth } from '../policy';
-import type { GateCases } from '../policy/GateCases';
-import type { LeftOverPolicies } from '../policy/LeftOverPolicies';
-import type { PolicyChanges } from '../policy/PolicyChanges';
+import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
+import type { OrphanedPolicies } from '../policy/OrphanedPolicies';
+import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import type { Clock } from '../runtime/Clock';
 import type { ArtifactStores } from '../storage/artifacts/ArtifactStores';
 import type { History } from '../storage/history/History';
@@ -63,16 +63,19 @@ export interface CoreOptions {
   connections: ReadonlyArray<Pick<Cluster, 'store' | 'provisioner' | 'ask'>>;
   history: History;
   sealer: Sealer;
-  artifactStores: Pick<ArtifactStores, 'of' | 'secretsOf'>;
-  portal: Omit<Portal, 'requests'>;
-  members: Pick<Members, 'groupsOf' | 'usersBehind' | 'namesOf'>;
-  absentApprovers: AbsentApprovers;
+  artifactStores: Pick<ArtifactStores, 'forNamespace' | 'listSecrets'>;
+  execution: Omit<ExecutionServices, 'requests'>;
+  members: Pick<
+    GroupMembership,
+    'getOwnershipRefs' | 'expandToUsers' | 'loadDisplayNames'
+  >;
+  absentApprovers: ApproverValidator;
   /** The platform's policy. */
   policy: PolicyEvaluator;
   policyHealth: Pick<PolicyHealth, 'read'>;
-  gateCases: GateCases;
-  policyChanges: PolicyChanges;
-  leftOvers: LeftOverPolicies;
+  gateEvaluations: GateEvaluationStore;
+  policyChanges: PolicyChangeStore;
+  leftOvers: OrphanedPolicies;
 
   settings: TermsSettings & { timeZone?: string };
   approvalsConfig: ApprovalsConfig;
@@ -99,7 +102,7 @@ export function createCoreServices(
     options.connections.map(({ store }) => [store.name, store]),
   );
   const live = new LiveWorkloads({ ...options, clusters });
-  const remembered = rememberReads(options);
+  const remembered = withReadAuthCache(options);
   const { permissions, namespacePermissions } = createPermissions({
     ...options,
     ...remembered,
@@ -113,17 +116,19 @@ export function createCoreServices(
     live,
     permissions,
     namespacePermissions,
-    portal: { ...options.portal, requests: requestSource },
-    callers: new Callers({ ...options, ...remembered, permissions }),
-    attempts: new Attempts(options),
-    audience: new Audience(clock),
+    execution: { ...options.execution, requests: requestSource },
+    callers: new CallerResolver({ ...options, ...remembered, permissions }),
+    attempts: new AttemptReader(options),
+    audience: new ActiveViewers(clock),
     storeOf({ cluster, namespace }: WorkloadRef) {
       const store = clusters.get(cluster);
-      return store && artifactStores.of(store, namespace);
+      return store && artifactStores.forNamespace(store, namespace);
     },
     async secretsOf({ cluster, namespace }: WorkloadRef) {
       const store = clusters.get(cluster);
-      const own = store ? await artifactStores.secretsOf(store, namespace) : [];
+      const own = store
+        ? await artifactStores.listSecrets(store, namespace)
+        : [];
       return [...options.secrets, ...own];
     },
   };

@@ -2,14 +2,14 @@ import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { AgentWorkloadsConfig, ClusterConfig } from '../config/readConfig';
 import type { Clock } from '../runtime/Clock';
 import { connectCluster, connectProvisioner } from '../kube';
-import type { MarkerStore } from '../kube/KubeMarker';
-import type { LeftOverPolicies } from '../policy/LeftOverPolicies';
+import type { RestoreMarkerStore } from '../kube/KubeRestoreMarker';
+import type { OrphanedPolicies } from '../policy/OrphanedPolicies';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
-import type { PolicyChanges } from '../policy/PolicyChanges';
+import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import { RegoEngine } from '../policy/RegoEngine';
-import type { Ask } from '../kube/Ask';
+import type { ApiServerFetch } from '../kube/ApiServerFetch';
 import type { ClusterObjects } from '../kube/ClusterObjects';
-import type { ControlledCluster } from '../reconciler/OperatorOptions';
+import type { ControlledCluster } from '../reconciler/ControllerManagerOptions';
 
 /** Time for a pipeline's own policy, with the start of its thread. */
 const PIPELINE_POLICY_MS = 3_000;
@@ -17,14 +17,14 @@ const PIPELINE_POLICY_MS = 3_000;
 /** Everything that the backend has for one cluster. */
 export interface Cluster extends ControlledCluster {
   /** Asks the API server what the backend's service account may do. */
-  ask?: Ask;
+  ask?: ApiServerFetch;
   /** Absent if the config has no provisioner's account for the cluster. */
   provisioner?: ClusterObjects;
 }
 
 /** A cluster that the portal watches from `start` to `stop`. */
 export interface OpenCluster extends Cluster {
-  marker: MarkerStore;
+  marker: RestoreMarkerStore;
   start(): void;
   stop(): Promise<void>;
 }
@@ -35,8 +35,8 @@ export function openCluster(
   config: AgentWorkloadsConfig,
   options: {
     keyFingerprint: string;
-    leftOvers: LeftOverPolicies;
-    changes: PolicyChanges;
+    leftOvers: OrphanedPolicies;
+    changes: PolicyChangeStore;
     clock: Clock;
     logger: LoggerService;
   },

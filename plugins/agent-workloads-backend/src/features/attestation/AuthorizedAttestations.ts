@@ -14,22 +14,25 @@ import type {
   ReadOptions,
 } from '../../core/api/artifacts/AuthorizedArtifacts';
 import type { Clock } from '../../core/runtime/Clock';
-import { nodesBefore } from '../../core/domain/gate/evidence';
-import { begunEarly } from '../../core/domain/portalActions/work';
-import { toSeconds } from '../../core/domain/time';
-import { POLICY } from '../../core/domain/gate/judgeGate';
+import { listUpstreamNodes } from '../../core/domain/gate/evidence';
+import { listStartedEarlyActions } from '../../core/domain/actions/actionRecords';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { POLICY_ACTOR } from '../../core/domain/gate/evaluateGate';
 import type { RecordedResolution } from '../../core/domain/gate/resolution';
 import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
-import type { SeenAttempt } from '../../core/api/workloads/Attempts';
-import { gateStatement, type Subject } from './gateStatement';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import { buildGateStatement, type Subject } from './buildGateStatement';
 import { hashFiles } from './hashFiles';
-import { proveEvidence, type ProvenEvidence } from './proveEvidence';
+import {
+  verifyGateEvidence,
+  type VerifiedGateEvidence,
+} from './verifyGateEvidence';
 import type { Signer } from './Signer';
 
 interface Options {
   /** Undefined if the config has no key. */
   signer: Signer | undefined;
-  artifacts: Pick<AuthorizedArtifacts, 'see' | 'filesOf'>;
+  artifacts: Pick<AuthorizedArtifacts, 'getReadableAttempt' | 'getRunFiles'>;
   clock: Clock;
 }
 
@@ -52,37 +55,42 @@ export class AuthorizedAttestations {
     { credentials, signal }: ReadOptions,
   ): Promise<SignedRecord> {
     const { artifacts, clock, signer } = this.#options;
-    const seen = await artifacts.see(ref, credentials);
+    const seen = await artifacts.getReadableAttempt(ref, credentials);
     if (!signer)
       throw new ServiceUnavailableError(
         'The portal has no key to sign records with. Set agentWorkloads.signing in the config of the portal',
       );
-    const { gate, resolution } = decidedGate(seen, ref);
-    const stored = artifacts.filesOf(seen, signal);
-    const proven = await this.#prove(stored, seen, gate, signal);
-    const results = await stored.results([gate]);
-    const { items: own } = await stored.workAt(gate.nodeId);
-    const { work: items = own } = await stored.dossierOf(gate);
-    const early = begunEarly(items).map(({ action }) => action.id);
+    const { gate, resolution } = getDecidedGate(seen, ref);
+    const stored = artifacts.getRunFiles(seen, signal);
+    const proven = await this.#verifyAndHashEvidence(
+      stored,
+      seen,
+      gate,
+      signal,
+    );
+    const results = await stored.readResults([gate]);
+    const { items: own } = await stored.getGateActions(gate.nodeId);
+    const { work: items = own } = await stored.loadDossier(gate);
+    const early = listStartedEarlyActions(items).map(({ action }) => action.id);
     const nodes = Object.fromEntries(
       seen.view.nodes.map(node => [node.id, node]),
     );
     const { cluster, namespace, name } = seen.resource;
     return signer.sign(
-      gateStatement({
+      buildGateStatement({
         workload: { cluster, namespace, name, uid: seen.workloadUid },
         gate,
         resolution,
         ...proven,
         work: items,
         reported: {
-          at: toSeconds(clock.now()),
+          at: toKubeTimestamp(clock.now()),
           runFinishedAt: seen.view.finishedAt,
           results: results
             .filter(
               ({ nodeId }) =>
                 nodeId === gate.nodeId ||
-                nodesBefore({ nodes }, nodeId).has(gate.nodeId),
+                listUpstreamNodes({ nodes }, nodeId).has(gate.nodeId),
             )
             .map(({ result, ...step }) => ({ ...step, ...result })),
           ...(early.length > 0 && { early }),
@@ -91,27 +99,27 @@ export class AuthorizedAttestations {
     );
   }
 
-  async #prove(
+  async #verifyAndHashEvidence(
     stored: RunFiles,
-    seen: SeenAttempt,
+    seen: AttemptSnapshot,
     gate: WorkloadGate,
     signal: AbortSignal,
-  ): Promise<ProvenEvidence & { files: Subject[] }> {
+  ): Promise<VerifiedGateEvidence & { files: Subject[] }> {
     const { store } = stored;
     const source = { files: stored, attempt: seen, gate };
-    const proven = await proveEvidence(source);
+    const proven = await verifyGateEvidence(source);
     if (!proven.evidence) return { ...proven, files: [] };
     const { bucket, prefix = '' } = seen.files ?? {};
     const from = { store, bucket, prefix, signal };
     const { files, hasRead } = await hashFiles(proven.evidence, from);
     // Somebody may have replaced a file before the portal read it.
-    return { ...(hasRead ? await proveEvidence(source) : proven), files };
+    return { ...(hasRead ? await verifyGateEvidence(source) : proven), files };
   }
 }
 
 /** Throws unless the portal recorded the outcome, and nobody changed a part of the record. */
-function decidedGate(
-  seen: SeenAttempt,
+function getDecidedGate(
+  seen: AttemptSnapshot,
   { nodeId, attempt }: { nodeId: string; attempt: number },
 ): { gate: WorkloadGate; resolution: RecordedResolution } {
   const found = seen
@@ -129,7 +137,7 @@ function decidedGate(
   if (stored.state === 'Waiting')
     throw refuse('it still waits. Try again when it is decided');
   const { decisions = [], resolution } = gate ?? {};
-  const voters = new Set([POLICY, ...decisions.map(({ by }) => by)]);
+  const voters = new Set([POLICY_ACTOR, ...decisions.map(({ by }) => by)]);
   const isWhole =
     decisions.length === (stored.decisions ?? []).length &&
     Boolean(resolution) === Boolean(stored.resolution) &&

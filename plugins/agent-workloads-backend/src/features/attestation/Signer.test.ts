@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { SignedRecord } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { openRecord } from '../../testUtils/openRecord';
 import example from './__fixtures__/signedRecord.json';
-import { loadSigner, newPrivateKey, Signer } from './Signer';
+import { loadSigner, generatePrivateKey, Signer } from './Signer';
 
 const publicKeyOf = (signer: Signer) => signer.keys[0]?.publicKey ?? '';
 
@@ -17,7 +17,7 @@ function changed({ dsseEnvelope, ...record }: SignedRecord): SignedRecord {
 }
 
 it('signs as in the example, which cosign accepts', () => {
-  const signer = new Signer(newPrivateKey());
+  const signer = new Signer(generatePrivateKey());
   const statement = openRecord(example.record, example.publicKey);
   expect(statement?._type).toBe('https://in-toto.io/Statement/v1');
   const record = signer.sign(statement ?? {});
@@ -27,15 +27,15 @@ it('signs as in the example, which cosign accepts', () => {
 });
 
 it('makes signatures that hold for nothing else', () => {
-  const signer = new Signer(newPrivateKey());
+  const signer = new Signer(generatePrivateKey());
   const record = signer.sign({ by: 'ada' });
   expect(openRecord(changed(record), publicKeyOf(signer))).toBeUndefined();
   expect(openRecord(record, example.publicKey)).toBeUndefined();
 });
 
 it('publishes retired keys after the current one', () => {
-  const [old] = new Signer(newPrivateKey()).keys;
-  const { keys } = new Signer(newPrivateKey(), [old?.publicKey ?? '']);
+  const [old] = new Signer(generatePrivateKey()).keys;
+  const { keys } = new Signer(generatePrivateKey(), [old?.publicKey ?? '']);
   expect(keys).toEqual([
     expect.objectContaining({ retired: false }),
     { ...old, retired: true },
@@ -63,5 +63,7 @@ it('refuses other kinds of keys, and never shows them', () => {
     expect(() => new Signer(key)).toThrow(
       /^Config agentWorkloads\.signing: the key must be for ECDSA with P-256, in PEM, e\.g\. from `[^`]+`$/,
     );
-  expect(() => new Signer(newPrivateKey(), ['x'])).toThrow(/retiredKeys\[0\]/);
+  expect(() => new Signer(generatePrivateKey(), ['x'])).toThrow(
+    /retiredKeys\[0\]/,
+  );
 });

@@ -25,12 +25,15 @@ export class Signer {
 
   constructor(privateKey: string, retiredKeys: readonly string[] = []) {
     this.#key = readPem('the key', privateKey, createPrivateKey);
-    const current = viewOf(createPublicKey(this.#key), false);
+    const current = toSigningKey(createPublicKey(this.#key), false);
     this.#keyId = current.keyId;
     this.keys = [
       current,
       ...retiredKeys.map((pem, index) =>
-        viewOf(readPem(`retiredKeys[${index}]`, pem, createPublicKey), true),
+        toSigningKey(
+          readPem(`retiredKeys[${index}]`, pem, createPublicKey),
+          true,
+        ),
       ),
     ];
   }
@@ -58,11 +61,14 @@ export function loadSigner(
 ): Signer | undefined {
   return (
     config &&
-    new Signer(readKey(config, 'signing', newPrivateKey), config.retiredKeys)
+    new Signer(
+      readKey(config, 'signing', generatePrivateKey),
+      config.retiredKeys,
+    )
   );
 }
 
-export function newPrivateKey(): string {
+export function generatePrivateKey(): string {
   return generateKeyPairSync('ec', {
     namedCurve: 'P-256',
     privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
@@ -96,7 +102,7 @@ function readPem(
 }
 
 /** The id is the SHA-256 of the key in DER, so people can compute it themselves. */
-function viewOf(key: KeyObject, retired: boolean): SigningKey {
+function toSigningKey(key: KeyObject, retired: boolean): SigningKey {
   const der = key.export({ type: 'spki', format: 'der' });
   return {
     keyId: createHash('sha256').update(der).digest('hex'),

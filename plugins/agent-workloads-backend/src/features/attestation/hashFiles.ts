@@ -3,11 +3,11 @@ import { NotFoundError } from '@backstage/errors';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import type { Evidence } from '../../core/domain/gate/evidence';
-import { subjectOf, type Subject } from './gateStatement';
+import { toStatementSubject, type Subject } from './buildGateStatement';
 
-const PARALLEL = 8;
+const HASH_CONCURRENCY = 8;
 /** Files without a checksum are read for one. More would take minutes. */
-const MAX_BYTES = 64 * 1024 * 1024;
+const MAX_HASHED_BYTES = 64 * 1024 * 1024;
 
 /**
  * The files of the evidence with their checksums. If a step has no file list, the portal reads its files. The caller then
@@ -24,7 +24,7 @@ export async function hashFiles(
   },
 ): Promise<{ files: Subject[]; hasRead: boolean }> {
   const { store, bucket, prefix, signal } = from;
-  let left = MAX_BYTES;
+  let left = MAX_HASHED_BYTES;
   let hasRead = false;
   const all = artifacts.flatMap(({ key, files }) =>
     files.map(({ file, ...rest }) => ({
@@ -32,10 +32,10 @@ export async function hashFiles(
       key: file === undefined ? key : `${key.replace(/\/$/, '')}/${file}`,
     })),
   );
-  const found = await mapLimited(all, PARALLEL, async entry => {
+  const found = await mapLimited(all, HASH_CONCURRENCY, async entry => {
     const { key, bytes, sha256 } = entry;
     const name = key.startsWith(prefix) ? key.slice(prefix.length) : key;
-    if (sha256) return [subjectOf(name, sha256)];
+    if (sha256) return [toStatementSubject(name, sha256)];
     if (!store || bucket === undefined || bytes > left) return [];
     left -= bytes;
     hasRead = true;
@@ -47,7 +47,7 @@ export async function hashFiles(
       if (NotFoundError.is(error)) return [];
       throw error;
     }
-    return [subjectOf(name, hash.digest('hex'))];
+    return [toStatementSubject(name, hash.digest('hex'))];
   });
   return { files: found.flat(), hasRead };
 }

@@ -10,12 +10,12 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { newPrivateKey, Signer } from './Signer';
-import { approvedFiles } from '../../core/domain/gate/approvedFiles';
-import { canonicalJson, digestOf } from '../../core/domain/digest';
-import { evidenceDigest } from '../../core/domain/gate/evidence';
+import { generatePrivateKey, Signer } from './Signer';
+import { buildApprovedFiles } from '../../core/domain/gate/buildApprovedFiles';
+import { canonicalJson, computeDigest } from '../../core/domain/digest';
+import { computeEvidenceDigest } from '../../core/domain/gate/evidence';
 import { readWorkflow } from '../../core/domain/run/readWorkflow';
-import { dossierOf } from '../../core/domain/gate/dossier';
+import { buildDossier } from '../../core/domain/gate/dossier';
 import { RunFiles } from '../../core/storage/runFiles/RunFiles';
 import {
   aDecision,
@@ -49,7 +49,7 @@ const SELECTION = JSON.stringify({ excluded: ['T-2'] });
 const sha256 = (text: string) =>
   createHash('sha256').update(text).digest('hex');
 
-const signer = new Signer(newPrivateKey());
+const signer = new Signer(generatePrivateKey());
 let history: InMemoryHistory;
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
@@ -114,14 +114,14 @@ async function anApprovedGate(
     { timeoutMs: 1000, signal: new AbortController().signal },
   );
   const place = { nodeId: NODE_IDS.gate };
-  const found = await files.evidenceAt(place);
+  const found = await files.readEvidence(place);
   const evidence = problem
     ? { ...found.evidence, proposal: { problem } }
     : found.evidence;
   const opened = aGate({
     nodeId: NODE_IDS.gate,
-    evidenceDigest: evidenceDigest(evidence),
-    proposalDigest: problem ? undefined : digestOf(PROPOSAL),
+    evidenceDigest: computeEvidenceDigest(evidence),
+    proposalDigest: problem ? undefined : computeDigest(PROPOSAL),
     pipelineDigest: run.pipelineDigest,
   });
   const selection = SELECTION;
@@ -175,11 +175,11 @@ describe('the signed record of a gate', () => {
       `attachment; filename="${NODE_IDS.gate}.sigstore.json"`,
     );
     const { subject, predicate } = statementIn(body);
-    const [file] = approvedFiles({
+    const [file] = buildApprovedFiles({
       workflowName: 'competitors-1',
       mounted: new Set(['approved']),
       gates: 1,
-      dossier: dossierOf(gate, PROPOSAL),
+      dossier: buildDossier(gate, PROPOSAL),
     });
     expect(subject.map(({ name, digest }) => [name, digest.sha256])).toEqual([
       ['approved.json', sha256(file?.text ?? '')],

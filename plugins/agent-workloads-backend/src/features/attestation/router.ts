@@ -1,7 +1,7 @@
 import type { Router } from 'express';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { Readers } from '../../core/api/rest/Readers';
-import { attemptRef } from '../../core/api/rest/requests';
+import { DownloadLimiter } from '../../core/api/rest/Readers';
+import { parseAttemptParams } from '../../core/api/rest/requestParams';
 import type { AuthorizedAttestations } from './AuthorizedAttestations';
 
 interface Options extends RouteHelpers {
@@ -14,7 +14,7 @@ export function addAttestationRoutes(
   { attestations, openRecorded, read }: Options,
 ): void {
   // Each may read all evidence of a gate.
-  const readers = new Readers({ all: 10 });
+  const readers = new DownloadLimiter({ all: 10 });
   router.get(
     '/signing-keys',
     read(() => ({ items: attestations.keys })),
@@ -24,10 +24,10 @@ export function addAttestationRoutes(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId/attestation',
     async (req, res) => {
       const { nodeId } = req.params;
-      const ref = { ...attemptRef(req), nodeId };
+      const ref = { ...parseAttemptParams(req), nodeId };
       const event = { eventId: 'gate-attestation-read', meta: { ...ref } };
       const record = await openRecorded([req, res], event, caller => {
-        readers.add(caller.credentials, res);
+        readers.acquire(caller.credentials, res);
         return attestations.sign(ref, caller);
       });
       const name = `${nodeId}.sigstore.json`.replace(/[^-\w.]/g, '_');

@@ -3,21 +3,21 @@ import {
   type RunEvent,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AttemptRef } from '../../core/api/artifacts/AuthorizedArtifacts';
-import { lastTimeOf } from '../../core/domain/pods/KubeEvent';
-import { runEvents } from '../../core/domain/run/runEvents';
-import { podsOf } from '../../core/domain/run/stepLog';
+import { getLastEventTime } from '../../core/domain/pods/KubeEvent';
+import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
+import { listRunPods } from '../../core/domain/run/stepLog';
 import type { Clusters } from '../../core/kube/Clusters';
-import { secretMask } from './secretMask';
+import { createSecretMask } from './createSecretMask';
 import type { EventTarget } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
-import type { SeenAttempt } from '../../core/api/workloads/Attempts';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
-import type { CallOptions } from '../../core/api/workloads/Callers';
+import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 
 interface Options {
-  workloads: Pick<AuthorizedWorkloads, 'seeAttempt'>;
-  permissions: Pick<WorkloadPermissions, 'ask'>;
+  workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
   clusters: Clusters;
   secretsOf(ref: WorkloadRef): Promise<string[]>;
 }
@@ -36,32 +36,32 @@ export class AuthorizedEvents {
   ): Promise<RunEvent[]> {
     const { workloads, permissions, clusters, secretsOf } = this.#options;
     const permission = { readable: agentWorkloadReadPermission };
-    const { readable } = await permissions.ask(credentials, permission);
-    const attempt = await workloads.seeAttempt(ref, { credentials, readable });
+    const { readable } = await permissions.authorize(credentials, permission);
+    const attempt = await workloads.loadAttempt(ref, { credentials, readable });
     const store = clusters.get(ref.cluster);
     // The archive also has runs of clusters that are no longer in the config.
     if (!store) return [];
-    const targets = targetsOf(ref, attempt);
+    const targets = listEventTargets(ref, attempt);
     const events = await store.listEvents(ref.namespace, targets, signal);
     const { startedAt = '' } = attempt.view;
     // A deleted run may have had pods of the same names.
     const own = events.filter(
       event =>
         event.involvedObject?.kind !== 'Pod' ||
-        lastTimeOf(event).getTime() >= (Date.parse(startedAt) || 0),
+        getLastEventTime(event).getTime() >= (Date.parse(startedAt) || 0),
     );
-    const mask = secretMask(await secretsOf(ref));
-    return runEvents(own, attempt.view, text => masked(text, mask));
+    const mask = createSecretMask(await secretsOf(ref));
+    return buildRunEvents(own, attempt.view, text => maskUtf8Text(text, mask));
   }
 }
 
 /** The latest pods come first, because a busy cluster tells only about the first objects. */
-function targetsOf(
+function listEventTargets(
   { name }: AttemptRef,
-  { view, workloadUid }: SeenAttempt,
+  { view, workloadUid }: AttemptSnapshot,
 ): EventTarget[] {
   const { workflowName, workflowUid } = view;
-  const pods = podsOf(view).sort((a, b) =>
+  const pods = listRunPods(view).sort((a, b) =>
     (b.node.startedAt ?? '').localeCompare(a.node.startedAt ?? ''),
   );
   return [
@@ -74,7 +74,7 @@ function targetsOf(
 }
 
 /** The mask works on bytes, each as one character. */
-function masked(text: string, mask: (text: string) => string): string {
+function maskUtf8Text(text: string, mask: (text: string) => string): string {
   const bytes = Buffer.from(text, 'utf8').toString('latin1');
   return Buffer.from(mask(bytes), 'latin1').toString('utf8');
 }

@@ -13,14 +13,14 @@ import { findTry, type StepTry } from '../../core/domain/run/stepLog';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
-import type { SeenAttempt } from '../../core/api/workloads/Attempts';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import { LogMask } from './LogMask';
 import { readPodLog } from './readPodLog';
-import { openStoredLog } from './storedLog';
+import { openStoredLog } from './openStoredLog';
 
 /** A silent step sends no headers. People must not wait for them. */
-const SILENCE_MS = 2_000;
+const HEADER_WAIT_MS = 2_000;
 
 /** Identifies the log of a step. */
 export interface LogRef extends AttemptRef {
@@ -36,14 +36,14 @@ export interface LogOptions {
 }
 
 interface Options {
-  workloads: Pick<AuthorizedWorkloads, 'seeAttempt'>;
-  permissions: Pick<WorkloadPermissions, 'ask'>;
+  workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
   clusters: ReadonlyMap<string, ClusterStore>;
   storeOf(ref: WorkloadRef): ArtifactStore | undefined;
   secretsOf(ref: WorkloadRef): Promise<string[]>;
 }
 
-type Open = () => Promise<Readable>;
+type LogOpener = () => Promise<Readable>;
 
 /** Serves the logs of steps, without secrets, to callers who may read them. */
 export class AuthorizedLogs {
@@ -55,23 +55,26 @@ export class AuthorizedLogs {
 
   /** Rejects with NotFoundError if the step has no log. */
   async open(ref: LogRef, options: LogOptions): Promise<Readable> {
-    const { seen, step } = await this.#see(ref, options.credentials);
+    const { seen, step } = await this.#loadAuthorizedStep(
+      ref,
+      options.credentials,
+    );
     const secrets = await this.#options.secretsOf(ref);
     const log = await this.#openRaw(ref, seen, step, options);
     // The reader gets the error.
     return pipeline(log, new LogMask(secrets), () => {});
   }
 
-  async #see(
+  async #loadAuthorizedStep(
     ref: LogRef,
     credentials: BackstageCredentials,
-  ): Promise<{ seen: SeenAttempt; step: StepTry }> {
+  ): Promise<{ seen: AttemptSnapshot; step: StepTry }> {
     const { permissions, workloads } = this.#options;
-    const { readable, permitted } = await permissions.ask(credentials, {
+    const { readable, permitted } = await permissions.authorize(credentials, {
       readable: agentWorkloadReadPermission,
       permitted: agentWorkloadLogReadPermission,
     });
-    const attempt = await workloads.seeAttempt(ref, { credentials, readable });
+    const attempt = await workloads.loadAttempt(ref, { credentials, readable });
     if (!permitted.includes(attempt.resource)) {
       throw new NotAllowedError(
         `You may not read logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,
@@ -89,17 +92,17 @@ export class AuthorizedLogs {
   /** The stored log of an ended step is complete. Kubernetes keeps only the last megabytes of a pod's log. */
   async #openRaw(
     ref: LogRef,
-    seen: SeenAttempt,
+    seen: AttemptSnapshot,
     step: StepTry,
     options: LogOptions,
   ): Promise<Readable> {
-    const stored = this.#storedLog(ref, seen, step, options);
+    const stored = this.#findStoredLog(ref, seen, step, options);
     const pod = seen.view.archived
       ? undefined
       : () => this.#openPod(ref, step, options);
     const ways = step.ended ? [stored, pod] : [pod, stored];
     const [first, second] = ways.filter(way => way !== undefined);
-    if (!first) throw noLog(step);
+    if (!first) throw logNotFoundError(step);
     try {
       return await first();
     } catch (error) {
@@ -107,17 +110,19 @@ export class AuthorizedLogs {
       // The first error says more: the second way is only a fallback.
       const fallback = await second?.().catch(() => undefined);
       if (fallback) return fallback;
-      throw NotFoundError.is(error) && step.ended ? noLog(step) : error;
+      throw NotFoundError.is(error) && step.ended
+        ? logNotFoundError(step)
+        : error;
     }
   }
 
   /** Undefined if Argo has stored no log. */
-  #storedLog(
+  #findStoredLog(
     ref: LogRef,
-    { files }: SeenAttempt,
+    { files }: AttemptSnapshot,
     step: StepTry,
     options: Pick<LogOptions, 'tail' | 'signal'>,
-  ): Open | undefined {
+  ): LogOpener | undefined {
     const store = this.#options.storeOf(ref);
     const { bucket, prefix = '', artifacts = [] } = files ?? {};
     const log = artifacts.find(
@@ -144,7 +149,10 @@ export class AuthorizedLogs {
     const read = { ...options, follow, container: ref.container };
     const log = cluster.openPodLog(place, read);
     await (follow
-      ? Promise.race([log, wait(SILENCE_MS, undefined, { signal, ref: false })])
+      ? Promise.race([
+          log,
+          wait(HEADER_WAIT_MS, undefined, { signal, ref: false }),
+        ])
       : log);
     const parts = readPodLog({
       log,
@@ -160,8 +168,11 @@ export class AuthorizedLogs {
         }
       },
       openStored: async () => {
-        const { seen, step } = await this.#see(ref, options.credentials);
-        const stored = this.#storedLog(ref, seen, step, { signal });
+        const { seen, step } = await this.#loadAuthorizedStep(
+          ref,
+          options.credentials,
+        );
+        const stored = this.#findStoredLog(ref, seen, step, { signal });
         return stored?.();
       },
     });
@@ -169,7 +180,7 @@ export class AuthorizedLogs {
   }
 }
 
-function noLog({ podName }: StepTry): NotFoundError {
+function logNotFoundError({ podName }: StepTry): NotFoundError {
   return new NotFoundError(
     `The pod ${podName} is gone, and Argo has stored no log of it`,
   );

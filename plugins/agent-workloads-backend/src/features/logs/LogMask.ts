@@ -1,13 +1,13 @@
 import { Transform, type TransformCallback } from 'node:stream';
-import { secretMask } from './secretMask';
+import { createSecretMask } from './createSecretMask';
 
 /** Longer lines are cut. The page could not show them, and a secret must be in memory as a whole to be found. */
-const MAX_LINE = 256 * 1024;
+const MAX_LINE_LENGTH = 256 * 1024;
 /** Read beyond the cut, so that a secret at the cut is found too. */
-const MARGIN = 4096;
+const LOOKAHEAD_LENGTH = 4096;
 /** Without its end, a key must not hide the rest of the log. */
-const MAX_KEY = 16 * 1024;
-const KEY = 'PRIVATE KEY-----';
+const MAX_PRIVATE_KEY_LENGTH = 16 * 1024;
+const PRIVATE_KEY_MARKER = 'PRIVATE KEY-----';
 const KEY_BEGIN = /-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----/;
 const KEY_END = /-----END [A-Z ]{0,40}PRIVATE KEY-----/;
 
@@ -27,7 +27,7 @@ export class LogMask extends Transform {
   /** `secrets` are values that the portal knows. */
   constructor(secrets: readonly string[]) {
     super();
-    this.#mask = secretMask(secrets);
+    this.#mask = createSecretMask(secrets);
   }
 
   override _transform(
@@ -39,46 +39,51 @@ export class LogMask extends Transform {
     const text = chunk.toString('latin1');
     const first = text.indexOf('\n');
     if (first < 0) {
-      this.#hold(text);
+      this.#bufferPartialLine(text);
       done();
       return;
     }
     const last = text.lastIndexOf('\n') + 1;
-    this.#hold(text.slice(0, first));
-    const lines = this.#release() + this.#clean(text.slice(first, last));
-    this.#hold(text.slice(last));
+    this.#bufferPartialLine(text.slice(0, first));
+    const lines = this.#flushLine() + this.#redact(text.slice(first, last));
+    this.#bufferPartialLine(text.slice(last));
     done(null, Buffer.from(lines, 'latin1'));
   }
 
   override _flush(done: TransformCallback): void {
-    done(null, Buffer.from(this.#release(), 'latin1'));
+    done(null, Buffer.from(this.#flushLine(), 'latin1'));
   }
 
-  #hold(part: string): void {
-    const kept = part.slice(0, MAX_LINE + MARGIN - this.#held.length);
+  #bufferPartialLine(part: string): void {
+    const kept = part.slice(
+      0,
+      MAX_LINE_LENGTH + LOOKAHEAD_LENGTH - this.#held.length,
+    );
     this.#held += kept;
     this.#cut += part.length - kept.length;
   }
 
-  #release(): string {
-    const line = this.#clean(this.#held);
+  #flushLine(): string {
+    const line = this.#redact(this.#held);
     const cut = this.#cut;
     this.#held = '';
     this.#cut = 0;
     if (cut === 0) return line;
-    const kept = line.slice(0, MAX_LINE);
+    const kept = line.slice(0, MAX_LINE_LENGTH);
     const missing = cut + line.length - kept.length;
     return `${kept} [portal: the line goes on for ${missing} bytes]`;
   }
 
-  #clean(text: string): string {
+  #redact(text: string): string {
     const keyless =
-      this.#keyLeft > 0 || text.includes(KEY) ? this.#withoutKeys(text) : text;
+      this.#keyLeft > 0 || text.includes(PRIVATE_KEY_MARKER)
+        ? this.#redactPrivateKeys(text)
+        : text;
     return this.#mask(keyless);
   }
 
   /** Private keys have many lines. */
-  #withoutKeys(text: string): string {
+  #redactPrivateKeys(text: string): string {
     let clean = '';
     let rest = text;
     for (;;) {
@@ -93,7 +98,7 @@ export class LogMask extends Transform {
       if (!begin) return clean + rest;
       clean += `${rest.slice(0, begin.index)}***`;
       rest = rest.slice(begin.index + begin[0].length);
-      this.#keyLeft = MAX_KEY;
+      this.#keyLeft = MAX_PRIVATE_KEY_LENGTH;
     }
   }
 }

@@ -1,6 +1,6 @@
 import type { Router } from 'express';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { attemptRef } from '../../core/api/rest/requests';
+import { parseAttemptParams } from '../../core/api/rest/requestParams';
 import type { AuthorizedEvents } from './AuthorizedEvents';
 
 interface Options extends RouteHelpers {
@@ -14,7 +14,7 @@ export function addEventRoutes(
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/events',
     read(async (req, caller) => ({
-      items: await runEvents.list(attemptRef(req), caller),
+      items: await runEvents.list(parseAttemptParams(req), caller),
     })),
   );
 }

@@ -1,10 +1,10 @@
 import type { Readable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
-import { ReadSoFar } from './ReadSoFar';
+import { LogCursor } from './LogCursor';
 
 /** Argo stores a log after the step has ended. */
-const TRIES = 15;
-const PAUSE_MS = 1_000;
+const MAX_POLL_ATTEMPTS = 15;
+const POLL_INTERVAL_MS = 1_000;
 
 interface Options {
   log: Promise<Readable>;
@@ -17,7 +17,7 @@ interface Options {
 /** Reads the log of a pod. If the pod disappears before the end, goes on with the log that Argo stored. */
 export async function* readPodLog(options: Options): AsyncGenerator<Buffer> {
   const { log, signal, podExists } = options;
-  const read = new ReadSoFar();
+  const read = new LogCursor();
   let broken: { error: unknown } | undefined;
   try {
     for await (const chunk of await log) {
@@ -32,28 +32,28 @@ export async function* readPodLog(options: Options): AsyncGenerator<Buffer> {
     if (broken) throw broken.error;
     return;
   }
-  const stored = await untilStored(options);
+  const stored = await waitForStoredLog(options);
   if (!stored) {
-    yield note(
+    yield formatLogNote(
       'the pod is gone and its stored log can not be read; lines may be missing',
     );
     return;
   }
-  if (!(yield* read.restOf(stored)))
-    yield note(
+  if (!(yield* read.resumeFrom(stored)))
+    yield formatLogNote(
       'the pod is gone and its stored log differs; download the log to read all of it',
     );
 }
 
-async function untilStored({ openStored, signal }: Options) {
-  for (let tries = 0; tries < TRIES; tries += 1) {
+async function waitForStoredLog({ openStored, signal }: Options) {
+  for (let tries = 0; tries < MAX_POLL_ATTEMPTS; tries += 1) {
     const stored = await openStored().catch(() => undefined);
     if (stored) return stored;
-    await wait(PAUSE_MS, undefined, { signal });
+    await wait(POLL_INTERVAL_MS, undefined, { signal });
   }
   return undefined;
 }
 
-function note(text: string): Buffer {
+function formatLogNote(text: string): Buffer {
   return Buffer.from(`\n[portal: ${text}]\n`);
 }

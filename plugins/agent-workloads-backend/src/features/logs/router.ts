@@ -1,8 +1,11 @@
 import { pipeline } from 'node:stream/promises';
 import type { Router } from 'express';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { Readers } from '../../core/api/rest/Readers';
-import { attemptRef, queryOf } from '../../core/api/rest/requests';
+import { DownloadLimiter } from '../../core/api/rest/Readers';
+import {
+  parseAttemptParams,
+  getValidatedQuery,
+} from '../../core/api/rest/requestParams';
 import type { AuthorizedLogs } from './AuthorizedLogs';
 
 interface Options extends RouteHelpers {
@@ -10,7 +13,7 @@ interface Options extends RouteHelpers {
 }
 
 /** A step may be silent for long. Browsers that are gone close their connection before. */
-const PATIENCE_MS = 10 * 60_000;
+const IDLE_TIMEOUT_MS = 10 * 60_000;
 
 interface LogQuery {
   container: string;
@@ -24,15 +27,20 @@ export function addLogRoutes(
   { logs, openRecorded }: Options,
 ): void {
   // People leave logs open, and an open log needs little memory.
-  const readers = new Readers({ all: 1000 });
+  const readers = new DownloadLimiter({ all: 1000 });
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/nodes/:nodeId/log',
     async (req, res) => {
-      const { container, download, follow, tail } = queryOf<LogQuery>(req);
-      const ref = { ...attemptRef(req), nodeId: req.params.nodeId, container };
+      const { container, download, follow, tail } =
+        getValidatedQuery<LogQuery>(req);
+      const ref = {
+        ...parseAttemptParams(req),
+        nodeId: req.params.nodeId,
+        container,
+      };
       const event = { eventId: 'log-read', meta: { ...ref } };
       const log = await openRecorded([req, res], event, caller => {
-        readers.add(caller.credentials, res);
+        readers.acquire(caller.credentials, res);
         return logs.open(ref, { ...caller, follow, tail });
       });
       const name = `${ref.nodeId}.log`.replace(/[^-\w.]/g, '_');
@@ -48,7 +56,7 @@ export function addLogRoutes(
         'X-Content-Type-Options': 'nosniff',
       });
       res.flushHeaders();
-      res.setTimeout(PATIENCE_MS);
+      res.setTimeout(IDLE_TIMEOUT_MS);
       // A cut connection shows that the log is incomplete.
       await pipeline(log, res).catch(() => res.destroy());
     },

@@ -2,9 +2,9 @@ import type { AuditorService } from '@backstage/backend-plugin-api';
 import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NamespacePermissions } from '../../core/api/permissions';
-import { audited } from '../../core/runtime/audited';
+import { withAuditEvent } from '../../core/runtime/audited';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
-import type { Callers } from '../../core/api/workloads/Callers';
+import type { CallerResolver } from '../../core/api/workloads/CallerResolver';
 import type { Clusters } from '../../core/kube/Clusters';
 import { listEnvironments } from '../../core/api/inventory/Environments';
 import type { Launcher } from '../../core/api/workloads/Launcher';
@@ -13,7 +13,7 @@ import type { Launcher } from '../../core/api/workloads/Launcher';
 export interface ActionsOptions {
   actionsRegistry: ActionsRegistryService;
   auditor: AuditorService;
-  callers: Pick<Callers, 'assertPerson'>;
+  callers: Pick<CallerResolver, 'assertPerson'>;
   clusters: Clusters;
   namespacePermissions: NamespacePermissions;
   workloads: Pick<AuthorizedWorkloads, 'get'>;
@@ -62,7 +62,7 @@ function registerListEnvironments({
         }),
     },
     async action({ input, credentials }) {
-      const view = await namespacePermissions.viewOf(credentials);
+      const view = await namespacePermissions.getView(credentials);
       const environments = listEnvironments(clusters, input, view).map(
         ({ description, owner, ...environment }) => ({
           cluster: environment.cluster,
@@ -113,7 +113,7 @@ function registerGetWorkload({
     },
     async action({ input, credentials }) {
       const detail = await workloads.get(input, { credentials });
-      return { output: summaryOf(detail) };
+      return { output: toWorkloadOutput(detail) };
     },
   });
 }
@@ -166,12 +166,12 @@ function registerLaunchWorkload(options: ActionsOptions): void {
         const { name, uid } = workload.metadata;
         return { name, uid };
       };
-      return { output: await audited(auditor, event, launch, it => it) };
+      return { output: await withAuditEvent(auditor, event, launch, it => it) };
     },
   });
 }
 
-function summaryOf({
+function toWorkloadOutput({
   phase,
   state,
   standing,

@@ -5,15 +5,15 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
-import type { Members } from '../../core/api/gates/Members';
+import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
 import type { Clock } from '../../core/runtime/Clock';
 import { Controller } from '../../core/runtime/Controller';
 import { isOverdue } from '../../core/domain/gate/deadlines';
-import { dossierOf, type Dossier } from '../../core/domain/gate/dossier';
-import { sealsOf } from '../../core/domain/seals/WorkloadSeals';
-import { fit } from '../../core/domain/text';
-import type { StepReport } from '../../core/domain/workload/resultProblems';
+import { buildDossier, type Dossier } from '../../core/domain/gate/dossier';
+import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
+import { truncate } from '../../core/domain/text';
+import type { StepReport } from '../../core/domain/workload/findResultProblems';
 import type {
   AttemptKey,
   AttemptRecord,
@@ -21,53 +21,67 @@ import type {
 } from '../../core/storage/history/History';
 import type { Sealer } from '../../core/domain/seals/Sealer';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { Portal } from '../../core/execution/Portal';
-import { continueNotice } from './continueNotice';
-import type { GateWork } from '../../core/domain/portalActions/work';
-import { keyOf, refOf } from '../../core/reconciler/keys';
-import { RunFiles, type StoredRun } from '../../core/storage/runFiles/RunFiles';
-import { archivedRunOf } from '../../core/storage/runFiles/storedRun';
-import { continuersAt, decidersAt, mayDecide } from './deciders';
-import type { NoticeLog, SentNotice } from './NoticeLog';
+import type { ExecutionServices } from '../../core/execution/ExecutionServices';
+import { buildContinueNotification } from './buildContinueNotification';
+import type { GateActions } from '../../core/domain/actions/actionRecords';
 import {
-  askNotice,
-  gateScope,
-  nobodyNotice,
-  peopleOf,
-  personalNotice,
-  remindAt,
-  scopeOf,
-  type Notice,
-} from './notices';
-import { plainText } from './plainText';
-import { resultNotice } from './resultNotice';
-import { seriesOf } from './seriesOf';
-import { notifyingResults, stepNotice, stepsAfterApproval } from './stepNotice';
+  toWorkloadQueueKey,
+  parseQueueKey,
+} from '../../core/reconciler/queueKeys';
+import { RunFiles, type StoredRun } from '../../core/storage/runFiles/RunFiles';
+import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
+import {
+  listContinueRecipients,
+  listEligibleApprovers,
+  canApproverDecide,
+} from './recipients';
+import type { NotificationStore, SentNotification } from './NotificationStore';
+import {
+  buildApproverNotification,
+  getGateNotificationScope,
+  buildNoApproverNotification,
+  listMentionedUsers,
+  buildAssigneeNotification,
+  getReminderTime,
+  buildNotificationScope,
+  type NotificationDraft,
+} from './gateNotifications';
+import { neutralizeMarkup } from './neutralizeMarkup';
+import { buildResultNotification } from './buildResultNotification';
+import { findPreviousScheduledRun } from './findPreviousScheduledRun';
+import {
+  listNotifiableResults,
+  buildStepNotification,
+  findStepsAfterApproval,
+} from './buildStepNotification';
 
 export interface NotifierOptions {
-  members: Pick<Members, 'usersBehind' | 'namesOf'>;
+  members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
   notifications: NotificationService;
-  log: Pick<NoticeLog, 'about' | 'put' | 'open' | 'prune'>;
+  log: Pick<
+    NotificationStore,
+    'listForWorkload' | 'put' | 'listOpenWorkloads' | 'prune'
+  >;
   history: Pick<History, 'get' | 'list'>;
   sealer: Sealer;
   clock: Clock;
   logger: LoggerService;
   timeZone: string;
   artifactTimeoutMs: number;
-  artifactStores: Pick<ArtifactStores, 'of'>;
-  portal?: Pick<Portal, 'requests' | 'work'>;
+  artifactStores: Pick<ArtifactStores, 'forNamespace'>;
+  execution?: Pick<ExecutionServices, 'requests' | 'work'>;
 }
 
 /** The pages of the whole portal wait for its notifications, so few are sent at a time. */
 const CONCURRENCY = 2;
-const TIMEOUT_MS = 60_000;
+const RECONCILE_TIMEOUT_MS = 60_000;
 /** Older ends are no news, e.g. after an update of the portal. */
-const NEWS_MS = 24 * 60 * 60_000;
+const MAX_EVENT_AGE_MS = 24 * 60 * 60_000;
 /** A group without members can get some. */
-const LATER_MS = 5 * 60_000;
+const RETRY_INTERVAL_MS = 5 * 60_000;
 /** The limits of Backstage's table and of a block in Slack. */
-const MAX_TITLE = 255;
-const MAX_DESCRIPTION = 3000;
+const MAX_TITLE_LENGTH = 255;
+const MAX_DESCRIPTION_LENGTH = 3000;
 
 /**
  * Tells people about the gates and runs of one cluster while this replica leads. It compares the archive with what people were
@@ -90,20 +104,20 @@ export class Notifier {
     const controller = new Controller({
       clock: this.#options.clock,
       concurrency: CONCURRENCY,
-      timeoutMs: TIMEOUT_MS,
+      timeoutMs: RECONCILE_TIMEOUT_MS,
       isConflict: () => false,
-      onError: (_key, error) => this.#complain(error),
-      reconcile: (key, signal) => this.#pass(key, signal),
+      onError: (_key, error) => this.#logFailureOnce(error),
+      reconcile: (key, signal) => this.#reconcile(key, signal),
     });
     this.#controller = controller;
     this.#unsubscribe = workloads.onChange(({ metadata }) =>
-      controller.enqueue(keyOf(metadata)),
+      controller.enqueue(toWorkloadQueueKey(metadata)),
     );
     for (const one of workloads.list())
-      if (attemptsWithNews(one, [], this.#options.clock.now()).length > 0)
-        controller.enqueue(keyOf(one.metadata));
+      if (listAttemptsToNotify(one, [], this.#options.clock.now()).length > 0)
+        controller.enqueue(toWorkloadQueueKey(one.metadata));
     controller.start();
-    void this.#catchUp(controller);
+    void this.#resync(controller);
   }
 
   async stop(): Promise<void> {
@@ -112,21 +126,24 @@ export class Notifier {
   }
 
   /** Workloads can have been deleted while no replica led. */
-  async #catchUp(controller: Controller): Promise<void> {
+  async #resync(controller: Controller): Promise<void> {
     const { log, clock } = this.#options;
     const { clusterUid } = this.#store;
     try {
-      for (const ref of await log.open(clusterUid))
-        controller.enqueue(keyOf(ref));
+      for (const ref of await log.listOpenWorkloads(clusterUid))
+        controller.enqueue(toWorkloadQueueKey(ref));
       // Twice as long as needed, because clocks differ.
-      await log.prune(clusterUid, before(clock.now(), 2 * NEWS_MS));
+      await log.prune(
+        clusterUid,
+        subtractMs(clock.now(), 2 * MAX_EVENT_AGE_MS),
+      );
     } catch (error) {
-      this.#complain(error);
+      this.#logFailureOnce(error);
     }
   }
 
   /** Once, and not for each gate. */
-  #complain(error: unknown): void {
+  #logFailureOnce(error: unknown): void {
     if (this.#failing) return;
     this.#failing = true;
     this.#options.logger.warn(
@@ -137,93 +154,102 @@ export class Notifier {
     );
   }
 
-  async #pass(key: string, signal: AbortSignal): Promise<{ recheckAt?: Date }> {
+  async #reconcile(
+    key: string,
+    signal: AbortSignal,
+  ): Promise<{ recheckAt?: Date }> {
     const { log, history, clock } = this.#options;
     const { clusterUid, workloads } = this.#store;
-    const ref = refOf(key);
+    const ref = parseQueueKey(key);
     const workload = workloads.get(ref);
-    const sent = await log.about(clusterUid, ref);
+    const sent = await log.listForWorkload(clusterUid, ref);
     const times: number[] = [];
-    for (const attempt of attemptsWithNews(workload, sent, clock.now())) {
+    for (const attempt of listAttemptsToNotify(workload, sent, clock.now())) {
       const run = await history.get({ clusterUid, ...attempt });
-      if (run) times.push(...(await this.#tell(run, sent, signal)));
+      if (run) times.push(...(await this.#notifyForAttempt(run, sent, signal)));
     }
     return times.length > 0 ? { recheckAt: new Date(Math.min(...times)) } : {};
   }
 
   /** Returns when to look again. */
-  async #tell(
+  async #notifyForAttempt(
     run: AttemptRecord,
-    sent: readonly SentNotice[],
+    sent: readonly SentNotification[],
     signal: AbortSignal,
   ): Promise<number[]> {
-    const gates = this.#gatesOf(run);
+    const gates = this.#getVerifiedGates(run);
     const times: number[] = [];
     for (const gate of gates) {
-      const last = sent.find(({ scope }) => scope === gateScope(gate));
+      const last = sent.find(
+        ({ scope }) => scope === getGateNotificationScope(gate),
+      );
       // The archive learns a little later that somebody removed a workload by force.
-      if (gate.state === 'Waiting' && !this.#isThere(run))
-        times.push(this.#options.clock.now().getTime() + LATER_MS);
+      if (gate.state === 'Waiting' && !this.#workloadExists(run))
+        times.push(this.#options.clock.now().getTime() + RETRY_INTERVAL_MS);
       else if (gate.state === 'Waiting')
-        times.push(...(await this.#ask(run, gate, last, signal)));
+        times.push(...(await this.#notifyApprovers(run, gate, last, signal)));
       // Nobody needs news about it: the pages mark what asked people as read.
       else if (last && last.people.length > 0)
-        await this.#remember(run, { ...last, content: 'over', people: [] });
+        await this.#recordSent(run, { ...last, content: 'over', people: [] });
     }
-    await this.#askPeople(run, sent, signal);
-    const { history, timeZone, portal } = this.#options;
+    await this.#notifyAssignees(run, sent, signal);
+    const { history, timeZone, execution } = this.#options;
     const approved = gates.filter(({ state }) => state === 'Approved');
     // Early actions have run, however the gate ended.
     const ended =
       gates.find(
         ({ state, proposalDigest }) => state !== 'Waiting' && proposalDigest,
       ) ?? approved[0];
-    const work = (ended && (await portal?.work.ofRun(ended.workflowUid))) ?? [];
+    const work =
+      (ended && (await execution?.work.listByRun(ended.workflowUid))) ?? [];
     if (!run.ended)
-      await this.#askToContinue(run, approved, work, sent, signal);
-    const result = resultNotice(
+      await this.#notifyPausedActions(run, approved, work, sent, signal);
+    const result = buildResultNotification(
       { ...run, work },
       gates,
       timeZone,
-      await seriesOf(run, history),
+      await findPreviousScheduledRun(run, history),
     );
     const last = sent.find(({ scope }) => scope === result?.scope);
     if (result && run.requester && last?.content !== result.content)
       await this.#send(run, result, [run.requester], [], signal);
-    times.push(...(await this.#sendStepNotices(run, gates, sent, signal)));
+    times.push(
+      ...(await this.#sendStepNotifications(run, gates, sent, signal)),
+    );
     return times;
   }
 
   /** Sends the notifications in the result files of an ended run, and reads those files only once. Returns when to retry. */
-  async #sendStepNotices(
+  async #sendStepNotifications(
     run: AttemptRecord,
     gates: readonly WorkloadGate[],
-    sent: readonly SentNotice[],
+    sent: readonly SentNotification[],
     signal: AbortSignal,
   ): Promise<number[]> {
     const { clock, logger } = this.#options;
     const { workflow, finishedAt = '' } = run;
     const recipient = (run.owner ?? run.requester)?.toLowerCase();
     if (!workflow || !recipient) return [];
-    const scope = scopeOf('results', workflow.uid);
+    const scope = buildNotificationScope('results', workflow.uid);
     const state = sent.find(one => one.scope === scope)?.content;
     if (state === 'read') return [];
     // An entry with people stays open, so the run is not forgotten if its workload is deleted or runs again.
     const pending = { scope, content: 'pending', people: [recipient] };
     if (!run.ended) {
-      if (!state && stepsAfterApproval(run, gates).size > 0)
-        await this.#remember(run, pending);
+      if (!state && findStepsAfterApproval(run, gates).size > 0)
+        await this.#recordSent(run, pending);
       return [];
     }
     const now = clock.now();
-    const isNews = Date.parse(finishedAt) > before(now, NEWS_MS).getTime();
-    const artifacts = isNews ? notifyingResults(run, gates) : [];
+    const isNews =
+      Date.parse(finishedAt) > subtractMs(now, MAX_EVENT_AGE_MS).getTime();
+    const artifacts = isNews ? listNotifiableResults(run, gates) : [];
     if (!state && artifacts.length === 0) return [];
-    if (!state) await this.#remember(run, pending);
-    const stored = { ...archivedRunOf(run, workflow.uid), artifacts };
+    if (!state) await this.#recordSent(run, pending);
+    const stored = { ...toArchivedRun(run, workflow.uid), artifacts };
     let reports: StepReport[];
     try {
-      reports = await this.#filesOf(run, stored, signal).results();
+      reports = await this.#openRunFiles(run, stored, signal).readResults();
     } catch (error) {
       logger.warn(
         `Failed to read the results of the workload ${
@@ -231,124 +257,141 @@ export class Notifier {
         } for notifications, will retry: ${stringifyError(error)}`,
         { cluster: run.cluster, namespace: run.namespace },
       );
-      return [now.getTime() + LATER_MS];
+      return [now.getTime() + RETRY_INTERVAL_MS];
     }
-    for (const notice of reports.flatMap(one => stepNotice(run, one) ?? []))
+    for (const notice of reports.flatMap(
+      one => buildStepNotification(run, one) ?? [],
+    ))
       if (sent.every(one => one.scope !== notice.scope))
         await this.#send(run, notice, [recipient], [], signal);
-    await this.#remember(run, { scope, content: 'read', people: [] });
+    await this.#recordSent(run, { scope, content: 'read', people: [] });
     return [];
   }
 
-  #gatesOf({ clusterUid, namespace, workloadUid: uid, status }: AttemptRecord) {
+  #getVerifiedGates({
+    clusterUid,
+    namespace,
+    workloadUid: uid,
+    status,
+  }: AttemptRecord) {
     const workload = { metadata: { namespace, uid } };
-    const seals = sealsOf(this.#options.sealer, clusterUid, workload);
-    return (status.gates ?? []).flatMap(gate => seals.provenGate(gate) ?? []);
+    const seals = createWorkloadSeals(
+      this.#options.sealer,
+      clusterUid,
+      workload,
+    );
+    return (status.gates ?? []).flatMap(
+      gate => seals.getTrustedGate(gate) ?? [],
+    );
   }
 
-  #isThere({ workloadUid, ...ref }: AttemptRecord): boolean {
+  #workloadExists({ workloadUid, ...ref }: AttemptRecord): boolean {
     return this.#store.workloads.get(ref)?.metadata.uid === workloadUid;
   }
 
-  async #ask(
+  async #notifyApprovers(
     run: AttemptRecord,
     gate: WorkloadGate,
-    last: SentNotice | undefined,
+    last: SentNotification | undefined,
     signal: AbortSignal,
   ): Promise<number[]> {
     const { clock, timeZone } = this.#options;
     const now = clock.now();
     // At a deadline, the reconciler acts first. Its change brings another pass.
     if (isOverdue(gate, now)) return [];
-    const notice = askNotice(run, gate, {
+    const notice = buildApproverNotification(run, gate, {
       content: last?.content,
       now,
       timeZone,
     });
     if (notice) {
-      const people = await decidersAt(gate, this.#options.members, now);
+      const people = await listEligibleApprovers(
+        gate,
+        this.#options.members,
+        now,
+      );
       if (people.length === 0) {
-        const unmet = nobodyNotice(run, gate, timeZone);
+        const unmet = buildNoApproverNotification(run, gate, timeZone);
         const { requester } = run;
         if (requester && last?.content !== unmet.content)
           await this.#send(run, unmet, [requester], [requester], signal);
-        return [now.getTime() + LATER_MS];
+        return [now.getTime() + RETRY_INTERVAL_MS];
       }
-      const dossier = await this.#dossierOf(run, gate, signal);
+      const dossier = await this.#loadDossier(run, gate, signal);
       await this.#send(run, notice(dossier), people, people, signal);
     }
-    const reminder = remindAt(gate);
+    const reminder = getReminderTime(gate);
     return reminder && reminder > now ? [reminder.getTime()] : [];
   }
 
   /** Tells those on whom somebody counts. The archive does not know it yet, because it changes nothing for the run. */
-  async #askPeople(
+  async #notifyAssignees(
     run: AttemptRecord,
-    sent: readonly SentNotice[],
+    sent: readonly SentNotification[],
     signal: AbortSignal,
   ): Promise<void> {
     const { clock, timeZone } = this.#options;
     const now = clock.now();
     const { status } = this.#store.workloads.get(run) ?? {};
-    if (!status || !this.#isThere(run) || status.attempt !== run.attempt)
+    if (!status || !this.#workloadExists(run) || status.attempt !== run.attempt)
       return;
     const current = { ...run, status };
-    for (const gate of this.#gatesOf(current)) {
-      const notice = personalNotice(current, gate, timeZone);
+    for (const gate of this.#getVerifiedGates(current)) {
+      const notice = buildAssigneeNotification(current, gate, timeZone);
       if (
         notice &&
-        Date.parse(notice.at) > before(now, NEWS_MS).getTime() &&
-        mayDecide(gate, notice.person, now) &&
+        Date.parse(notice.at) > subtractMs(now, MAX_EVENT_AGE_MS).getTime() &&
+        canApproverDecide(gate, notice.person, now) &&
         sent.every(({ content }) => content !== notice.content)
       )
         await this.#send(current, notice, [notice.person], [], signal);
     }
   }
 
-  async #askToContinue(
+  async #notifyPausedActions(
     run: AttemptRecord,
     gates: readonly WorkloadGate[],
-    work: readonly GateWork[],
-    sent: readonly SentNotice[],
+    work: readonly GateActions[],
+    sent: readonly SentNotification[],
     signal: AbortSignal,
   ): Promise<void> {
     for (const gate of gates) {
       const { items = [] } = work.find(one => one.nodeId === gate.nodeId) ?? {};
-      const notice = continueNotice(run, gate, items);
+      const notice = buildContinueNotification(run, gate, items);
       const last = sent.find(({ scope }) => scope === notice?.scope);
       if (!notice || last?.content === notice.content) continue;
-      const people = await continuersAt(gate, this.#options.members);
+      const people = await listContinueRecipients(gate, this.#options.members);
       const all = [...people, ...(run.requester ? [run.requester] : [])];
       if (all.length > 0) await this.#send(run, notice, all, [], signal);
     }
   }
 
   /** The text is also useful without its proposal. */
-  async #dossierOf(
+  async #loadDossier(
     run: AttemptRecord,
     gate: WorkloadGate,
     signal: AbortSignal,
   ): Promise<Dossier> {
-    const stored = archivedRunOf(run, gate.workflowUid);
-    const files = this.#filesOf(run, stored, signal);
-    return files.dossierOf(gate).catch(() => dossierOf(gate, undefined));
+    const stored = toArchivedRun(run, gate.workflowUid);
+    const files = this.#openRunFiles(run, stored, signal);
+    return files.loadDossier(gate).catch(() => buildDossier(gate, undefined));
   }
 
-  #filesOf(
+  #openRunFiles(
     run: AttemptRecord,
     stored: StoredRun,
     signal: AbortSignal,
   ): RunFiles {
-    const { artifactStores, portal } = this.#options;
+    const { artifactStores, execution } = this.#options;
     const { artifactTimeoutMs: timeoutMs } = this.#options;
-    const store = artifactStores.of(this.#store, run.namespace);
-    return new RunFiles(store, stored, { timeoutMs, signal, portal });
+    const store = artifactStores.forNamespace(this.#store, run.namespace);
+    return new RunFiles(store, stored, { timeoutMs, signal, execution });
   }
 
   /** After a crash between the two steps, Backstage gets the notification again, and replaces it because of its scope. */
   async #send(
     run: AttemptRecord,
-    { scope, content, payload }: Notice,
+    { scope, content, payload }: NotificationDraft,
     entityRef: string[],
     people: string[],
     signal: AbortSignal,
@@ -358,24 +401,27 @@ export class Notifier {
       title,
       description = '',
       ...rest
-    } = payload(await members.namesOf(peopleOf(run)));
+    } = payload(await members.loadDisplayNames(listMentionedUsers(run)));
     const sending = notifications.send({
       recipients: { type: 'entity', entityRef },
       payload: {
         ...rest,
         scope,
-        title: fit(plainText(title), MAX_TITLE),
-        description: fit(plainText(description), MAX_DESCRIPTION),
+        title: truncate(neutralizeMarkup(title), MAX_TITLE_LENGTH),
+        description: truncate(
+          neutralizeMarkup(description),
+          MAX_DESCRIPTION_LENGTH,
+        ),
       },
     });
-    await Promise.race([sending, aborted(signal)]);
+    await Promise.race([sending, rejectOnAbort(signal)]);
     this.#failing = false;
-    await this.#remember(run, { scope, content, people });
+    await this.#recordSent(run, { scope, content, people });
   }
 
-  async #remember(
+  async #recordSent(
     { workloadUid, attempt, namespace, name }: AttemptRecord,
-    sent: Pick<SentNotice, 'scope' | 'content' | 'people'>,
+    sent: Pick<SentNotification, 'scope' | 'content' | 'people'>,
   ): Promise<void> {
     const { log, clock } = this.#options;
     await log.put(
@@ -388,13 +434,13 @@ export class Notifier {
 }
 
 /** The current attempt, if something happened lately, and those whose gates had not ended before. */
-function attemptsWithNews(
+function listAttemptsToNotify(
   workload: AgentWorkload | undefined,
-  sent: readonly SentNotice[],
+  sent: readonly SentNotification[],
   now: Date,
 ): Array<Omit<AttemptKey, 'clusterUid'>> {
   const { gates = [], finishedAt, attempt = 1 } = workload?.status ?? {};
-  const recent = before(now, NEWS_MS).getTime();
+  const recent = subtractMs(now, MAX_EVENT_AGE_MS).getTime();
   const isNews = (time: string | undefined) =>
     time !== undefined && Date.parse(time) > recent;
   const current =
@@ -412,11 +458,11 @@ function attemptsWithNews(
   return [...new Map(all).values()];
 }
 
-function before(now: Date, ms: number): Date {
+function subtractMs(now: Date, ms: number): Date {
   return new Date(now.getTime() - ms);
 }
 
-function aborted(signal: AbortSignal): Promise<never> {
+function rejectOnAbort(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
     const abort = () => reject(signal.reason);
     if (signal.aborted) abort();

@@ -5,33 +5,39 @@ import {
   type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateRef } from '../../core/api/gates/AuthorizedApprovals';
-import type { Members } from '../../core/api/gates/Members';
+import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import type { Clock } from '../../core/runtime/Clock';
-import { deadlineNow } from '../../core/domain/gate/deadlines';
+import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
 import {
   assertPerson,
-  VIEW,
-  type Callers,
+  VIEW_PERMISSIONS,
+  type CallerResolver,
   type CallOptions,
-} from '../../core/api/workloads/Callers';
+} from '../../core/api/workloads/CallerResolver';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
-import { decidersAt } from './deciders';
-import type { NoticeLog } from './NoticeLog';
-import { gateScope, linkTo, scopeOf, titled, TOPICS } from './notices';
-import { plainText } from './plainText';
+import { listEligibleApprovers } from './recipients';
+import type { NotificationStore } from './NotificationStore';
+import {
+  getGateNotificationScope,
+  buildGateLink,
+  buildNotificationScope,
+  formatNotificationTitle,
+  TOPICS,
+} from './gateNotifications';
+import { neutralizeMarkup } from './neutralizeMarkup';
 
 interface Options {
-  live: Pick<LiveWorkloads, 'readNow'>;
-  callers: Pick<Callers, 'resolve'>;
-  members: Pick<Members, 'usersBehind' | 'namesOf'>;
+  live: Pick<LiveWorkloads, 'readUncached'>;
+  callers: Pick<CallerResolver, 'resolve'>;
+  members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
   notifications: NotificationService;
-  log: Pick<NoticeLog, 'about' | 'put'>;
+  log: Pick<NotificationStore, 'listForWorkload' | 'put'>;
   settings: { timeZone?: string };
   clock: Clock;
 }
 
 /** People who are reminded more often stop reading. */
-const PAUSE_MS = 60 * 60_000;
+const REMINDER_COOLDOWN_MS = 60 * 60_000;
 
 /** Lets the requester of a run remind those who can decide at its gate. */
 export class Reminders {
@@ -47,9 +53,9 @@ export class Reminders {
   ): Promise<RequestResult> {
     const { live, callers, members, notifications, log, clock } = this.#options;
     const { timeZone = 'UTC' } = this.#options.settings;
-    const caller = await callers.resolve(credentials, VIEW);
+    const caller = await callers.resolve(credentials, VIEW_PERMISSIONS);
     const by = assertPerson(caller, 'Only people may remind').userEntityRef;
-    const seen = await live.readNow(ref, caller);
+    const seen = await live.readUncached(ref, caller);
     const {
       resource,
       clusterUid,
@@ -68,42 +74,47 @@ export class Reminders {
     if (!gate) throw new ConflictError('This gate does not wait any more');
 
     const now = clock.now();
-    const scope = scopeOf('reminder', gate.workflowUid, gate.nodeId);
-    const last = (await log.about(clusterUid, resource)).find(
+    const scope = buildNotificationScope(
+      'reminder',
+      gate.workflowUid,
+      gate.nodeId,
+    );
+    const last = (await log.listForWorkload(clusterUid, resource)).find(
       sent => sent.scope === scope,
     );
-    if (last && now.getTime() < Date.parse(last.content) + PAUSE_MS)
+    if (last && now.getTime() < Date.parse(last.content) + REMINDER_COOLDOWN_MS)
       return {
         changed: false,
         message: 'You have reminded them in the last hour',
       };
-    const entityRef = await decidersAt(gate, members, now);
+    const entityRef = await listEligibleApprovers(gate, members, now);
     if (entityRef.length === 0)
       return {
         changed: false,
         message: 'Nobody is left who can decide. The page of the gate says why',
       };
-    const nameOf = await members.namesOf([by]);
+    const nameOf = await members.loadDisplayNames([by]);
     await notifications.send({
       recipients: { type: 'entity', entityRef },
       payload: {
         // It replaces the notification that asked them.
-        scope: gateScope(gate),
+        scope: getGateNotificationScope(gate),
         topic: TOPICS.reminder,
         severity: 'high',
         icon: 'help',
-        link: linkTo({ ...resource, workloadUid, attempt }, gate),
-        title: plainText(
-          titled(
+        link: buildGateLink({ ...resource, workloadUid, attempt }, gate),
+        title: neutralizeMarkup(
+          formatNotificationTitle(
             `${nameOf(by)} reminded you to decide`,
             { spec, status },
             gate,
           ),
         ),
-        description: plainText(
-          `Decide by ${timeText(deadlineNow(gate), timeZone)}. Workload ${
-            resource.name
-          }.`,
+        description: neutralizeMarkup(
+          `Decide by ${timeText(
+            getCurrentDeadline(gate),
+            timeZone,
+          )}. Workload ${resource.name}.`,
         ),
       },
     });

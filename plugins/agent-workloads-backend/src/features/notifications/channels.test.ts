@@ -14,7 +14,7 @@ import { anOrg } from './__testUtils__/anOrg';
 import { readInSlack } from './__testUtils__/readInSlack';
 import { soon } from './__testUtils__/soon';
 import { startNotifications } from './__testUtils__/startNotifications';
-import { plainText } from './plainText';
+import { neutralizeMarkup } from './neutralizeMarkup';
 
 /** Backstage's module always calls slack.com. */
 function redirectSlack(address: string) {
@@ -51,12 +51,12 @@ const slack = createServer(async (request, response) => {
   response.end(JSON.stringify({ ok: true, ts: '1' }));
 });
 
-let portal: Awaited<ReturnType<typeof startNotifications>>;
+let execution: Awaited<ReturnType<typeof startNotifications>>;
 beforeAll(async () => {
   const port = await listen(smtp.server);
   redirectSlack(`http://127.0.0.1:${await listen(slack)}/api/`);
   const fast = { concurrencyLimit: 100, throttleInterval: { milliseconds: 1 } };
-  portal = await startNotifications({
+  execution = await startNotifications({
     entities: anOrg({
       users: ['ada', 'grace'],
       groups: { risk: { members: ['ada', 'grace'] } },
@@ -81,7 +81,7 @@ beforeEach(() => {
   messages.length = 0;
 });
 afterAll(async () => {
-  await portal.stop();
+  await execution.stop();
   await new Promise<void>(resolve => {
     smtp.close(resolve);
   });
@@ -91,7 +91,7 @@ afterAll(async () => {
 
 it('reaches approvers by mail and Slack, with a link to the gate', async () => {
   const cluster = await waitingCluster();
-  const notifier = portal.notifierOf(cluster.store, cluster);
+  const notifier = execution.notifierOf(cluster.store, cluster);
   notifier.start();
   const link =
     'https://portal.example.com/agent-workloads/embedded/demo/competitors/gate?attempt=1';
@@ -151,8 +151,8 @@ it('has the same words for the readers of mails and of Slack', async () => {
         const said = parts.join('');
         mails.length = 0;
         messages.length = 0;
-        const shown = plainText(`Says ${said} end`);
-        await portal.notifications.send({
+        const shown = neutralizeMarkup(`Says ${said} end`);
+        await execution.notifications.send({
           recipients: { type: 'entity', entityRef: 'user:default/grace' },
           payload: { title: shown, description: shown, link: '/x' },
         });

@@ -1,5 +1,5 @@
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
-import { NoticeLog } from './NoticeLog';
+import { NotificationStore } from './NotificationStore';
 import { Notifier } from './Notifier';
 import { Reminders } from './Reminders';
 import { addReminderRoutes } from './router';
@@ -18,14 +18,14 @@ export function notificationsFeature(): Feature {
       'logger',
       'members',
       'notifications',
-      'portal',
+      'execution',
       'sealer',
       'settings',
     ],
     init(services, extensions) {
       const options = {
         ...services,
-        log: new NoticeLog(services.db),
+        log: new NotificationStore(services.db),
         timeZone: services.settings.timeZone ?? 'UTC',
       };
       extensions.addRoutes((router, helpers) =>

@@ -1,3 +1,3 @@
-export { MAX_PEOPLE } from './deciders';
-export { scopeOf, TOPICS } from './notices';
-export { plainText } from './plainText';
+export { MAX_NOTIFICATION_RECIPIENTS } from './recipients';
+export { buildNotificationScope, TOPICS } from './gateNotifications';
+export { neutralizeMarkup } from './neutralizeMarkup';

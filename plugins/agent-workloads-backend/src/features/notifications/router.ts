@@ -1,6 +1,6 @@
 import type { Router } from 'express';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { workloadRef } from '../../core/api/rest/requests';
+import { parseWorkloadParams } from '../../core/api/rest/requestParams';
 import type { Reminders } from './Reminders';
 
 export function addReminderRoutes(
@@ -14,7 +14,8 @@ export function addReminderRoutes(
       return {
         eventId: 'gate-remind',
         severityLevel: 'low',
-        act: caller => reminders.send({ ...workloadRef(req), nodeId }, caller),
+        act: caller =>
+          reminders.send({ ...parseWorkloadParams(req), nodeId }, caller),
       };
     }),
   );

@@ -8,54 +8,60 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Clock } from '../../core/runtime/Clock';
-import { digestOf } from '../../core/domain/digest';
+import { computeDigest } from '../../core/domain/digest';
 import { parseProposal } from '../../core/domain/contract/proposal';
-import { localTime, policyActions } from '../../core/domain/gate/policyInput';
+import {
+  toLocalTime,
+  toPolicyActions,
+} from '../../core/domain/gate/buildPolicyInput';
 import type { TermsSettings } from '../../core/domain/gate/terms';
-import { dayIn } from '../../core/domain/rules/days';
-import { nextOrigins, type Edit } from '../../core/domain/rules/origins';
-import { policyWarnings } from './domain/policyWarnings';
-import { assertIn } from '../../core/api/permissions';
-import type { RulePasses } from './RulePasses';
+import { toLocalDay } from '../../core/domain/rules/days';
+import {
+  updateRuleOrigins,
+  type PolicyEdit,
+} from '../../core/domain/rules/origins';
+import { listPolicyWarnings } from './domain/listPolicyWarnings';
+import { assertNamespacesAllowed } from '../../core/api/permissions';
+import type { AutoApprovalStore } from './AutoApprovalStore';
 import {
   assertInteractive,
-  type Callers,
-} from '../../core/api/workloads/Callers';
-import { frameOf, platformRules } from './askPlatform';
-import type { GateCases } from '../../core/policy/GateCases';
-import { policyKeys, readPolicy } from '../../core/policy/findPolicy';
-import { judgeAgain, type TeamFacts } from './judgeAgain';
+  type CallerResolver,
+} from '../../core/api/workloads/CallerResolver';
+import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
+import type { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
+import { getPolicyFileNames, readPolicy } from '../../core/policy/findPolicy';
+import { reevaluateGates, type TeamRuleContext } from './reevaluateGates';
 import {
-  pipelinesGone,
-  type LeftOverPolicies,
-} from '../../core/policy/LeftOverPolicies';
-import type { PolicyChanges } from '../../core/policy/PolicyChanges';
+  listMissingPipelines,
+  type OrphanedPolicies,
+} from '../../core/policy/OrphanedPolicies';
+import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
-import { replay } from './replay';
+import { replayPolicy } from './replayPolicy';
 import { runTests } from './runTests';
 import { savePolicy } from './savePolicy';
 import {
-  draftIn,
-  keyOf,
-  seePipeline,
-  type Asked,
+  getPolicyDraft,
+  toPipelineKey,
+  authorizePipelineRead,
+  type PolicyCallOptions,
   type PipelineRef,
-  type SeeOptions,
-  type SeenPipeline,
-} from './seePipeline';
+  type PipelineAccessOptions,
+  type PipelineAccess,
+} from './authorizePipelineRead';
 import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
 
 /** Past gates that a trial judges if the caller asks for no number. */
-const USUAL_GATES = 200;
+const DEFAULT_TRIAL_GATES = 200;
 
 /** What everything about the policies of pipelines needs. */
-export interface PolicyOptions extends SeeOptions {
-  callers: Pick<Callers, 'assertPerson' | 'resolve'>;
+export interface PolicyOptions extends PipelineAccessOptions {
+  callers: Pick<CallerResolver, 'assertPerson' | 'resolve'>;
   settings: Pick<TermsSettings, 'unknownRequester'> & { timeZone?: string };
-  cases: GateCases;
-  changes: PolicyChanges;
-  passes: Pick<RulePasses, 'spentBetween' | 'examples'>;
-  leftOvers: Pick<LeftOverPolicies, 'perhapsFor'>;
+  cases: GateEvaluationStore;
+  changes: PolicyChangeStore;
+  passes: Pick<AutoApprovalStore, 'getSpentBetween' | 'listExamples'>;
+  leftOvers: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
   /** Has its own thread, so that a trial never delays a gate. */
   rego: RegoEngine;
   platform: PolicyEvaluator;
@@ -72,24 +78,28 @@ export class AuthorizedPolicies {
 
   async read(
     ref: PipelineRef,
-    { credentials, signal }: Asked,
+    { credentials, signal }: PolicyCallOptions,
   ): Promise<PipelinePolicy> {
-    const seen = await seePipeline(this.#options, ref, credentials);
+    const seen = await authorizePipelineRead(this.#options, ref, credentials);
     return this.#read(ref, seen, signal);
   }
 
   async #read(
     ref: PipelineRef,
-    { store, editable }: SeenPipeline,
+    { store, editable }: PipelineAccess,
     signal: AbortSignal,
   ): Promise<PipelinePolicy> {
     const { changes, leftOvers, rego } = this.#options;
-    const { policies, found } = await readPolicy(store, keyOf(ref));
-    const { text, tests } = draftIn(policies.files, ref);
-    const pipelines = pipelinesGone(store, ref.namespace, policies);
+    const { policies, found } = await readPolicy(store, toPipelineKey(ref));
+    const { text, tests } = getPolicyDraft(policies.files, ref);
+    const pipelines = listMissingPipelines(store, ref.namespace, policies);
     const unanswered = found
       ? []
-      : await leftOvers.perhapsFor(store, keyOf(ref), policies);
+      : await leftOvers.findPossiblePredecessors(
+          store,
+          toPipelineKey(ref),
+          policies,
+        );
     // People must be able to open an invalid policy to correct it. The list of rules reports the error.
     const decision =
       text &&
@@ -97,18 +107,18 @@ export class AuthorizedPolicies {
     return {
       text,
       tests,
-      ...warningsAbout(text, decision),
+      ...collectWarnings(text, decision),
       ...(found && 'problem' in found && { problem: found.problem }),
       ...(text !== '' && {
-        revision: rego.revisionOf({ name: ref.name, text }),
+        revision: rego.getRevision({ name: ref.name, text }),
       }),
-      version: digestOf({ text, tests }),
+      version: computeDigest({ text, tests }),
       mayEdit: editable.includes(ref),
-      changes: await changes.last(store.clusterUid, keyOf(ref)),
+      changes: await changes.listRecent(store.clusterUid, toPipelineKey(ref)),
       ...(pipelines.length > 0 && {
         leftOvers: pipelines.map(name => ({
           pipeline: name,
-          ...draftIn(policies.files, { name }),
+          ...getPolicyDraft(policies.files, { name }),
           isAsked: unanswered.includes(name),
         })),
       }),
@@ -127,11 +137,11 @@ export class AuthorizedPolicies {
       version,
       replaces,
     }: PolicyDraft & { version: string; replaces?: string },
-    asked: Asked,
+    asked: PolicyCallOptions,
     {
       only,
       proposedBy = [],
-    }: Pick<Edit, 'only'> & { proposedBy?: string[] } = {},
+    }: Pick<PolicyEdit, 'only'> & { proposedBy?: string[] } = {},
   ): Promise<PipelinePolicy> {
     const { callers, rego, clock, changes } = this.#options;
     const { credentials, signal } = asked;
@@ -141,17 +151,21 @@ export class AuthorizedPolicies {
     );
     assertInteractive(person, 'save policies or team rules');
     const { userEntityRef } = person;
-    const seen = await seePipeline(this.#options, ref, credentials);
+    const seen = await authorizePipelineRead(this.#options, ref, credentials);
     const { store } = seen;
-    assertIn([ref], seen.editable, agentWorkloadPipelineGovernPermission);
-    const keys = policyKeys(ref.name);
+    assertNamespacesAllowed(
+      [ref],
+      seen.editable,
+      agentWorkloadPipelineGovernPermission,
+    );
+    const keys = getPolicyFileNames(ref.name);
     const names = await this.#check({ name: keys.text, text }, signal).catch(
       (error: Error) => {
         throw new InputError(error.message);
       },
     );
     if (text.trim() !== '' && tests.trim() !== '') {
-      await this.#assertTested(keys, { text, tests }, signal);
+      await this.#assertTestsPass(keys, { text, tests }, signal);
     }
     const before = await savePolicy(store, ref, {
       text,
@@ -160,23 +174,23 @@ export class AuthorizedPolicies {
       replaces,
     });
     const at = clock.now().toISOString();
-    const origins = nextOrigins(
-      await changes.newest(store.clusterUid, keyOf(ref)),
+    const origins = updateRuleOrigins(
+      await changes.getLatest(store.clusterUid, toPipelineKey(ref)),
       {
         ...{ names, at, only, after: text },
         before: before.text,
         people: [
           userEntityRef,
           ...proposedBy,
-          ...(await this.#peopleOf(seen, ref, replaces)),
+          ...(await this.#listRuleAuthors(seen, ref, replaces)),
         ],
       },
     );
     const revision =
-      text.trim() === '' ? '' : rego.revisionOf({ name: keys.text, text });
+      text.trim() === '' ? '' : rego.getRevision({ name: keys.text, text });
     await changes.add(
       store.clusterUid,
-      keyOf(ref),
+      toPipelineKey(ref),
       { at, author: userEntityRef, revision, policy: text },
       origins,
     );
@@ -184,14 +198,14 @@ export class AuthorizedPolicies {
   }
 
   /** Who is behind the rules of a pipeline that is gone. They stay behind them in the new one. */
-  async #peopleOf(
-    { store }: SeenPipeline,
+  async #listRuleAuthors(
+    { store }: PipelineAccess,
     { namespace }: PipelineRef,
     pipeline: string | undefined,
   ): Promise<string[]> {
     if (pipeline === undefined) return [];
     const { changes } = this.#options;
-    const last = await changes.newest(store.clusterUid, {
+    const last = await changes.getLatest(store.clusterUid, {
       namespace,
       pipeline,
     });
@@ -203,30 +217,45 @@ export class AuthorizedPolicies {
     const { rego } = this.#options;
     if (policy.text.trim() === '') return [];
     await rego.check(policy, signal);
-    return (await rego.teamRules(policy, {}, signal)).map(({ name }) => name);
+    return (await rego.evaluateTeamRules(policy, {}, signal)).map(
+      ({ name }) => name,
+    );
   }
 
   /** What the team rules of a draft would need if the caller saved it. Undefined if none would count. */
-  async teamFacts(
+  async loadTeamRuleContext(
     ref: PipelineRef,
-    { text, only }: Pick<PolicyDraft, 'text'> & Pick<Edit, 'only'>,
-    { store, credentials, signal }: Asked & Pick<SeenPipeline, 'store'>,
-  ): Promise<TeamFacts | undefined> {
+    { text, only }: Pick<PolicyDraft, 'text'> & Pick<PolicyEdit, 'only'>,
+    {
+      store,
+      credentials,
+      signal,
+    }: PolicyCallOptions & Pick<PipelineAccess, 'store'>,
+  ): Promise<TeamRuleContext | undefined> {
     const { platform, changes, callers, clock, settings } = this.#options;
     const { timeZone = 'UTC', unknownRequester } = settings;
-    const policy = { name: policyKeys(ref.name).text, text };
+    const policy = { name: getPolicyFileNames(ref.name).text, text };
     const names = await this.#check(policy, signal);
     if (names.length === 0) return undefined;
     const now = clock.now();
-    const frame = await frameOf(platform, ref, { now, timeZone, signal });
+    const frame = await readTeamRuleLimits(platform, ref, {
+      now,
+      timeZone,
+      signal,
+    });
     // What a program tries comes from Git, and such rules never count.
     const { person } = await callers.resolve(credentials, {});
     if (!frame || !person) return undefined;
     const { files } = await store.readPolicies(ref.namespace);
-    const origins = nextOrigins(
-      await changes.newest(store.clusterUid, keyOf(ref)),
+    const origins = updateRuleOrigins(
+      await changes.getLatest(store.clusterUid, toPipelineKey(ref)),
       {
-        ...{ names, only, before: draftIn(files, ref).text, after: text },
+        ...{
+          names,
+          only,
+          before: getPolicyDraft(files, ref).text,
+          after: text,
+        },
         people: [person.userEntityRef],
         at: now.toISOString(),
       },
@@ -234,8 +263,8 @@ export class AuthorizedPolicies {
     return { frame, origins, trustsUnknown: unknownRequester === 'allow' };
   }
 
-  async #assertTested(
-    keys: ReturnType<typeof policyKeys>,
+  async #assertTestsPass(
+    keys: ReturnType<typeof getPolicyFileNames>,
     { text, tests }: PolicyDraft,
     signal: AbortSignal,
   ): Promise<void> {
@@ -257,44 +286,51 @@ export class AuthorizedPolicies {
   }
 
   /** Runs the tests of a draft, and judges past gates or a pasted proposal with it. Changes nothing. */
-  async try(
+  async dryRun(
     ref: PipelineRef,
     draft: PolicyDraft & { proposal?: string; gates?: number },
-    asked: Asked,
+    asked: PolicyCallOptions,
   ): Promise<PolicyTrial> {
     const { credentials, signal } = asked;
     const { rego, cases, platform } = this.#options;
-    const { store, editable } = await seePipeline(
+    const { store, editable } = await authorizePipelineRead(
       this.#options,
       ref,
       credentials,
     );
-    assertIn([ref], editable, agentWorkloadPipelineGovernPermission);
-    const keys = policyKeys(ref.name);
+    assertNamespacesAllowed(
+      [ref],
+      editable,
+      agentWorkloadPipelineGovernPermission,
+    );
+    const keys = getPolicyFileNames(ref.name);
     const policy = { name: keys.text, text: draft.text };
     const tests = { name: keys.tests, text: draft.tests };
     try {
       const decision = await rego.check(policy, signal);
-      const team = await this.teamFacts(ref, draft, { ...asked, store });
+      const team = await this.loadTeamRuleContext(ref, draft, {
+        ...asked,
+        store,
+      });
       return {
-        ...warningsAbout(draft.text, decision),
+        ...collectWarnings(draft.text, decision),
         tests: draft.tests.trim()
           ? await runTests(rego, policy, tests, signal)
           : [],
-        past: await replay(
+        past: await replayPolicy(
           rego,
           policy,
-          cases.newest(
+          cases.listRecent(
             store.clusterUid,
-            keyOf(ref),
-            draft.gates ?? USUAL_GATES,
+            toPipelineKey(ref),
+            draft.gates ?? DEFAULT_TRIAL_GATES,
           ),
           signal,
-          { team, platform: (await platformRules(platform)).rules },
+          { team, platform: (await listPlatformRules(platform)).rules },
         ),
         ...(draft.proposal?.trim() && {
-          proposed: await this.#judge(policy, draft.proposal, {
-            pipeline: { clusterUid: store.clusterUid, ...keyOf(ref) },
+          proposed: await this.#evaluateProposal(policy, draft.proposal, {
+            pipeline: { clusterUid: store.clusterUid, ...toPipelineKey(ref) },
             signal,
             team,
           }),
@@ -308,14 +344,14 @@ export class AuthorizedPolicies {
   }
 
   /** Judges a proposal as if the last gate had it now. */
-  async #judge(
+  async #evaluateProposal(
     policy: PolicyText,
     text: string,
     {
       pipeline,
       signal,
       team,
-    }: { pipeline: PipelineId; signal: AbortSignal; team?: TeamFacts },
+    }: { pipeline: PipelineId; signal: AbortSignal; team?: TeamRuleContext },
   ): Promise<PolicyTrial['proposed']> {
     const reading = parseProposal(text);
     if ('problem' in reading) {
@@ -323,18 +359,18 @@ export class AuthorizedPolicies {
     }
     const { actions, confidence, confidenceBasis } = reading.proposal;
     const { rego, platform, cases, passes, clock, settings } = this.#options;
-    const last = cases.newest(pipeline.clusterUid, pipeline, 1);
+    const last = cases.listRecent(pipeline.clusterUid, pipeline, 1);
     const { value: [known] = [] } = await last.next();
     if (!known) {
       throw new InputError(
         'No gate of this pipeline has ended yet. Run it once, so that the portal knows what a policy sees',
       );
     }
-    const now = localTime(clock.now(), settings.timeZone ?? 'UTC');
+    const now = toLocalTime(clock.now(), settings.timeZone ?? 'UTC');
     const input = {
       ...known.input,
       now,
-      actions: policyActions(actions),
+      actions: toPolicyActions(actions),
       confidence,
       confidenceBasis,
     };
@@ -346,9 +382,14 @@ export class AuthorizedPolicies {
       forPeople: [],
       at: now.iso,
     };
-    const today = dayIn(now.iso, now.timeZone);
-    const spent = team && (await passes.spentBetween(pipeline, [today, today]));
-    const again = judgeAgain(rego, policy, [[gate]], { signal, team, spent });
+    const today = toLocalDay(now.iso, now.timeZone);
+    const spent =
+      team && (await passes.getSpentBetween(pipeline, [today, today]));
+    const again = reevaluateGates(rego, policy, [[gate]], {
+      signal,
+      team,
+      spent,
+    });
     const { value: judged } = await again.next();
     if (!judged) return undefined;
     const { verdict, actionVerdicts = '', reasons } = judged.joined;
@@ -356,10 +397,10 @@ export class AuthorizedPolicies {
   }
 }
 
-function warningsAbout(
+function collectWarnings(
   text: string,
   decision: unknown,
 ): Pick<PolicyTrial, 'warnings'> {
-  const warnings = policyWarnings(text, decision);
+  const warnings = listPolicyWarnings(text, decision);
   return warnings.length > 0 ? { warnings } : {};
 }

@@ -8,43 +8,43 @@ import type {
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError } from '@backstage/errors';
-import { reasonsIn } from '../../core/domain/gate/actionVerdicts';
+import { listVerdictReasons } from '../../core/domain/gate/actionVerdicts';
 import {
   ALL_RULES,
-  inFrame,
-  limitsView,
-  NOTHING,
+  clampToPlatformLimits,
+  toLimitsView,
+  EMPTY_TOTALS,
 } from '../../core/domain/rules/dailyLimits';
-import { dayIn, daysAfter } from '../../core/domain/rules/days';
-import { withLastDay, withoutRule } from './domain/editRules';
-import { originOf } from '../../core/domain/rules/origins';
-import { regoRules } from '../../core/domain/rules/regoRules';
-import { rulesInWords } from './domain/rulesInWords';
+import { toLocalDay, addDays } from '../../core/domain/rules/days';
+import { setRuleExpiry, removeTeamRule } from './domain/editRules';
+import { findRuleOrigin } from '../../core/domain/rules/origins';
+import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
+import { describePolicyRules } from './domain/describePolicyRules';
 import { splitByUsage } from './domain/ruleUsage';
 import type { TeamRule } from '../../core/domain/rules/teamRule';
-import { RULE_DAYS } from './domain/writeRule';
-import { messageOf } from '../../core/domain/text';
-import type { Allowed } from '../../core/api/permissions/WorkloadPermissions';
-import { frameOf, platformRules } from './askPlatform';
+import { RULE_LIFETIME_DAYS } from './domain/generateTeamRule';
+import { getErrorMessage } from '../../core/domain/text';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
 import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
 import { readPolicy } from '../../core/policy/findPolicy';
-import type { GateCase } from '../../core/policy/GateCases';
-import { judgeAgain } from './judgeAgain';
+import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
+import { reevaluateGates } from './reevaluateGates';
 import type { PolicyText } from '../../core/policy/RegoEngine';
 import {
-  keyOf,
-  seePipeline,
-  type Asked,
+  toPipelineKey,
+  authorizePipelineRead,
+  type PolicyCallOptions,
   type PipelineRef,
-  type SeenPipeline,
-} from './seePipeline';
+  type PipelineAccess,
+} from './authorizePipelineRead';
 
 interface Options extends PolicyOptions {
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
 }
 
 /** Gates whose reasons stand for rules without a title. */
-const LAST_GATES = 50;
+const MAX_RECENT_GATES = 50;
 
 /** Shows the rules of a pipeline in words. Renews and removes team rules. */
 export class AuthorizedRules {
@@ -54,22 +54,25 @@ export class AuthorizedRules {
     this.#options = options;
   }
 
-  async read(ref: PipelineRef, asked: Asked): Promise<PipelineRules> {
+  async read(
+    ref: PipelineRef,
+    asked: PolicyCallOptions,
+  ): Promise<PipelineRules> {
     const { platform, callers, clock, settings, passes } = this.#options;
     const { credentials, signal } = asked;
-    const seen = await seePipeline(this.#options, ref, credentials);
+    const seen = await authorizePipelineRead(this.#options, ref, credentials);
     const { person, readable } = await callers.resolve(credentials, {
       readable: agentWorkloadReadPermission,
     });
     const problems = new Set<string>();
-    const note = (error: unknown) => void problems.add(messageOf(error));
+    const note = (error: unknown) => void problems.add(getErrorMessage(error));
     const { timeZone = 'UTC' } = settings;
     const now = clock.now();
     const [ofPlatform, frame, { found }, gates] = await Promise.all([
-      platformRules(platform).catch(note),
-      frameOf(platform, ref, { now, timeZone, signal }).catch(note),
-      readPolicy(seen.store, keyOf(ref)),
-      this.#lastGates(ref, seen, readable),
+      listPlatformRules(platform).catch(note),
+      readTeamRuleLimits(platform, ref, { now, timeZone, signal }).catch(note),
+      readPolicy(seen.store, toPipelineKey(ref)),
+      this.#listRecentEvaluations(ref, seen, readable),
     ]);
     if (found && 'problem' in found) problems.add(found.problem);
     const policy = found && 'text' in found ? found : undefined;
@@ -78,17 +81,18 @@ export class AuthorizedRules {
     const viewer = person?.userEntityRef.toLowerCase();
     const teamRules =
       policy &&
-      (await this.#teamRules(ref, seen, {
+      (await this.#listTeamRules(ref, seen, {
         policy,
         frame,
         viewer,
         signal,
       }).catch(note));
     const ownReasons =
-      teamRules && (await this.#ownReasons(policy, gates, signal).catch(note));
-    const today = dayIn(now, timeZone);
-    const id = { clusterUid: seen.store.clusterUid, ...keyOf(ref) };
-    const spent = await passes.spentBetween(id, [today, today]);
+      teamRules &&
+      (await this.#collectPipelineReasons(policy, gates, signal).catch(note));
+    const today = toLocalDay(now, timeZone);
+    const id = { clusterUid: seen.store.clusterUid, ...toPipelineKey(ref) };
+    const spent = await passes.getSpentBetween(id, [today, today]);
     return {
       mayEdit: seen.editable.includes(ref),
       server: ofPlatform?.server,
@@ -102,21 +106,21 @@ export class AuthorizedRules {
         ),
       ],
       rules: [
-        ...rulesInWords({
+        ...describePolicyRules({
           source: 'platform',
           written,
-          reasons: gates.flatMap(platformReasons),
+          reasons: gates.flatMap(listPlatformReasons),
           frame,
         }),
-        ...rulesInWords({
+        ...describePolicyRules({
           source: 'pipeline',
           written: own,
           reasons: ownReasons ?? [],
         }),
       ],
       frame: frame && {
-        ...limitsView(frame),
-        today: spent.get(ALL_RULES) ?? NOTHING,
+        ...toLimitsView(frame),
+        today: spent.get(ALL_RULES) ?? EMPTY_TOTALS,
       },
       teamRules: teamRules ?? [],
     };
@@ -125,7 +129,7 @@ export class AuthorizedRules {
   async change(
     ref: PipelineRef,
     { rule, change }: { rule: string; change: 'renew' | 'remove' },
-    asked: Asked,
+    asked: PolicyCallOptions,
   ): Promise<PipelineRules> {
     const { policies } = this.#options;
     const saved = await policies.read(ref, asked);
@@ -136,16 +140,18 @@ export class AuthorizedRules {
       throw new ConflictError(
         `The policy has no rule ${rule}. Reload the page`,
       );
-    const lastDay = daysAfter(this.#today(), RULE_DAYS);
+    const lastDay = addDays(this.#today(), RULE_LIFETIME_DAYS);
     if (change === 'renew' && until > lastDay)
       throw new ConflictError(
-        `The rule ${rule} counts until ${until}, which is more than ${RULE_DAYS} days from now. The portal has changed nothing`,
+        `The rule ${rule} counts until ${until}, which is more than ${RULE_LIFETIME_DAYS} days from now. The portal has changed nothing`,
       );
     const draft =
       change === 'remove'
-        ? withoutRule(saved, rule)
-        : withLastDay(saved, rule, lastDay);
-    const isWritten = regoRules(saved.text).some(one => one.teamRule === rule);
+        ? removeTeamRule(saved, rule)
+        : setRuleExpiry(saved, rule, lastDay);
+    const isWritten = parseRegoRules(saved.text).some(
+      one => one.teamRule === rule,
+    );
     if (
       !draft ||
       !isWritten ||
@@ -162,38 +168,45 @@ export class AuthorizedRules {
 
   #today(): string {
     const { clock, settings } = this.#options;
-    return dayIn(clock.now(), settings.timeZone ?? 'UTC');
+    return toLocalDay(clock.now(), settings.timeZone ?? 'UTC');
   }
 
   /** A reason can quote a run, so only those gates count that the caller may read. */
-  async #lastGates(
+  async #listRecentEvaluations(
     ref: PipelineRef,
-    { store }: SeenPipeline,
-    readable: Allowed,
-  ): Promise<GateCase[]> {
+    { store }: PipelineAccess,
+    readable: AllowedWorkloads,
+  ): Promise<GateEvaluation[]> {
     const { cases } = this.#options;
-    const pages = cases.newest(store.clusterUid, keyOf(ref), LAST_GATES);
-    const { value: last = [] }: { value?: GateCase[] } = await pages.next();
+    const pages = cases.listRecent(
+      store.clusterUid,
+      toPipelineKey(ref),
+      MAX_RECENT_GATES,
+    );
+    const { value: last = [] }: { value?: GateEvaluation[] } =
+      await pages.next();
     return last.filter(({ input: { workload, requester } }) =>
       readable.includes({ ...workload, cluster: ref.cluster, requester }),
     );
   }
 
   /** With today's text, because an older one can have had other limits. */
-  async #ownReasons(
+  async #collectPipelineReasons(
     policy: PolicyText,
-    gates: readonly GateCase[],
+    gates: readonly GateEvaluation[],
     signal: AbortSignal,
   ): Promise<PolicyReason[]> {
-    const again = judgeAgain(this.#options.rego, policy, [gates], { signal });
+    const again = reevaluateGates(this.#options.rego, policy, [gates], {
+      signal,
+    });
     const reasons: PolicyReason[] = [];
-    for await (const { own } of again) reasons.push(...reasonsIn(own));
+    for await (const { own } of again) reasons.push(...listVerdictReasons(own));
     return reasons;
   }
 
-  async #teamRules(
+  async #listTeamRules(
     ref: PipelineRef,
-    { store, editable }: SeenPipeline,
+    { store, editable }: PipelineAccess,
     facts: {
       policy: PolicyText;
       frame?: TeamFrame;
@@ -204,24 +217,24 @@ export class AuthorizedRules {
     const { rego, changes, passes } = this.#options;
     const { policy, frame, viewer = '', signal } = facts;
     await rego.check(policy, signal);
-    const rules = await rego.teamRules(policy, {}, signal);
-    const last = await changes.newest(store.clusterUid, keyOf(ref));
-    const id = { clusterUid: store.clusterUid, ...keyOf(ref) };
+    const rules = await rego.evaluateTeamRules(policy, {}, signal);
+    const last = await changes.getLatest(store.clusterUid, toPipelineKey(ref));
+    const id = { clusterUid: store.clusterUid, ...toPipelineKey(ref) };
     const today = this.#today();
-    const days: [string, string] = [daysAfter(today, -6), today];
-    const week = await passes.spentBetween(id, days);
+    const days: [string, string] = [addDays(today, -6), today];
+    const week = await passes.getSpentBetween(id, days);
     return Promise.all(
       rules.map(async rule => {
         const { name, title, until } = rule;
-        const origin = originOf(last, policy.text, name);
+        const origin = findRuleOrigin(last, policy.text, name);
         const { people = [], gates = [], since } = origin ?? {};
         const maySee = editable.includes(ref) || people.includes(viewer);
         return {
           ...{ name, title, until, since, people: [...people] },
-          ...limitsView(inFrame(rule, frame)),
-          state: stateOf({ ...rule, origin }, frame, today),
-          week: week.get(name) ?? NOTHING,
-          examples: maySee ? await passes.examples(id, days, name) : [],
+          ...toLimitsView(clampToPlatformLimits(rule, frame)),
+          state: getTeamRuleState({ ...rule, origin }, frame, today),
+          week: week.get(name) ?? EMPTY_TOTALS,
+          examples: maySee ? await passes.listExamples(id, days, name) : [],
           gates: maySee ? [...gates] : [],
         };
       }),
@@ -229,7 +242,7 @@ export class AuthorizedRules {
   }
 }
 
-function stateOf(
+function getTeamRuleState(
   { origin, until }: TeamRule,
   frame: TeamFrame | undefined,
   today: string,
@@ -240,8 +253,11 @@ function stateOf(
 }
 
 /** The verdict of a case also has the portal's own reasons, and old rows don't say which. */
-function platformReasons({ platform, forPeople }: GateCase): PolicyReason[] {
-  return reasonsIn(platform).filter(({ code }) =>
+function listPlatformReasons({
+  platform,
+  forPeople,
+}: GateEvaluation): PolicyReason[] {
+  return listVerdictReasons(platform).filter(({ code }) =>
     forPeople?.every(reason => reason.code !== code),
   );
 }

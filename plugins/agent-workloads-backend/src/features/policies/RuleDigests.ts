@@ -7,25 +7,39 @@ import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { Knex } from 'knex';
 import type { Clock } from '../../core/runtime/Clock';
-import { digestOf } from '../../core/domain/digest';
-import { NOTHING, type Passed } from '../../core/domain/rules/dailyLimits';
-import { dayIn, daysAfter, mondayOf } from '../../core/domain/rules/days';
+import { computeDigest } from '../../core/domain/digest';
+import {
+  EMPTY_TOTALS,
+  type AutoApprovalTotals,
+} from '../../core/domain/rules/dailyLimits';
+import {
+  toLocalDay,
+  addDays,
+  getWeekStart,
+} from '../../core/domain/rules/days';
 import type { TeamRule } from '../../core/domain/rules/teamRule';
-import { fit } from '../../core/domain/text';
+import { truncate } from '../../core/domain/text';
 import type { Clusters } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { policyKeys, type PipelineKey } from '../../core/policy/findPolicy';
-import type { PolicyChanges } from '../../core/policy/PolicyChanges';
+import {
+  getPolicyFileNames,
+  type PipelineKey,
+} from '../../core/policy/findPolicy';
+import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import type { RegoEngine } from '../../core/policy/RegoEngine';
-import type { RulePasses } from './RulePasses';
-import { plainText, scopeOf, TOPICS } from '../notifications';
+import type { AutoApprovalStore } from './AutoApprovalStore';
+import {
+  neutralizeMarkup,
+  buildNotificationScope,
+  TOPICS,
+} from '../notifications';
 
 interface Options {
   db: Knex;
   clusters: Clusters;
-  changes: Pick<PolicyChanges, 'withTeamRules' | 'newest'>;
-  passes: Pick<RulePasses, 'spentBetween' | 'examples'>;
-  rego: Pick<RegoEngine, 'teamRules'>;
+  changes: Pick<PolicyChangeStore, 'listPipelinesWithRules' | 'getLatest'>;
+  passes: Pick<AutoApprovalStore, 'getSpentBetween' | 'listExamples'>;
+  rego: Pick<RegoEngine, 'evaluateTeamRules'>;
   notifications: NotificationService;
   settings: { timeZone?: string };
   clock: Clock;
@@ -33,7 +47,7 @@ interface Options {
 }
 
 /** So people hear twice that a rule ends. */
-const WARN_DAYS = 14;
+const EXPIRY_WARNING_DAYS = 14;
 
 /** Tells the people behind each team rule on Monday what it passed in the week before, and when it ends. */
 export class RuleDigests {
@@ -52,7 +66,9 @@ export class RuleDigests {
       });
     for (const store of clusters.values()) {
       if (!store.workloads.synced) continue;
-      const keys = await changes.withTeamRules(store.clusterUid).catch(warn);
+      const keys = await changes
+        .listPipelinesWithRules(store.clusterUid)
+        .catch(warn);
       for (const key of keys ?? []) await this.#sendFor(store, key).catch(warn);
     }
   }
@@ -60,40 +76,44 @@ export class RuleDigests {
   async #sendFor(store: ClusterStore, key: PipelineKey): Promise<void> {
     const { db, changes, passes, rego, clock, settings } = this.#options;
     const { clusterUid } = store;
-    const today = dayIn(clock.now(), settings.timeZone ?? 'UTC');
-    const week = mondayOf(today);
-    const pipeline = digestOf([clusterUid, key]);
-    const last = await changes.newest(clusterUid, key);
+    const today = toLocalDay(clock.now(), settings.timeZone ?? 'UTC');
+    const week = getWeekStart(today);
+    const pipeline = computeDigest([clusterUid, key]);
+    const last = await changes.getLatest(clusterUid, key);
     const told = await db('rule_digests').where({ pipeline, week }).first();
     if (!last || told) return;
-    const policy = { name: policyKeys(key.pipeline).text, text: last.policy };
-    const rules = await rego.teamRules(
+    const policy = {
+      name: getPolicyFileNames(key.pipeline).text,
+      text: last.policy,
+    };
+    const rules = await rego.evaluateTeamRules(
       policy,
       {},
       new AbortController().signal,
     );
-    const days: [string, string] = [daysAfter(week, -7), daysAfter(week, -1)];
+    const days: [string, string] = [addDays(week, -7), addDays(week, -1)];
     const id = { clusterUid, ...key };
-    const spent = await passes.spentBetween(id, days);
+    const spent = await passes.getSpentBetween(id, days);
     for (const [name, { people }] of Object.entries(last.origins)) {
       const rule = rules.find(one => one.name === name);
-      const passed = spent.get(name) ?? NOTHING;
+      const passed = spent.get(name) ?? EMPTY_TOTALS;
       const { until = '' } = rule ?? {};
-      const endsSoon = until >= today && until <= daysAfter(today, WARN_DAYS);
+      const endsSoon =
+        until >= today && until <= addDays(today, EXPIRY_WARNING_DAYS);
       if (passed.actions === 0 && !endsSoon) continue;
-      const examples = await passes.examples(id, days, name);
+      const examples = await passes.listExamples(id, days, name);
       await this.#options.notifications.send({
         recipients: { type: 'entity', entityRef: [...people] },
         payload: {
           // If two replicas send it, Backstage keeps one.
-          scope: scopeOf('rule', pipeline, name, week),
+          scope: buildNotificationScope('rule', pipeline, name, week),
           topic: TOPICS.rules,
-          link: linkTo(store, key),
-          title: plainText(
-            `A rule of ${key.pipeline} passed ${said(passed)} last week`,
+          link: buildPolicyPageLink(store, key),
+          title: neutralizeMarkup(
+            `A rule of ${key.pipeline} passed ${formatUsage(passed)} last week`,
           ),
-          description: plainText(
-            textOf(
+          description: neutralizeMarkup(
+            formatDigestText(
               rule ?? { name },
               examples.map(({ workload }) => workload),
             ),
@@ -108,27 +128,27 @@ export class RuleDigests {
   }
 }
 
-function said({ actions, sums }: Passed): string {
+function formatUsage({ actions, sums }: AutoApprovalTotals): string {
   const money = sums.map(sum => formatMoney(sum, 'en')).join(' and ');
   const count = `${actions} ${actions === 1 ? 'action' : 'actions'}`;
   return money ? `${count} with ${money}` : count;
 }
 
-function textOf(
+function formatDigestText(
   { name, title = name, until }: Pick<TeamRule, 'name' | 'title' | 'until'>,
   workloads: readonly string[],
 ): string {
   return [
     `${title.replace(/\.$/, '')}.`,
     workloads.length > 0 &&
-      `Look at examples: ${fit(workloads.join(', '), 200)}.`,
+      `Look at examples: ${truncate(workloads.join(', '), 200)}.`,
     until && `It ends after ${until}, unless somebody renews it.`,
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-function linkTo(
+function buildPolicyPageLink(
   store: ClusterStore,
   { namespace, pipeline: name }: PipelineKey,
 ) {

@@ -7,62 +7,66 @@ import type {
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError } from '@backstage/errors';
-import { canonicalJson, digestOf } from '../../core/domain/digest';
-import { verdictAt } from '../../core/domain/gate/actionVerdicts';
-import { limitsView } from '../../core/domain/rules/dailyLimits';
-import { dayIn, daysAfter, daysBetween } from '../../core/domain/rules/days';
-import { withRule } from './domain/editRules';
+import { canonicalJson, computeDigest } from '../../core/domain/digest';
+import { getActionVerdict } from '../../core/domain/gate/actionVerdicts';
+import { toLimitsView } from '../../core/domain/rules/dailyLimits';
+import { toLocalDay, addDays, daysBetween } from '../../core/domain/rules/days';
+import { upsertTeamRule } from './domain/editRules';
 import {
-  findRule,
-  peopleOf,
-  type Decided,
-  type FoundRule,
-} from './domain/findRule';
-import { originOf } from '../../core/domain/rules/origins';
-import { RULE_DAYS, writeRule, type WrittenRule } from './domain/writeRule';
-import { frameOf } from './askPlatform';
+  inferTeamRule,
+  listDistinctApprovers,
+  type DecidedAction,
+  type InferredRule,
+} from './domain/inferTeamRule';
+import { findRuleOrigin } from '../../core/domain/rules/origins';
+import {
+  RULE_LIFETIME_DAYS,
+  generateTeamRule,
+  type GeneratedRule,
+} from './domain/generateTeamRule';
+import { readTeamRuleLimits } from './platformPolicy';
 import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
-import { policyKeys } from '../../core/policy/findPolicy';
-import type { GateCase } from '../../core/policy/GateCases';
-import { judgeAgain } from './judgeAgain';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
+import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
+import { reevaluateGates } from './reevaluateGates';
 import {
-  keyOf,
-  seePipeline,
-  type Asked,
+  toPipelineKey,
+  authorizePipelineRead,
+  type PolicyCallOptions,
   type PipelineRef,
-  type SeenPipeline,
-} from './seePipeline';
-import type { GateId } from '../../core/storage/WorkTable';
+  type PipelineAccess,
+} from './authorizePipelineRead';
+import type { GateId } from '../../core/storage/ActionStore';
 import { addRule, type NewRule } from './addRule';
-import { decidedActions, fieldsOf } from './decidedActions';
+import { listDecidedActions, getActionShapeKey } from './listDecidedActions';
 import type { RuleRequests } from './RuleRequests';
 
 interface Options extends PolicyOptions {
-  policies: Pick<AuthorizedPolicies, 'read' | 'write' | 'teamFacts'>;
-  ruleRequests: Pick<RuleRequests, 'ask'>;
+  policies: Pick<AuthorizedPolicies, 'read' | 'write' | 'loadTeamRuleContext'>;
+  ruleRequests: Pick<RuleRequests, 'submit'>;
 }
 
 /** A search for a rule, at the gate that somebody approved. */
-interface Search extends Asked, SeenPipeline {
+interface OfferSearch extends PolicyCallOptions, PipelineAccess {
   ref: PipelineRef;
-  gate: GateCase;
+  gate: GateEvaluation;
   frame: TeamFrame;
   today: string;
 }
 
-interface Made {
+interface PreparedOffer {
   offer: RuleOffer;
   rule: NewRule;
 }
 
 /** How far the portal looks back. */
-export const PAST_DAYS = 90;
+export const LOOKBACK_DAYS = 90;
 const MAX_GATES = 2_000;
 const MAX_ACTIONS = 10_000;
 /** Of the actions at the gate. */
-const MAX_KINDS = 4;
+const MAX_ACTION_KINDS = 4;
 /** That a rule names as its origin. */
-const MAX_LINKS = 25;
+const MAX_ORIGIN_LINKS = 25;
 
 /** Offers a rule to somebody who approved, if it agrees with what people decided. */
 export class RuleOffers {
@@ -72,45 +76,45 @@ export class RuleOffers {
     this.#options = options;
   }
 
-  async offer(
+  async getOffer(
     ref: PipelineRef,
     at: GateId,
-    asked: Asked,
+    asked: PolicyCallOptions,
   ): Promise<{ isKnown: boolean; offer?: RuleOffer }> {
-    const { isKnown, made } = await this.#make(ref, at, asked);
+    const { isKnown, made } = await this.#prepareOffer(ref, at, asked);
     return { isKnown, offer: made?.offer };
   }
 
-  async take(
+  async accept(
     ref: PipelineRef,
     { id, ...at }: GateId & { id: string },
-    asked: Asked,
+    asked: PolicyCallOptions,
   ): Promise<{ request?: AskedApproval }> {
     const { policies, ruleRequests } = this.#options;
-    const { made } = await this.#make(ref, at, asked);
+    const { made } = await this.#prepareOffer(ref, at, asked);
     if (made?.offer.id !== id)
       throw new ConflictError(
         'The portal does not offer this rule any more: people have decided at other gates, or the policy has changed',
       );
     if (!made.offer.mayTake)
-      return { request: await ruleRequests.ask({ ref, ...made }, asked) };
+      return { request: await ruleRequests.submit({ ref, ...made }, asked) };
     await addRule(policies, ref, { rule: made.rule }, asked);
     return {};
   }
 
-  async #make(
+  async #prepareOffer(
     ref: PipelineRef,
     at: GateId,
-    asked: Asked,
-  ): Promise<{ isKnown: boolean; made?: Made }> {
+    asked: PolicyCallOptions,
+  ): Promise<{ isKnown: boolean; made?: PreparedOffer }> {
     const { callers, cases, platform, clock, settings } = this.#options;
     const { credentials, signal } = asked;
-    const seen = await seePipeline(this.#options, ref, credentials);
+    const seen = await authorizePipelineRead(this.#options, ref, credentials);
     const person = await callers.assertPerson(
       credentials,
       'Only people get offers',
     );
-    const gate = await cases.get(seen.store.clusterUid, keyOf(ref), at);
+    const gate = await cases.get(seen.store.clusterUid, toPipelineKey(ref), at);
     if (!gate) return { isKnown: false };
     const me = person.userEntityRef.toLowerCase();
     if (
@@ -120,95 +124,102 @@ export class RuleOffers {
       return { isKnown: true };
     const { timeZone = 'UTC' } = settings;
     const now = clock.now();
-    const frame = await frameOf(platform, ref, { now, timeZone, signal });
-    const today = dayIn(now, timeZone);
+    const frame = await readTeamRuleLimits(platform, ref, {
+      now,
+      timeZone,
+      signal,
+    });
+    const today = toLocalDay(now, timeZone);
     const made =
       frame &&
       (await this.#search({ ...asked, ...seen, ref, gate, frame, today }));
     return { isKnown: true, made };
   }
 
-  async #search(search: Search): Promise<Made | undefined> {
+  async #search(search: OfferSearch): Promise<PreparedOffer | undefined> {
     const { frame, today } = search;
     const saved = await this.#options.policies.read(search.ref, search);
     // A new text would hide that something is wrong with the old one.
     if (saved.problem || saved.leftOvers?.some(({ isAsked }) => isAsked))
       return undefined;
-    const open = await this.#openActions(search, saved.text);
+    const open = await this.#listUncoveredActions(search, saved.text);
     const kinds = new Map(
       open.map(action => [
-        `${fieldsOf({ action })} ${action.title.split(' ')[0]}`,
+        `${getActionShapeKey({ action })} ${action.title.split(' ')[0]}`,
         action,
       ]),
     );
-    const actions = [...kinds.values()].slice(0, MAX_KINDS);
+    const actions = [...kinds.values()].slice(0, MAX_ACTION_KINDS);
     if (actions.length === 0) return undefined;
-    const { past, gates } = await this.#past(search, actions);
+    const { past, gates } = await this.#loadPastDecisions(search, actions);
     for (const action of actions) {
-      const found = findRule(action, past);
+      const found = inferTeamRule(action, past);
       if (!found) continue;
-      const until = daysAfter(today, RULE_DAYS);
-      const rule = writeRule(found, { frame, until });
-      const { text } = withRule(saved, rule);
-      const effect = await this.#effect(
+      const until = addDays(today, RULE_LIFETIME_DAYS);
+      const rule = generateTeamRule(found, { frame, until });
+      const { text } = upsertTeamRule(saved, rule);
+      const effect = await this.#simulateRule(
         search,
         { ...rule, text },
         { gates, open },
       );
-      if (effect) return madeOf(search, found, { ...rule, until }, effect);
+      if (effect)
+        return toPreparedOffer(search, found, { ...rule, until }, effect);
     }
     return undefined;
   }
 
   /** The actions that people had to decide, and that no rule covers yet. */
-  async #openActions(
-    { ref, gate, store, today, signal }: Search,
+  async #listUncoveredActions(
+    { ref, gate, store, today, signal }: OfferSearch,
     text: string,
   ): Promise<PolicyAction[]> {
     const { rego, changes } = this.#options;
     const { input, actionVerdicts, objected = [] } = gate;
-    const policy = { name: policyKeys(ref.name).text, text };
-    const last = await changes.newest(store.clusterUid, keyOf(ref));
-    const covered = (await rego.teamRules(policy, input, signal))
+    const policy = { name: getPolicyFileNames(ref.name).text, text };
+    const last = await changes.getLatest(store.clusterUid, toPipelineKey(ref));
+    const covered = (await rego.evaluateTeamRules(policy, input, signal))
       .filter(
         ({ name, until = today }) =>
-          until >= today && originOf(last, text, name),
+          until >= today && findRuleOrigin(last, text, name),
       )
       .flatMap(({ actions }) => actions);
     return input.actions.filter(
       ({ id }, place) =>
-        verdictAt(actionVerdicts, place) === 'review' &&
+        getActionVerdict(actionVerdicts, place) === 'review' &&
         !covered.includes(id) &&
         !objected.includes(id),
     );
   }
 
   /** What people did about actions with the same fields, and at how many of the last gates the portal looked. */
-  async #past(
-    { ref, store, today }: Search,
+  async #loadPastDecisions(
+    { ref, store, today }: OfferSearch,
     actions: readonly PolicyAction[],
-  ): Promise<{ past: Decided[]; gates: number }> {
+  ): Promise<{ past: DecidedAction[]; gates: number }> {
     const { cases } = this.#options;
-    const wanted = new Set(actions.map(action => fieldsOf({ action })));
-    const first = daysAfter(today, -PAST_DAYS);
-    const past: Decided[] = [];
+    const wanted = new Set(
+      actions.map(action => getActionShapeKey({ action })),
+    );
+    const first = addDays(today, -LOOKBACK_DAYS);
+    const past: DecidedAction[] = [];
     let gates = 0;
-    for await (const page of cases.newest(
+    for await (const page of cases.listRecent(
       store.clusterUid,
-      keyOf(ref),
+      toPipelineKey(ref),
       MAX_GATES,
     )) {
-      const onPage = await cases.onPage(page);
+      const onPage = await cases.listUiApprovalIds(page);
       for (const one of page) {
         if (
-          dayIn(one.at, one.input.now.timeZone) <= first ||
+          toLocalDay(one.at, one.input.now.timeZone) <= first ||
           past.length >= MAX_ACTIONS
         )
           return { past, gates };
         gates += 1;
         past.push(
-          ...decidedActions(one, onPage).filter(each =>
-            wanted.has(fieldsOf(each)),
+          ...listDecidedActions(one, onPage).filter(each =>
+            wanted.has(getActionShapeKey(each)),
           ),
         );
       }
@@ -217,20 +228,20 @@ export class RuleOffers {
   }
 
   /** What the new text would have done. Undefined if it would not have helped at this gate, or spared none. */
-  async #effect(
-    search: Search,
-    { name, text }: Pick<WrittenRule, 'name' | 'text'>,
+  async #simulateRule(
+    search: OfferSearch,
+    { name, text }: Pick<GeneratedRule, 'name' | 'text'>,
     { gates, open }: { gates: number; open: readonly PolicyAction[] },
-  ): Promise<Effect | undefined> {
+  ): Promise<RuleImpact | undefined> {
     const { rego, cases, policies } = this.#options;
     const { ref, store, gate, signal } = search;
-    const team = await policies.teamFacts(
+    const team = await policies.loadTeamRuleContext(
       ref,
       { text, only: { name } },
       search,
     );
-    const policy = { name: policyKeys(ref.name).text, text };
-    const { value: here } = await judgeAgain(rego, policy, [[gate]], {
+    const policy = { name: getPolicyFileNames(ref.name).text, text };
+    const { value: here } = await reevaluateGates(rego, policy, [[gate]], {
       signal,
       team,
     }).next();
@@ -240,9 +251,9 @@ export class RuleOffers {
         open.some(action => action === gate.input.actions[place]),
     );
     if (!helps) return undefined;
-    const pages = cases.newest(store.clusterUid, keyOf(ref), gates);
+    const pages = cases.listRecent(store.clusterUid, toPipelineKey(ref), gates);
     const effect = { gates: 0, spared: 0, first: search.today };
-    for await (const { one, joined, passes } of judgeAgain(
+    for await (const { one, joined, passes } of reevaluateGates(
       rego,
       policy,
       pages,
@@ -250,7 +261,7 @@ export class RuleOffers {
     )) {
       if (one.byPolicy) continue;
       effect.gates += 1;
-      effect.first = dayIn(one.at, one.input.now.timeZone);
+      effect.first = toLocalDay(one.at, one.input.now.timeZone);
       if (
         joined.verdict === 'allow' &&
         passes.some(({ rule }) => rule === name)
@@ -262,18 +273,18 @@ export class RuleOffers {
 }
 
 /** The gates that people decided since the first day, and how many of them a rule would have spared. */
-interface Effect {
+interface RuleImpact {
   gates: number;
   spared: number;
   first: string;
 }
 
-function madeOf(
-  { ref, editable, today }: Search,
-  { approved, limit, conditions, free }: FoundRule,
-  written: WrittenRule & { until: string },
-  { gates, spared, first }: Effect,
-): Made {
+function toPreparedOffer(
+  { ref, editable, today }: OfferSearch,
+  { approved, limit, conditions, free }: InferredRule,
+  written: GeneratedRule & { until: string },
+  { gates, spared, first }: RuleImpact,
+): PreparedOffer {
   const { name, title, kind, limits, until, text, tests } = written;
   const links = new Map(
     approved.map(({ gate }) => [canonicalJson(gate), gate]),
@@ -284,14 +295,14 @@ function madeOf(
       title,
       text,
       tests,
-      gates: [...links.values()].slice(0, MAX_LINKS),
+      gates: [...links.values()].slice(0, MAX_ORIGIN_LINKS),
     },
     offer: {
-      id: digestOf({ conditions, limits, until }),
-      ...{ kind, free, gates, spared, until, text, ...limitsView(limits) },
+      id: computeDigest({ conditions, limits, until }),
+      ...{ kind, free, gates, spared, until, text, ...toLimitsView(limits) },
       limit: limit && { ...limit, value: String(limit.value) },
       approved: approved.length,
-      people: peopleOf(approved).length,
+      people: listDistinctApprovers(approved).length,
       days: daysBetween(first, today) + 1,
       mayTake: editable.includes(ref),
     },

@@ -9,15 +9,15 @@ import {
 import { InputError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import type { Clock } from '../../core/runtime/Clock';
-import { digestOf } from '../../core/domain/digest';
+import { computeDigest } from '../../core/domain/digest';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
-import type { Asked, PipelineRef } from './seePipeline';
+import type { PolicyCallOptions, PipelineRef } from './authorizePipelineRead';
 import type { ApprovalRequests } from '../requests';
-import { audited } from '../../core/runtime/audited';
+import { withAuditEvent } from '../../core/runtime/audited';
 import {
   assertInteractive,
-  type Callers,
-} from '../../core/api/workloads/Callers';
+  type CallerResolver,
+} from '../../core/api/workloads/CallerResolver';
 import { addRule, type NewRule } from './addRule';
 
 interface Options {
@@ -25,14 +25,14 @@ interface Options {
   clock: Clock;
   auditor: AuditorService;
   actionsRegistry: ActionsRegistryService;
-  callers: Pick<Callers, 'assertPerson'>;
-  requests: Pick<ApprovalRequests, 'ask'>;
+  callers: Pick<CallerResolver, 'assertPerson'>;
+  requests: Pick<ApprovalRequests, 'submit'>;
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
   /** Who is asked. Empty: the usual approvers of requests. */
   governors: readonly string[];
 }
 
-interface Stored {
+interface StoredRuleRequest {
   ref: PipelineRef;
   rule: NewRule;
   by: string;
@@ -41,9 +41,9 @@ interface Stored {
 }
 
 const ADD_RULE = 'add-rule';
-const WRITE_MS = 60_000;
+const WRITE_TIMEOUT_MS = 60_000;
 /** Longer than any gate waits. */
-const KEPT_MS = 90 * 86_400_000;
+const RETENTION_MS = 90 * 86_400_000;
 
 /**
  * Asks those who may govern a pipeline for an offered rule. The action at their gate names only a stored request. So nobody
@@ -56,9 +56,9 @@ export class RuleRequests {
     this.#options = options;
   }
 
-  async ask(
+  async submit(
     { ref, rule, offer }: { ref: PipelineRef; rule: NewRule; offer: RuleOffer },
-    { credentials }: Asked,
+    { credentials }: PolicyCallOptions,
   ): Promise<AskedApproval> {
     const { db, clock, callers, requests, governors } = this.#options;
     const person = await callers.assertPerson(
@@ -69,14 +69,14 @@ export class RuleRequests {
     const { userEntityRef: by } = person;
     const shown = {
       pipeline: `${ref.cluster}/${ref.namespace}/${ref.name}`,
-      rule: `${rule.title}, at most ${perDayOf(offer)} a day, until ${
+      rule: `${rule.title}, at most ${formatDailyLimit(offer)} a day, until ${
         offer.until
       }`,
     };
     // The same person asks for the same rule once, also after further approvals.
-    const id = digestOf([by, ref, offer.id]).slice(-32);
+    const id = computeDigest([by, ref, offer.id]).slice(-32);
     const now = clock.now();
-    const old = new Date(now.getTime() - KEPT_MS).toISOString();
+    const old = new Date(now.getTime() - RETENTION_MS).toISOString();
     await db('rule_requests').where('at', '<', old).delete();
     await db('rule_requests')
       .insert({
@@ -85,9 +85,9 @@ export class RuleRequests {
       })
       .onConflict('id')
       .ignore();
-    const first = await this.#stored(id);
+    const first = await this.#getStored(id);
     const { approved, people, days, spared, gates } = first.offer;
-    return requests.ask(
+    return requests.submit(
       {
         title: `A rule for the pipeline ${ref.name}: ${rule.title}`,
         description: `${people} people approved all ${approved} such actions in ${
@@ -133,13 +133,16 @@ export class RuleRequests {
         output: z => z.object({ rule: z.string() }),
       },
       action: async ({ input: { request, ...shown }, credentials }) => {
-        const { ref, rule, by, ...stored } = await this.#stored(request);
-        if (digestOf(shown) !== digestOf(stored.shown))
+        const { ref, rule, by, ...stored } = await this.#getStored(request);
+        if (computeDigest(shown) !== computeDigest(stored.shown))
           throw new InputError(
             `The request is for another rule than this action says: ${stored.shown.rule}, in ${stored.shown.pipeline}`,
           );
-        const asked = { credentials, signal: AbortSignal.timeout(WRITE_MS) };
-        await audited(
+        const asked = {
+          credentials,
+          signal: AbortSignal.timeout(WRITE_TIMEOUT_MS),
+        };
+        await withAuditEvent(
           auditor,
           {
             eventId: 'policy-change',
@@ -153,7 +156,9 @@ export class RuleRequests {
     });
   }
 
-  async #stored(id: string): Promise<Stored & { offer: RuleOffer }> {
+  async #getStored(
+    id: string,
+  ): Promise<StoredRuleRequest & { offer: RuleOffer }> {
     const row = await this.#options.db('rule_requests').where({ id }).first();
     if (!row)
       throw new InputError(
@@ -163,7 +168,7 @@ export class RuleRequests {
   }
 }
 
-function perDayOf({
+function formatDailyLimit({
   amountPerDay: [amount],
   actionsPerDay,
 }: RuleOffer): string {

@@ -1,8 +1,11 @@
-import { daysAfter } from '../../core/domain/rules/days';
-import { withRule } from './domain/editRules';
-import { findRule } from './domain/findRule';
-import { RULE_DAYS, writeRule } from './domain/writeRule';
-import { judgeAgain } from './judgeAgain';
+import { addDays } from '../../core/domain/rules/days';
+import { upsertTeamRule } from './domain/editRules';
+import { inferTeamRule } from './domain/inferTeamRule';
+import {
+  RULE_LIFETIME_DAYS,
+  generateTeamRule,
+} from './domain/generateTeamRule';
+import { reevaluateGates } from './reevaluateGates';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { runTests } from './runTests';
 import {
@@ -12,8 +15,8 @@ import {
   type YearGate,
 } from './__testUtils__/aYearOfGates';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
-import { decidedActions, fieldsOf } from './decidedActions';
-import { PAST_DAYS } from './RuleOffers';
+import { listDecidedActions, getActionShapeKey } from './listDecidedActions';
+import { LOOKBACK_DAYS } from './RuleOffers';
 
 const rego = new RegoEngine({ timeoutMs: 60_000 });
 afterAll(() => rego.stop());
@@ -32,29 +35,29 @@ const caseOf = ({ at, person, outcome, actions }: YearGate) =>
 /** People take the rules that the portal finds after the eleventh month, for what they approved in its last week. */
 function policyAfter(seen: YearGate[]) {
   const recent = seen
-    .filter(({ day }) => day >= LAST_MONTH - PAST_DAYS)
+    .filter(({ day }) => day >= LAST_MONTH - LOOKBACK_DAYS)
     .reverse();
   const onPage = new Set(
     recent.filter(one => one.isOnPage).map(({ at }) => at),
   );
-  const past = recent.flatMap(gate => decidedActions(caseOf(gate), onPage));
+  const past = recent.flatMap(gate => listDecidedActions(caseOf(gate), onPage));
   const today = past[0]?.day ?? '';
   const kinds = new Map(
     past
       .filter(
         ({ day, approvedBy }) =>
-          approvedBy.length > 0 && day > daysAfter(today, -7),
+          approvedBy.length > 0 && day > addDays(today, -7),
       )
       .map(({ action }) => [
-        fieldsOf({ action }) + action.title.split(' ')[0],
+        getActionShapeKey({ action }) + action.title.split(' ')[0],
         action,
       ]),
   );
-  const until = daysAfter(today, RULE_DAYS);
+  const until = addDays(today, RULE_LIFETIME_DAYS);
   const rules = [...kinds.values()]
-    .flatMap(action => findRule(action, past) ?? [])
-    .map(found => writeRule(found, { frame: FRAME, until }));
-  return { ...rules.reduce(withRule, { text: '', tests: '' }), rules };
+    .flatMap(action => inferTeamRule(action, past) ?? [])
+    .map(found => generateTeamRule(found, { frame: FRAME, until }));
+  return { ...rules.reduce(upsertTeamRule, { text: '', tests: '' }), rules };
 }
 
 async function lastMonthOf(seed: number) {
@@ -85,7 +88,7 @@ async function lastMonthOf(seed: number) {
   const team = { frame: FRAME, origins, trustsUnknown: false };
   const row = { seed, gates: 0, asked: 0, passed: 0, wrongly: 0, beyond: 0 };
   const pages = [month.map(caseOf)];
-  for await (const { joined } of judgeAgain(rego, policy, pages, {
+  for await (const { joined } of reevaluateGates(rego, policy, pages, {
     signal,
     team,
   })) {

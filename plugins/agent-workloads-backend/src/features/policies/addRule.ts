@@ -2,9 +2,9 @@ import type {
   GateLink,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { withRule } from './domain/editRules';
+import { upsertTeamRule } from './domain/editRules';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
-import type { Asked, PipelineRef } from './seePipeline';
+import type { PolicyCallOptions, PipelineRef } from './authorizePipelineRead';
 
 /** A rule with its tests, and the gates that it was made from. */
 export interface NewRule extends PolicyDraft {
@@ -18,13 +18,18 @@ export async function addRule(
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>,
   ref: PipelineRef,
   { rule, proposedBy }: { rule: NewRule; proposedBy?: string[] },
-  asked: Asked,
+  asked: PolicyCallOptions,
 ): Promise<void> {
   const saved = await policies.read(ref, asked);
   const { version, problem } = saved;
   if (problem) throw new Error(problem);
-  await policies.write(ref, { ...withRule(saved, rule), version }, asked, {
-    only: { name: rule.name, gates: rule.gates },
-    proposedBy,
-  });
+  await policies.write(
+    ref,
+    { ...upsertTeamRule(saved, rule), version },
+    asked,
+    {
+      only: { name: rule.name, gates: rule.gates },
+      proposedBy,
+    },
+  );
 }

@@ -1,12 +1,12 @@
 import type { RegoEngine } from '../../core/policy/RegoEngine';
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
-import { ApprovalRequests, RequestTable } from '../requests';
+import { ApprovalRequests, RequestStore } from '../requests';
 import { AuthorizedPolicies } from './AuthorizedPolicies';
 import { AuthorizedRules } from './AuthorizedRules';
 import { addPolicyRoutes } from './router';
 import { RuleDigests } from './RuleDigests';
 import { RuleOffers } from './RuleOffers';
-import { RulePasses } from './RulePasses';
+import { AutoApprovalStore } from './AutoApprovalStore';
 import { RuleRequests } from './RuleRequests';
 
 /** The policy editor with its trials, and team rules. `rego` is an engine of its own, so that no trial delays a gate. */
@@ -22,7 +22,7 @@ export function policiesFeature(rego: RegoEngine): Feature {
       'clock',
       'clusters',
       'db',
-      'gateCases',
+      'gateEvaluations',
       'gateSeconds',
       'leftOvers',
       'live',
@@ -31,19 +31,19 @@ export function policiesFeature(rego: RegoEngine): Feature {
       'notifications',
       'policy',
       'policyChanges',
-      'portal',
+      'execution',
       'portalUrl',
       'scheduler',
       'sealer',
       'settings',
     ],
     init(services, extensions) {
-      const { db, portal, scheduler } = services;
-      const passes = new RulePasses(db, portal.restores);
+      const { db, execution, scheduler } = services;
+      const passes = new AutoApprovalStore(db, execution.restores);
       const base = {
         ...services,
         ...{ rego, passes, platform: services.policy },
-        ...{ cases: services.gateCases, changes: services.policyChanges },
+        ...{ cases: services.gateEvaluations, changes: services.policyChanges },
       };
       const options = { ...base, policies: new AuthorizedPolicies(base) };
       const ruleRequests = new RuleRequests({
@@ -51,7 +51,7 @@ export function policiesFeature(rego: RegoEngine): Feature {
         governors: services.approvalsConfig.governors,
         requests: new ApprovalRequests({
           ...services,
-          requestStore: new RequestTable(db),
+          requestStore: new RequestStore(db),
         }),
       });
       ruleRequests.register();

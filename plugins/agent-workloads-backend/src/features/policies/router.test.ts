@@ -12,9 +12,9 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { DatabaseHistory } from '../../core/storage/history';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { GateCases } from '../../core/policy/GateCases';
-import { LeftOverPolicies } from '../../core/policy/LeftOverPolicies';
-import { PolicyChanges } from '../../core/policy/PolicyChanges';
+import { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
+import { OrphanedPolicies } from '../../core/policy/OrphanedPolicies';
+import { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { startApi } from '../../testUtils/startApi';
 
@@ -49,13 +49,13 @@ afterAll(() => rego.stop());
 async function start() {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const cases = new GateCases(knex);
+  const cases = new GateEvaluationStore(knex);
   const platform = {
     engine: 'test',
     evaluate: async () => ({ verdict: 'allow' as const, reasons: [] }),
   };
-  const changes = new PolicyChanges(knex);
-  const leftOvers = new LeftOverPolicies({ cases, changes });
+  const changes = new PolicyChangeStore(knex);
+  const leftOvers = new OrphanedPolicies({ cases, changes });
   const policies = { cases, changes, leftOvers, rego, platform };
   const started = await startApi({ history: new InMemoryHistory(), policies });
   return { ...started, cases };

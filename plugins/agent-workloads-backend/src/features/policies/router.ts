@@ -1,6 +1,6 @@
 import type { Router } from 'express';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { objectRef } from '../../core/api/rest/requests';
+import { parseObjectRefParams } from '../../core/api/rest/requestParams';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
 import type { AuthorizedRules } from './AuthorizedRules';
 import type { RuleOffers } from './RuleOffers';
@@ -11,8 +11,8 @@ interface Options extends RouteHelpers {
   offers: RuleOffers;
 }
 
-const RULES = '/pipelines/:cluster/:namespace/:name/rules';
-const PATH = '/pipelines/:cluster/:namespace/:name/policy';
+const RULES_PATH = '/pipelines/:cluster/:namespace/:name/rules';
+const POLICY_PATH = '/pipelines/:cluster/:namespace/:name/policy';
 
 /** The policies that owners of pipelines write. */
 export function addPolicyRoutes(
@@ -20,57 +20,62 @@ export function addPolicyRoutes(
   { change, offers, policies, read, readAsPerson, rules }: Options,
 ): void {
   router.get(
-    PATH,
-    readAsPerson((req, caller) => policies.read(objectRef(req), caller)),
+    POLICY_PATH,
+    readAsPerson((req, caller) =>
+      policies.read(parseObjectRefParams(req), caller),
+    ),
   );
 
   router.put(
-    PATH,
+    POLICY_PATH,
     change(req => ({
       eventId: 'policy-change',
       severityLevel: 'high',
-      act: caller => policies.write(objectRef(req), req.body, caller),
+      act: caller =>
+        policies.write(parseObjectRefParams(req), req.body, caller),
       resultMeta: ({ revision }) => ({ revision }),
     })),
   );
 
   router.post(
-    `${PATH}/trials`,
-    read((req, caller) => policies.try(objectRef(req), req.body, caller)),
+    `${POLICY_PATH}/trials`,
+    read((req, caller) =>
+      policies.dryRun(parseObjectRefParams(req), req.body, caller),
+    ),
   );
 
   router.get(
-    RULES,
-    read((req, caller) => rules.read(objectRef(req), caller)),
+    RULES_PATH,
+    read((req, caller) => rules.read(parseObjectRefParams(req), caller)),
   );
 
   router.get(
-    `${RULES}/offer`,
+    `${RULES_PATH}/offer`,
     readAsPerson((req, caller) => {
       const { workflowUid, nodeId } = req.query;
       const gate = { workflowUid: String(workflowUid), nodeId: String(nodeId) };
-      return offers.offer(objectRef(req), gate, caller);
+      return offers.getOffer(parseObjectRefParams(req), gate, caller);
     }),
   );
 
   router.post(
-    RULES,
+    RULES_PATH,
     change(req => ({
       eventId: 'policy-change',
       severityLevel: 'high',
       meta: { offer: req.body.id },
-      act: caller => offers.take(objectRef(req), req.body, caller),
+      act: caller => offers.accept(parseObjectRefParams(req), req.body, caller),
       resultMeta: ({ request }) => ({ request: request?.id }),
     })),
   );
 
   router.post(
-    `${RULES}/changes`,
+    `${RULES_PATH}/changes`,
     change(req => ({
       eventId: 'policy-change',
       severityLevel: 'high',
       meta: req.body,
-      act: caller => rules.change(objectRef(req), req.body, caller),
+      act: caller => rules.change(parseObjectRefParams(req), req.body, caller),
     })),
   );
 }

@@ -10,17 +10,17 @@ import request from 'supertest';
 import { parse } from 'yaml';
 import { approvalsSchema } from '../../core/config/approvalsConfig';
 import { DatabaseHistory } from '../../core/storage/history';
-import { GateCases } from '../../core/policy/GateCases';
-import { LeftOverPolicies } from '../../core/policy/LeftOverPolicies';
-import { PolicyChanges } from '../../core/policy/PolicyChanges';
+import { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
+import { OrphanedPolicies } from '../../core/policy/OrphanedPolicies';
+import { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
-import type { Portal } from '../../core/execution/Portal';
-import { WorkTable } from '../../core/storage/WorkTable';
-import { RequestTable } from '../requests/RequestTable';
+import type { ExecutionServices } from '../../core/execution/ExecutionServices';
+import { ActionStore } from '../../core/storage/ActionStore';
+import { RequestStore } from '../requests/RequestStore';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
 import { RuleDigests } from './RuleDigests';
-import { RulePasses } from './RulePasses';
+import { AutoApprovalStore } from './AutoApprovalStore';
 import { aTemplate, FakeClock } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { startApi } from '../../testUtils/startApi';
@@ -46,9 +46,9 @@ afterAll(() => Promise.all([rego.stop(), platform.stop()]));
 async function start(requiredClaim?: string) {
   const db = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex: db }));
-  const cases = new GateCases(db);
-  const changes = new PolicyChanges(db);
-  const leftOvers = new LeftOverPolicies({ cases, changes });
+  const cases = new GateEvaluationStore(db);
+  const changes = new PolicyChangeStore(db);
+  const leftOvers = new OrphanedPolicies({ cases, changes });
   const use = {
     title: 'Add',
     readOnly: false,
@@ -56,11 +56,11 @@ async function start(requiredClaim?: string) {
     idempotent: true,
     input: {},
   };
-  const portal = {
-    requests: new RequestTable(db),
-    work: new WorkTable(db, new FakeClock()),
+  const execution = {
+    requests: new RequestStore(db),
+    work: new ActionStore(db, new FakeClock()),
     registry: { read: async () => () => use },
-  } as unknown as Portal;
+  } as unknown as ExecutionServices;
   const approvalsConfig = approvalsSchema.parse({
     ...{ cluster: 'embedded', namespace: 'demo' },
     governors: ['group:default/risk'],
@@ -69,7 +69,7 @@ async function start(requiredClaim?: string) {
   const started = await startApi({
     ...{ db, history: new InMemoryHistory() },
     policies: { cases, changes, leftOvers, rego, platform },
-    requests: { portal, approvalsConfig },
+    requests: { execution, approvalsConfig },
   });
   return { ...started, db, cases, changes };
 }
@@ -128,7 +128,7 @@ async function decided({ onPage = true, rejected = -1 } = {}) {
       isRejected: place === rejected,
     });
     await api.cases.add(api.store.clusterUid, KEY, gate);
-    if (onPage) await api.cases.markOnPage({ id: name, at });
+    if (onPage) await api.cases.markApprovedInUi({ id: name, at });
   }
 }
 
@@ -313,7 +313,7 @@ it('saves a policy although somebody saves that of another pipeline at the same 
 
 it('tries a proposal with what is left of the limit today', async () => {
   await decided();
-  await new RulePasses(api.db).count(
+  await new AutoApprovalStore(api.db).record(
     { ...KEY, ...LAST, clusterUid: api.store.clusterUid, day: '2026-11-23' },
     {
       passes: [
@@ -486,8 +486,8 @@ it('tells the people behind a rule once a week what it passed', async () => {
   await take();
   const [{ name: rule }] = (await rules()).teamRules;
   const { db, store, changes, clock, notifications } = api;
-  const passes = new RulePasses(db);
-  await passes.count(
+  const passes = new AutoApprovalStore(db);
+  await passes.record(
     { ...KEY, ...LAST, clusterUid: store.clusterUid, day: '2026-11-24' },
     {
       passes: [0, 1].map(place => ({

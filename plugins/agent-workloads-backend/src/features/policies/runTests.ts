@@ -1,10 +1,10 @@
 import type { PolicyTrial } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
 
-const RUNNER = 'agent_workloads.tests_runner';
+const RUNNER_PACKAGE = 'agent_workloads.tests_runner';
 
 /** Defines the result also for a text without tests. */
-const NONE = 'passed contains "" if false';
+const EMPTY_RESULT_RULE = 'passed contains "" if false';
 
 /** Runs the rules `test_…` of a Rego text, as `opa test` does. */
 export async function runTests(
@@ -24,11 +24,13 @@ export async function runTests(
   );
   const runner = {
     name: 'tests_runner.rego',
-    text: [`package ${RUNNER}`, NONE, ...rules].join('\n\n'),
+    text: [`package ${RUNNER_PACKAGE}`, EMPTY_RESULT_RULE, ...rules].join(
+      '\n\n',
+    ),
   };
   const passed = await rego.query(
     [policy, tests, runner],
-    `data.${RUNNER}.passed`,
+    `data.${RUNNER_PACKAGE}.passed`,
     {},
     signal,
   );

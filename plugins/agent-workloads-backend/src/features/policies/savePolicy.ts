@@ -1,10 +1,10 @@
 import type { PolicyDraft } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
-import { digestOf } from '../../core/domain/digest';
+import { computeDigest } from '../../core/domain/digest';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { policyKeys } from '../../core/policy/findPolicy';
-import { pipelinesGone } from '../../core/policy/LeftOverPolicies';
-import { draftIn, type PipelineRef } from './seePipeline';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
+import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
+import { getPolicyDraft, type PipelineRef } from './authorizePipelineRead';
 
 /** All pipelines of an environment share one ConfigMap. Each conflict means that another save has ended. */
 const MAX_TRIES = 20;
@@ -16,8 +16,8 @@ export async function savePolicy(
   draft: PolicyDraft & { version: string; replaces?: string },
 ): Promise<PolicyDraft> {
   const { text, tests, version, replaces } = draft;
-  const keys = policyKeys(ref.name);
-  const old = replaces === undefined ? undefined : policyKeys(replaces);
+  const keys = getPolicyFileNames(ref.name);
+  const old = replaces === undefined ? undefined : getPolicyFileNames(replaces);
   const changed = {
     ...(old && { [old.text]: null, [old.tests]: null }),
     [keys.text]: text.trim() === '' ? null : text,
@@ -25,15 +25,15 @@ export async function savePolicy(
   };
   for (let tries = 1; ; tries += 1) {
     const policies = await store.readPolicies(ref.namespace);
-    const before = draftIn(policies.files, ref);
-    if (digestOf(before) !== version) {
+    const before = getPolicyDraft(policies.files, ref);
+    if (computeDigest(before) !== version) {
       throw new ConflictError(
         `Somebody changed the policy of ${ref.name}. Reload the page, and make your change again`,
       );
     }
     if (
       replaces !== undefined &&
-      !pipelinesGone(store, ref.namespace, policies).includes(replaces)
+      !listMissingPipelines(store, ref.namespace, policies).includes(replaces)
     ) {
       throw new ConflictError(
         `The pipeline ${replaces} exists, or it has no policy. Reload the page`,

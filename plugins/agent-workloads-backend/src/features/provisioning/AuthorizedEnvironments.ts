@@ -13,8 +13,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { NotFoundError } from '@backstage/errors';
-import { clusterNamed } from '../../core/kube/Clusters';
-import { environmentView } from '../../core/api/inventory/Environments';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { toEnvironmentView } from '../../core/api/inventory/Environments';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type {
@@ -23,11 +23,14 @@ import type {
 } from '../../core/api/permissions';
 import type { ClusterProvisioning } from './AuthorizedProvisioning';
 import { checkEnvironment } from './checkEnvironment';
-import { environmentForm, type SharedValues } from './environmentForm';
+import {
+  buildEnvironmentForm,
+  type SharedValues,
+} from './buildEnvironmentForm';
 import { readEnvironment } from './readEnvironment';
-import { judged } from './refusal';
+import { tryKubeCall } from './kubeFailures';
 
-const MAX_NAMED = 50;
+const MAX_LISTED_NAMES = 50;
 
 interface Options {
   clusters: ReadonlyMap<
@@ -37,11 +40,11 @@ interface Options {
       provisioning?: Pick<ClusterProvisioning, 'objects' | 'sharedValues'>;
     }
   >;
-  namespacePermissions: Pick<NamespacePermissions, 'ask'>;
+  namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
 }
 
 /** The same error for missing environments and for those that the caller may not see. */
-const noSuchEnvironment = ({ cluster, namespace }: NamespaceRef) =>
+const environmentNotFoundError = ({ cluster, namespace }: NamespaceRef) =>
   new NotFoundError(
     `There is no environment ${cluster}/${namespace}, or you may not see it`,
   );
@@ -68,40 +71,44 @@ export class AuthorizedEnvironments {
     { credentials }: { credentials: BackstageCredentials },
   ): Promise<EnvironmentDetail> {
     const { clusters, namespacePermissions } = this.#options;
-    const { store, provisioning } = clusterNamed(clusters, ref.cluster);
-    const allowed = await namespacePermissions.ask(credentials, {
+    const { store, provisioning } = getClusterOrThrow(clusters, ref.cluster);
+    const allowed = await namespacePermissions.authorize(credentials, {
       visible: agentWorkloadEnvironmentReadPermission,
       launchable: agentWorkloadCreatePermission,
       changeable: agentWorkloadManifestApplyPermission,
       removable: agentWorkloadEnvironmentDeletePermission,
     });
-    if (!allowed.visible.includes(ref)) throw noSuchEnvironment(ref);
+    if (!allowed.visible.includes(ref)) throw environmentNotFoundError(ref);
 
     const { namespace } = ref;
     const checks = checkEnvironment(provisioning?.objects, namespace, store);
     // The checks say why the account can't read.
     const reading =
       provisioning &&
-      (await judged(() => readEnvironment(provisioning.objects, namespace)));
+      (await tryKubeCall(() =>
+        readEnvironment(provisioning.objects, namespace),
+      ));
     const objects = reading && 'value' in reading ? reading.value : undefined;
     const configMap =
       find(objects, 'ConfigMap', ENVIRONMENT_CONFIGMAP) ??
       store.environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP });
-    if (!configMap) throw noSuchEnvironment(ref);
+    if (!configMap) throw environmentNotFoundError(ref);
 
     const mayChange = allowed.changeable.includes(ref);
     return {
-      ...environmentView(store, configMap),
+      ...toEnvironmentView(store, configMap),
       mayLaunch: allowed.launchable.includes(ref),
-      version: versionOf(configMap, provisioning?.sharedValues),
-      limits: limitsOf(find(objects, 'ResourceQuota', 'agent-workloads')),
+      version: getTemplateVersionState(configMap, provisioning?.sharedValues),
+      limits: readQuotaLimits(
+        find(objects, 'ResourceQuota', 'agent-workloads'),
+      ),
       ...((mayChange || allowed.removable.includes(ref)) && {
-        content: contentOf(store, namespace),
+        content: summarizeContent(store, namespace),
       }),
       ...(mayChange &&
         provisioning &&
         objects && {
-          form: environmentForm(ref, objects, provisioning.sharedValues),
+          form: buildEnvironmentForm(ref, objects, provisioning.sharedValues),
           dataServices: objects.flatMap(({ kind, metadata }) =>
             kind === 'StatefulSet' ? metadata.name : [],
           ),
@@ -112,7 +119,7 @@ export class AuthorizedEnvironments {
 }
 
 /** The template makes its objects with the image that the platform shares. */
-function versionOf(
+function getTemplateVersionState(
   { metadata, data }: { metadata: ObjectMeta; data?: unknown },
   { agentImage }: SharedValues = {},
 ): EnvironmentDetail['version'] {
@@ -124,18 +131,20 @@ function versionOf(
     : 'older';
 }
 
-const LIMITS = {
+const QUOTA_KEYS = {
   cpu: 'limits.cpu',
   memory: 'limits.memory',
   pods: 'pods',
   storage: 'requests.storage',
 };
 
-function limitsOf(quota: KubeObject | undefined): EnvironmentDetail['limits'] {
+function readQuotaLimits(
+  quota: KubeObject | undefined,
+): EnvironmentDetail['limits'] {
   const { hard = {} } = quota?.spec ?? {};
   const { used = {} } = quota?.status ?? {};
   return Object.fromEntries(
-    Object.entries(LIMITS).flatMap(([name, key]) => {
+    Object.entries(QUOTA_KEYS).flatMap(([name, key]) => {
       const limit = hard[key];
       return limit === undefined ? [] : [[name, { limit, used: used[key] }]];
     }),
@@ -143,7 +152,10 @@ function limitsOf(quota: KubeObject | undefined): EnvironmentDetail['limits'] {
 }
 
 /** From the caches of the portal, which know what it runs. */
-function contentOf(store: ClusterStore, namespace: string): EnvironmentContent {
+function summarizeContent(
+  store: ClusterStore,
+  namespace: string,
+): EnvironmentContent {
   const active = store.workloads
     .list(namespace)
     .filter(({ status }) => !isFinalPhase(status?.phase));
@@ -156,8 +168,8 @@ function contentOf(store: ClusterStore, namespace: string): EnvironmentContent {
     .list(namespace)
     .filter(({ spec }) => !spec.suspend);
   return {
-    waiting: names(waiting).slice(0, MAX_NAMED),
+    waiting: names(waiting).slice(0, MAX_LISTED_NAMES),
     running: active.length - waiting.length,
-    schedules: names(schedules).slice(0, MAX_NAMED),
+    schedules: names(schedules).slice(0, MAX_LISTED_NAMES),
   };
 }

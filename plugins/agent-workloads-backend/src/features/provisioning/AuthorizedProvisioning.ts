@@ -16,25 +16,25 @@ import {
   type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRecord } from '../../core/domain/run/nodeShape';
-import { clusterNamed } from '../../core/kube/Clusters';
-import type { EnvironmentNotices } from './EnvironmentNotices';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import type { EnvironmentNotifier } from './EnvironmentNotifier';
 import {
-  assertIn,
+  assertNamespacesAllowed,
   type NamespacePermission,
   type NamespacePermissions,
   type NamespaceRef,
 } from '../../core/api/permissions';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { SharedValues } from './environmentForm';
+import type { SharedValues } from './buildEnvironmentForm';
 import type { EnvironmentRemover } from './EnvironmentRemover';
-import { managerOf, PLATFORM_MANAGER } from './objectNames';
-import { keyOf, onlyPipelines } from './manifests';
-import { newOwners } from './newOwners';
+import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';
+import { toObjectKey, containsOnlyPipelines } from './manifests';
+import { findOwnerChanges } from './findOwnerChanges';
 import { runPrepareJob } from './prepareJob';
 import type { Provisioner } from './Provisioner';
-import { judgedOrThrow } from './refusal';
-import type { Author } from './work';
+import { kubeCallOrThrow } from './kubeFailures';
+import type { ManifestAuthor } from './ApplyPlan';
 
 /** The provisioning services of one cluster. */
 export interface ClusterProvisioning {
@@ -56,11 +56,11 @@ type ProvisionedClusters = ReadonlyMap<
 >;
 
 /** The caller. */
-interface By {
+interface CallerOptions {
   credentials: BackstageCredentials;
 }
 
-interface ByPerson {
+interface UserCallerOptions {
   credentials: BackstageCredentials<BackstageUserPrincipal>;
 }
 
@@ -68,12 +68,15 @@ interface ByPerson {
 export class AuthorizedProvisioning {
   readonly #clusters: ProvisionedClusters;
   readonly #permissions: NamespacePermissions;
-  readonly #notices: Pick<EnvironmentNotices, 'given' | 'removed'>;
+  readonly #notices: Pick<
+    EnvironmentNotifier,
+    'notifyOwnerChange' | 'notifyRemoval'
+  >;
 
   constructor(options: {
     clusters: ProvisionedClusters;
     namespacePermissions: NamespacePermissions;
-    notices: Pick<EnvironmentNotices, 'given' | 'removed'>;
+    notices: Pick<EnvironmentNotifier, 'notifyOwnerChange' | 'notifyRemoval'>;
   }) {
     this.#notices = options.notices;
     this.#clusters = options.clusters;
@@ -83,24 +86,38 @@ export class AuthorizedProvisioning {
   async plan(
     cluster: string,
     request: ManifestRequest,
-    by: ByPerson,
+    by: UserCallerOptions,
   ): Promise<ManifestResult> {
-    const author = await this.#authorOf(cluster, placesOf(request), by);
-    return this.#in(cluster).provisioner.plan(request, author);
+    const author = await this.#authorizeAuthor(
+      cluster,
+      listManifestTargets(request),
+      by,
+    );
+    return this.#getProvisioning(cluster).provisioner.plan(request, author);
   }
 
   async apply(
     cluster: string,
     request: ManifestRequest,
-    by: ByPerson,
+    by: UserCallerOptions,
   ): Promise<ManifestResult> {
-    const author = await this.#authorOf(cluster, placesOf(request), by);
-    const { environments } = clusterNamed(this.#clusters, cluster).store;
-    const given = newOwners(request, at => environments.get(at)?.metadata);
-    const result = await this.#in(cluster).provisioner.apply(request, author);
+    const author = await this.#authorizeAuthor(
+      cluster,
+      listManifestTargets(request),
+      by,
+    );
+    const { environments } = getClusterOrThrow(this.#clusters, cluster).store;
+    const given = findOwnerChanges(
+      request,
+      at => environments.get(at)?.metadata,
+    );
+    const result = await this.#getProvisioning(cluster).provisioner.apply(
+      request,
+      author,
+    );
     if (result.complete)
       for (const environment of given)
-        await this.#notices.given(
+        await this.#notices.notifyOwnerChange(
           { cluster, ...environment },
           by.credentials.principal.userEntityRef,
         );
@@ -110,40 +127,47 @@ export class AuthorizedProvisioning {
   async status(
     cluster: string,
     objects: readonly ObjectKey[],
-    by: By,
+    by: CallerOptions,
   ): Promise<ObjectReadiness[]> {
-    const places = objects.map(placeOfKey);
-    clusterNamed(this.#clusters, cluster);
-    const permission = permissionFor(places);
+    const places = objects.map(toManifestTarget);
+    getClusterOrThrow(this.#clusters, cluster);
+    const permission = getRequiredPermission(places);
     await this.#permissions.assertAllowed(
       by.credentials,
       permission,
-      namespacesOf(cluster, places),
+      listTargetNamespaces(cluster, places),
     );
-    return this.#in(cluster).provisioner.status(objects);
+    return this.#getProvisioning(cluster).provisioner.status(objects);
   }
 
   async remove(
     ref: NamespaceRef,
-    { credentials, dryRun, by }: By & { dryRun: boolean; by: string },
+    {
+      credentials,
+      dryRun,
+      by,
+    }: CallerOptions & { dryRun: boolean; by: string },
   ): Promise<EnvironmentRemoval> {
-    const { store } = clusterNamed(this.#clusters, ref.cluster);
+    const { store } = getClusterOrThrow(this.#clusters, ref.cluster);
     await this.#permissions.assertAllowed(
       credentials,
       agentWorkloadEnvironmentDeletePermission,
       [ref],
     );
-    const removal = await this.#in(ref.cluster).remover.remove(ref.namespace, {
-      dryRun,
-      by,
-      tell: person => this.#notices.removed(ref, person),
-    });
+    const removal = await this.#getProvisioning(ref.cluster).remover.remove(
+      ref.namespace,
+      {
+        dryRun,
+        by,
+        tell: person => this.#notices.notifyRemoval(ref, person),
+      },
+    );
     if (removal.state !== 'Planned') return removal;
     // The provisioner's account may not see schedules.
     const schedules = store.schedules.cache
       .list(ref.namespace)
       .map(({ apiVersion, kind, metadata }) =>
-        keyOf({ apiVersion, kind, metadata }),
+        toObjectKey({ apiVersion, kind, metadata }),
       );
     return { ...removal, remaining: [...schedules, ...removal.remaining] };
   }
@@ -151,28 +175,28 @@ export class AuthorizedProvisioning {
   /** Checks the bucket and the database of an environment again. */
   async prepare(
     ref: NamespaceRef,
-    { credentials }: By,
+    { credentials }: CallerOptions,
   ): Promise<RequestResult> {
-    clusterNamed(this.#clusters, ref.cluster);
+    getClusterOrThrow(this.#clusters, ref.cluster);
     await this.#permissions.assertAllowed(
       credentials,
       agentWorkloadManifestApplyPermission,
       [ref],
     );
-    const { objects } = this.#in(ref.cluster);
-    return judgedOrThrow(() => runPrepareJob(objects, ref.namespace));
+    const { objects } = this.#getProvisioning(ref.cluster);
+    return kubeCallOrThrow(() => runPrepareJob(objects, ref.namespace));
   }
 
   /** Checks what the caller may apply. Platform engineers share a field manager. All others have their own. */
-  async #authorOf(
+  async #authorizeAuthor(
     cluster: string,
-    places: readonly Place[],
-    { credentials }: ByPerson,
-  ): Promise<Author> {
-    clusterNamed(this.#clusters, cluster);
-    const permission = permissionFor(places);
-    const namespaces = namespacesOf(cluster, places);
-    const { allowed, platform, governed } = await this.#permissions.ask(
+    places: readonly ManifestTarget[],
+    { credentials }: UserCallerOptions,
+  ): Promise<ManifestAuthor> {
+    getClusterOrThrow(this.#clusters, cluster);
+    const permission = getRequiredPermission(places);
+    const namespaces = listTargetNamespaces(cluster, places);
+    const { allowed, platform, governed } = await this.#permissions.authorize(
       credentials,
       {
         allowed: permission,
@@ -180,20 +204,20 @@ export class AuthorizedProvisioning {
         governed: agentWorkloadPipelineGovernPermission,
       },
     );
-    assertIn(namespaces, allowed, permission);
+    assertNamespacesAllowed(namespaces, allowed, permission);
     const isPlatform = namespaces.every(namespace =>
       platform.includes(namespace),
     );
     return {
       fieldManager: isPlatform
         ? PLATFORM_MANAGER
-        : managerOf(credentials.principal.userEntityRef),
+        : getUserFieldManager(credentials.principal.userEntityRef),
       mayGovern: namespace => governed.includes({ cluster, namespace }),
     };
   }
 
-  #in(cluster: string): ClusterProvisioning {
-    const { provisioning } = clusterNamed(this.#clusters, cluster);
+  #getProvisioning(cluster: string): ClusterProvisioning {
+    const { provisioning } = getClusterOrThrow(this.#clusters, cluster);
     if (!provisioning)
       throw new NotImplementedError(
         `The portal can't create environments in cluster "${cluster}", because it has no provisioner account there. Set agentWorkloads.clusters[].provisioner in the config of the portal`,
@@ -203,30 +227,35 @@ export class AuthorizedProvisioning {
 }
 
 /** Where an object goes, and what permission it needs there. */
-interface Place {
+interface ManifestTarget {
   apiVersion: unknown;
   kind: unknown;
   namespace: string;
 }
 
-function permissionFor(places: readonly Place[]): NamespacePermission {
-  return onlyPipelines(places)
+function getRequiredPermission(
+  places: readonly ManifestTarget[],
+): NamespacePermission {
+  return containsOnlyPipelines(places)
     ? agentWorkloadPipelineApplyPermission
     : agentWorkloadManifestApplyPermission;
 }
 
-function namespacesOf(
+function listTargetNamespaces(
   cluster: string,
-  places: readonly Place[],
+  places: readonly ManifestTarget[],
 ): NamespaceRef[] {
   const names = new Set(places.map(({ namespace }) => namespace));
   return [...names].map(namespace => ({ cluster, namespace }));
 }
 
 /** Stands for a missing namespace: no namespace rule allows it. The provisioner names the object. */
-const NOWHERE = '(no namespace)';
+const NO_NAMESPACE = '(no namespace)';
 
-function placesOf({ manifests, namespace }: ManifestRequest): Place[] {
+function listManifestTargets({
+  manifests,
+  namespace,
+}: ManifestRequest): ManifestTarget[] {
   return manifests.map(({ apiVersion, kind, metadata }) => {
     const meta = isRecord(metadata) ? metadata : {};
     const own = kind === 'Namespace' ? meta.name : meta.namespace;
@@ -234,12 +263,17 @@ function placesOf({ manifests, namespace }: ManifestRequest): Place[] {
     return {
       apiVersion,
       kind,
-      namespace: typeof place === 'string' && place ? place : NOWHERE,
+      namespace: typeof place === 'string' && place ? place : NO_NAMESPACE,
     };
   });
 }
 
-function placeOfKey({ apiVersion, kind, namespace, name }: ObjectKey): Place {
+function toManifestTarget({
+  apiVersion,
+  kind,
+  namespace,
+  name,
+}: ObjectKey): ManifestTarget {
   const place = kind === 'Namespace' ? name : namespace;
-  return { apiVersion, kind, namespace: place || NOWHERE };
+  return { apiVersion, kind, namespace: place || NO_NAMESPACE };
 }

@@ -18,9 +18,12 @@ import type {
 import { KINDS, type KindInfo } from '../../core/kube/kinds';
 import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
 import { CONTENT_KINDS } from './environmentKinds';
-import { mayTouch, notAllowed } from './guard';
-import { keyOf, nameOf } from './manifests';
-import { judged, type Refusal } from './refusal';
+import {
+  isProvisionableNamespace,
+  formatNamespaceDenial,
+} from './manifestRestrictions';
+import { toObjectKey, formatKindAndName } from './manifests';
+import { tryKubeCall, type KubeFailure } from './kubeFailures';
 
 /** How to remove an environment, and for whom. */
 export interface RemovalRequest {
@@ -36,9 +39,9 @@ export const REMOVAL_QUOTA = 'agent-workloads-removal';
 
 /** Field manager of what closes an environment. */
 export const REMOVAL_MANAGER = 'agent-workloads-removal';
-const MAX_TOLD = 50;
+const MAX_REPORTED_OBJECTS = 50;
 /** If archiving takes longer than this, the message explains why. */
-const SLOW_MS = 120_000;
+const SLOW_ARCHIVE_THRESHOLD_MS = 120_000;
 
 /**
  * Removes environments. Each call reads the state in the cluster, does the next step and returns what is left. The
@@ -67,39 +70,42 @@ export class EnvironmentRemover {
     request: RemovalRequest,
   ): Promise<EnvironmentRemoval> {
     const { namespaces } = this.#config;
-    if (!mayTouch(namespaces, namespace))
-      throw new NotAllowedError(notAllowed(namespace, namespaces));
-    const environment = await this.#namespace(namespace);
+    if (!isProvisionableNamespace(namespaces, namespace))
+      throw new NotAllowedError(formatNamespaceDenial(namespace, namespaces));
+    const environment = await this.#readNamespace(namespace);
     if (!environment) return { state: 'Removed', remaining: [] };
     assertEnvironment(environment);
-    if (request.dryRun) return this.#planned(environment);
-    if (environment.metadata.deletionTimestamp) return this.#going(environment);
+    if (request.dryRun) return this.#planRemoval(environment);
+    if (environment.metadata.deletionTimestamp)
+      return this.#reportTerminating(environment);
 
-    await this.#closeToLaunches(namespace, request);
-    const held = await this.#endWorkloads(namespace);
-    if (held.length > 0) return this.#archiving(held);
+    await this.#blockLaunches(namespace, request);
+    const held = await this.#deleteWorkloads(namespace);
+    if (held.length > 0) return this.#reportArchiving(held);
     this.#logger.info('environment is empty of workloads; deleting it', {
       namespace,
     });
-    await this.#must(`deleting the Namespace ${namespace}`, () =>
+    await this.#runStep(`deleting the Namespace ${namespace}`, () =>
       this.#objects.remove(
         KINDS.namespaces,
         { name: namespace },
         environment.metadata.uid,
       ),
     );
-    const after = await this.#namespace(namespace);
-    return after ? this.#going(after) : { state: 'Removed', remaining: [] };
+    const after = await this.#readNamespace(namespace);
+    return after
+      ? this.#reportTerminating(after)
+      : { state: 'Removed', remaining: [] };
   }
 
-  async #planned(namespace: KubeObject): Promise<EnvironmentRemoval> {
+  async #planRemoval(namespace: KubeObject): Promise<EnvironmentRemoval> {
     const { name } = namespace.metadata;
-    const content = await this.#content(name);
+    const content = await this.#listContent(name);
     const workloads = content.filter(({ kind }) => kind === KIND).length;
     return {
       state: 'Planned',
       message: `The portal would end and archive ${workloads} workloads, and then delete the namespace ${name} with everything in it, including its volumes. Files in the bucket would stay`,
-      remaining: told([...content, keyOf(namespace)]),
+      remaining: limitReportedObjects([...content, toObjectKey(namespace)]),
     };
   }
 
@@ -107,7 +113,7 @@ export class EnvironmentRemover {
    * The portal watches the annotation and refuses launches. The quota blocks everybody else. Clients call this often
    * while they wait, so write only what is missing. Without the quota, nobody was told yet.
    */
-  async #closeToLaunches(
+  async #blockLaunches(
     namespace: string,
     { by, tell }: RemovalRequest,
   ): Promise<void> {
@@ -124,7 +130,7 @@ export class EnvironmentRemover {
         ...(by && { [ANNOTATIONS.removedBy]: by }),
       };
       const metadata = { annotations };
-      await this.#must('closing the environment to launches', () =>
+      await this.#runStep('closing the environment to launches', () =>
         this.#objects.merge(configMaps, at, { metadata }, options),
       );
     }
@@ -135,28 +141,28 @@ export class EnvironmentRemover {
       spec: { hard: { 'count/agentworkloads.agent-workloads.io': '0' } },
     };
     const closing = 'closing the namespace to workloads';
-    const present = await this.#must(closing, () =>
+    const present = await this.#runStep(closing, () =>
       this.#objects.read(quotas, quota.metadata),
     );
     if (isDeepStrictEqual(present?.spec, quota.spec)) return;
     const person = (since && marks[ANNOTATIONS.removedBy]) || by;
     if (!present && person) await tell?.(person);
-    await this.#must(closing, () =>
+    await this.#runStep(closing, () =>
       this.#objects.apply(quotas, quota, options),
     );
   }
 
   /** Deletes the workloads. Returns the objects that wait for the archive. */
-  async #endWorkloads(namespace: string): Promise<KubeObject[]> {
+  async #deleteWorkloads(namespace: string): Promise<KubeObject[]> {
     const { workloads, workflows } = KINDS;
-    for (const { metadata } of await this.#listed(workloads, namespace)) {
+    for (const { metadata } of await this.#listObjects(workloads, namespace)) {
       if (metadata.deletionTimestamp) continue;
-      await this.#must(`deleting the workload ${metadata.name}`, () =>
+      await this.#runStep(`deleting the workload ${metadata.name}`, () =>
         this.#objects.remove(workloads, metadata, metadata.uid),
       );
     }
-    const remaining = await this.#listed(workloads, namespace);
-    const runs = await this.#listed(workflows, namespace);
+    const remaining = await this.#listObjects(workloads, namespace);
+    const runs = await this.#listObjects(workflows, namespace);
     return [
       ...remaining,
       ...runs.filter(({ metadata }) =>
@@ -165,12 +171,12 @@ export class EnvironmentRemover {
     ];
   }
 
-  #archiving(held: readonly KubeObject[]): EnvironmentRemoval {
+  #reportArchiving(held: readonly KubeObject[]): EnvironmentRemoval {
     const now = this.#clock.now().getTime();
     const slow = held.filter(
       ({ metadata: { deletionTimestamp } }) =>
         deletionTimestamp &&
-        now - new Date(deletionTimestamp).getTime() > SLOW_MS,
+        now - new Date(deletionTimestamp).getTime() > SLOW_ARCHIVE_THRESHOLD_MS,
     );
     const message =
       slow.length === 0
@@ -178,22 +184,29 @@ export class EnvironmentRemover {
         : `Finalizers block the removal: ${slow
             .slice(0, 5)
             .map(
-              object => `${nameOf(keyOf(object))} has ${finalizersOf(object)}`,
+              object =>
+                `${formatKindAndName(
+                  toObjectKey(object),
+                )} has ${formatFinalizers(object)}`,
             )
             .join(
               ', ',
             )}. The portal of this namespace removes them after it archives the runs. Check that this portal runs, watches the namespace and may write there. If no portal watches the namespace, an administrator must remove the finalizers`;
-    return { state: 'Removing', message, remaining: told(held.map(keyOf)) };
+    return {
+      state: 'Removing',
+      message,
+      remaining: limitReportedObjects(held.map(toObjectKey)),
+    };
   }
 
   /** The cluster is deleting it. Its conditions say what blocks that. */
-  async #going(namespace: KubeObject): Promise<EnvironmentRemoval> {
+  async #reportTerminating(namespace: KubeObject): Promise<EnvironmentRemoval> {
     const { name } = namespace.metadata;
     const why = (namespace.status?.conditions ?? [])
       .filter(({ status }) => status === 'True')
       .map(({ message }) => message)
       .filter(Boolean);
-    const left = await judged(() => this.#content(name));
+    const left = await tryKubeCall(() => this.#listContent(name));
     return {
       state: 'Removing',
       message:
@@ -201,44 +214,44 @@ export class EnvironmentRemover {
           ? why.join(' ')
           : 'The cluster is deleting the namespace',
       // The deletion may have removed the right to list.
-      remaining: told([
+      remaining: limitReportedObjects([
         ...('refusal' in left ? [] : left.value),
-        keyOf(namespace),
+        toObjectKey(namespace),
       ]),
     };
   }
 
-  async #content(namespace: string): Promise<ObjectKey[]> {
+  async #listContent(namespace: string): Promise<ObjectKey[]> {
     const keys: ObjectKey[] = [];
     const { workloads, workflows } = KINDS;
     for (const kind of [workloads, workflows, ...CONTENT_KINDS]) {
       const listed = await this.#objects.list(kind, { namespace });
-      keys.push(...listed.map(keyOf));
+      keys.push(...listed.map(toObjectKey));
     }
     return keys;
   }
 
-  async #namespace(name: string): Promise<KubeObject | undefined> {
-    return this.#must(`reading the Namespace ${name}`, () =>
+  async #readNamespace(name: string): Promise<KubeObject | undefined> {
+    return this.#runStep(`reading the Namespace ${name}`, () =>
       this.#objects.read(KINDS.namespaces, { name }),
     );
   }
 
-  async #listed(kind: KindInfo, namespace: string): Promise<KubeObject[]> {
-    return this.#must(`listing ${kind.plural} of ${namespace}`, () =>
+  async #listObjects(kind: KindInfo, namespace: string): Promise<KubeObject[]> {
+    return this.#runStep(`listing ${kind.plural} of ${namespace}`, () =>
       this.#objects.list(kind, { namespace }),
     );
   }
 
   /** If the cluster refuses a step, throws a message for the administrator. The next call continues from there. */
-  async #must<T>(doing: string, act: () => Promise<T>): Promise<T> {
-    const done = await judged(act);
-    if ('refusal' in done) throw refused(doing, done.refusal);
+  async #runStep<T>(doing: string, act: () => Promise<T>): Promise<T> {
+    const done = await tryKubeCall(act);
+    if ('refusal' in done) throw removalFailedError(doing, done.refusal);
     return done.value;
   }
 }
 
-function refused(doing: string, { message }: Refusal): Error {
+function removalFailedError(doing: string, { message }: KubeFailure): Error {
   return new ConflictError(
     `The portal can't remove the environment: ${doing} failed. ${message}`,
   );
@@ -251,10 +264,10 @@ function assertEnvironment({ metadata: { name, labels } }: KubeObject): void {
     );
 }
 
-function finalizersOf({ metadata }: KubeObject): string {
+function formatFinalizers({ metadata }: KubeObject): string {
   return metadata.finalizers?.join(' and ') || 'the cluster';
 }
 
-function told(keys: readonly ObjectKey[]): ObjectKey[] {
-  return keys.slice(0, MAX_TOLD);
+function limitReportedObjects(keys: readonly ObjectKey[]): ObjectKey[] {
+  return keys.slice(0, MAX_REPORTED_OBJECTS);
 }

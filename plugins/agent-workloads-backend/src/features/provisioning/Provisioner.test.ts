@@ -286,7 +286,7 @@ it('names twenty problems and counts the others', async () => {
 });
 
 it('refuses an extra kind that belongs to the whole cluster', async () => {
-  jest.spyOn(objects, 'kindOf').mockResolvedValue({
+  jest.spyOn(objects, 'discoverKind').mockResolvedValue({
     apiVersion: 'v1',
     kind: 'ConfigMap',
     plural: 'configmaps',

@@ -15,33 +15,42 @@ import type {
 import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
 import { KubeApiError } from '../../core/kube/errors';
 import { KINDS, type KindInfo } from '../../core/kube/kinds';
-import { isEdit } from './fieldOwners';
+import { isManualEditManager } from './fieldManagers';
 import { fillSecret, withMissingValues } from './fillSecret';
-import { namespaceOf, type Manifest } from './manifests';
+import { getManifestNamespace, type Manifest } from './manifests';
 import {
-  awaitRights,
-  canRehearse,
-  noRights,
-  notYetJudged,
-  opensNamespace,
-  readAccess,
+  waitForPermissions,
+  canDryRun,
+  formatMissingRoleBinding,
+  describeSkippedDryRun,
+  isNamespacePrerequisite,
+  readNamespaceAccess,
   type AccessByNamespace,
 } from './namespaceAccess';
-import { assertGoverned } from './governed';
+import { assertGovernanceChangeAllowed } from './governancePermissions';
 import {
-  lineInWords,
-  keysOf,
-  missingSecrets,
-  secretsOfObject,
-} from './missingSecrets';
+  formatCheckResult,
+  indexSecretKeys,
+  findMissingSecrets,
+  listRequiredSecrets,
+} from './findMissingSecrets';
 import { prune } from './prune';
-import { reopen } from './reopen';
-import { readinessOf, type Readiness } from './readiness';
-import { readKeys, readWork } from './readWork';
-import { outcomeOf, resultOf, writtenOf, type Written } from './outcomes';
-import { judged, judgedMidway, refusalOf } from './refusal';
-import { podSelectorOf, whyNotReady } from './whyNotReady';
-import type { Author, Item, Work } from './work';
+import { cancelRemovals } from './cancelRemovals';
+import { computeReadiness, type Readiness } from './readiness';
+import { resolveObjectKinds, buildApplyPlan } from './buildApplyPlan';
+import {
+  captureOutcome,
+  toManifestResult,
+  classifyWrite,
+  type WriteResult,
+} from './outcomes';
+import {
+  tryKubeCall,
+  tryKubeCallMidApply,
+  toKubeFailure,
+} from './kubeFailures';
+import { getPodSelector, diagnoseNotReady } from './diagnoseNotReady';
+import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 
 export interface ProvisionerOptions {
   objects: ClusterObjects;
@@ -51,20 +60,20 @@ export interface ProvisionerOptions {
 }
 
 /** The results so far. */
-type Outcomes = Map<Item, ManifestOutcome>;
+type Outcomes = Map<ApplyItem, ManifestOutcome>;
 
 /** Some tools create Secrets a moment after what needs them. Later, only a person can help. */
-const SECRET_MS = 60_000;
+const MISSING_SECRET_GRACE_MS = 60_000;
 
 /** The most objects per response for which pods and events are read. */
 const MAX_EXPLAINED = 10;
 
 /** It never runs again. So applying it replaces it, because somebody may have removed the cause. */
 const isFailedJob = (object: KubeObject | undefined): boolean =>
-  object?.kind === 'Job' && readinessOf(object).state === 'Failed';
+  object?.kind === 'Job' && computeReadiness(object).state === 'Failed';
 
 /** Without fields that the author would own twice. */
-const bareOf = ({ apiVersion, kind, metadata }: Manifest) => ({
+const toBareManifest = ({ apiVersion, kind, metadata }: Manifest) => ({
   apiVersion,
   kind,
   metadata: { namespace: metadata.namespace, name: metadata.name },
@@ -81,55 +90,58 @@ export class Provisioner {
   /** Asks the API server what applying would do. */
   async plan(
     request: ManifestRequest,
-    author: Author,
+    author: ManifestAuthor,
   ): Promise<ManifestResult> {
     const { objects, config } = this.#options;
-    const work = await readWork(request, author, this.#options);
-    const access = await readAccess(objects, work.namespaces);
+    const work = await buildApplyPlan(request, author, this.#options);
+    const access = await readNamespaceAccess(objects, work.namespaces);
     const outcomes: ManifestOutcome[] = [];
-    const checkable = work.items.filter(item => canRehearse(item, access));
+    const checkable = work.items.filter(item => canDryRun(item, access));
     for (const item of work.items) {
       outcomes.push(
         checkable.includes(item)
-          ? (await outcomeOf(item, judged, () => this.#rehearse(item, work)))
-              .outcome
+          ? (
+              await captureOutcome(item, tryKubeCall, () =>
+                this.#dryRun(item, work),
+              )
+            ).outcome
           : {
               ...item.key,
               outcome: 'created',
-              message: notYetJudged(item, access),
+              message: describeSkippedDryRun(item, access),
             },
       );
     }
     const options = { limits: config, access, dryRun: true };
-    return resultOf([
+    return toManifestResult([
       ...outcomes,
       ...(await prune(objects, work, options)),
-      ...(await reopen(objects, checkable, options)),
+      ...(await cancelRemovals(objects, checkable, options)),
     ]);
   }
 
   /** Applies all objects after a dry run. Stops at the first failure. */
   async apply(
     request: ManifestRequest,
-    author: Author,
+    author: ManifestAuthor,
   ): Promise<ManifestResult> {
     const { objects, config, logger } = this.#options;
-    const work = await readWork(request, author, this.#options);
-    const access = await readAccess(objects, work.namespaces);
+    const work = await buildApplyPlan(request, author, this.#options);
+    const access = await readNamespaceAccess(objects, work.namespaces);
     const done: Outcomes = new Map();
     const cleanup: ManifestOutcome[] = [];
     if (await this.#applyAll(work, access, done)) {
-      const newAccess = await readAccess(objects, work.namespaces);
+      const newAccess = await readNamespaceAccess(objects, work.namespaces);
       const options = { limits: config, access: newAccess, dryRun: false };
       cleanup.push(
         ...(await prune(objects, work, options)),
-        ...(await reopen(objects, work.items, options)),
+        ...(await cancelRemovals(objects, work.items, options)),
       );
     }
     const applied = work.items.map(
       item => done.get(item) ?? { ...item.key, outcome: 'skipped' as const },
     );
-    const result = resultOf([...applied, ...cleanup]);
+    const result = toManifestResult([...applied, ...cleanup]);
     logger.info('manifests applied', {
       namespaces: work.namespaces.join(','),
       fieldManager: author.fieldManager,
@@ -144,19 +156,19 @@ export class Provisioner {
     const { objects } = this.#options;
     const answers: ObjectReadiness[] = [];
     let explained = 0;
-    for (const { key, kind } of await readKeys(keys, this.#options)) {
-      const reading = await judged(() => objects.read(kind, key));
+    for (const { key, kind } of await resolveObjectKinds(keys, this.#options)) {
+      const reading = await tryKubeCall(() => objects.read(kind, key));
       if ('refusal' in reading) {
         const { message } = reading.refusal;
         answers.push({ ...key, state: 'Waiting', message });
         continue;
       }
-      const readiness = readinessOf(reading.value);
+      const readiness = computeReadiness(reading.value);
       const why =
         reading.value &&
         readiness.state !== 'Ready' &&
         explained < MAX_EXPLAINED
-          ? await this.#whyNotReady(reading.value)
+          ? await this.#diagnoseNotReady(reading.value)
           : undefined;
       if (why) explained += 1;
       const message = [readiness.message, why?.message]
@@ -169,75 +181,83 @@ export class Provisioner {
   }
 
   /** Best effort: gives no reason if the account may not read pods or events. */
-  async #whyNotReady(
+  async #diagnoseNotReady(
     object: KubeObject,
   ): Promise<Partial<Readiness> | undefined> {
     const { namespace = '', uid } = object.metadata;
-    const labelSelector = podSelectorOf(object);
+    const labelSelector = getPodSelector(object);
     if (!labelSelector) return undefined;
     const { objects } = this.#options;
-    const reading = await judged(async () => ({
+    const reading = await tryKubeCall(async () => ({
       pods: await objects.list(KINDS.pods, { namespace, labelSelector }),
       warnings: await objects.list(KINDS.events, {
         namespace,
         fieldSelector: `involvedObject.uid=${uid},type=Warning`,
       }),
-      secrets: keysOf(await objects.list(KINDS.secrets, { namespace })),
+      secrets: indexSecretKeys(
+        await objects.list(KINDS.secrets, { namespace }),
+      ),
     }));
     if ('refusal' in reading) return undefined;
     const { pods, warnings, secrets } = reading.value;
-    const missing = missingSecrets(
+    const missing = findMissingSecrets(
       { namespace, secrets },
-      secretsOfObject(object),
+      listRequiredSecrets(object),
     );
     if (missing.length === 0) {
-      const message = whyNotReady(pods, warnings);
+      const message = diagnoseNotReady(pods, warnings);
       return message ? { message } : undefined;
     }
     const since = Math.max(
       ...pods.map(({ metadata }) => Date.parse(metadata.creationTimestamp)),
     );
-    const isLate = this.#options.clock.now().getTime() - since > SECRET_MS;
+    const isLate =
+      this.#options.clock.now().getTime() - since > MISSING_SECRET_GRACE_MS;
     return {
-      message: missing.map(lineInWords).join('\n'),
+      message: missing.map(formatCheckResult).join('\n'),
       ...(pods.length > 0 && isLate && { state: 'Failed' }),
     };
   }
 
   /** True if all were applied. */
   async #applyAll(
-    work: Work,
+    work: ApplyPlan,
     access: AccessByNamespace,
     done: Outcomes,
   ): Promise<boolean> {
-    const checkable = work.items.filter(item => canRehearse(item, access));
-    if (!(await this.#rehearseAll(checkable, work, done))) return false;
+    const checkable = work.items.filter(item => canDryRun(item, access));
+    if (!(await this.#dryRunAll(checkable, work, done))) return false;
 
     // Apply the Namespace and its rights first: without them, the API server can't check the rest.
-    const opening = work.items.filter(item => opensNamespace(item, access));
-    if (!(await this.#perform(opening, work, done))) return false;
+    const opening = work.items.filter(item =>
+      isNamespacePrerequisite(item, access),
+    );
+    if (!(await this.#writeAll(opening, work, done))) return false;
     const opened = work.items.filter(
       item => !checkable.includes(item) && !opening.includes(item),
     );
-    if (!(await this.#areOpen(opened, done))) return false;
-    if (!(await this.#rehearseAll(opened, work, done))) return false;
+    if (!(await this.#waitForAccess(opened, done))) return false;
+    if (!(await this.#dryRunAll(opened, work, done))) return false;
 
     const rest = work.items.filter(item => !opening.includes(item));
-    return this.#perform(rest, work, done);
+    return this.#writeAll(rest, work, done);
   }
 
-  async #areOpen(items: readonly Item[], done: Outcomes): Promise<boolean> {
+  async #waitForAccess(
+    items: readonly ApplyItem[],
+    done: Outcomes,
+  ): Promise<boolean> {
     const { objects, clock } = this.#options;
     const namespaces = new Set(
-      items.map(({ manifest }) => namespaceOf(manifest)),
+      items.map(({ manifest }) => getManifestNamespace(manifest)),
     );
-    const waited = await judgedMidway(() =>
-      awaitRights(objects, namespaces, clock),
+    const waited = await tryKubeCallMidApply(() =>
+      waitForPermissions(objects, namespaces, clock),
     );
     const problem =
       'refusal' in waited
         ? waited.refusal.message
-        : waited.value && noRights(waited.value);
+        : waited.value && formatMissingRoleBinding(waited.value);
     const [first] = items;
     if (problem === undefined || !first) return true;
     done.set(first, { ...first.key, outcome: 'failed', message: problem });
@@ -245,17 +265,17 @@ export class Provisioner {
   }
 
   /** Dry-runs all items, so that the response has all problems at once. */
-  async #rehearseAll(
-    items: readonly Item[],
-    work: Work,
+  async #dryRunAll(
+    items: readonly ApplyItem[],
+    work: ApplyPlan,
     done: Outcomes,
   ): Promise<boolean> {
     // Nothing has changed yet, so an unreachable cluster is the only thing to report.
-    const judge = done.size === 0 ? judged : judgedMidway;
+    const judge = done.size === 0 ? tryKubeCall : tryKubeCallMidApply;
     let good = true;
     for (const item of items) {
-      const { outcome, unreachable } = await outcomeOf(item, judge, () =>
-        this.#rehearse(item, work),
+      const { outcome, unreachable } = await captureOutcome(item, judge, () =>
+        this.#dryRun(item, work),
       );
       if (outcome.outcome !== 'failed') continue;
       done.set(item, outcome);
@@ -265,13 +285,13 @@ export class Provisioner {
     return good;
   }
 
-  async #perform(
-    items: readonly Item[],
-    work: Work,
+  async #writeAll(
+    items: readonly ApplyItem[],
+    work: ApplyPlan,
     done: Outcomes,
   ): Promise<boolean> {
     for (const item of items) {
-      const { outcome } = await outcomeOf(item, judgedMidway, () =>
+      const { outcome } = await captureOutcome(item, tryKubeCallMidApply, () =>
         this.#write(item, work),
       );
       done.set(item, outcome);
@@ -280,7 +300,7 @@ export class Provisioner {
     return true;
   }
 
-  async #rehearse(item: Item, work: Work): Promise<Written> {
+  async #dryRun(item: ApplyItem, work: ApplyPlan): Promise<WriteResult> {
     const { manifest, key, kind, secret } = item;
     const { author } = work;
     const before = await this.#options.objects.read(kind, key);
@@ -288,14 +308,14 @@ export class Provisioner {
       ? withMissingValues(manifest, secret, before)
       : manifest;
     const after = await this.#applyOne(kind, whole, work, { dryRun: true });
-    if (before) assertGoverned(before, after, author);
-    return isFailedJob(before) ? 'created' : writtenOf(before, after);
+    if (before) assertGovernanceChangeAllowed(before, after, author);
+    return isFailedJob(before) ? 'created' : classifyWrite(before, after);
   }
 
   async #write(
-    { manifest, key, kind, secret }: Item,
-    work: Work,
-  ): Promise<Written> {
+    { manifest, key, kind, secret }: ApplyItem,
+    work: ApplyPlan,
+  ): Promise<WriteResult> {
     const { objects } = this.#options;
     const before = await objects.read(kind, key);
     const isReplaced = isFailedJob(before);
@@ -303,17 +323,17 @@ export class Provisioner {
       await objects.remove(kind, key, before.metadata.uid);
     if (!before && key.name === ENVIRONMENT_CONFIGMAP)
       // It says whose environment this is. Of two authors at the same time, the cluster refuses one here.
-      await objects.create(kind, bareOf(manifest), work.author);
+      await objects.create(kind, toBareManifest(manifest), work.author);
     if (secret)
       await fillSecret(objects, kind, manifest, secret, work.replaceEdits);
     const after = await this.#applyOne(kind, manifest, work, {});
-    return isReplaced ? 'created' : writtenOf(before, after);
+    return isReplaced ? 'created' : classifyWrite(before, after);
   }
 
   async #applyOne(
     kind: KindInfo,
     manifest: Manifest,
-    { author: { fieldManager }, replaceEdits }: Work,
+    { author: { fieldManager }, replaceEdits }: ApplyPlan,
     { dryRun }: { dryRun?: boolean },
   ): Promise<KubeObject> {
     const { objects } = this.#options;
@@ -322,8 +342,10 @@ export class Provisioner {
       return await objects.apply(kind, manifest, options);
     } catch (error) {
       if (!replaceEdits || !(error instanceof KubeApiError)) throw error;
-      const { conflicts = [] } = refusalOf(error);
-      const areEdits = conflicts.every(({ manager }) => isEdit(manager));
+      const { conflicts = [] } = toKubeFailure(error);
+      const areEdits = conflicts.every(({ manager }) =>
+        isManualEditManager(manager),
+      );
       if (conflicts.length === 0 || !areEdits) throw error;
       return objects.apply(kind, manifest, { ...options, force: true });
     }

@@ -1,12 +1,12 @@
 import { parseDocument } from 'yaml';
-import { secretsIn } from '../../core/domain/pipeline/lint';
-import { OBJECT_STORE_SECRET } from '../../core/kube/objectStoreCredentials';
+import { findSecretReferences } from '../../core/domain/pipeline/lint';
+import { OBJECT_STORE_SECRET } from '../../core/kube/parseObjectStoreSecret';
 
 /** The ConfigMap that says where Argo stores the logs and files of an environment. */
 export const ARGO_CONFIGMAP = 'artifact-repositories';
 
 /** The keys that Argo reads from the Secret of the object store. Undefined if the ConfigMap has no YAML. */
-export function keysForArgo(
+export function listArgoSecretKeys(
   configMap: Record<string, unknown> | undefined,
 ): string[] | undefined {
   const { default: text = '' } = (configMap?.data ?? {}) as {
@@ -14,7 +14,7 @@ export function keysForArgo(
   };
   const document = parseDocument(text);
   if (document.errors.length > 0) return undefined;
-  return secretsIn(document.toJS(), '')
+  return findSecretReferences(document.toJS(), '')
     .filter(({ name }) => name === OBJECT_STORE_SECRET)
     .flatMap(({ keys }) => keys);
 }

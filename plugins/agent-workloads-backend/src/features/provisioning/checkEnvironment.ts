@@ -4,12 +4,12 @@ import {
   LABELS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { runNeeds } from '../../core/domain/pipeline/lint';
-import { ownObjectStore } from '../../core/domain/pipeline/ownObjectStore';
+import { listStepRequirements } from '../../core/domain/pipeline/lint';
+import { findLocalS3Service } from '../../core/domain/pipeline/findLocalS3Service';
 import type { WorkflowTemplate } from '../../core/domain/run/argo';
-import { messageOf } from '../../core/domain/text';
-import { assertListed } from '../../core/kube/Clusters';
-import { templateLookup } from '../../core/kube/templates';
+import { getErrorMessage } from '../../core/domain/text';
+import { assertCacheSynced } from '../../core/kube/Clusters';
+import { createTemplateLookup } from '../../core/kube/templates';
 import type {
   ClusterObjects,
   KubeObject,
@@ -17,20 +17,27 @@ import type {
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { KubeApiError } from '../../core/kube/errors';
 import { KINDS } from '../../core/kube/kinds';
-import { ARGO_CONFIGMAP, keysForArgo } from './argoSecrets';
+import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import { checkLitellm } from './checkLitellm';
 import { CONTENT_KINDS } from './environmentKinds';
-import { checkRuns, linesOf, notChecked } from './environmentChecks';
-import { lineInWords, keysOf } from './missingSecrets';
-import { KINDS_OF_PARTS, missingParts } from './missingParts';
-import { prepareLine } from './prepareJob';
-import { refusalOf } from './refusal';
+import {
+  checkRunPrerequisites,
+  toCheckResults,
+  skippedCheck,
+} from './environmentChecks';
+import { formatCheckResult, indexSecretKeys } from './findMissingSecrets';
+import {
+  REQUIRED_OBJECT_KINDS,
+  findMissingObjects,
+} from './findMissingObjects';
+import { checkPrepareJob } from './prepareJob';
+import { toKubeFailure } from './kubeFailures';
 
 /** A page waits for the answer. */
-const LIMIT_MS = 5_000;
-const FOR_RUNS = ['Secret', 'ServiceAccount', 'RoleBinding', 'ResourceQuota'];
-const SERVICES = ['Deployment', 'StatefulSet'];
-const FOR_PREPARE = ['Job', 'Pod'];
+const CHECK_TIMEOUT_MS = 5_000;
+const RUN_KINDS = ['Secret', 'ServiceAccount', 'RoleBinding', 'ResourceQuota'];
+const SERVICE_KINDS = ['Deployment', 'StatefulSet'];
+const PREPARE_JOB_KINDS = ['Job', 'Pod'];
 
 /**
  * What runs need in an environment, and whether it is there. Undefined `objects`: there is no provisioner's account. With
@@ -42,12 +49,12 @@ export function checkEnvironment(
   store: ClusterStore,
   pipeline?: WorkflowTemplate,
 ): Promise<SetupLine[]> {
-  return inTime(objects, async account => {
-    assertListed(store, namespace);
+  return checkWithTimeout(objects, async account => {
+    assertCacheSynced(store, namespace);
     const kinds = [
-      ...FOR_RUNS,
-      ...SERVICES,
-      ...(pipeline ? [] : [...FOR_PREPARE, ...KINDS_OF_PARTS]),
+      ...RUN_KINDS,
+      ...SERVICE_KINDS,
+      ...(pipeline ? [] : [...PREPARE_JOB_KINDS, ...REQUIRED_OBJECT_KINDS]),
     ];
     const [{ Secret = [], ...found }, forArgo] = await Promise.all([
       listAll(account, namespace, kinds),
@@ -56,27 +63,29 @@ export function checkEnvironment(
     const pipelines = store.templates
       .list(namespace)
       .filter(({ metadata }) => metadata.labels?.[LABELS.pipeline] === 'true');
-    const lookup = templateLookup(store, namespace);
-    const runs = checkRuns({
+    const lookup = createTemplateLookup(store, namespace);
+    const runs = checkRunPrerequisites({
       namespace,
       needs: new Map(
         (pipeline ? [pipeline] : pipelines).map(each => [
           each.metadata.name,
-          runNeeds(each, lookup),
+          listStepRequirements(each, lookup),
         ]),
       ),
-      secrets: keysOf(Secret),
-      argoKeys: keysForArgo(forArgo),
+      secrets: indexSecretKeys(Secret),
+      argoKeys: listArgoSecretKeys(forArgo),
       objects: found,
       isIdle: store.workflows
         .list(namespace)
         .every(({ status }) => status?.finishedAt),
     });
     if (pipeline) return runs;
-    const sharers = sharersOf(namespace, store).map(other => ({
-      reason: `The environment ${other} uses the same bucket, so each can change the files of the other. Give one of them another bucket`,
-    }));
-    const missing = missingParts(
+    const sharers = findNamespacesSharingBucket(namespace, store).map(
+      other => ({
+        reason: `The environment ${other} uses the same bucket, so each can change the files of the other. Give one of them another bucket`,
+      }),
+    );
+    const missing = findMissingObjects(
       store.environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP }),
       Object.entries(found).flatMap(([kind, list = []]) =>
         list.map(object => ({ ...object, kind })),
@@ -87,15 +96,15 @@ export function checkEnvironment(
     return [
       ...runs,
       ...checkLitellm(found.Deployment ?? [], found.Pod ?? []),
-      ...linesOf('Limits and network rules', missing),
-      ...linesOf('A bucket of its own', sharers),
-      prepareLine(found.Job ?? [], found.Pod ?? []),
+      ...toCheckResults('Limits and network rules', missing),
+      ...toCheckResults('A bucket of its own', sharers),
+      checkPrepareJob(found.Job ?? [], found.Pod ?? []),
     ];
   });
 }
 
 /** What runs of the pipeline lack, in words. Somebody may add it in time, so it refuses nothing. */
-export async function lackingFor(
+export async function findMissingPrerequisites(
   pipeline: WorkflowTemplate,
   objects: ClusterObjects | undefined,
   namespace: string,
@@ -104,31 +113,33 @@ export async function lackingFor(
   const lines = await checkEnvironment(objects, namespace, store, pipeline);
   return lines
     .filter(({ healthy, unchecked }) => !healthy && !unchecked)
-    .map(lineInWords);
+    .map(formatCheckResult);
 }
 
-async function inTime(
+async function checkWithTimeout(
   objects: ClusterObjects | undefined,
   check: (objects: ClusterObjects) => Promise<SetupLine[]>,
 ): Promise<SetupLine[]> {
   if (!objects)
     return [
-      notChecked(
+      skippedCheck(
         'the portal has no provisioner account in this cluster. Set agentWorkloads.clusters[].provisioner in its config',
       ),
     ];
-  const late = notChecked(`no answer after ${LIMIT_MS / 1000} seconds`);
+  const late = skippedCheck(
+    `no answer after ${CHECK_TIMEOUT_MS / 1000} seconds`,
+  );
   try {
     return await Promise.race([
       check(objects),
-      pause(LIMIT_MS, [late], { ref: false }),
+      pause(CHECK_TIMEOUT_MS, [late], { ref: false }),
     ]);
   } catch (error) {
     return [
-      notChecked(
+      skippedCheck(
         error instanceof KubeApiError
-          ? refusalOf(error).message
-          : messageOf(error),
+          ? toKubeFailure(error).message
+          : getErrorMessage(error),
       ),
     ];
   }
@@ -146,13 +157,16 @@ async function listAll(
 }
 
 /** Other environments with the same bucket. A host without dots is another one in each namespace. */
-function sharersOf(namespace: string, { environments }: ClusterStore) {
+function findNamespacesSharingBucket(
+  namespace: string,
+  { environments }: ClusterStore,
+) {
   const all = environments.list();
   const own = all.find(({ metadata }) => metadata.namespace === namespace);
   const { bucket, s3_endpoint: endpoint } = own?.data ?? {};
   if (
     !bucket ||
-    (ownObjectStore(endpoint, namespace) && !endpoint?.includes('.'))
+    (findLocalS3Service(endpoint, namespace) && !endpoint?.includes('.'))
   )
     return [];
   return all

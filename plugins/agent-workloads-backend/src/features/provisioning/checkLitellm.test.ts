@@ -1,7 +1,7 @@
 import { ENVIRONMENT_IMAGES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
 import { checkLitellm } from './checkLitellm';
-import { environmentForm } from './environmentForm';
+import { buildEnvironmentForm } from './buildEnvironmentForm';
 
 const SHIPPED = ENVIRONMENT_IMAGES.litellm;
 const SHIPPED_TAG = SHIPPED.split(':')[1];
@@ -56,7 +56,7 @@ describe('checkLitellm', () => {
 
 describe('the change form', () => {
   const formOf = (image: string, shared = {}) =>
-    environmentForm(
+    buildEnvironmentForm(
       { cluster: 'test', namespace: 'team-a' },
       [installed(image).deployment],
       shared,

@@ -3,14 +3,14 @@ import {
   ENVIRONMENT_IMAGES,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { secretsIn } from '../../core/domain/pipeline/lint';
+import { findSecretReferences } from '../../core/domain/pipeline/lint';
 import { MASTER_KEY_SECRET } from '../../core/domain/pipeline/masterKey';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
 import type { ConfigMap } from '../../core/kube/ClusterStore';
-import { notChecked } from './environmentChecks';
+import { skippedCheck } from './environmentChecks';
 import { compareWithShipped } from './litellmImage';
 
-const WHAT = 'LiteLLM is up to date';
+const CHECK_TITLE = 'LiteLLM is up to date';
 const ADVICE =
   'Select "Change this environment" on its page and submit the form. If the environment is kept in Git, choose a pull request there. Then rotate the key of the model provider in the Secret agent-workloads-litellm-upstream, because a step may have read it';
 
@@ -42,9 +42,9 @@ export function checkLitellm(
       .map(({ spec }) => spec),
   ];
   const lines = specs.map(spec =>
-    assess({
+    checkInstallation({
       image: (spec as PodSpec | undefined)?.containers?.[0]?.image,
-      hasOwnMasterKey: secretsIn(spec, '').some(
+      hasOwnMasterKey: findSecretReferences(spec, '').some(
         ({ name }) => name === MASTER_KEY_SECRET,
       ),
     }),
@@ -64,10 +64,13 @@ export function checkRecordedLitellm({
     return [];
   // The annotation came with the separate master key.
   const image = metadata.annotations?.[ANNOTATIONS.litellmImage];
-  return [assess({ image, hasOwnMasterKey: image !== undefined })];
+  return [checkInstallation({ image, hasOwnMasterKey: image !== undefined })];
 }
 
-function assess({ image = '', hasOwnMasterKey }: Installation): SetupLine {
+function checkInstallation({
+  image = '',
+  hasOwnMasterKey,
+}: Installation): SetupLine {
   const age = compareWithShipped(image);
   const problems = [
     age === 'older' &&
@@ -76,14 +79,14 @@ function assess({ image = '', hasOwnMasterKey }: Installation): SetupLine {
   ].filter(problem => problem !== false);
   if (problems.length > 0)
     return {
-      what: WHAT,
+      what: CHECK_TITLE,
       healthy: false,
       reason: [...problems, ADVICE].join('. '),
     };
   return age === 'unknown'
-    ? notChecked(
+    ? skippedCheck(
         `the tag of ${image} names no LiteLLM version. Make sure that it is not older than ${ENVIRONMENT_IMAGES.litellm}, and put the version into the tag`,
-        WHAT,
+        CHECK_TITLE,
       )
-    : { what: WHAT, healthy: true };
+    : { what: CHECK_TITLE, healthy: true };
 }

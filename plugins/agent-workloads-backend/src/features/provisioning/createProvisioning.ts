@@ -1,5 +1,5 @@
 import type { ClusterProvisioning } from './AuthorizedProvisioning';
-import type { SharedValues } from './environmentForm';
+import type { SharedValues } from './buildEnvironmentForm';
 import { EnvironmentRemover } from './EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './Provisioner';
 

@@ -3,21 +3,21 @@ import {
   readQuantity,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { StepNeeds } from '../../core/domain/pipeline/lint';
+import type { StepRequirements } from '../../core/domain/pipeline/lint';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
-import { OBJECT_STORE_SECRET } from '../../core/kube/objectStoreCredentials';
+import { OBJECT_STORE_SECRET } from '../../core/kube/parseObjectStoreSecret';
 import { ARGO_CONFIGMAP } from './argoSecrets';
 import {
-  missingSecrets,
-  secretsOfObject,
+  findMissingSecrets,
+  listRequiredSecrets,
   type SecretKeys,
-} from './missingSecrets';
+} from './findMissingSecrets';
 
 /** What the cluster knows about an environment. */
 export interface EnvironmentFacts {
   namespace: string;
   /** By pipeline. Undefined if the portal can't read all of it. */
-  needs: ReadonlyMap<string, readonly StepNeeds[] | undefined>;
+  needs: ReadonlyMap<string, readonly StepRequirements[] | undefined>;
   secrets: SecretKeys;
   /** The keys that Argo reads from the Secret of the object store. Undefined if nobody can read its ConfigMap. */
   argoKeys: readonly string[] | undefined;
@@ -30,38 +30,42 @@ export interface EnvironmentFacts {
 type Problem = Pick<SetupLine, 'reason' | 'cure'>;
 
 /** What a run needs before it can start, and go on after its gates. */
-export function checkRuns(facts: EnvironmentFacts): SetupLine[] {
+export function checkRunPrerequisites(facts: EnvironmentFacts): SetupLine[] {
   return [
-    ...linesOf('Secrets that runs need', [
-      ...secretProblems(facts),
-      ...unusedKeys(facts),
+    ...toCheckResults('Secrets that runs need', [
+      ...findSecretProblems(facts),
+      ...findUnusedSecretKeys(facts),
     ]),
-    ...linesOf('Account of the steps', missingRights(facts)),
-    ...linesOf('Room for a run', tightQuotas(facts)),
+    ...toCheckResults('Account of the steps', findMissingRbac(facts)),
+    ...toCheckResults('Room for a run', findInsufficientQuotas(facts)),
     ...[...facts.needs].flatMap(([pipeline, steps]) =>
       steps
         ? []
-        : [notChecked(`the portal can't read all of the pipeline ${pipeline}`)],
+        : [
+            skippedCheck(
+              `the portal can't read all of the pipeline ${pipeline}`,
+            ),
+          ],
     ),
   ];
 }
 
-export function notChecked(why: string, what = 'What runs need'): SetupLine {
+export function skippedCheck(why: string, what = 'What runs need'): SetupLine {
   const reason = `Not checked: ${why}`;
   return { what, healthy: false, unchecked: true, reason };
 }
 
 /** One line for each problem, or one that says that all is well. */
-export function linesOf(what: string, problems: Problem[]): SetupLine[] {
+export function toCheckResults(what: string, problems: Problem[]): SetupLine[] {
   return problems.length === 0
     ? [{ what, healthy: true }]
     : problems.map(problem => ({ what, healthy: false, ...problem }));
 }
 
-function secretProblems(facts: EnvironmentFacts): Problem[] {
+function findSecretProblems(facts: EnvironmentFacts): Problem[] {
   const { Deployment = [], StatefulSet = [], Job = [] } = facts.objects;
   const keys = ['accesskey', 'secretkey', ...(facts.argoKeys ?? [])];
-  return missingSecrets(facts, [
+  return findMissingSecrets(facts, [
     { name: OBJECT_STORE_SECRET, keys, who: 'Argo' },
     ...[...facts.needs].flatMap(([pipeline, steps = []]) =>
       steps.flatMap(({ step, secrets }) =>
@@ -71,18 +75,21 @@ function secretProblems(facts: EnvironmentFacts): Problem[] {
         })),
       ),
     ),
-    ...[...Deployment, ...StatefulSet, ...Job].flatMap(secretsOfObject),
+    ...[...Deployment, ...StatefulSet, ...Job].flatMap(listRequiredSecrets),
   ]);
 }
 
 /** The answers of the form that give a key to Argo. */
-const ARGO_ANSWERS = {
+const FORM_OPTION_BY_KEY = {
   sessiontoken: 'The keys are temporary',
   cacert: "The store has a certificate of your company's authority",
 };
 
 /** The Job prepare works with these keys. Without them, Argo fails after the first step. */
-function unusedKeys({ secrets, argoKeys }: EnvironmentFacts): Problem[] {
+function findUnusedSecretKeys({
+  secrets,
+  argoKeys,
+}: EnvironmentFacts): Problem[] {
   if (!argoKeys)
     return [
       {
@@ -90,27 +97,29 @@ function unusedKeys({ secrets, argoKeys }: EnvironmentFacts): Problem[] {
       },
     ];
   const present = argoKeys.length > 0 ? secrets.get(OBJECT_STORE_SECRET) : [];
-  return Object.entries(ARGO_ANSWERS)
+  return Object.entries(FORM_OPTION_BY_KEY)
     .filter(([key]) => present?.includes(key) && !argoKeys.includes(key))
     .map(([key, answer]) => ({
       reason: `The Secret ${OBJECT_STORE_SECRET} has the key ${key}, but Argo does not get it. Change the environment and select “${answer}”, or remove the key`,
     }));
 }
 
-const ACCOUNT = 'agent-workloads-workflow';
-const TOKEN = `${ACCOUNT}.service-account-token`;
-const TOKEN_SECRET = JSON.stringify({
+const WORKFLOW_SERVICE_ACCOUNT = 'agent-workloads-workflow';
+const TOKEN_SECRET_NAME = `${WORKFLOW_SERVICE_ACCOUNT}.service-account-token`;
+const TOKEN_SECRET_MANIFEST = JSON.stringify({
   apiVersion: 'v1',
   kind: 'Secret',
   type: 'kubernetes.io/service-account-token',
   metadata: {
-    name: TOKEN,
-    annotations: { 'kubernetes.io/service-account.name': ACCOUNT },
+    name: TOKEN_SECRET_NAME,
+    annotations: {
+      'kubernetes.io/service-account.name': WORKFLOW_SERVICE_ACCOUNT,
+    },
   },
 });
 
 /** Argo's part of each pod reports with this account. The portal asks for its own rights itself. */
-function missingRights({
+function findMissingRbac({
   namespace,
   secrets,
   objects: { ServiceAccount = [], RoleBinding = [] },
@@ -123,28 +132,28 @@ function missingRights({
     isThere ? [] : [{ reason: `The ${what} does not exist`, cure: [cure] }];
   return [
     ...lacks(
-      accounts.includes(ACCOUNT),
-      `ServiceAccount ${ACCOUNT}`,
-      createCommand(namespace, `serviceaccount ${ACCOUNT}`),
+      accounts.includes(WORKFLOW_SERVICE_ACCOUNT),
+      `ServiceAccount ${WORKFLOW_SERVICE_ACCOUNT}`,
+      createCommand(namespace, `serviceaccount ${WORKFLOW_SERVICE_ACCOUNT}`),
     ),
     ...lacks(
-      secrets.has(TOKEN),
-      `Secret ${TOKEN}`,
-      `echo '${TOKEN_SECRET}' | kubectl -n ${namespace} apply -f -`,
+      secrets.has(TOKEN_SECRET_NAME),
+      `Secret ${TOKEN_SECRET_NAME}`,
+      `echo '${TOKEN_SECRET_MANIFEST}' | kubectl -n ${namespace} apply -f -`,
     ),
     ...lacks(
-      bound.includes(ACCOUNT),
-      `RoleBinding ${ACCOUNT}`,
+      bound.includes(WORKFLOW_SERVICE_ACCOUNT),
+      `RoleBinding ${WORKFLOW_SERVICE_ACCOUNT}`,
       createCommand(
         namespace,
-        `rolebinding ${ACCOUNT} --clusterrole=${ACCOUNT} --serviceaccount=${namespace}:${ACCOUNT}`,
+        `rolebinding ${WORKFLOW_SERVICE_ACCOUNT} --clusterrole=${WORKFLOW_SERVICE_ACCOUNT} --serviceaccount=${namespace}:${WORKFLOW_SERVICE_ACCOUNT}`,
       ),
     ),
   ];
 }
 
 /** What the template for environments allows. */
-const USUAL = new Map([
+const DEFAULT_QUOTA = new Map([
   ['pods', 40],
   ['limits.cpu', 16],
   ['requests.cpu', 16],
@@ -152,19 +161,19 @@ const USUAL = new Map([
   ['requests.memory', 24 * 1024 ** 3],
 ]);
 
-const write = (resource: string, amount: number) =>
+const formatQuantity = (resource: string, amount: number) =>
   resource.endsWith('memory')
     ? `${Math.ceil(amount / 1024 ** 2)}Mi`
     : String(amount);
 
 /** Quotas into which a step does not fit. Argo tries again, but in vain. */
-function tightQuotas(facts: EnvironmentFacts): Problem[] {
+function findInsufficientQuotas(facts: EnvironmentFacts): Problem[] {
   const { namespace, needs, isIdle, objects } = facts;
   const steps = [...needs].flatMap(([pipeline, all = []]) =>
     all.map(({ step, size }) => ({ who: `${step} of ${pipeline}`, size })),
   );
   return (objects.ResourceQuota ?? []).flatMap(({ metadata, spec, status }) => {
-    const lacks = [...USUAL].flatMap(([resource, usual]) => {
+    const lacks = [...DEFAULT_QUOTA].flatMap(([resource, usual]) => {
       const amountIn = (amounts?: Record<string, string>) =>
         readQuantity(amounts?.[resource] ?? '');
       // What runs use is free again soon.
@@ -182,14 +191,14 @@ function tightQuotas(facts: EnvironmentFacts): Problem[] {
     const who = [...new Set(lacks.map(each => each.who))].join(' and ');
     const amounts = lacks.map(
       ({ resource, need, left }) =>
-        `${resource}: ${write(resource, need)} needed, ${write(
+        `${resource}: ${formatQuantity(
           resource,
-          left,
-        )} left`,
+          need,
+        )} needed, ${formatQuantity(resource, left)} left`,
     );
     const hard = lacks.map(({ resource, enough }) => [
       resource,
-      write(resource, enough),
+      formatQuantity(resource, enough),
     ]);
     const patch = JSON.stringify({ spec: { hard: Object.fromEntries(hard) } });
     return [

@@ -1,4 +1,4 @@
-import { inNamespaces, KINDS } from '../../core/kube/kinds';
+import { namespacedKind, KINDS } from '../../core/kube/kinds';
 import type { Manifest } from './manifests';
 
 /**
@@ -6,18 +6,18 @@ import type { Manifest } from './manifests';
  * others refer to, then what runs, and last what uses all of it.
  */
 export const CONTENT_KINDS = [
-  inNamespaces('rbac.authorization.k8s.io/v1', 'RoleBinding'),
+  namespacedKind('rbac.authorization.k8s.io/v1', 'RoleBinding'),
   KINDS.quotas,
-  inNamespaces('v1', 'LimitRange'),
-  inNamespaces('networking.k8s.io/v1', 'NetworkPolicy'),
-  inNamespaces('v1', 'ServiceAccount'),
+  namespacedKind('v1', 'LimitRange'),
+  namespacedKind('networking.k8s.io/v1', 'NetworkPolicy'),
+  namespacedKind('v1', 'ServiceAccount'),
   KINDS.secrets,
   KINDS.configMaps,
   KINDS.claims,
-  inNamespaces('v1', 'Service'),
-  inNamespaces('policy/v1', 'PodDisruptionBudget'),
-  inNamespaces('apps/v1', 'Deployment'),
-  inNamespaces('apps/v1', 'StatefulSet'),
+  namespacedKind('v1', 'Service'),
+  namespacedKind('policy/v1', 'PodDisruptionBudget'),
+  namespacedKind('apps/v1', 'Deployment'),
+  namespacedKind('apps/v1', 'StatefulSet'),
   KINDS.jobs,
   KINDS.templates,
 ];
@@ -26,7 +26,7 @@ export const CONTENT_KINDS = [
 export const ENVIRONMENT_KINDS = [KINDS.namespaces, ...CONTENT_KINDS];
 
 /** Sorts by the order of applying. Other kinds follow at the end. Manifests of one kind keep their order. */
-export function inOrder(manifests: readonly Manifest[]): Manifest[] {
+export function sortByApplyOrder(manifests: readonly Manifest[]): Manifest[] {
   const rank = ({ kind }: Manifest) => {
     const place = ENVIRONMENT_KINDS.findIndex(known => known.kind === kind);
     return place < 0 ? ENVIRONMENT_KINDS.length : place;

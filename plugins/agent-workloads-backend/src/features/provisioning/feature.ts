@@ -2,9 +2,9 @@ import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { AuthorizedEnvironments } from './AuthorizedEnvironments';
 import { AuthorizedProvisioning } from './AuthorizedProvisioning';
-import { lackingFor } from './checkEnvironment';
+import { findMissingPrerequisites } from './checkEnvironment';
 import { createProvisioning } from './createProvisioning';
-import { EnvironmentNotices } from './EnvironmentNotices';
+import { EnvironmentNotifier } from './EnvironmentNotifier';
 import { addPipelineFormRoutes } from './pipelineForms';
 import { registerDeleteEnvironment } from './registerDeleteEnvironment';
 import { addProvisioningRoutes } from './router';
@@ -49,7 +49,7 @@ export function provisioningFeature(
       const options = { clusters, namespacePermissions };
       const provisioning = new AuthorizedProvisioning({
         ...options,
-        notices: new EnvironmentNotices(services),
+        notices: new EnvironmentNotifier(services),
       });
       const environments = new AuthorizedEnvironments(options);
       registerDeleteEnvironment({ ...services, provisioning });
@@ -65,7 +65,7 @@ export function provisioningFeature(
         rule: 'missing-in-environment',
         appliesToLaunch: true,
         check: (pipeline, namespace, store) =>
-          lackingFor(
+          findMissingPrerequisites(
             pipeline,
             clusters.get(store.name)?.provisioning?.objects,
             namespace,

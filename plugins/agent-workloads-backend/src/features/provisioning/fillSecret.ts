@@ -8,23 +8,23 @@ import type {
 import { KubeApiError } from '../../core/kube/errors';
 import type { KindInfo } from '../../core/kube/kinds';
 import type { Manifest } from './manifests';
-import { missingData, type SecretPlan } from './secretValues';
+import { buildMissingSecretData, type SecretPlan } from './secretValues';
 
 /** The field manager of the values. So applying a Secret without values never removes them. */
 export const SECRETS_MANAGER = 'agent-workloads-secrets';
 
 const ALPHABET =
   'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-const LENGTH = 32;
-const TRIES = 5;
+const SECRET_LENGTH = 32;
+const MAX_CONFLICT_ATTEMPTS = 5;
 
 /** About 190 bits. No character needs escaping. */
-export function randomValue(): string {
+export function generateSecretValue(): string {
   let text = '';
-  while (text.length < LENGTH)
+  while (text.length < SECRET_LENGTH)
     // Larger bytes would favour the first letters.
-    for (const byte of randomBytes(LENGTH))
-      if (byte < 248 && text.length < LENGTH)
+    for (const byte of randomBytes(SECRET_LENGTH))
+      if (byte < 248 && text.length < SECRET_LENGTH)
         text += ALPHABET[byte % ALPHABET.length];
   return text;
 }
@@ -35,7 +35,11 @@ export function withMissingValues(
   plan: SecretPlan,
   present: KubeObject | undefined,
 ): Manifest {
-  const data = missingData(plan, dataOf(present), randomValue);
+  const data = buildMissingSecretData(
+    plan,
+    getSecretData(present),
+    generateSecretValue,
+  );
   return Object.keys(data).length > 0 ? { ...manifest, data } : manifest;
 }
 
@@ -52,10 +56,19 @@ export async function fillSecret(
   for (let tries = 1; ; tries++) {
     const present = await objects.read(kind, { namespace, name });
     const isOther =
-      replacesOthers && present && sourceOf(present) !== sourceOf(manifest);
+      replacesOthers &&
+      present &&
+      getSecretSource(present) !== getSecretSource(manifest);
     const data = isOther
-      ? { ...removed(dataOf(present)), ...missingData(plan, {}, randomValue) }
-      : missingData(plan, dataOf(present), randomValue);
+      ? {
+          ...toRemovalPatch(getSecretData(present)),
+          ...buildMissingSecretData(plan, {}, generateSecretValue),
+        }
+      : buildMissingSecretData(
+          plan,
+          getSecretData(present),
+          generateSecretValue,
+        );
     if (present && Object.keys(data).length === 0) return;
     try {
       if (present) {
@@ -63,19 +76,19 @@ export async function fillSecret(
         const patch = { metadata: { resourceVersion }, data };
         await objects.merge(kind, { namespace, name }, patch, options);
       } else {
-        await objects.create(kind, bare(manifest, data), options);
+        await objects.create(kind, toBareSecret(manifest, data), options);
       }
       return;
     } catch (error) {
       // Somebody else wrote first: keep their values.
       const raced = error instanceof KubeApiError && error.statusCode === 409;
-      if (!raced || tries === TRIES) throw error;
+      if (!raced || tries === MAX_CONFLICT_ATTEMPTS) throw error;
     }
   }
 }
 
 /** Leaves out labels and annotations: applying the manifest sets them, and they must have one owner. */
-function bare(
+function toBareSecret(
   { apiVersion, kind, metadata, type }: Manifest,
   data: Record<string, string | null>,
 ): NewObject {
@@ -89,15 +102,15 @@ function bare(
   };
 }
 
-function dataOf(secret: KubeObject | undefined): Record<string, string> {
+function getSecretData(secret: KubeObject | undefined): Record<string, string> {
   return (secret?.data ?? {}) as Record<string, string>;
 }
 
 /** Null removes a key from the object. */
-function removed(data: Record<string, string>): Record<string, null> {
+function toRemovalPatch(data: Record<string, string>): Record<string, null> {
   return Object.fromEntries(Object.keys(data).map(key => [key, null]));
 }
 
-function sourceOf({ metadata }: Pick<Manifest, 'metadata'>) {
+function getSecretSource({ metadata }: Pick<Manifest, 'metadata'>) {
   return metadata.annotations?.[ANNOTATIONS.secretSource];
 }

@@ -1,4 +1,4 @@
 export { checkEnvironment } from './checkEnvironment';
 export { checkRecordedLitellm } from './checkLitellm';
-export { linesOf, notChecked } from './environmentChecks';
-export { judgedOrThrow } from './refusal';
+export { toCheckResults, skippedCheck } from './environmentChecks';
+export { kubeCallOrThrow } from './kubeFailures';

@@ -13,7 +13,7 @@ const SHIPPED_TAG = parseImage(ENVIRONMENT_IMAGES.litellm).tag;
  * The LiteLLM version in a tag such as `main-v1.77.5-stable`. A tag such as `1.0.2` is the numbering of a custom image,
  * and says nothing about LiteLLM.
  */
-function versionOf(tag: string): string | undefined {
+function parseLitellmVersion(tag: string): string | undefined {
   return /(?<![\d.])1\.\d{2,}\.\d+/.exec(tag)?.[0];
 }
 
@@ -21,8 +21,8 @@ function versionOf(tag: string): string | undefined {
 export function compareWithShipped(
   image: string,
 ): 'older' | 'same' | 'newer' | 'unknown' {
-  const version = versionOf(parseImage(image).tag);
-  const shipped = versionOf(SHIPPED_TAG);
+  const version = parseLitellmVersion(parseImage(image).tag);
+  const shipped = parseLitellmVersion(SHIPPED_TAG);
   if (!version || !shipped) return 'unknown';
   const order = version.localeCompare(shipped, 'en', { numeric: true });
   if (order === 0) return 'same';

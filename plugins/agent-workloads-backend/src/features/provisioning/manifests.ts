@@ -26,7 +26,11 @@ export interface ManifestProblem {
   forbidden?: true;
 }
 
-export const keyOf = ({ apiVersion, kind, metadata }: Manifest): ObjectKey => ({
+export const toObjectKey = ({
+  apiVersion,
+  kind,
+  metadata,
+}: Manifest): ObjectKey => ({
   apiVersion,
   kind,
   ...(metadata.namespace && { namespace: metadata.namespace }),
@@ -34,7 +38,7 @@ export const keyOf = ({ apiVersion, kind, metadata }: Manifest): ObjectKey => ({
 });
 
 /** Identifies an object within its cluster, for all versions of its API. */
-export const identityOf = ({
+export const getObjectIdentity = ({
   apiVersion,
   kind,
   namespace = '',
@@ -45,18 +49,20 @@ export const identityOf = ({
 };
 
 /** For messages, e.g. `Deployment postgres`. */
-export const nameOf = ({ kind, name }: Pick<ObjectKey, 'kind' | 'name'>) =>
-  `${kind} ${name}`;
+export const formatKindAndName = ({
+  kind,
+  name,
+}: Pick<ObjectKey, 'kind' | 'name'>) => `${kind} ${name}`;
 
 /** The namespace of an object. For a Namespace, its own name. */
-export const namespaceOf = ({
+export const getManifestNamespace = ({
   kind,
   metadata,
 }: Pick<Manifest, 'kind' | 'metadata'>): string =>
   (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? '';
 
 /** Whether a request needs only the permission for pipelines. */
-export const onlyPipelines = (
+export const containsOnlyPipelines = (
   manifests: ReadonlyArray<{ apiVersion?: unknown; kind?: unknown }>,
 ): boolean =>
   manifests.every(
@@ -66,11 +72,11 @@ export const onlyPipelines = (
   );
 
 /** Whether two versions of an object have the same content. Ignores fields that the cluster sets. */
-export function sameContent(a: KubeObject, b: KubeObject): boolean {
-  return isDeepStrictEqual(content(a), content(b));
+export function hasSameContent(a: KubeObject, b: KubeObject): boolean {
+  return isDeepStrictEqual(stripServerFields(a), stripServerFields(b));
 }
 
-function content({ status: _status, metadata, ...rest }: KubeObject) {
+function stripServerFields({ status: _status, metadata, ...rest }: KubeObject) {
   const {
     managedFields: _managedFields,
     resourceVersion: _resourceVersion,

@@ -6,37 +6,37 @@ import type {
   KubeObject,
 } from '../../core/kube/ClusterObjects';
 import { KINDS } from '../../core/kube/kinds';
-import { namespaceOf } from './manifests';
-import { judged } from './refusal';
-import type { Item } from './work';
+import { getManifestNamespace } from './manifests';
+import { tryKubeCall } from './kubeFailures';
+import type { ApplyItem } from './ApplyPlan';
 
 /** The API server can check objects only if their namespace exists and the account has rights in it. */
-export type Access = 'missing' | 'unbound' | 'ready';
+export type NamespaceAccessState = 'missing' | 'unbound' | 'ready';
 
 /** By namespace. */
-export type AccessByNamespace = ReadonlyMap<string, Access>;
+export type AccessByNamespace = ReadonlyMap<string, NamespaceAccessState>;
 
 /** The authorizer learns about a new RoleBinding with a delay. */
-const RIGHTS_MS = 10_000;
-const RIGHTS_RETRY_MS = 200;
+const RBAC_TIMEOUT_MS = 10_000;
+const RBAC_POLL_INTERVAL_MS = 200;
 
 /**
  * Reads the state of each namespace. Throws if one exists but is not an environment: the request would make it one, and
  * then the portal could delete it. With install/, the cluster also refuses this to the provisioner's account.
  */
-export async function readAccess(
+export async function readNamespaceAccess(
   objects: ClusterObjects,
   namespaces: readonly string[],
 ): Promise<AccessByNamespace> {
-  const access = new Map<string, Access>();
+  const access = new Map<string, NamespaceAccessState>();
   for (const name of namespaces) {
-    const reading = await judged(() =>
+    const reading = await tryKubeCall(() =>
       objects.read(KINDS.namespaces, { name }),
     );
     if ('value' in reading) assertEnvironment(reading.value);
     // If the account may not read it, the write will show whether it exists.
     const exists = 'refusal' in reading || reading.value !== undefined;
-    const bound = exists && (await hasRights(objects, name));
+    const bound = exists && (await hasProvisionerPermissions(objects, name));
     const unready = exists ? 'unbound' : 'missing';
     access.set(name, bound ? 'ready' : unready);
   }
@@ -57,17 +57,17 @@ function assertEnvironment(namespace: KubeObject | undefined): void {
 }
 
 /** Waits for new rights. Returns the first namespace that does not get them in time. */
-export async function awaitRights(
+export async function waitForPermissions(
   objects: ClusterObjects,
   namespaces: Iterable<string>,
   clock: Clock,
 ): Promise<string | undefined> {
-  const until = clock.now().getTime() + RIGHTS_MS;
+  const until = clock.now().getTime() + RBAC_TIMEOUT_MS;
   for (const namespace of namespaces) {
-    while (!(await hasRights(objects, namespace))) {
+    while (!(await hasProvisionerPermissions(objects, namespace))) {
       if (clock.now().getTime() >= until) return namespace;
       await new Promise<void>(resolve =>
-        clock.schedule(resolve, RIGHTS_RETRY_MS),
+        clock.schedule(resolve, RBAC_POLL_INTERVAL_MS),
       );
     }
   }
@@ -75,11 +75,11 @@ export async function awaitRights(
 }
 
 /** Checks one right that every environment gives to the provisioner. */
-async function hasRights(
+async function hasProvisionerPermissions(
   objects: ClusterObjects,
   namespace: string,
 ): Promise<boolean> {
-  const allowed = await objects.may({
+  const allowed = await objects.checkAccess({
     verb: 'patch',
     group: 'argoproj.io',
     resource: 'workflowtemplates',
@@ -89,11 +89,11 @@ async function hasRights(
 }
 
 /** Whether the API server can check an object before anything is applied. */
-export function canRehearse(
-  { manifest }: Item,
+export function canDryRun(
+  { manifest }: ApplyItem,
   access: AccessByNamespace,
 ): boolean {
-  const state = access.get(namespaceOf(manifest));
+  const state = access.get(getManifestNamespace(manifest));
   return (
     manifest.kind === 'Namespace' ||
     state === 'ready' ||
@@ -102,27 +102,27 @@ export function canRehearse(
 }
 
 /** Whether other objects need this one first: a Namespace, or the rights in it. */
-export function opensNamespace(
-  { manifest }: Item,
+export function isNamespacePrerequisite(
+  { manifest }: ApplyItem,
   access: AccessByNamespace,
 ): boolean {
   return (
     manifest.kind === 'Namespace' ||
     (manifest.kind === 'RoleBinding' &&
-      access.get(namespaceOf(manifest)) !== 'ready')
+      access.get(getManifestNamespace(manifest)) !== 'ready')
   );
 }
 
 /** The message if rights are missing. */
-export const noRights = (namespace: string) =>
+export const formatMissingRoleBinding = (namespace: string) =>
   `The provisioner has no rights in the namespace ${namespace}. Add a RoleBinding that gives it the ClusterRole agent-workloads-provisioner-environment`;
 
 /** The message for an object that the API server can't check yet. */
-export function notYetJudged(
-  { manifest }: Item,
+export function describeSkippedDryRun(
+  { manifest }: ApplyItem,
   access: AccessByNamespace,
 ): string {
-  const namespace = namespaceOf(manifest);
+  const namespace = getManifestNamespace(manifest);
   return access.get(namespace) === 'missing'
     ? `The API server can't check this yet, because the namespace ${namespace} does not exist yet`
     : `The API server can't check this yet, because the provisioner has no rights in the namespace ${namespace} yet`;

@@ -22,16 +22,16 @@ function escape(text: string): string {
 export const PLATFORM_MANAGER = 'agent-workloads-scaffolder';
 
 /** The API server's limit. */
-const MAX_MANAGER = 128;
+const MAX_FIELD_MANAGER_LENGTH = 128;
 
 /** The field manager of one person. The API server protects its fields from other people. */
-export function managerOf(userEntityRef: string): string {
+export function getUserFieldManager(userEntityRef: string): string {
   const ref = userEntityRef.toLocaleLowerCase('en-US');
-  return ref.length <= MAX_MANAGER
+  return ref.length <= MAX_FIELD_MANAGER_LENGTH
     ? ref
     : createHash('sha256').update(ref).digest('hex');
 }
 
 /** Whether the portal applied something for a person with this field manager. */
-export const isPortalManager = (manager: string): boolean =>
+export const isBackendFieldManager = (manager: string): boolean =>
   manager === PLATFORM_MANAGER || /^(user:|[0-9a-f]{64}$)/.test(manager);

@@ -3,27 +3,27 @@ import type {
   ManifestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
-import { sameContent } from './manifests';
-import type { judged } from './refusal';
-import type { Item } from './work';
+import { hasSameContent } from './manifests';
+import type { tryKubeCall } from './kubeFailures';
+import type { ApplyItem } from './ApplyPlan';
 
 /** The result of a write. */
-export type Written = 'created' | 'configured' | 'unchanged';
+export type WriteResult = 'created' | 'configured' | 'unchanged';
 
 /** Compares an object before and after a write. */
-export function writtenOf(
+export function classifyWrite(
   before: KubeObject | undefined,
   after: KubeObject,
-): Written {
+): WriteResult {
   if (!before) return 'created';
-  return sameContent(before, after) ? 'unchanged' : 'configured';
+  return hasSameContent(before, after) ? 'unchanged' : 'configured';
 }
 
 /** The result for one object, and whether the cluster did not answer. `judge` says if that is part of the result. */
-export async function outcomeOf(
-  { key }: Item,
-  judge: typeof judged,
-  write: () => Promise<Written>,
+export async function captureOutcome(
+  { key }: ApplyItem,
+  judge: typeof tryKubeCall,
+  write: () => Promise<WriteResult>,
 ): Promise<{ outcome: ManifestOutcome; unreachable?: true }> {
   const judgement = await judge(write);
   if ('value' in judgement)
@@ -33,7 +33,7 @@ export async function outcomeOf(
 }
 
 /** The response to a request. */
-export function resultOf(objects: ManifestOutcome[]): ManifestResult {
+export function toManifestResult(objects: ManifestOutcome[]): ManifestResult {
   return {
     complete: objects.every(
       ({ outcome }) => outcome !== 'failed' && outcome !== 'skipped',

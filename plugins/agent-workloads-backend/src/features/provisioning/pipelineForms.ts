@@ -4,12 +4,12 @@ import {
   agentWorkloadManifestApplyPermission,
   agentWorkloadPipelineApplyPermission,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { clusterNamed } from '../../core/kube/Clusters';
-import { pipelineForm } from './pipelineForm';
-import { assertIn } from '../../core/api/permissions';
-import { managerOf, PLATFORM_MANAGER } from './objectNames';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { buildPipelineForm } from './buildPipelineForm';
+import { assertNamespacesAllowed } from '../../core/api/permissions';
+import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { objectRef } from '../../core/api/rest/requests';
+import { parseObjectRefParams } from '../../core/api/rest/requestParams';
 import type { Clusters } from '../../core/kube/Clusters';
 import type { NamespacePermissions } from '../../core/api/permissions';
 
@@ -26,26 +26,26 @@ export function addPipelineFormRoutes(
   router.get(
     '/pipelines/:cluster/:namespace/:name/form',
     readAsPerson(async (req, { credentials }) => {
-      const ref = objectRef(req);
-      const store = clusterNamed(clusters, ref.cluster);
+      const ref = parseObjectRefParams(req);
+      const store = getClusterOrThrow(clusters, ref.cluster);
       const applying = agentWorkloadPipelineApplyPermission;
-      const { allowed, platform } = await namespacePermissions.ask(
+      const { allowed, platform } = await namespacePermissions.authorize(
         credentials,
         { allowed: applying, platform: agentWorkloadManifestApplyPermission },
       );
-      assertIn([ref], allowed, applying);
+      assertNamespacesAllowed([ref], allowed, applying);
       // The cache may not have the last change, and does not say who made it.
       const template = await store.readTemplate(ref);
       if (!template)
         throw new NotFoundError(
           `There is no pipeline "${ref.name}" in ${ref.namespace}`,
         );
-      return pipelineForm(
+      return buildPipelineForm(
         store.name,
         template,
         platform.includes(ref)
           ? PLATFORM_MANAGER
-          : managerOf(credentials.principal.userEntityRef),
+          : getUserFieldManager(credentials.principal.userEntityRef),
       );
     }),
   );

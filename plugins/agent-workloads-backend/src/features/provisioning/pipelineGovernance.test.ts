@@ -5,7 +5,7 @@ import type {
   ArgoTemplate,
   WorkflowTemplate,
 } from '../../core/domain/run/argo';
-import { changedGovernance } from './pipelineGovernance';
+import { listGovernanceChanges } from './pipelineGovernance';
 
 const FLOOR = { [ANNOTATIONS.approvalFloor]: '{"mode":"Manual"}' };
 const before = aTemplate({ metadata: { annotations: FLOOR } });
@@ -92,7 +92,7 @@ describe('what decides in a pipeline', () => {
       'its entrypoint',
     ],
   ])('changes with %s', (_why, after, what) => {
-    expect(changedGovernance(before, after)).toContain(what);
+    expect(listGovernanceChanges(before, after)).toContain(what);
   });
 
   it.each<[string, WorkflowTemplate]>([
@@ -123,7 +123,7 @@ describe('what decides in a pipeline', () => {
     ],
     ['other arguments', withTask('synthesis', { arguments: {} })],
   ])('stays with %s', (_why, after) => {
-    expect(changedGovernance(before, after)).toEqual([]);
+    expect(listGovernanceChanges(before, after)).toEqual([]);
   });
 
   describe('in steps', () => {
@@ -149,16 +149,16 @@ describe('what decides in a pipeline', () => {
     it('changes when a step moves before the gate, or beside it', () => {
       const changed = ['the task act of main'];
       expect(
-        changedGovernance(guarded, steps(['look', 'act'], ['gate'])),
+        listGovernanceChanges(guarded, steps(['look', 'act'], ['gate'])),
       ).toEqual(changed);
       expect(
-        changedGovernance(guarded, steps(['look'], ['gate', 'act'])),
+        listGovernanceChanges(guarded, steps(['look'], ['gate', 'act'])),
       ).toEqual(changed);
     });
 
     it('stays when the gate moves back with what follows it', () => {
       expect(
-        changedGovernance(
+        listGovernanceChanges(
           guarded,
           steps(['look'], ['look'], ['gate'], ['act']),
         ),
@@ -186,7 +186,7 @@ describe('what decides in a pipeline', () => {
           ],
         },
       });
-    expect(changedGovernance(grouped('review'), grouped(''))).toEqual([
+    expect(listGovernanceChanges(grouped('review'), grouped(''))).toEqual([
       'the task act of main',
     ]);
   });
@@ -206,9 +206,9 @@ describe('what decides in a pipeline', () => {
           ],
         },
       });
-    expect(changedGovernance(borrowed('gate', 'act'), borrowed('act'))).toEqual(
-      ['the task gate of main'],
-    );
+    expect(
+      listGovernanceChanges(borrowed('gate', 'act'), borrowed('act')),
+    ).toEqual(['the task gate of main']);
   });
 
   it('can’t be told of a template that can’t be read', () => {
@@ -217,7 +217,7 @@ describe('what decides in a pipeline', () => {
       [unreadable, before],
       [before, unreadable],
     ])
-      expect(changedGovernance(was, is)).toEqual([
+      expect(listGovernanceChanges(was, is)).toEqual([
         'a pipeline that the portal can’t read',
       ]);
   });

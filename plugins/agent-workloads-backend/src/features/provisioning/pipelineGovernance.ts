@@ -1,42 +1,48 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stepsAfterGate } from '../../core/domain/pipeline/lint/parts';
+import { listStepsAfterGate } from '../../core/domain/pipeline/lint/parts';
 import {
   readPipeline,
   type Pipeline,
   type PipelineTask,
   type PipelineTemplate,
 } from '../../core/domain/pipeline/lint/shape';
-import { dependenciesOf } from '../../core/domain/pipeline/depends';
-import { tasksOf } from '../../core/domain/pipeline/walkPipeline';
-import { reached } from '../../core/domain/reached';
+import { listTaskDependencies } from '../../core/domain/pipeline/depends';
+import { listTemplateTasks } from '../../core/domain/pipeline/walkPipeline';
+import { findReachable } from '../../core/domain/findReachable';
 
 /**
  * Names the changed parts of a pipeline that affect decisions: its floor, its gates, and which tasks wait for them.
  * Ignores what the tasks do, and new tasks.
  */
-export function changedGovernance(before: unknown, after: unknown): string[] {
+export function listGovernanceChanges(
+  before: unknown,
+  after: unknown,
+): string[] {
   const was = readPipeline(before);
   const is = readPipeline(after);
   if ('problems' in was || 'problems' in is)
     return ['a pipeline that the portal can’t read'];
-  const now = governanceOf(is.pipeline);
-  return [...governanceOf(was.pipeline)]
+  const now = extractGovernedParts(is.pipeline);
+  return [...extractGovernedParts(was.pipeline)]
     .filter(([what, value]) => !isDeepStrictEqual(now.get(what), value))
     .map(([what]) => what);
 }
 
-function governanceOf({ metadata, spec }: Pipeline): Map<string, unknown> {
+function extractGovernedParts({
+  metadata,
+  spec,
+}: Pipeline): Map<string, unknown> {
   const { annotations = {} } = metadata;
   const parts = new Map<string, unknown>([
     ['its approval floor', annotations[ANNOTATIONS.approvalFloor]],
     ['its approval defaults', annotations[ANNOTATIONS.approvalDefaults]],
   ]);
   const templates = spec.templates ?? [];
-  const leadsToGate = gateFinder(templates);
+  const leadsToGate = createGateFinder(templates);
   for (const template of templates) {
     if (template.suspend) parts.set(`the gate ${template.name}`, template);
-    for (const task of heldTasks(template, leadsToGate))
+    for (const task of listGatedTasks(template, leadsToGate))
       parts.set(`the task ${task.name} of ${template.name}`, task);
   }
   if (parts.size > 2) parts.set('its entrypoint', spec.entrypoint);
@@ -46,31 +52,31 @@ function governanceOf({ metadata, spec }: Pipeline): Map<string, unknown> {
 type LeadsToGate = (task: PipelineTask) => boolean;
 
 /** A reference to another WorkflowTemplate may lead to a gate. */
-function gateFinder(templates: readonly PipelineTemplate[]): LeadsToGate {
+function createGateFinder(templates: readonly PipelineTemplate[]): LeadsToGate {
   const callers = new Map<string, string[]>();
   const gates: string[] = [];
   for (const template of templates) {
     if (template.suspend) gates.push(template.name);
-    for (const { task } of tasksOf(template)) {
+    for (const { task } of listTemplateTasks(template)) {
       if (task.templateRef) gates.push(template.name);
-      add(callers, task.template ?? '', template.name);
+      appendToKey(callers, task.template ?? '', template.name);
     }
   }
-  const holders = reached(gates, name => callers.get(name) ?? []);
+  const holders = findReachable(gates, name => callers.get(name) ?? []);
   return ({ template = '', templateRef }) =>
     templateRef !== undefined || holders.has(template);
 }
 
 /** The tasks of a template that lead to a gate or wait for one, without their arguments. */
-function heldTasks(
+function listGatedTasks(
   template: PipelineTemplate,
   leadsToGate: LeadsToGate,
 ): Array<Partial<PipelineTask>> {
-  const tasks = tasksOf(template).map(({ task }) => task);
+  const tasks = listTemplateTasks(template).map(({ task }) => task);
   const gates = tasks.filter(leadsToGate);
   const waiting = template.dag
-    ? waitingTasks(tasks, gates)
-    : stepsAfterGate(template.steps ?? [], leadsToGate);
+    ? findTasksAfterGates(tasks, gates)
+    : listStepsAfterGate(template.steps ?? [], leadsToGate);
   return [
     // Tasks before the first gate may change.
     ...gates
@@ -80,24 +86,28 @@ function heldTasks(
   ].map(({ arguments: _, ...task }) => task);
 }
 
-function waitingTasks(
+function findTasksAfterGates(
   tasks: readonly PipelineTask[],
   gates: readonly PipelineTask[],
 ): Set<PipelineTask> {
   const names = new Set(tasks.map(({ name }) => name));
   const followers = new Map<string, string[]>();
   for (const task of tasks)
-    for (const before of dependenciesOf(task, names))
-      add(followers, before, task.name);
+    for (const before of listTaskDependencies(task, names))
+      appendToKey(followers, before, task.name);
   const next = (name: string) => followers.get(name) ?? [];
-  const waiting = reached(
+  const waiting = findReachable(
     gates.flatMap(({ name }) => next(name)),
     next,
   );
   return new Set(tasks.filter(({ name }) => waiting.has(name)));
 }
 
-function add(lists: Map<string, string[]>, key: string, value: string): void {
+function appendToKey(
+  lists: Map<string, string[]>,
+  key: string,
+  value: string,
+): void {
   const list = lists.get(key);
   if (list) list.push(value);
   else lists.set(key, [value]);

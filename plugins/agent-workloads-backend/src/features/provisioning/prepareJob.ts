@@ -8,55 +8,58 @@ import type {
   KubeObject,
 } from '../../core/kube/ClusterObjects';
 import { KINDS } from '../../core/kube/kinds';
-import { notChecked } from './environmentChecks';
+import { skippedCheck } from './environmentChecks';
 import { PLATFORM_MANAGER } from './objectNames';
-import { readinessOf } from './readiness';
-import { newestFirst, whyNotReady } from './whyNotReady';
-import { conditionOf } from './whyPodWaits';
+import { computeReadiness } from './readiness';
+import { sortObjectsNewestFirst, diagnoseNotReady } from './diagnoseNotReady';
+import { findConditionWithStatus } from './findPodBlocker';
 
-const NAME = 'agent-workloads-prepare';
-const WHAT = 'Bucket and database';
+const PREPARE_JOB_NAME = 'agent-workloads-prepare';
+const CHECK_TITLE = 'Bucket and database';
 
 /** Newest first: each change of the environment makes another one. */
-const prepareJobs = (jobs: readonly KubeObject[]) =>
-  newestFirst(jobs).filter(
-    ({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === NAME,
+const filterPrepareJobs = (jobs: readonly KubeObject[]) =>
+  sortObjectsNewestFirst(jobs).filter(
+    ({ metadata }) =>
+      metadata.labels?.['app.kubernetes.io/name'] === PREPARE_JOB_NAME,
   );
 
 /** What the Job said last that checks and prepares the bucket and the database. */
-export function prepareLine(
+export function checkPrepareJob(
   jobs: readonly KubeObject[],
   pods: readonly KubeObject[],
 ): SetupLine {
-  const [job] = prepareJobs(jobs);
+  const [job] = filterPrepareJobs(jobs);
   if (!job)
-    return notChecked(
-      `the Job ${NAME} is gone. Apply the environment again to check`,
-      WHAT,
+    return skippedCheck(
+      `the Job ${PREPARE_JOB_NAME} is gone. Apply the environment again to check`,
+      CHECK_TITLE,
     );
-  const { state, message = '' } = readinessOf(job);
+  const { state, message = '' } = computeReadiness(job);
   const end = (['Complete', 'Failed'] as const)
-    .map(type => conditionOf(job.status ?? {}, type, 'True'))
+    .map(type => findConditionWithStatus(job.status ?? {}, type, 'True'))
     .find(Boolean);
   const at = ['Checked', end?.lastTransitionTime].filter(Boolean).join(' ');
-  if (state === 'Ready') return { what: WHAT, healthy: true, reason: at };
+  if (state === 'Ready')
+    return { what: CHECK_TITLE, healthy: true, reason: at };
   const own = Object.entries(job.spec?.selector?.matchLabels ?? {});
-  const why = whyNotReady(
+  const why = diagnoseNotReady(
     pods.filter(({ metadata: { labels } }) =>
       own.every(([label, value]) => labels?.[label] === value),
     ),
     [],
   );
   return why || state === 'Failed'
-    ? { what: WHAT, healthy: false, reason: `${at}: ${why ?? message}` }
-    : notChecked(
+    ? { what: CHECK_TITLE, healthy: false, reason: `${at}: ${why ?? message}` }
+    : skippedCheck(
         `the Job ${job.metadata.name} (${job.metadata.creationTimestamp}) ${message}`,
-        WHAT,
+        CHECK_TITLE,
       );
 }
 
 /** The cluster adds them to tie pods to their Job. */
-const TIE = /^(batch\.kubernetes\.io\/)?(controller-uid|job-name)$/;
+const JOB_CONTROLLER_LABEL =
+  /^(batch\.kubernetes\.io\/)?(controller-uid|job-name)$/;
 
 interface JobSpec {
   selector?: object;
@@ -70,11 +73,11 @@ export async function runPrepareJob(
   namespace: string,
 ): Promise<RequestResult> {
   const kind = KINDS.jobs;
-  const jobs = prepareJobs(await objects.list(kind, { namespace }));
+  const jobs = filterPrepareJobs(await objects.list(kind, { namespace }));
   const [job] = jobs;
   if (!job)
     throw new NotFoundError(
-      `The Job ${NAME} of the environment ${namespace} is gone. Apply the environment again: this makes and runs the Job`,
+      `The Job ${PREPARE_JOB_NAME} of the environment ${namespace} is gone. Apply the environment again: this makes and runs the Job`,
     );
   const { apiVersion, metadata } = job;
   const { name, labels } = metadata;
@@ -85,7 +88,7 @@ export async function runPrepareJob(
     ...spec
   } = job.spec as JobSpec;
   const own = Object.entries(template?.metadata?.labels ?? {}).filter(
-    ([label]) => !TIE.test(label),
+    ([label]) => !JOB_CONTROLLER_LABEL.test(label),
   );
   const pod = { ...template, metadata: { labels: Object.fromEntries(own) } };
   for (const old of jobs)

@@ -4,44 +4,52 @@ import type {
   KubeObject,
 } from '../../core/kube/ClusterObjects';
 import { KINDS, type KindInfo } from '../../core/kube/kinds';
-import { assertRemovable } from './governed';
+import { assertRemovable } from './governancePermissions';
 import { CONTENT_KINDS } from './environmentKinds';
-import { hasOtherWriters } from './fieldOwners';
-import type { Limits } from './guard';
-import { identityOf, keyOf, onlyPipelines } from './manifests';
+import { hasOtherWriters } from './fieldManagers';
+import type { ProvisioningAllowlist } from './manifestRestrictions';
+import {
+  getObjectIdentity,
+  toObjectKey,
+  containsOnlyPipelines,
+} from './manifests';
 import type { AccessByNamespace } from './namespaceAccess';
-import { judgedMidway, type Refusal } from './refusal';
-import type { Item, Work } from './work';
+import { tryKubeCallMidApply, type KubeFailure } from './kubeFailures';
+import type { ApplyItem, ApplyPlan } from './ApplyPlan';
 
 const isStateful = ({ kind }: { kind: string }) => kind === 'StatefulSet';
 
 /** Deletes objects with these labels that the same field manager applied and the request lacks. Stops at a failure. */
 export async function prune(
   objects: ClusterObjects,
-  { items, prune: asked, author }: Work,
-  options: { limits: Limits; access: AccessByNamespace; dryRun: boolean },
+  { items, prune: asked, author }: ApplyPlan,
+  options: {
+    limits: ProvisioningAllowlist;
+    access: AccessByNamespace;
+    dryRun: boolean;
+  },
 ): Promise<ManifestOutcome[]> {
   if (!asked) return [];
-  const identities = new Set(items.map(({ key }) => identityOf(key)));
+  const identities = new Set(items.map(({ key }) => getObjectIdentity(key)));
   const outcomes: ManifestOutcome[] = [];
   const dataServices: string[] = [];
-  const kinds = await prunable(objects, items, options.limits);
+  const kinds = await listPrunableKinds(objects, items, options.limits);
   // The objects of a service have its name. So the StatefulSets come first, because they say which services have data.
   kinds.sort((a, b) => Number(isStateful(b)) - Number(isStateful(a)));
   for (const kind of kinds) {
     for (const [namespace, state] of options.access) {
       if (state !== 'ready') continue;
-      const listing = await judgedMidway(() =>
+      const listing = await tryKubeCallMidApply(() =>
         objects.list(kind, { namespace, labelSelector: asked.labelSelector }),
       );
       if ('refusal' in listing)
-        return [...outcomes, notListed(kind, namespace, listing.refusal)];
+        return [...outcomes, toListFailure(kind, namespace, listing.refusal)];
       for (const object of listing.value) {
-        const key = keyOf(object);
+        const key = toObjectKey(object);
         if (
-          identities.has(identityOf(key)) ||
-          !appliedBy(object, author.fieldManager) ||
-          hasOwnValues(object) ||
+          identities.has(getObjectIdentity(key)) ||
+          !isAppliedBy(object, author.fieldManager) ||
+          hasExternalSecretValues(object) ||
           dataServices.includes(key.name)
         )
           continue;
@@ -49,7 +57,7 @@ export async function prune(
           dataServices.push(key.name);
           continue;
         }
-        const removal = await judgedMidway(async () => {
+        const removal = await tryKubeCallMidApply(async () => {
           assertRemovable(object, author);
           if (options.dryRun) return;
           await objects.remove(kind, key, object.metadata.uid);
@@ -68,7 +76,7 @@ export async function prune(
 }
 
 /** Somebody wrote values into a Secret that the portal made. */
-function hasOwnValues(object: KubeObject): boolean {
+function hasExternalSecretValues(object: KubeObject): boolean {
   return object.kind === 'Secret' && hasOtherWriters(object);
 }
 
@@ -97,15 +105,15 @@ async function removeVolumes(
 }
 
 /** A request with only pipelines deletes only pipelines. Namespaces are deleted only with their environment. */
-async function prunable(
+async function listPrunableKinds(
   objects: ClusterObjects,
-  items: readonly Item[],
-  limits: Limits,
+  items: readonly ApplyItem[],
+  limits: ProvisioningAllowlist,
 ): Promise<KindInfo[]> {
   const kinds = items.map(({ kind }) => kind);
-  if (onlyPipelines(kinds)) return kinds.slice(0, 1);
+  if (containsOnlyPipelines(kinds)) return kinds.slice(0, 1);
   const extra = await Promise.all(
-    limits.kinds.map(kind => objects.kindOf(kind)),
+    limits.kinds.map(kind => objects.discoverKind(kind)),
   );
   return [
     ...CONTENT_KINDS,
@@ -113,10 +121,10 @@ async function prunable(
   ];
 }
 
-function notListed(
+function toListFailure(
   { apiVersion, kind }: KindInfo,
   namespace: string,
-  { message }: Refusal,
+  { message }: KubeFailure,
 ): ManifestOutcome {
   return {
     apiVersion,
@@ -128,7 +136,7 @@ function notListed(
   };
 }
 
-function appliedBy({ metadata }: KubeObject, fieldManager: string): boolean {
+function isAppliedBy({ metadata }: KubeObject, fieldManager: string): boolean {
   return (metadata.managedFields ?? []).some(
     ({ manager, operation }) =>
       manager === fieldManager && operation === 'Apply',

@@ -1,14 +1,14 @@
 import { isRecord } from '../../core/domain/run/nodeShape';
 import { NAMESPACE_NAME, OBJECT_NAME } from './objectNames';
 import {
-  identityOf,
-  keyOf,
+  getObjectIdentity,
+  toObjectKey,
   type Manifest,
   type ManifestProblem,
 } from './manifests';
 
 /** Fields that the API server sets, or that tie an object to others outside the template. */
-const NOT_OF_TEMPLATES = [
+const FORBIDDEN_METADATA_FIELDS = [
   'generateName',
   'ownerReferences',
   'finalizers',
@@ -25,7 +25,7 @@ const NOT_OF_TEMPLATES = [
 const MAX_DEPTH = 40;
 
 /** The readable manifests with their paths, and all problems. */
-export interface ReadManifests {
+export interface ParsedManifests {
   read: Array<{ manifest: Manifest; path: string }>;
   problems: ManifestProblem[];
 }
@@ -34,17 +34,17 @@ export interface ReadManifests {
 export function readManifests(
   sent: readonly unknown[],
   namespace: string | undefined,
-): ReadManifests {
-  const read: ReadManifests['read'] = [];
+): ParsedManifests {
+  const read: ParsedManifests['read'] = [];
   const problems: ManifestProblem[] = [];
   const pathByIdentity = new Map<string, string>();
   sent.forEach((value, index) => {
     const path = `manifests[${index}]`;
-    const ownProblems = formProblems(value, path);
+    const ownProblems = validateStructure(value, path);
     problems.push(...ownProblems);
     if (ownProblems.length > 0) return;
-    const manifest = placed(value as Manifest, namespace);
-    const identity = identityOf(keyOf(manifest));
+    const manifest = withDefaultNamespace(value as Manifest, namespace);
+    const identity = getObjectIdentity(toObjectKey(manifest));
     const first = pathByIdentity.get(identity);
     if (first)
       problems.push({ path, message: `is the same object as ${first}` });
@@ -54,15 +54,18 @@ export function readManifests(
   return { read, problems };
 }
 
-function placed(manifest: Manifest, namespace: string | undefined): Manifest {
+function withDefaultNamespace(
+  manifest: Manifest,
+  namespace: string | undefined,
+): Manifest {
   const own = manifest.metadata.namespace;
   if (manifest.kind === 'Namespace' || own || !namespace) return manifest;
   return { ...manifest, metadata: { ...manifest.metadata, namespace } };
 }
 
-function formProblems(value: unknown, path: string): ManifestProblem[] {
+function validateStructure(value: unknown, path: string): ManifestProblem[] {
   if (!isRecord(value)) return [{ path, message: 'must be an object' }];
-  if (depthOf(value) > MAX_DEPTH)
+  if (computeDepth(value) > MAX_DEPTH)
     return [{ path, message: `is nested deeper than ${MAX_DEPTH} levels` }];
   const { apiVersion, kind, metadata, status } = value;
   const problems: ManifestProblem[] = [];
@@ -80,10 +83,10 @@ function formProblems(value: unknown, path: string): ManifestProblem[] {
     add('metadata', 'must be an object with a name');
     return problems;
   }
-  return [...problems, ...metadataProblems(metadata, `${path}.metadata`)];
+  return [...problems, ...validateMetadata(metadata, `${path}.metadata`)];
 }
 
-function metadataProblems(
+function validateMetadata(
   metadata: Record<string, unknown>,
   path: string,
 ): ManifestProblem[] {
@@ -99,18 +102,18 @@ function metadataProblems(
   )
     add('namespace', 'must be the name of a namespace');
   for (const field of ['labels', 'annotations'] as const)
-    if (metadata[field] !== undefined && !isTexts(metadata[field]))
+    if (metadata[field] !== undefined && !isStringMap(metadata[field]))
       add(
         field,
         'must be a map of strings. Put numbers and booleans in quotes',
       );
-  for (const field of NOT_OF_TEMPLATES)
+  for (const field of FORBIDDEN_METADATA_FIELDS)
     if (metadata[field] !== undefined && metadata[field] !== null)
       add(field, 'is not allowed in templates. Remove this field');
   return problems;
 }
 
-function isTexts(value: unknown): boolean {
+function isStringMap(value: unknown): boolean {
   return (
     isRecord(value) &&
     Object.values(value).every(text => typeof text === 'string')
@@ -118,7 +121,7 @@ function isTexts(value: unknown): boolean {
 }
 
 /** No recursion: a deep object would overflow the stack. */
-function depthOf(value: unknown): number {
+function computeDepth(value: unknown): number {
   let level: unknown[] = [value];
   let depth = 0;
   while (level.length > 0 && depth <= MAX_DEPTH) {

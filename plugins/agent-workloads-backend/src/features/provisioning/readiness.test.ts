@@ -1,17 +1,17 @@
-import { readinessOf, type Readiness } from './readiness';
+import { computeReadiness, type Readiness } from './readiness';
 
 const at = (
   kind: string,
   status: object | undefined,
   spec: object = {},
   metadata: object = {},
-) => readinessOf({ kind, metadata, spec, status });
+) => computeReadiness({ kind, metadata, spec, status });
 const condition = (type: string, status: string, rest: object = {}) => ({
   conditions: [{ type, status, ...rest }],
 });
 
 it.each<[string, Readiness, Readiness['state'], RegExp?]>([
-  ['an object that is not there', readinessOf(undefined), 'Missing'],
+  ['an object that is not there', computeReadiness(undefined), 'Missing'],
   ['a ConfigMap', at('ConfigMap', undefined), 'Ready'],
   [
     'one that is being deleted',

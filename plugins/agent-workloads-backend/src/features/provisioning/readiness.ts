@@ -1,7 +1,7 @@
 import type { ObjectReadiness } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { inOneText } from '../../core/domain/pods/startProblem';
+import { formatBlockedStep } from '../../core/domain/pods/findPodStartProblem';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
-import { conditionOf, whyPodWaits } from './whyPodWaits';
+import { findConditionWithStatus, findPodBlocker } from './findPodBlocker';
 
 /** Whether an object is ready, by the rules of its kind. */
 export type Readiness = Pick<ObjectReadiness, 'state' | 'message'>;
@@ -15,37 +15,43 @@ const READY: Readiness = { state: 'Ready' };
 const waiting = (message: string): Readiness => ({ state: 'Waiting', message });
 const failed = (message: string): Readiness => ({ state: 'Failed', message });
 
-const KINDS: Record<string, ((object: StoredObject) => Readiness) | undefined> =
-  {
-    Namespace: ({ status }) =>
-      status?.phase === 'Terminating' ? waiting('is being deleted') : READY,
-    Deployment: deployment,
-    StatefulSet: statefulSet,
-    Job: job,
-    PersistentVolumeClaim: claim,
-    Pod: pod,
-  };
+const READINESS_BY_KIND: Record<
+  string,
+  ((object: StoredObject) => Readiness) | undefined
+> = {
+  Namespace: ({ status }) =>
+    status?.phase === 'Terminating' ? waiting('is being deleted') : READY,
+  Deployment: getDeploymentReadiness,
+  StatefulSet: getStatefulSetReadiness,
+  Job: getJobReadiness,
+  PersistentVolumeClaim: getPvcReadiness,
+  Pod: getPodReadiness,
+};
 
 /** Whether an object is ready. Objects of other kinds are ready once they exist. */
-export function readinessOf(object: StoredObject | undefined): Readiness {
+export function computeReadiness(object: StoredObject | undefined): Readiness {
   if (!object) return { state: 'Missing', message: 'does not exist' };
   if (object.metadata.deletionTimestamp) return waiting('is being deleted');
   // With this condition of kstatus, a controller says that waiting does not help.
-  const stalled = conditionOf(object.status ?? {}, 'Stalled', 'True');
-  if (stalled && isObserved(object))
+  const stalled = findConditionWithStatus(
+    object.status ?? {},
+    'Stalled',
+    'True',
+  );
+  if (stalled && isGenerationObserved(object))
     return failed(stalled.message ?? 'its controller has given up');
-  return KINDS[object.kind]?.(object) ?? READY;
+  return READINESS_BY_KIND[object.kind]?.(object) ?? READY;
 }
 
-function deployment(object: StoredObject): Readiness {
+function getDeploymentReadiness(object: StoredObject): Readiness {
   const { spec, status = {} } = object;
-  const stuck = conditionOf(status, 'Progressing', 'False');
+  const stuck = findConditionWithStatus(status, 'Progressing', 'False');
   if (stuck?.reason === 'ProgressDeadlineExceeded')
     return failed(stuck.message ?? 'did not progress in time');
-  const refused = conditionOf(status, 'ReplicaFailure', 'True');
+  const refused = findConditionWithStatus(status, 'ReplicaFailure', 'True');
   if (refused)
     return waiting(refused.message ?? 'the cluster does not accept its pods');
-  if (!isObserved(object)) return waiting('waits for its controller');
+  if (!isGenerationObserved(object)) return waiting('waits for its controller');
   const { replicas: wanted = 1 } = spec ?? {};
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0 } = status;
   if (updatedReplicas < wanted)
@@ -57,9 +63,9 @@ function deployment(object: StoredObject): Readiness {
     : READY;
 }
 
-function statefulSet(object: StoredObject): Readiness {
+function getStatefulSetReadiness(object: StoredObject): Readiness {
   const { spec, status = {} } = object;
-  if (!isObserved(object)) return waiting('waits for its controller');
+  if (!isGenerationObserved(object)) return waiting('waits for its controller');
   const { replicas: wanted = 1 } = spec ?? {};
   const { readyReplicas = 0, updateRevision, currentRevision } = status;
   if (readyReplicas < wanted)
@@ -69,10 +75,10 @@ function statefulSet(object: StoredObject): Readiness {
     : READY;
 }
 
-function job({ status = {} }: StoredObject): Readiness {
-  const end = conditionOf(status, 'Failed', 'True');
+function getJobReadiness({ status = {} }: StoredObject): Readiness {
+  const end = findConditionWithStatus(status, 'Failed', 'True');
   if (end) return failed(end.message ?? end.reason ?? 'failed');
-  if (conditionOf(status, 'Complete', 'True')) return READY;
+  if (findConditionWithStatus(status, 'Complete', 'True')) return READY;
   const { active = 0, failed: attempts = 0 } = status;
   return waiting(
     `${active > 0 ? 'runs' : 'has not started'}${
@@ -81,23 +87,23 @@ function job({ status = {} }: StoredObject): Readiness {
   );
 }
 
-function claim({ status }: StoredObject): Readiness {
+function getPvcReadiness({ status }: StoredObject): Readiness {
   if (status?.phase === 'Bound') return READY;
   return status?.phase === 'Lost'
     ? failed('its volume is lost')
     : waiting('has no volume yet');
 }
 
-function pod({ status = {} }: StoredObject): Readiness {
+function getPodReadiness({ status = {} }: StoredObject): Readiness {
   const { phase = 'Pending', message = 'its containers failed' } = status;
   if (phase === 'Failed') return failed(message);
-  if (phase === 'Succeeded' || conditionOf(status, 'Ready', 'True'))
+  if (phase === 'Succeeded' || findConditionWithStatus(status, 'Ready', 'True'))
     return READY;
-  const why = whyPodWaits(status);
-  return waiting(why ? inOneText(why) : `is ${phase}`);
+  const why = findPodBlocker(status);
+  return waiting(why ? formatBlockedStep(why) : `is ${phase}`);
 }
 
 /** A status that is older than the spec says nothing about it. */
-function isObserved({ metadata, status }: StoredObject): boolean {
+function isGenerationObserved({ metadata, status }: StoredObject): boolean {
   return (status?.observedGeneration ?? 0) >= (metadata.generation ?? 0);
 }

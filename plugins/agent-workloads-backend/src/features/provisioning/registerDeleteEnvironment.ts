@@ -1,13 +1,13 @@
 import type { AuditorService } from '@backstage/backend-plugin-api';
 import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
-import type { Callers } from '../../core/api/workloads/Callers';
-import { audited } from '../../core/runtime/audited';
+import type { CallerResolver } from '../../core/api/workloads/CallerResolver';
+import { withAuditEvent } from '../../core/runtime/audited';
 import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
 
 interface Options {
   actionsRegistry: ActionsRegistryService;
   auditor: AuditorService;
-  callers: Pick<Callers, 'assertPerson'>;
+  callers: Pick<CallerResolver, 'assertPerson'>;
   provisioning: Pick<AuthorizedProvisioning, 'remove'>;
 }
 
@@ -54,7 +54,7 @@ export function registerDeleteEnvironment({
           { credentials, dryRun, by },
         );
       };
-      const { state, message, remaining } = await audited(
+      const { state, message, remaining } = await withAuditEvent(
         auditor,
         event,
         remove,

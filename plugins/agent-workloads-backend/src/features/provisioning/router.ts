@@ -6,7 +6,7 @@ import type {
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { queryOf } from '../../core/api/rest/requests';
+import { getValidatedQuery } from '../../core/api/rest/requestParams';
 import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
 import type { AuthorizedEnvironments } from './AuthorizedEnvironments';
 
@@ -15,7 +15,7 @@ interface Options extends RouteHelpers {
   environments: AuthorizedEnvironments;
 }
 
-const MAX_NAMED = 50;
+const MAX_AUDITED_OBJECTS = 50;
 
 /** Creates and removes environments. Only for people; a service may act on behalf of a person. */
 export function addProvisioningRoutes(
@@ -56,7 +56,9 @@ export function addProvisioningRoutes(
       return {
         eventId: 'manifests-status',
         severityLevel: 'low',
-        meta: { objects: objects.slice(0, MAX_NAMED).map(nameOf) },
+        meta: {
+          objects: objects.slice(0, MAX_AUDITED_OBJECTS).map(formatObjectPath),
+        },
         act: async caller => ({
           items: await provisioning.status(cluster, objects, caller),
         }),
@@ -80,7 +82,7 @@ export function addProvisioningRoutes(
     '/environments/:cluster/:namespace',
     change(req => {
       const { cluster = '', namespace = '' } = req.params;
-      const { dryRun } = queryOf<{ dryRun: boolean }>(req);
+      const { dryRun } = getValidatedQuery<{ dryRun: boolean }>(req);
       return {
         eventId: 'environment-delete',
         severityLevel: dryRun ? 'low' : 'high',
@@ -109,7 +111,7 @@ function requestMeta({
   return {
     namespace,
     prune: prune?.labelSelector ?? '',
-    objects: manifests.slice(0, MAX_NAMED).map(nameOfUnchecked),
+    objects: manifests.slice(0, MAX_AUDITED_OBJECTS).map(formatRawManifestPath),
   };
 }
 
@@ -117,12 +119,12 @@ function resultMeta({ complete, objects }: ManifestResult): JsonObject {
   return {
     complete,
     objects: objects
-      .slice(0, MAX_NAMED)
-      .map(object => `${nameOf(object)}: ${object.outcome}`),
+      .slice(0, MAX_AUDITED_OBJECTS)
+      .map(object => `${formatObjectPath(object)}: ${object.outcome}`),
   };
 }
 
-function nameOf({
+function formatObjectPath({
   kind,
   namespace,
   name,
@@ -131,7 +133,7 @@ function nameOf({
 }
 
 /** Not validated yet: skips everything that is not a short text. */
-function nameOfUnchecked(manifest: unknown): string {
+function formatRawManifestPath(manifest: unknown): string {
   const { kind, metadata } = manifest as {
     kind?: unknown;
     metadata?: { namespace?: unknown; name?: unknown };

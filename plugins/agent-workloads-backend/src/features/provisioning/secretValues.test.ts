@@ -1,5 +1,9 @@
-import { randomValue } from './fillSecret';
-import { missingData, readSecretPlan, secretsFor } from './secretValues';
+import { generateSecretValue } from './fillSecret';
+import {
+  buildMissingSecretData,
+  readSecretPlan,
+  getNamespaceSecrets,
+} from './secretValues';
 
 const SOURCES = { s3: { accesskey: 'me', secretkey: 'hunter2' } };
 const planOf = (annotations: Record<string, string>, kind = 'Secret') =>
@@ -18,11 +22,17 @@ it('keeps the values of config from namespaces that they are not for', () => {
     secrets: { ...SOURCES, mail: { password: 'hunter3' } },
     secretNamespaces: { s3: ['team-a', 'lab-*'] },
   };
-  expect(Object.keys(secretsFor(config, 'team-a'))).toEqual(['s3', 'mail']);
-  expect(Object.keys(secretsFor(config, 'lab-1'))).toEqual(['s3', 'mail']);
-  expect(Object.keys(secretsFor(config, 'team-b'))).toEqual(['mail']);
+  expect(Object.keys(getNamespaceSecrets(config, 'team-a'))).toEqual([
+    's3',
+    'mail',
+  ]);
+  expect(Object.keys(getNamespaceSecrets(config, 'lab-1'))).toEqual([
+    's3',
+    'mail',
+  ]);
+  expect(Object.keys(getNamespaceSecrets(config, 'team-b'))).toEqual(['mail']);
   const none = { ...config, secretNamespaces: { s3: [] } };
-  expect(Object.keys(secretsFor(none, 'team-a'))).toEqual(['mail']);
+  expect(Object.keys(getNamespaceSecrets(none, 'team-a'))).toEqual(['mail']);
 });
 
 it('a Secret without a source is made by others', () => {
@@ -66,18 +76,26 @@ it('fills what is missing and never what is there', () => {
         Buffer.from(value, 'base64').toString(),
       ]),
     );
-  expect(text(missingData(plan, undefined, () => 'random'))).toEqual({
-    password: 'random',
-    token: 'random',
-    user: 'me',
-  });
+  expect(text(buildMissingSecretData(plan, undefined, () => 'random'))).toEqual(
+    {
+      password: 'random',
+      token: 'random',
+      user: 'me',
+    },
+  );
   expect(
-    text(missingData(plan, { password: 'b2xk', token: '' }, () => 'random')),
+    text(
+      buildMissingSecretData(
+        plan,
+        { password: 'b2xk', token: '' },
+        () => 'random',
+      ),
+    ),
   ).toEqual({ token: 'random', user: 'me' });
 });
 
 it('makes values that nobody guesses and nothing has to escape', () => {
-  const values = new Set(Array.from({ length: 500 }, randomValue));
+  const values = new Set(Array.from({ length: 500 }, generateSecretValue));
   expect(values.size).toBe(500);
   for (const value of values) expect(value).toMatch(/^[A-Za-z0-9]{32}$/);
 });

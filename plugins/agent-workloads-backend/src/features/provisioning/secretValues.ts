@@ -3,7 +3,7 @@ import {
   SECRET_SOURCES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
-import { listed } from '../../core/domain/text';
+import { splitCommaList } from '../../core/domain/text';
 import type { Manifest, ManifestProblem } from './manifests';
 import { matchesGlob } from './objectNames';
 
@@ -15,11 +15,11 @@ export interface SecretPlan {
   given: Readonly<Record<string, string>>;
 }
 
-const KEY = /^[-._a-zA-Z0-9]{1,253}$/;
+const SECRET_KEY_PATTERN = /^[-._a-zA-Z0-9]{1,253}$/;
 const MAX_KEYS = 32;
 
 /** The secrets in config that a namespace may use. */
-export function secretsFor(
+export function getNamespaceSecrets(
   {
     secrets,
     secretNamespaces = {},
@@ -48,7 +48,7 @@ export function readSecretPlan(
   if (source === SECRET_SOURCES.generate)
     return readGenerated(annotations[ANNOTATIONS.generateKeys], path);
   if (!source.startsWith(SECRET_SOURCES.configPrefix))
-    return problemAt(
+    return annotationProblem(
       path,
       ANNOTATIONS.secretSource,
       'must be generate or config:<name>',
@@ -57,7 +57,7 @@ export function readSecretPlan(
   const values = Object.hasOwn(secrets, name) ? secrets[name] : undefined;
   return values
     ? { plan: { generate: [], given: values } }
-    : problemAt(
+    : annotationProblem(
         path,
         ANNOTATIONS.secretSource,
         `names ${name}, but this namespace has no such secret. Check agentWorkloads.provisioning.secrets and secretNamespaces in the config of the portal`,
@@ -65,28 +65,28 @@ export function readSecretPlan(
 }
 
 function readGenerated(list: string | undefined, path: string) {
-  const generate = listed(list);
+  const generate = splitCommaList(list);
   const good =
     generate.length > 0 &&
     generate.length <= MAX_KEYS &&
-    generate.every(key => KEY.test(key));
+    generate.every(key => SECRET_KEY_PATTERN.test(key));
   return good
     ? { plan: { generate, given: {} } }
-    : problemAt(
+    : annotationProblem(
         path,
         ANNOTATIONS.generateKeys,
         'must list the keys to generate, e.g. username,password',
       );
 }
 
-function problemAt(path: string, annotation: string, message: string) {
+function annotationProblem(path: string, annotation: string, message: string) {
   return {
     problem: { path: `${path}.metadata.annotations["${annotation}"]`, message },
   };
 }
 
 /** Values, base64-encoded, for the keys that have none yet. */
-export function missingData(
+export function buildMissingSecretData(
   { generate, given }: SecretPlan,
   present: Readonly<Record<string, string>> | undefined,
   random: () => string,

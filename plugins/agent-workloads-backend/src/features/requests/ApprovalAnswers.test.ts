@@ -11,7 +11,7 @@ it.each(['the client disconnects', 'the backend shuts down'])(
     const clock = new FakeClock();
     const answers = new ApprovalAnswers({ clock } as unknown as Options);
     const waiting = { state: 'Waiting', isEnded: false } as Approval;
-    const read = jest.spyOn(answers, 'ofId').mockResolvedValue(waiting);
+    const read = jest.spyOn(answers, 'getById').mockResolvedValue(waiting);
     const client = new AbortController();
     const answer = answers.waitFor('a', 25, {
       credentials: mockCredentials.user(),
@@ -34,7 +34,7 @@ it('withdraws nothing once the caller may proceed', async () => {
   } as unknown as Options;
   const answers = new ApprovalAnswers(options);
   const done = { state: 'Approved', mayProceed: true } as Approval;
-  jest.spyOn(answers, 'ofId').mockResolvedValue(done);
+  jest.spyOn(answers, 'getById').mockResolvedValue(done);
   const { signal } = new AbortController();
   const credentials = mockCredentials.user();
   expect(await answers.withdraw('a', { credentials, signal })).toBe(done);

@@ -13,27 +13,27 @@ import type {
 import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
 import type { Clock } from '../../core/runtime/Clock';
 import {
-  gateViews,
-  showSameProposal,
+  listGateNodes,
+  haveSameProposal,
 } from '../../core/domain/gate/unopenedGates';
 import {
   isRequestId,
-  requestKeyOf,
+  getRequestKey,
 } from '../../core/domain/request/requestKey';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import { WorkloadControl } from '../../core/api/workloads/WorkloadControl';
-import { approvalView, hasResult, isUndecided } from './approvalView';
-import { joinAnswers } from './joinAnswers';
-import type { RequestTable, StoredRequest } from './RequestTable';
-import { serviceCaller } from './serviceCaller';
+import { toApprovalView, hasResult, isUndecided } from './toApprovalView';
+import { mergeApprovals } from './mergeApprovals';
+import type { RequestStore, StoredRequest } from './RequestStore';
+import { formatServiceCaller } from './formatServiceCaller';
 
 type Options = ConstructorParameters<typeof WorkloadControl>[0] & {
   workloads: Pick<AuthorizedWorkloads, 'get'>;
   artifacts: Pick<AuthorizedArtifacts, 'read'>;
-  live: Pick<LiveWorkloads, 'find' | 'knows'>;
-  requestStore: RequestTable;
+  live: Pick<LiveWorkloads, 'find' | 'hasCluster'>;
+  requestStore: RequestStore;
   approvalsConfig: Pick<ApprovalsConfig, 'cluster' | 'namespace'>;
   portalUrl: string;
   auth: AuthService;
@@ -60,7 +60,7 @@ export class ApprovalAnswers {
     this.#isStopping = true;
   }
 
-  async ofId(id: string, caller: ReadOptions): Promise<Approval> {
+  async getById(id: string, caller: ReadOptions): Promise<Approval> {
     const { requestStore, approvalsConfig, live } = this.#options;
     const request = await requestStore.get(id);
     const missing = new NotFoundError(
@@ -68,14 +68,18 @@ export class ApprovalAnswers {
     );
     // After a restore of the database, only the workload may be left.
     const { cluster = '', namespace } = request ?? approvalsConfig;
-    if (!namespace || !isRequestId(id) || !live.knows(cluster)) throw missing;
+    if (!namespace || !isRequestId(id) || !live.hasCluster(cluster))
+      throw missing;
     const ref = { cluster, namespace, name: id, uid: request?.workloadUid };
     return this.#read(ref, request, caller).catch(error => {
       throw NotFoundError.is(error) ? missing : error;
     });
   }
 
-  async ofWorkload(ref: WorkloadRef, caller: ReadOptions): Promise<Approval> {
+  async getByWorkload(
+    ref: WorkloadRef,
+    caller: ReadOptions,
+  ): Promise<Approval> {
     const request = isRequestId(ref.name)
       ? await this.#options.requestStore.get(ref.name)
       : undefined;
@@ -91,7 +95,7 @@ export class ApprovalAnswers {
     const { clock, live } = this.#options;
     const end =
       clock.now().getTime() + Math.min(seconds, MAX_WAIT_SECONDS) * 1000;
-    let approval = await this.ofId(id, caller);
+    let approval = await this.getById(id, caller);
     let version: string | undefined;
     // Waits at least once unless it has ended, so that a client that repeats until `isEnded` does not spin.
     while (!approval.isEnded && clock.now().getTime() < end) {
@@ -102,7 +106,7 @@ export class ApprovalAnswers {
       const isSame = now !== undefined && now === version;
       if (isSame && isUndecided(approval) && !hasResult(approval)) continue;
       version = now;
-      approval = await this.ofId(id, caller);
+      approval = await this.getById(id, caller);
       const isBusy = hasResult(approval, ['queued', 'running', 'waiting']);
       if (!isUndecided(approval) && !isBusy) break;
     }
@@ -113,11 +117,11 @@ export class ApprovalAnswers {
   async withdraw(id: string, caller: ReadOptions): Promise<Approval> {
     const { auth, requestStore } = this.#options;
     const { credentials } = caller;
-    const before = await this.ofId(id, caller);
+    const before = await this.getById(id, caller);
     const { workload } = before;
     const request = await requestStore.get(id);
     const service = auth.isPrincipal(credentials, 'service')
-      ? serviceCaller(credentials.principal.subject)
+      ? formatServiceCaller(credentials.principal.subject)
       : undefined;
     if (service !== undefined && request?.caller !== service)
       throw new NotAllowedError(
@@ -154,27 +158,27 @@ export class ApprovalAnswers {
     );
     const request = (stored?.workloadUid ?? uid) === uid ? stored : undefined;
     const spec = workload.spec as Pick<AgentWorkloadSpec, 'orchestration'>;
-    const key = requestKeyOf({ name: ref.name, workloadUid: uid, spec });
+    const key = getRequestKey({ name: ref.name, workloadUid: uid, spec });
     const isLost = !request && key !== undefined && 'digest' in key;
     const stop = this.#describeStop(workload, request, stoppedBy);
     const answerAt = async (nodeId: string | undefined) => {
       const gate = workload.gateHistory.find(one => one.nodeId === nodeId);
       const found = seen.gates().find(one => one.gate.nodeId === nodeId);
       const trusted = isLost ? undefined : found?.trusted;
-      return approvalView({
+      return toApprovalView({
         ...{ workload, gate, portalUrl, isLost, stop },
-        dossier: trusted && (await files.dossierOf(trusted)),
-        proposal: trusted && (await files.proposalOf(trusted)),
+        dossier: trusted && (await files.loadDossier(trusted)),
+        proposal: trusted && (await files.readVerifiedProposal(trusted)),
       });
     };
     const first = workload.gateHistory.at(-1)?.nodeId;
-    const parallel = gateViews(files.run).filter(
+    const parallel = listGateNodes(files.run).filter(
       ({ id }) =>
-        first && id !== first && showSameProposal(files.run, first, id),
+        first && id !== first && haveSameProposal(files.run, first, id),
     );
     const { metadata, delivery } = request ?? {};
     return {
-      ...joinAnswers(
+      ...mergeApprovals(
         await answerAt(first),
         await Promise.all(parallel.map(({ id }) => answerAt(id))),
       ),

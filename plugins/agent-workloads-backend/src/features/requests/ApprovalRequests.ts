@@ -20,43 +20,46 @@ import {
 } from '@backstage/errors';
 import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
 import type { Clock } from '../../core/runtime/Clock';
-import { digestOf } from '../../core/domain/digest';
-import { gateSecondsOf } from '../../core/domain/pipeline/gateSeconds';
+import { computeDigest } from '../../core/domain/digest';
+import { readGateSeconds } from '../../core/domain/pipeline/gateSeconds';
 import { normalizeRequest } from './normalizeRequest';
 import {
-  contentOfRequest,
+  buildRequestContent,
   type RequestContent,
 } from '../../core/domain/request/requestContent';
-import { requestParameters } from './requestParameters';
+import { buildRequestParameters } from './buildRequestParameters';
 import type { Problem } from '../../core/domain/pipeline/problem';
-import { askSame } from '../../core/domain/workload/spec';
+import { areSpecsEquivalent } from '../../core/domain/workload/spec';
 import type { Sealer } from '../../core/domain/seals/Sealer';
-import { assertListed, clusterNamed } from '../../core/kube/Clusters';
-import type { Portal } from '../../core/execution/Portal';
-import { listUserWarnings } from '../../core/domain/portalActions/uses';
-import { readUses } from '../../core/execution/readUses';
-import type { Callers, Person } from '../../core/api/workloads/Callers';
-import { assertNoProblems } from '../../core/api/workloads/checkStart';
+import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
+import type { ExecutionServices } from '../../core/execution/ExecutionServices';
+import { listUserWarnings } from '../../core/domain/actions/actionDescriptors';
+import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
+import type {
+  CallerResolver,
+  Person,
+} from '../../core/api/workloads/CallerResolver';
+import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
 import { createWorkload } from '../../core/api/workloads/createWorkload';
-import { launchIdOf } from '../../core/api/workloads/launchSpec';
+import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import {
   prepareLaunch,
   type LaunchOptions,
   type PreparedLaunch,
 } from '../../core/api/workloads/prepareLaunch';
-import { askedApproval } from './approvalView';
-import { serviceCaller } from './serviceCaller';
-import { isAbandoned, OpenRequests } from './OpenRequests';
-import type { RequestTable, StoredRequest } from './RequestTable';
-import { webhookTargetOf } from './webhookTarget';
+import { toAskedApproval } from './toApprovalView';
+import { formatServiceCaller } from './formatServiceCaller';
+import { isAbandoned, OpenRequestLimiter } from './OpenRequestLimiter';
+import type { RequestStore, StoredRequest } from './RequestStore';
+import { getWebhookTarget } from './getWebhookTarget';
 
 interface Options extends LaunchOptions {
-  callers: Pick<Callers, 'assertPerson'>;
+  callers: Pick<CallerResolver, 'assertPerson'>;
   auth: AuthService;
-  live: Pick<LiveWorkloads, 'knows' | 'read' | 'assertMissing'>;
-  requestStore: RequestTable;
-  portal: Pick<Portal, 'registry'>;
+  live: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
+  requestStore: RequestStore;
+  execution: Pick<ExecutionServices, 'registry'>;
   approvalsConfig: ApprovalsConfig;
   portalUrl: string;
   gateSeconds: number;
@@ -65,7 +68,7 @@ interface Options extends LaunchOptions {
 }
 
 /** A call, with who makes it and where it asks. */
-interface Call {
+interface ApprovalCall {
   request: ApprovalRequest;
   credentials: BackstageCredentials;
   /** Undefined if a service asks alone. */
@@ -80,40 +83,40 @@ interface Call {
 }
 
 /** A call that passed the checks, or has `problems`. */
-interface CheckedCall extends PreparedLaunch {
+interface ValidatedCall extends PreparedLaunch {
   content: RequestContent;
   /** Set if an earlier call with this key has created the workload. */
   existingUid?: string;
 }
 
-const SECTION = 'agentWorkloads.approvals';
+const CONFIG_KEY = 'agentWorkloads.approvals';
 
 /** Takes what programs ask. Stores it, and launches a workload that is only a gate. */
 export class ApprovalRequests {
   readonly #options: Options;
-  readonly #open: OpenRequests;
+  readonly #open: OpenRequestLimiter;
 
   constructor(options: Options) {
     this.#options = options;
-    this.#open = new OpenRequests(options);
+    this.#open = new OpenRequestLimiter(options);
   }
 
   /** The same caller and key ask only once, also if the workload is gone. */
-  async ask(
+  async submit(
     request: ApprovalRequest,
     credentials: BackstageCredentials,
     key?: string,
   ): Promise<ApprovalReceipt> {
     const { requestStore, clock, portalUrl, approvalsConfig } = this.#options;
     const requests = requestStore;
-    const call = await this.#callOf(request, credentials, key);
+    const call = await this.#resolveCall(request, credentials, key);
     const { id, cluster, namespace, caller, callDigest } = call;
     const receipt = (uid: string, isNew: boolean, warnings: string[] = []) => ({
-      ...askedApproval({ cluster, namespace, name: id, uid }, portalUrl),
+      ...toAskedApproval({ cluster, namespace, name: id, uid }, portalUrl),
       isNew,
       warnings,
     });
-    const known = await this.#findEarlier(call);
+    const known = await this.#findExisting(call);
     // Only the caller's key gives this id, so the request is theirs.
     if (known && !known.caller) await requests.recordCaller(id, caller);
     if (known?.workloadUid !== undefined)
@@ -122,7 +125,7 @@ export class ApprovalRequests {
     const { warnings } = launch;
     if (existingUid !== undefined) {
       // Without a row, the database has lost the request. Storing it again could run its actions twice.
-      await requests.bind(id, existingUid);
+      await requests.bindToWorkload(id, existingUid);
       return receipt(existingUid, false, warnings);
     }
     assertNoProblems(launch.problems, 'Nobody can be asked');
@@ -136,13 +139,13 @@ export class ApprovalRequests {
     while (!(await requests.add(row, content, approvalsConfig.maxOpenRequests)))
       await this.#open.assertRoom({ id, caller });
     // Two calls with this key may have come at the same time.
-    assertSame(await requests.get(id), callDigest);
+    assertSameCallDigest(await requests.get(id), callDigest);
     const { uid, isNew } = await this.#create(launch).catch(async error => {
       // Without an answer from the cluster, the workload may still appear, and then it needs its row.
       if (!ServiceUnavailableError.is(error)) await requests.discard(row);
       throw error;
     });
-    await requests.bind(id, uid);
+    await requests.bindToWorkload(id, uid);
     return receipt(uid, isNew, warnings);
   }
 
@@ -152,8 +155,8 @@ export class ApprovalRequests {
     credentials: BackstageCredentials,
     key?: string,
   ): Promise<LaunchPreview> {
-    const call = await this.#callOf(request, credentials, key);
-    const known = await this.#findEarlier(call);
+    const call = await this.#resolveCall(request, credentials, key);
+    const known = await this.#findExisting(call);
     const { workload, terms, problems, warnings } =
       known?.workloadUid === undefined
         ? await this.#check(call)
@@ -168,36 +171,37 @@ export class ApprovalRequests {
   }
 
   /** The request that this key has already made. Throws if it has other content. */
-  async #findEarlier(call: Call): Promise<StoredRequest | undefined> {
+  async #findExisting(call: ApprovalCall): Promise<StoredRequest | undefined> {
     const { requestStore, clusters, clock } = this.#options;
     const { id: name, cluster, namespace } = call;
     const known = await requestStore.get(name);
     if (known && isAbandoned(known, clock.now())) {
-      const store = clusterNamed(clusters, cluster);
+      const store = getClusterOrThrow(clusters, cluster);
       if (!(await store.readWorkload({ namespace, name }))) {
         await requestStore.discard(known);
         return undefined;
       }
     }
-    assertSame(known, call.callDigest);
+    assertSameCallDigest(known, call.callDigest);
     return known;
   }
 
   /** Everything that can refuse a new request, including the cluster's schema and admission. */
-  async #check(call: Call): Promise<CheckedCall> {
+  async #check(call: ApprovalCall): Promise<ValidatedCall> {
     const launch = await this.#prepare(call);
     const { metadata, spec } = launch.workload;
     const existing = await launch.store.readWorkload(metadata);
     if (existing) {
-      if (!askSame(existing.spec, spec)) throw usedKeyError(call.id);
-      assertSame(
+      if (!areSpecsEquivalent(existing.spec, spec))
+        throw idempotencyConflictError(call.id);
+      assertSameCallDigest(
         await this.#options.requestStore.get(call.id),
         call.callDigest,
       );
       return { ...launch, existingUid: existing.metadata.uid };
     }
     if (launch.problems.length > 0) return launch;
-    await this.#open.assertRoom(call);
+    await this.#open.assertBelowLimit(call);
     try {
       await this.#createWorkload(launch, { dryRun: true });
     } catch (error) {
@@ -214,18 +218,18 @@ export class ApprovalRequests {
     return launch;
   }
 
-  async #callOf(
+  async #resolveCall(
     sent: ApprovalRequest,
     credentials: BackstageCredentials,
     key: string = randomUUID(),
-  ): Promise<Call> {
+  ): Promise<ApprovalCall> {
     const { auth, callers, approvalsConfig: config } = this.#options;
     const service = auth.isPrincipal(credentials, 'service')
       ? credentials.principal.subject
       : undefined;
     if (service !== undefined && !config.services.includes(service))
       throw new NotAllowedError(
-        `The service ${service} may not ask without a person. Call with the token of a person, or add the service to ${SECTION}.services in the portal's config`,
+        `The service ${service} may not ask without a person. Call with the token of a person, or add the service to ${CONFIG_KEY}.services in the portal's config`,
       );
     const person =
       service === undefined
@@ -236,50 +240,60 @@ export class ApprovalRequests {
     const namespace = request.namespace ?? config.namespace;
     if (!cluster || !namespace)
       throw new InputError(
-        `Nobody has said where people are asked. Set ${SECTION}.cluster and ${SECTION}.namespace in the portal's config, or cluster and namespace in the request`,
+        `Nobody has said where people are asked. Set ${CONFIG_KEY}.cluster and ${CONFIG_KEY}.namespace in the portal's config, or cluster and namespace in the request`,
       );
-    const by = person?.userEntityRef ?? serviceCaller(service ?? '');
-    const launchId = launchIdOf({ by, cluster, namespace, key });
+    const by = person?.userEntityRef ?? formatServiceCaller(service ?? '');
+    const launchId = computeLaunchId({ by, cluster, namespace, key });
     return {
       ...{ request, credentials, person, cluster, namespace },
       caller: by,
-      callDigest: digestOf(sent),
+      callDigest: computeDigest(sent),
       id: `approval-${launchId.slice(0, 16)}`,
       pipeline: request.pipeline ?? config.pipeline,
     };
   }
 
-  async #prepare(call: Call): Promise<CheckedCall> {
-    const { portal, approvalsConfig, gateSeconds } = this.#options;
+  async #prepare(call: ApprovalCall): Promise<ValidatedCall> {
+    const { execution, approvalsConfig, gateSeconds } = this.#options;
     const { request, credentials, person, cluster, namespace } = call;
-    const pipeline = await this.#pipelineOf(call);
+    const pipeline = await this.#getPipeline(call);
     if (request.webhook)
-      webhookTargetOf(request.webhook, approvalsConfig.webhooks);
-    const { content, proposal } = contentOfRequest(request);
-    const reading = await readUses(proposal, portal.registry);
+      getWebhookTarget(request.webhook, approvalsConfig.webhooks);
+    const { content, proposal } = buildRequestContent(request);
+    const reading = await resolveActionDescriptors(
+      proposal,
+      execution.registry,
+    );
     if ('problem' in reading) throw new InputError(reading.problem);
-    const digest = digestOf(content);
+    const digest = computeDigest(content);
     const launch = await prepareLaunch(
       this.#options,
       {
         ...{ cluster, namespace, name: call.id, objective: request.title },
         pipeline: { name: call.pipeline },
-        parameters: requestParameters(pipeline, { request, proposal, digest }),
+        parameters: buildRequestParameters(pipeline, {
+          request,
+          proposal,
+          digest,
+        }),
         approval: {
           mode: request.mode ?? 'Manual',
-          approvers: request.approvers?.map(wholeRef),
+          approvers: request.approvers?.map(normalizeEntityRef),
           requiredApprovals: request.requiredApprovals ?? undefined,
-          mustInclude: request.mustInclude?.map(wholeRef),
+          mustInclude: request.mustInclude?.map(normalizeEntityRef),
         },
         timeouts: {
           suspendGate:
-            request.timeout ?? gateSecondsOf(pipeline) ?? gateSeconds,
+            request.timeout ?? readGateSeconds(pipeline) ?? gateSeconds,
         },
       },
       person,
       credentials,
     );
-    const problems = [...launch.problems, ...(await this.#tooFew(launch))];
+    const problems = [
+      ...launch.problems,
+      ...(await this.#checkApproverCount(launch)),
+    ];
     const warnings = [
       ...launch.warnings,
       ...(reading.warnings ?? []),
@@ -289,7 +303,7 @@ export class ApprovalRequests {
   }
 
   /** A person who launches gets a warning. A program would only learn it at the deadline. */
-  async #tooFew({ terms }: PreparedLaunch): Promise<Problem[]> {
+  async #checkApproverCount({ terms }: PreparedLaunch): Promise<Problem[]> {
     const { absentApprovers } = this.#options;
     let [check] = await absentApprovers.check([terms]);
     if (check?.areTooFew) [check] = await absentApprovers.check([terms], true);
@@ -299,19 +313,24 @@ export class ApprovalRequests {
   }
 
   /** Asks for the permission first, so that nobody else learns what a namespace or a template has. */
-  async #pipelineOf({ credentials, cluster, namespace, pipeline: name }: Call) {
+  async #getPipeline({
+    credentials,
+    cluster,
+    namespace,
+    pipeline: name,
+  }: ApprovalCall) {
     const { clusters, namespacePermissions } = this.#options;
-    const store = clusterNamed(clusters, cluster);
+    const store = getClusterOrThrow(clusters, cluster);
     await namespacePermissions.assertAllowed(
       credentials,
       agentWorkloadCreatePermission,
       [{ cluster, namespace }],
     );
-    assertListed(store, namespace);
+    assertCacheSynced(store, namespace);
     const pipeline = store.templates.get({ namespace, name });
     if (!pipeline)
       throw new InputError(
-        `The portal sees no pipeline ${name} in the namespace ${namespace} of the cluster "${cluster}". Check ${SECTION}, or run: kubectl apply -n ${namespace} -f examples/approvals/pipeline.yaml`,
+        `The portal sees no pipeline ${name} in the namespace ${namespace} of the cluster "${cluster}". Check ${CONFIG_KEY}, or run: kubectl apply -n ${namespace} -f examples/approvals/pipeline.yaml`,
       );
     return pipeline;
   }
@@ -326,7 +345,7 @@ export class ApprovalRequests {
       return { uid: created.metadata.uid, isNew: true };
     } catch (error) {
       const there = await launch.store.readWorkload(metadata);
-      if (!there || !askSame(there.spec, spec)) throw error;
+      if (!there || !areSpecsEquivalent(there.spec, spec)) throw error;
       return { uid: there.metadata.uid, isNew: !ConflictError.is(error) };
     }
   }
@@ -344,18 +363,22 @@ export class ApprovalRequests {
   }
 }
 
-function assertSame(known: StoredRequest | undefined, callDigest: string) {
-  if (known && known.callDigest !== callDigest) throw usedKeyError(known.id);
+function assertSameCallDigest(
+  known: StoredRequest | undefined,
+  callDigest: string,
+) {
+  if (known && known.callDigest !== callDigest)
+    throw idempotencyConflictError(known.id);
 }
 
-function usedKeyError(id: string): ConflictError {
+function idempotencyConflictError(id: string): ConflictError {
   return new ConflictError(
     `This key has already asked ${id} with other content. Use a new key for another request`,
   );
 }
 
 /** People write refs in any letter case, and without the namespace `default`. */
-function wholeRef(ref: string): string {
+function normalizeEntityRef(ref: string): string {
   try {
     return stringifyEntityRef(parseEntityRef(ref.trim()));
   } catch {

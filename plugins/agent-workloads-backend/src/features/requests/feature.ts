@@ -2,11 +2,11 @@ import { BODY_LIMIT } from '../../core/api/rest/validation';
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { ApprovalAnswers } from './ApprovalAnswers';
 import { ApprovalRequests } from './ApprovalRequests';
-import { readApprovalBody } from './readApprovalBody';
+import { createApprovalBodyParser } from './readApprovalBody';
 import { registerApprovalActions } from './registerApprovalActions';
-import { RequestTable } from './RequestTable';
+import { RequestStore } from './RequestStore';
 import { addApprovalRoutes } from './router';
-import { Webhooks } from './Webhooks';
+import { WebhookDispatcher } from './WebhookDispatcher';
 
 /** Lets clients ask for approval with one call, and gives them the answer. */
 export function requestsFeature(): Feature {
@@ -26,20 +26,20 @@ export function requestsFeature(): Feature {
       'live',
       'logger',
       'namespacePermissions',
-      'portal',
+      'execution',
       'portalUrl',
       'sealer',
       'settings',
       'workloads',
     ],
     init(services, extensions) {
-      const requestStore = new RequestTable(services.db);
+      const requestStore = new RequestStore(services.db);
       const options = { ...services, requestStore };
       const requests = new ApprovalRequests(options);
       const answers = new ApprovalAnswers(options);
       registerApprovalActions({ ...services, requests, answers });
       extensions.setRequestSource(requestStore);
-      extensions.addBodyParser(readApprovalBody(BODY_LIMIT));
+      extensions.addBodyParser(createApprovalBodyParser(BODY_LIMIT));
       extensions.addRoutes((router, helpers) =>
         addApprovalRoutes(router, {
           ...helpers,
@@ -49,7 +49,7 @@ export function requestsFeature(): Feature {
         }),
       );
       extensions.addService(answers);
-      extensions.addService(new Webhooks({ ...options, answers }));
+      extensions.addService(new WebhookDispatcher({ ...options, answers }));
       extensions.addPruner(before => requestStore.prune(before));
     },
   });

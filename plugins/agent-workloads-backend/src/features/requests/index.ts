@@ -1,2 +1,2 @@
 export { ApprovalRequests } from './ApprovalRequests';
-export { RequestTable } from './RequestTable';
+export { RequestStore } from './RequestStore';

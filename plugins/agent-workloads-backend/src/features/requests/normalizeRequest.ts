@@ -3,7 +3,7 @@ import { InputError } from '@backstage/errors';
 import { isRecord } from '../../core/domain/run/nodeShape';
 
 /** The same limit as for a proposal. */
-const MAX_LEVELS = 64;
+const MAX_NESTING_DEPTH = 64;
 const MAX_METADATA_BYTES = 4 * 1024;
 /** The resource allows only these control characters in the objective of a workload. */
 const CONTROL_CHARACTER = /[^\P{Cc}\t\n\r\u0080-\u009f]/u;
@@ -41,9 +41,9 @@ export function normalizeRequest(request: ApprovalRequest): ApprovalRequest {
 /** Call this before anything else walks a request: thousands of levels overflow the stack. */
 export function assertShallow(request: object): void {
   for (const [field, value] of Object.entries(request))
-    if (isDeeperThan(value, MAX_LEVELS - 1))
+    if (isDeeperThan(value, MAX_NESTING_DEPTH - 1))
       throw new InputError(
-        `${field} has more than ${MAX_LEVELS} nested levels. Send flatter data, or a file`,
+        `${field} has more than ${MAX_NESTING_DEPTH} nested levels. Send flatter data, or a file`,
       );
 }
 

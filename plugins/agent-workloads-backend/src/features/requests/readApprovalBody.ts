@@ -6,7 +6,7 @@ import { InputError } from '@backstage/errors';
 import { raw, Router } from 'express';
 import { assertShallow } from './normalizeRequest';
 import { isRecord } from '../../core/domain/run/nodeShape';
-import { messageOf } from '../../core/domain/text';
+import { getErrorMessage } from '../../core/domain/text';
 import { spec } from '../../schema/openapi.generated';
 
 interface Schema {
@@ -23,7 +23,7 @@ interface Schema {
  * Parses the body of `POST /approvals` like a `proposal.json`, because people must approve exactly what was sent.
  * Express would replace bytes that are not UTF-8, and round long numbers. The bytes decide, not the charset header.
  */
-export function readApprovalBody(limit: string): Router {
+export function createApprovalBodyParser(limit: string): Router {
   return Router().post(
     '/approvals',
     raw({ type: 'application/json', limit }),
@@ -46,7 +46,9 @@ function parseBody(bytes: Buffer): unknown {
     if (error instanceof SyntaxError)
       throw new InputError(`The request is not valid JSON: ${error.message}`);
     if (error instanceof RangeError)
-      throw new InputError(`Nobody could approve this: ${messageOf(error)}`);
+      throw new InputError(
+        `Nobody could approve this: ${getErrorMessage(error)}`,
+      );
     throw error;
   }
 }
@@ -65,14 +67,15 @@ function checkFields(value: unknown, schema: Schema, path: string): unknown {
           properties,
         ).join(', ')}`,
       );
-    if (!required.includes(name) && isRefusedEmpty(field, known)) return [];
+    if (!required.includes(name) && isInvalidEmptyValue(field, known))
+      return [];
     return [[name, checkFields(field, known, `${path}${name}.`)]];
   });
   return Object.fromEntries(fields);
 }
 
 /** Empty values that the schema accepts stay, because the digests of stored requests include them. */
-function isRefusedEmpty(value: unknown, schema: Schema): boolean {
+function isInvalidEmptyValue(value: unknown, schema: Schema): boolean {
   if (value === null) return !schema.nullable;
   const isFreeText =
     schema.type === 'string' && !schema.enum && !schema.pattern;

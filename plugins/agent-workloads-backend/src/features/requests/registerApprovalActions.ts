@@ -6,16 +6,16 @@ import type { z as zod, ZodTypeAny } from 'zod/v3';
 import { assertShallow } from './normalizeRequest';
 import type { ApprovalAnswers } from './ApprovalAnswers';
 import type { ApprovalRequests } from './ApprovalRequests';
-import { audited } from '../../core/runtime/audited';
+import { withAuditEvent } from '../../core/runtime/audited';
 
 export interface ApprovalActionsOptions {
   actionsRegistry: ActionsRegistryService;
   auditor: AuditorService;
-  requests: Pick<ApprovalRequests, 'ask'>;
+  requests: Pick<ApprovalRequests, 'submit'>;
   answers: Pick<ApprovalAnswers, 'waitFor' | 'withdraw'>;
 }
 
-const READ_MS = 60_000;
+const READ_TIMEOUT_MS = 60_000;
 
 /** The routes below /approvals, for MCP clients. */
 export function registerApprovalActions(options: ApprovalActionsOptions): void {
@@ -133,14 +133,14 @@ function registerRequestApproval({
       assertSafeNumbers(sent);
       // Repairs half an emoji, as the REST API does.
       const request = exactNumbers(JSON.stringify(sent)) as typeof sent;
-      const { id, url, isNew, warnings } = await audited(
+      const { id, url, isNew, warnings } = await withAuditEvent(
         auditor,
         {
           eventId: 'approval-request',
           severityLevel: 'medium',
           meta: { by: 'action' },
         },
-        () => requests.ask(request, credentials, idempotencyKey),
+        () => requests.submit(request, credentials, idempotencyKey),
         ({ workload }) => workload,
       );
       return { output: { id, url, isNew, warnings } };
@@ -166,10 +166,13 @@ function registerGetApproval({
             'Seconds to wait for the final answer, at most 25',
           ),
         }),
-      output: answerSchema,
+      output: createApprovalSchema,
     },
     async action({ input: { id, wait }, credentials }) {
-      const caller = { credentials, signal: AbortSignal.timeout(READ_MS) };
+      const caller = {
+        credentials,
+        signal: AbortSignal.timeout(READ_TIMEOUT_MS),
+      };
       return { output: await answers.waitFor(id, wait ?? 0, caller) };
     },
   });
@@ -188,11 +191,14 @@ function registerWithdrawApproval({
     attributes: { readOnly: false, destructive: true, idempotent: true },
     schema: {
       input: z => z.object({ id: z.string().max(253) }),
-      output: answerSchema,
+      output: createApprovalSchema,
     },
     async action({ input: { id }, credentials }) {
-      const caller = { credentials, signal: AbortSignal.timeout(READ_MS) };
-      const output = await audited(
+      const caller = {
+        credentials,
+        signal: AbortSignal.timeout(READ_TIMEOUT_MS),
+      };
+      const output = await withAuditEvent(
         auditor,
         {
           eventId: 'approval-withdraw',
@@ -207,7 +213,7 @@ function registerWithdrawApproval({
   });
 }
 
-function answerSchema(z: typeof zod) {
+function createApprovalSchema(z: typeof zod) {
   return z.object({
     state: z
       .string()

@@ -17,8 +17,8 @@ import {
   aBackstage,
   aDatabase,
 } from '../../core/execution/__testUtils__/aBackstage';
-import { WorkTable } from '../../core/storage/WorkTable';
-import { RequestTable } from './RequestTable';
+import { ActionStore } from '../../core/storage/ActionStore';
+import { RequestStore } from './RequestStore';
 import { aTemplate, FakeClock, requesterOf } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { startApi } from '../../testUtils/startApi';
@@ -40,18 +40,18 @@ const service = (subject: string) =>
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 let api: Awaited<ReturnType<typeof startApi>>;
-let requests: RequestTable;
+let requests: RequestStore;
 let knex: Knex;
 beforeEach(async () => {
   knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  requests = new RequestTable(knex);
-  const work = new WorkTable(knex, new FakeClock());
+  requests = new RequestStore(knex);
+  const work = new ActionStore(knex, new FakeClock());
   api = await startApi({
     history: new InMemoryHistory(),
     db: knex,
     requests: {
-      portal: { work, registry: aBackstage().registry },
+      execution: { work, registry: aBackstage().registry },
       approvalsConfig: approvalsSchema.parse({
         ...{
           cluster: 'embedded',
@@ -145,12 +145,12 @@ it('gives the content only to the workload that asked', async () => {
   const { parameters = {} } = (await workloadOf(id)).spec.orchestration;
   const key = { id, digest: parameters.portal_request ?? '' };
   expect(
-    await requests.contentOf({ ...key, workloadUid: workload.uid }),
+    await requests.getContent({ ...key, workloadUid: workload.uid }),
   ).toMatchObject({
     proposal: JSON.stringify({ actions: [ACTION] }),
   });
   expect(
-    await requests.contentOf({ ...key, workloadUid: 'other' }),
+    await requests.getContent({ ...key, workloadUid: 'other' }),
   ).toBeUndefined();
 });
 

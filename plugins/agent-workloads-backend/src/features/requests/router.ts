@@ -1,8 +1,11 @@
 import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Router } from 'express';
-import { audited } from '../../core/runtime/audited';
+import { withAuditEvent } from '../../core/runtime/audited';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { queryOf, workloadRef } from '../../core/api/rest/requests';
+import {
+  getValidatedQuery,
+  parseWorkloadParams,
+} from '../../core/api/rest/requestParams';
 import type { AuditorService } from '@backstage/backend-plugin-api';
 import type { ApprovalRequests } from './ApprovalRequests';
 import type { ApprovalAnswers } from './ApprovalAnswers';
@@ -23,13 +26,13 @@ export function addApprovalRoutes(
     read((req, { credentials }, res) => {
       const request: ApprovalRequest = req.body;
       const key = req.get('Idempotency-Key');
-      if (queryOf<{ dryRun: boolean }>(req).dryRun)
+      if (getValidatedQuery<{ dryRun: boolean }>(req).dryRun)
         return requests.preview(request, credentials, key);
-      return audited(
+      return withAuditEvent(
         auditor,
         { eventId: 'approval-request', severityLevel: 'medium', request: req },
         async () => {
-          const asked = await requests.ask(request, credentials, key);
+          const asked = await requests.submit(request, credentials, key);
           res.status(201);
           return asked;
         },
@@ -41,7 +44,7 @@ export function addApprovalRoutes(
   router.get(
     '/approvals/:id',
     read((req, caller) => {
-      const { wait = 0 } = queryOf<{ wait?: number }>(req);
+      const { wait = 0 } = getValidatedQuery<{ wait?: number }>(req);
       return answers.waitFor(req.params.id ?? '', wait, caller);
     }),
   );
@@ -50,7 +53,7 @@ export function addApprovalRoutes(
     '/approvals/:id',
     read((req, caller) => {
       const { id = '' } = req.params;
-      return audited(
+      return withAuditEvent(
         auditor,
         {
           eventId: 'approval-withdraw',
@@ -66,6 +69,8 @@ export function addApprovalRoutes(
 
   router.get(
     '/workloads/:cluster/:namespace/:name/approval',
-    read((req, caller) => answers.ofWorkload(workloadRef(req), caller)),
+    read((req, caller) =>
+      answers.getByWorkload(parseWorkloadParams(req), caller),
+    ),
   );
 }

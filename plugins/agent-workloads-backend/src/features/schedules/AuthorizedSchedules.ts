@@ -12,10 +12,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../core/runtime/Clock';
 import type { Sealer } from '../../core/domain/seals/Sealer';
-import { clusterNamed, type Clusters } from '../../core/kube/Clusters';
+import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type {
-  Allowed,
+  AllowedWorkloads,
   AllowedNamespaces,
   NamespacePermissions,
 } from '../../core/api/permissions';
@@ -23,35 +23,38 @@ import {
   toResourceRef,
   type WorkloadRef,
 } from '../../core/api/permissions/resource';
-import type { Callers, CallOptions } from '../../core/api/workloads/Callers';
+import type {
+  CallerResolver,
+  CallOptions,
+} from '../../core/api/workloads/CallerResolver';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
-import { pageOf } from '../../core/api/workloads/pageOf';
-import { refusalsFor } from './refusals';
-import { runsBySchedule } from './runsBySchedule';
-import { scheduleGaps } from './scheduleGaps';
+import { paginateRows } from '../../core/api/workloads/paginateRows';
+import { getScheduleDenials } from './getScheduleDenials';
+import { indexRunsBySchedule } from './indexRunsBySchedule';
+import { findScheduleGaps } from './findScheduleGaps';
 import {
-  scheduleDetail,
-  scheduleSummary,
+  toScheduleDetail,
+  toScheduleSummary,
   type ScheduleContext,
 } from './scheduleView';
 import {
-  launchedSpec,
-  noSuchSchedule,
-  seeSchedule,
-  type SeenSchedule,
-} from './SeenSchedule';
+  summarizeWorkloadTemplate,
+  scheduleNotFoundError,
+  toLiveSchedule,
+  type LiveSchedule,
+} from './LiveSchedule';
 
 interface Options {
   clusters: Clusters;
-  namespacePermissions: Pick<NamespacePermissions, 'ask'>;
-  callers: Pick<Callers, 'resolve'>;
+  namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
+  callers: Pick<CallerResolver, 'resolve'>;
   live: LiveWorkloads;
   sealer: Sealer;
   clock: Clock;
 }
 
 interface Context extends ScheduleContext {
-  readable: Allowed;
+  readable: AllowedWorkloads;
   visible: AllowedNamespaces;
 }
 
@@ -67,9 +70,9 @@ export class AuthorizedSchedules {
     query: ListSchedulesQuery,
     { credentials }: CallOptions,
   ): Promise<SchedulePage> {
-    const context = await this.#resolve(credentials);
+    const context = await this.#resolveContext(credentials);
     const { readable, visible } = context;
-    const rows = this.#all()
+    const rows = this.#listAll()
       .filter(seen => matches(seen, query))
       .filter(({ resource }) => readable.includes(resource))
       .map(seen => ({
@@ -77,11 +80,11 @@ export class AuthorizedSchedules {
         key: seen.resource.name,
         id: toResourceRef(seen.resource),
       }));
-    const page = pageOf(rows, { ...query, sort: 'name' });
-    const incomplete = scheduleGaps(this.#options.clusters, query, visible);
+    const page = paginateRows(rows, { ...query, sort: 'name' });
+    const incomplete = findScheduleGaps(this.#options.clusters, query, visible);
     return {
       ...page,
-      items: page.items.map(({ seen }) => scheduleSummary(seen, context)),
+      items: page.items.map(({ seen }) => toScheduleSummary(seen, context)),
       ...(incomplete.length > 0 && { incomplete }),
     };
   }
@@ -91,8 +94,8 @@ export class AuthorizedSchedules {
     { credentials }: CallOptions,
   ): Promise<ScheduleView> {
     const { clusters, sealer } = this.#options;
-    const store = clusterNamed(clusters, ref.cluster);
-    const context = await this.#resolve(credentials);
+    const store = getClusterOrThrow(clusters, ref.cluster);
+    const context = await this.#resolveContext(credentials);
     const { cache } = store.schedules;
     // A new one may not be in the cache yet.
     const schedule =
@@ -100,10 +103,10 @@ export class AuthorizedSchedules {
       (store.watches(ref.namespace)
         ? await store.schedules.read(ref)
         : undefined);
-    const seen = schedule && seeSchedule(sealer, store, schedule);
+    const seen = schedule && toLiveSchedule(sealer, store, schedule);
     if (!seen || !context.readable.includes(seen.resource))
-      throw noSuchSchedule(ref);
-    return scheduleDetail(seen, context);
+      throw scheduleNotFoundError(ref);
+    return toScheduleDetail(seen, context);
   }
 
   /** Describes a schedule right after a write, when the caches may not have it yet. */
@@ -112,25 +115,25 @@ export class AuthorizedSchedules {
     { credentials }: CallOptions,
   ): Promise<ScheduleView> {
     const { sealer } = this.#options;
-    const seen = seeSchedule(sealer, written.store, written.schedule);
-    return scheduleDetail(seen, await this.#resolve(credentials));
+    const seen = toLiveSchedule(sealer, written.store, written.schedule);
+    return toScheduleDetail(seen, await this.#resolveContext(credentials));
   }
 
-  #all(): SeenSchedule[] {
+  #listAll(): LiveSchedule[] {
     const { clusters, sealer } = this.#options;
     return [...clusters.values()].flatMap(store =>
       store.schedules.cache
         .list()
-        .map(schedule => seeSchedule(sealer, store, schedule)),
+        .map(schedule => toLiveSchedule(sealer, store, schedule)),
     );
   }
 
   /** Finds out what the caller may see and do. */
-  async #resolve(credentials: BackstageCredentials): Promise<Context> {
+  async #resolveContext(credentials: BackstageCredentials): Promise<Context> {
     const { callers, namespacePermissions, live, clock } = this.#options;
     const [{ person, readable }, { visible, ...rights }] = await Promise.all([
       callers.resolve(credentials, { readable: agentWorkloadReadPermission }),
-      namespacePermissions.ask(credentials, {
+      namespacePermissions.authorize(credentials, {
         visible: agentWorkloadEnvironmentReadPermission,
         schedulable: agentWorkloadSchedulePermission,
         launchable: agentWorkloadCreatePermission,
@@ -142,22 +145,22 @@ export class AuthorizedSchedules {
       readable,
       visible,
       now,
-      titleOf: place => live.titleOf(place),
-      runsOf: runsBySchedule(live.list.read(now).newestFirst, readable),
-      refusalsOf: seen => refusalsFor(seen, { isPerson, ...rights }),
+      titleOf: place => live.getPipelineTitle(place),
+      runsOf: indexRunsBySchedule(live.list.read(now).newestFirst, readable),
+      refusalsOf: seen => getScheduleDenials(seen, { isPerson, ...rights }),
     };
   }
 }
 
 function matches(
-  { resource, schedule }: SeenSchedule,
+  { resource, schedule }: LiveSchedule,
   { cluster, namespace, q = '' }: ListSchedulesQuery,
 ): boolean {
   const needle = toSearchText(q);
   return (
     (cluster === undefined || cluster === resource.cluster) &&
     (namespace === undefined || namespace === resource.namespace) &&
-    [resource.name, launchedSpec(schedule).objective].some(text =>
+    [resource.name, summarizeWorkloadTemplate(schedule).objective].some(text =>
       toSearchText(text).includes(needle),
     )
   );

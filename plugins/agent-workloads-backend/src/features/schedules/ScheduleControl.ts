@@ -17,38 +17,48 @@ import {
   type ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../core/runtime/Clock';
-import { timingProblem } from './due';
+import { findTimingProblem } from './planSchedule';
 import {
-  scheduleDigest,
+  computeScheduleDigest,
   sealScheduleRequester,
 } from '../../core/domain/seals/schedule';
 import type { Sealer } from '../../core/domain/seals/Sealer';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
-import type { CallOptions, Person } from '../../core/api/workloads/Callers';
-import { assertNoProblems } from '../../core/api/workloads/checkStart';
-import { defaultName, launchIdOf } from '../../core/api/workloads/launchSpec';
+import type {
+  CallOptions,
+  Person,
+} from '../../core/api/workloads/CallerResolver';
+import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
+import {
+  generateWorkloadName,
+  computeLaunchId,
+} from '../../core/api/workloads/buildLaunchSpec';
 import {
   prepareLaunch,
   type LaunchOptions,
 } from '../../core/api/workloads/prepareLaunch';
-import { ONLY_PEOPLE } from './refusals';
-import { assertSeen, readSchedule, type StoredSchedule } from './readSchedule';
-import { seeSchedule } from './SeenSchedule';
+import { USER_REQUIRED_MESSAGE } from './getScheduleDenials';
+import {
+  assertGenerationMatches,
+  readSchedule,
+  type StoredSchedule,
+} from './readSchedule';
+import { toLiveSchedule } from './LiveSchedule';
 
 interface Options extends LaunchOptions {
-  permissions: Pick<WorkloadPermissions, 'ask'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
   sealer: Sealer;
   clock: Clock;
 }
 
 /** The controller writes the status of a schedule rarely. More conflicts in a row have another cause. */
-const MAX_TRIES = 4;
-const MAX_NAME = 43;
+const MAX_CONFLICT_ATTEMPTS = 4;
+const MAX_NAME_LENGTH = 43;
 
 /** For a workload that is only checked. As long as the name of a run, but no run has it: a letter is among the digits. */
-function trialName(schedule: string): string {
+function generateDryRunName(schedule: string): string {
   return `${schedule}-x${randomUUID().slice(0, 7)}`;
 }
 
@@ -74,21 +84,25 @@ export class ScheduleControl {
   ): Promise<StoredSchedule> {
     const { callers, sealer, clock } = this.#options;
     await this.#assertMaySchedule(credentials, launch);
-    const person = await callers.assertPerson(credentials, ONLY_PEOPLE);
+    const person = await callers.assertPerson(
+      credentials,
+      USER_REQUIRED_MESSAGE,
+    );
     const { userEntityRef: by } = person;
     const { cluster, namespace, pipeline } = launch;
-    const id = launchIdOf({ by, cluster, namespace, key });
-    const name = launch.name || defaultName(pipeline.name, id, MAX_NAME);
+    const id = computeLaunchId({ by, cluster, namespace, key });
+    const name =
+      launch.name || generateWorkloadName(pipeline.name, id, MAX_NAME_LENGTH);
     const now = clock.now();
     const { store, workload, problems } = await prepareLaunch(
       this.#options,
-      { ...launch, name: trialName(name) },
+      { ...launch, name: generateDryRunName(name) },
       person,
       credentials,
     );
     assertValid(validateScheduleName(name));
-    assertValid(timingProblem(timing));
-    const problem = store.schedules.cache.problemIn(namespace);
+    assertValid(findTimingProblem(timing));
+    const problem = store.schedules.cache.getNamespaceProblem(namespace);
     if (problem) throw new ServiceUnavailableError(problem);
     const spec = { ...timing, workloadTemplate: { spec: workload.spec } };
     const requestedBy = sealScheduleRequester(sealer, {
@@ -131,7 +145,7 @@ export class ScheduleControl {
     const { name, annotations } = existing.metadata;
     if (annotations?.[ANNOTATIONS.launchId] !== asked.id) return false;
     const same = { ...existing, spec: asked.spec };
-    const { requester } = seeSchedule(this.#options.sealer, store, same);
+    const { requester } = toLiveSchedule(this.#options.sealer, store, same);
     if (requester?.by === asked.by) return true;
     throw new ConflictError(
       `This Idempotency-Key has already created the schedule ${name}, which has other content now. Use a new key for another schedule`,
@@ -139,14 +153,14 @@ export class ScheduleControl {
   }
 
   /** Whoever may not launch can still suspend a schedule: it launches nothing until somebody else changes it. */
-  async change(
+  async update(
     ref: WorkloadRef,
     { generation, timing, launch }: ScheduleChange,
     { credentials }: CallOptions,
   ): Promise<StoredSchedule> {
     const person = await this.#options.callers.assertPerson(
       credentials,
-      ONLY_PEOPLE,
+      USER_REQUIRED_MESSAGE,
     );
     for (let tries = 1; ; tries += 1) {
       const { store, schedule } = await readSchedule(
@@ -161,10 +175,14 @@ export class ScheduleControl {
           agentWorkloadCreatePermission,
           [ref],
         );
-      assertValid(timingProblem(timing));
-      assertSeen(schedule, generation);
+      assertValid(findTimingProblem(timing));
+      assertGenerationMatches(schedule, generation);
       const workloadTemplate = launch
-        ? await this.#templateOf({ ref, schedule, launch }, person, credentials)
+        ? await this.#buildWorkloadTemplate(
+            { ref, schedule, launch },
+            person,
+            credentials,
+          )
         : schedule.spec.workloadTemplate;
       const spec = { ...timing, workloadTemplate };
       const by = person.userEntityRef;
@@ -172,7 +190,8 @@ export class ScheduleControl {
       try {
         return { store, schedule: await store.schedules.replace(changed) };
       } catch (error) {
-        if (!ConflictError.is(error) || tries === MAX_TRIES) throw error;
+        if (!ConflictError.is(error) || tries === MAX_CONFLICT_ATTEMPTS)
+          throw error;
       }
     }
   }
@@ -182,7 +201,7 @@ export class ScheduleControl {
     uid: string,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
-    await this.#personOf(credentials);
+    await this.#requireUserRef(credentials);
     const { store, schedule } = await readSchedule(
       this.#options,
       ref,
@@ -200,7 +219,7 @@ export class ScheduleControl {
   }
 
   /** Rejects a workload that could not be launched now. A schedule can have fields that no launch has. They stay. */
-  async #templateOf(
+  async #buildWorkloadTemplate(
     asked: {
       ref: WorkloadRef;
       schedule: AgentWorkloadSchedule;
@@ -216,7 +235,7 @@ export class ScheduleControl {
       );
     const { store, workload, problems } = await prepareLaunch(
       this.#options,
-      { ...launch, name: trialName(ref.name) },
+      { ...launch, name: generateDryRunName(ref.name) },
       person,
       credentials,
     );
@@ -235,7 +254,8 @@ export class ScheduleControl {
   ): AgentWorkloadSchedule {
     const { sealer, clock } = this.#options;
     const { metadata } = schedule;
-    const isSame = scheduleDigest(spec) === scheduleDigest(schedule.spec);
+    const isSame =
+      computeScheduleDigest(spec) === computeScheduleDigest(schedule.spec);
     const requestedBy = sealScheduleRequester(sealer, {
       ...metadata,
       clusterUid: store.clusterUid,
@@ -262,9 +282,10 @@ export class ScheduleControl {
     );
   }
 
-  async #personOf(credentials: BackstageCredentials): Promise<string> {
+  async #requireUserRef(credentials: BackstageCredentials): Promise<string> {
     const { callers } = this.#options;
-    return (await callers.assertPerson(credentials, ONLY_PEOPLE)).userEntityRef;
+    return (await callers.assertPerson(credentials, USER_REQUIRED_MESSAGE))
+      .userEntityRef;
   }
 }
 

@@ -3,25 +3,28 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, stringifyError } from '@backstage/errors';
-import { timeOf } from '../../core/domain/schedule/scheduledNames';
+import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
 import type { ObjectRef } from '../../core/kube/ClusterStore';
 import { getNamespaceState } from '../../core/kube/getNamespaceState';
-import { keyOf, refOf } from '../../core/reconciler/keys';
+import {
+  toWorkloadQueueKey,
+  parseQueueKey,
+} from '../../core/reconciler/queueKeys';
 import { Controller } from '../../core/runtime/Controller';
 import type { Service } from '../../core/runtime/Service';
 import { reconcileSchedule } from './reconcileSchedule';
-import type { SchedulePorts } from './SchedulePorts';
+import type { ScheduleDependencies } from './ScheduleDependencies';
 
 const CONCURRENCY = 4;
 const RECONCILE_TIMEOUT_MS = 60_000;
 
 /** Reconciles the schedules of one cluster when they or their workloads change, and when they are due. */
 export class ScheduleController implements Service {
-  readonly #ports: SchedulePorts;
+  readonly #ports: ScheduleDependencies;
   #controller: Controller | undefined;
   #unsubscribe: Array<() => void> = [];
 
-  constructor(ports: SchedulePorts) {
+  constructor(ports: ScheduleDependencies) {
     this.#ports = ports;
   }
 
@@ -31,16 +34,16 @@ export class ScheduleController implements Service {
     this.#controller = controller;
     this.#unsubscribe = [
       schedules.cache.onChange(({ metadata }, deleted) => {
-        if (!deleted) controller.enqueue(keyOf(metadata));
+        if (!deleted) controller.enqueue(toWorkloadQueueKey(metadata));
       }),
       workloads.onChange(workload => {
         const schedule = findSchedule(workload);
-        if (schedule) controller.enqueue(keyOf(schedule));
+        if (schedule) controller.enqueue(toWorkloadQueueKey(schedule));
       }),
     ];
     controller.start();
     for (const { metadata } of schedules.cache.list())
-      controller.enqueue(keyOf(metadata));
+      controller.enqueue(toWorkloadQueueKey(metadata));
   }
 
   async stop(): Promise<void> {
@@ -63,7 +66,7 @@ export class ScheduleController implements Service {
           error: stringifyError(error),
         }),
       reconcile: async key => {
-        const ref = refOf(key);
+        const ref = parseQueueKey(key);
         const state = getNamespaceState(store, ref.namespace);
         if (state === 'unwatched') return {};
         if (state === 'syncing')
@@ -81,7 +84,7 @@ export class ScheduleController implements Service {
 function findSchedule(workload: AgentWorkload): ObjectRef | undefined {
   const { namespace, labels } = workload.metadata;
   const name = labels?.[LABELS.schedule];
-  return name !== undefined && timeOf(name, workload) !== undefined
+  return name !== undefined && getScheduledTime(name, workload) !== undefined
     ? { namespace, name }
     : undefined;
 }

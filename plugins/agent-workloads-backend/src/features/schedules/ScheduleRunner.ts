@@ -8,30 +8,34 @@ import {
   type ScheduleChange,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../core/runtime/Clock';
-import { isRunning } from './due';
+import { isRunning } from './planSchedule';
 import {
-  nextMinute,
-  timeOf,
-  workloadName,
+  getNextMinute,
+  getScheduledTime,
+  getScheduledWorkloadName,
 } from '../../core/domain/schedule/scheduledNames';
-import { toSeconds } from '../../core/domain/time';
+import { toKubeTimestamp } from '../../core/domain/time';
 import type { Sealer } from '../../core/domain/seals/Sealer';
-import { withLabel } from '../../core/kube/withLabel';
+import { listByLabel } from '../../core/kube/listByLabel';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
-import type { CallOptions } from '../../core/api/workloads/Callers';
-import type { Launched } from '../../core/api/workloads/Launcher';
-import { launchIdOf } from '../../core/api/workloads/launchSpec';
+import type { CallOptions } from '../../core/api/workloads/CallerResolver';
+import type { LaunchedWorkload } from '../../core/api/workloads/Launcher';
+import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
 import {
-  assertStays,
+  assertNotBeingRemoved,
   type LaunchOptions,
 } from '../../core/api/workloads/prepareLaunch';
-import { launchOnce } from './launchScheduled';
-import { assertSeen, readSchedule, type StoredSchedule } from './readSchedule';
-import { ONLY_PEOPLE } from './refusals';
+import { createScheduledWorkload } from './launchScheduled';
+import {
+  assertGenerationMatches,
+  readSchedule,
+  type StoredSchedule,
+} from './readSchedule';
+import { USER_REQUIRED_MESSAGE } from './getScheduleDenials';
 
 interface Options extends LaunchOptions {
-  permissions: Pick<WorkloadPermissions, 'ask'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
   sealer: Sealer;
   clock: Clock;
 }
@@ -53,9 +57,12 @@ export class ScheduleRunner {
     { generation }: Pick<ScheduleChange, 'generation'>,
     { credentials }: CallOptions,
     key: string = randomUUID(),
-  ): Promise<Launched> {
+  ): Promise<LaunchedWorkload> {
     const { callers, namespacePermissions, clock } = this.#options;
-    const person = await callers.assertPerson(credentials, ONLY_PEOPLE);
+    const person = await callers.assertPerson(
+      credentials,
+      USER_REQUIRED_MESSAGE,
+    );
     const stored = await readSchedule(this.#options, ref, credentials);
     await namespacePermissions.assertAllowed(
       credentials,
@@ -65,57 +72,61 @@ export class ScheduleRunner {
     const { store, schedule } = stored;
     const { cluster, namespace } = ref;
     const by = person.userEntityRef;
-    const id = launchIdOf({ by, cluster, namespace, key });
-    const runs = runsOf(stored);
+    const id = computeLaunchId({ by, cluster, namespace, key });
+    const runs = listScheduleRuns(stored);
     const isRepeated = ({ metadata }: AgentWorkload) =>
       metadata.annotations?.[ANNOTATIONS.launchId] === id;
     const earlier = runs.find(isRepeated);
     if (earlier) return { store, workload: earlier, person };
-    assertSeen(schedule, generation);
-    assertFree(schedule.spec.concurrencyPolicy, runs);
+    assertGenerationMatches(schedule, generation);
+    assertConcurrencyAllowed(schedule.spec.concurrencyPolicy, runs);
     const now = clock.now();
-    const name = workloadName(ref.name, now);
+    const name = getScheduledWorkloadName(ref.name, now);
     const annotations = { [ANNOTATIONS.launchId]: id };
     try {
       const ports = { ...this.#options, store };
       const run = { name, by, annotations };
-      const workload = await launchOnce(ports, schedule, run);
+      const workload = await createScheduledWorkload(ports, schedule, run);
       return { store, workload, person };
     } catch (error) {
       const existing = ConflictError.is(error)
         ? await store.readWorkload({ namespace, name })
         : undefined;
-      if (!existing || timeOf(ref.name, existing) === undefined) throw error;
+      if (!existing || getScheduledTime(ref.name, existing) === undefined)
+        throw error;
       // Another replica may have launched it for the same click, and the cache does not have it yet.
       if (isRepeated(existing)) return { store, workload: existing, person };
       // In an environment that is being removed, waiting does not help.
-      assertStays(store, namespace);
+      assertNotBeingRemoved(store, namespace);
       // The key is optional, so this can be a client's retry.
       if (isRunning(existing)) return { store, workload: existing, person };
-      throw minuteTaken(name, now);
+      throw duplicateRunError(name, now);
     }
   }
 }
 
-function runsOf({ store, schedule }: StoredSchedule): AgentWorkload[] {
+function listScheduleRuns({
+  store,
+  schedule,
+}: StoredSchedule): AgentWorkload[] {
   const { namespace, name } = schedule.metadata;
-  return withLabel(store.workloads, {
+  return listByLabel(store.workloads, {
     namespace,
     label: LABELS.schedule,
     value: name,
-  }).filter(workload => timeOf(name, workload) !== undefined);
+  }).filter(workload => getScheduledTime(name, workload) !== undefined);
 }
 
-function minuteTaken(run: string, now: Date): ConflictError {
-  const next = nextMinute(now);
+function duplicateRunError(run: string, now: Date): ConflictError {
+  const next = getNextMinute(now);
   const seconds = Math.ceil((next.getTime() - now.getTime()) / 1000);
-  const when = `in ${seconds} s, from ${toSeconds(next)} on`;
+  const when = `in ${seconds} s, from ${toKubeTimestamp(next)} on`;
   return new ConflictError(
     `The schedule has already launched a run in this minute: ${run}. Another one can start ${when}`,
   );
 }
 
-function assertFree(
+function assertConcurrencyAllowed(
   policy: string | undefined,
   runs: readonly AgentWorkload[],
 ): void {

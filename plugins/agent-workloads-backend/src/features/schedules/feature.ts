@@ -1,6 +1,6 @@
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { AuthorizedSchedules } from './AuthorizedSchedules';
-import { brokenSchedules } from './brokenSchedules';
+import { describeBrokenSchedules } from './describeBrokenSchedules';
 import { addScheduleRoutes } from './router';
 import { ScheduleControl } from './ScheduleControl';
 import { ScheduleController } from './ScheduleController';
@@ -38,7 +38,7 @@ export function schedulesFeature(): Feature {
       extensions.addPipelineCheck({
         rule: 'breaks-schedule',
         appliesToLaunch: false,
-        check: brokenSchedules,
+        check: describeBrokenSchedules,
       });
     },
   });

@@ -1,1 +1,1 @@
-export { seeSchedule } from './SeenSchedule';
+export { toLiveSchedule } from './LiveSchedule';

@@ -5,21 +5,21 @@ import {
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, ForwardedError, InputError } from '@backstage/errors';
-import { timeOf } from '../../core/domain/schedule/scheduledNames';
+import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
 import { sealScheduledBy } from '../../core/domain/seals/scheduledBy';
 import type { NewCondition } from '../../core/domain/workload/conditions';
-import { templateOf } from '../../core/kube/templates';
+import { findWorkloadTemplate } from '../../core/kube/templates';
 import {
   assertNoProblems,
-  checkStart,
-} from '../../core/api/workloads/checkStart';
+  validateRunStart,
+} from '../../core/api/workloads/validateRunStart';
 import { createWorkload } from '../../core/api/workloads/createWorkload';
-import { assertStays } from '../../core/api/workloads/prepareLaunch';
-import type { SchedulePorts } from './SchedulePorts';
-import { seeSchedule } from './SeenSchedule';
+import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
+import type { ScheduleDependencies } from './ScheduleDependencies';
+import { toLiveSchedule } from './LiveSchedule';
 
 /** Condition of a schedule: whether the newest time launched a workload, and if not, why. */
-export const LAUNCHED = 'Launched';
+export const LAUNCHED_CONDITION = 'Launched';
 
 /** What became of one time of a schedule. */
 export interface LaunchOutcome {
@@ -29,8 +29,8 @@ export interface LaunchOutcome {
 }
 
 /** Launches the workload of a schedule, with the same checks and the same seal as a launch in the portal. */
-export async function launchOnce(
-  ports: Omit<SchedulePorts, 'logger'>,
+export async function createScheduledWorkload(
+  ports: Omit<ScheduleDependencies, 'logger'>,
   schedule: AgentWorkloadSchedule,
   run: { name: string; by?: string; annotations?: Record<string, string> },
 ): Promise<AgentWorkload> {
@@ -39,7 +39,7 @@ export async function launchOnce(
   const { namespace } = schedule.metadata;
   const labels = { [LABELS.schedule]: schedule.metadata.name };
   const metadata = { namespace, name, labels, annotations };
-  assertStays(store, namespace);
+  assertNotBeingRemoved(store, namespace);
   // Nobody has checked the template. The API server names each wrong field.
   const { spec } = await store.createWorkload(
     { metadata, spec: schedule.spec.workloadTemplate.spec },
@@ -60,8 +60,8 @@ export async function launchOnce(
     },
     spec,
   };
-  const template = templateOf(store, workload);
-  const { problems } = await checkStart(
+  const template = findWorkloadTemplate(store, workload);
+  const { problems } = await validateRunStart(
     { store, workload, template, by },
     ports,
   );
@@ -71,40 +71,47 @@ export async function launchOnce(
 
 /** Launches the workload for one time of a schedule. Safe to repeat: the name belongs to the time. */
 export async function launchScheduled(
-  ports: SchedulePorts,
+  ports: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
   name: string,
 ): Promise<LaunchOutcome> {
   const { store, logger } = ports;
   const { namespace } = schedule.metadata;
-  const by = seeSchedule(ports.sealer, store, schedule).requester?.by;
+  const by = toLiveSchedule(ports.sealer, store, schedule).requester?.by;
   try {
-    await launchOnce(ports, schedule, { name, by });
+    await createScheduledWorkload(ports, schedule, { name, by });
     logger.info('launched a scheduled workload', { workload: name });
   } catch (error) {
     const existing = ConflictError.is(error)
       ? await store.readWorkload({ namespace, name })
       : undefined;
-    if (existing) return taken(timeOf(schedule.metadata.name, existing), name);
-    if (!isForPeople(error)) throw error;
-    const condition = notLaunched('CannotStart', error.message);
+    if (existing)
+      return toNameConflictOutcome(
+        getScheduledTime(schedule.metadata.name, existing),
+        name,
+      );
+    if (!requiresUserAction(error)) throw error;
+    const condition = notLaunchedCondition('CannotStart', error.message);
     return { condition, handled: false };
   }
-  return launched(name);
+  return toLaunchedOutcome(name);
 }
 
 /** If the schedule launched the workload, an earlier pass could not write that down. */
-function taken(time: number | undefined, name: string): LaunchOutcome {
+function toNameConflictOutcome(
+  time: number | undefined,
+  name: string,
+): LaunchOutcome {
   const message = `The workload ${name} exists already, but the schedule did not launch it`;
   return time === undefined
-    ? { condition: notLaunched('NameTaken', message), handled: true }
-    : launched(name);
+    ? { condition: notLaunchedCondition('NameTaken', message), handled: true }
+    : toLaunchedOutcome(name);
 }
 
-function launched(name: string): LaunchOutcome {
+function toLaunchedOutcome(name: string): LaunchOutcome {
   const message = `Launched the workload ${name}`;
   const condition = {
-    type: LAUNCHED,
+    type: LAUNCHED_CONDITION,
     status: 'True',
     reason: 'Launched',
     message,
@@ -113,15 +120,15 @@ function launched(name: string): LaunchOutcome {
 }
 
 /** The condition that the newest time launched nothing. */
-export function notLaunched(
+export function notLaunchedCondition(
   reason: string,
   message: string,
 ): NewCondition<string> {
-  return { type: LAUNCHED, status: 'False', reason, message };
+  return { type: LAUNCHED_CONDITION, status: 'False', reason, message };
 }
 
 /** True if a person must change something first. */
-function isForPeople(error: unknown): error is Error {
+function requiresUserAction(error: unknown): error is Error {
   return (
     ConflictError.is(error) ||
     InputError.is(error) ||

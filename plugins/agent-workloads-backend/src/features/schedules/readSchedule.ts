@@ -5,11 +5,11 @@ import {
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Sealer } from '../../core/domain/seals/Sealer';
-import { clusterNamed, type Clusters } from '../../core/kube/Clusters';
+import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
-import { noSuchSchedule, seeSchedule } from './SeenSchedule';
+import { scheduleNotFoundError, toLiveSchedule } from './LiveSchedule';
 
 /** A schedule as the cluster has it now. */
 export interface StoredSchedule {
@@ -21,29 +21,29 @@ export interface StoredSchedule {
 export async function readSchedule(
   options: {
     clusters: Clusters;
-    permissions: Pick<WorkloadPermissions, 'ask'>;
+    permissions: Pick<WorkloadPermissions, 'authorize'>;
     sealer: Sealer;
   },
   ref: WorkloadRef,
   credentials: BackstageCredentials,
 ): Promise<StoredSchedule> {
   const { clusters, permissions, sealer } = options;
-  const store = clusterNamed(clusters, ref.cluster);
+  const store = getClusterOrThrow(clusters, ref.cluster);
   if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
   const schedule = store.watches(ref.namespace)
     ? await store.schedules.read(ref)
     : undefined;
-  if (!schedule) throw noSuchSchedule(ref);
-  const { resource } = seeSchedule(sealer, store, schedule);
-  const { readable } = await permissions.ask(credentials, {
+  if (!schedule) throw scheduleNotFoundError(ref);
+  const { resource } = toLiveSchedule(sealer, store, schedule);
+  const { readable } = await permissions.authorize(credentials, {
     readable: agentWorkloadReadPermission,
   });
-  if (!readable.includes(resource)) throw noSuchSchedule(ref);
+  if (!readable.includes(resource)) throw scheduleNotFoundError(ref);
   return { store, schedule };
 }
 
 /** People answer for what a schedule launches, so they must have seen it. */
-export function assertSeen(
+export function assertGenerationMatches(
   { metadata }: AgentWorkloadSchedule,
   generation: number,
 ): void {

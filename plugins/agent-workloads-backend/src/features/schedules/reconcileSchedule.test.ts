@@ -5,7 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, InputError } from '@backstage/errors';
 import { sealScheduleRequester } from '../../core/domain/seals/schedule';
-import { sealsOf } from '../../core/domain/seals/WorkloadSeals';
+import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
 import {
   anEnvironment,
   aSchedule,
@@ -19,7 +19,7 @@ import {
 } from '../../testUtils';
 import { SETTINGS, SILENT_LOGGER } from '../../testUtils/reconcilerHarness';
 import { reconcileSchedule } from './reconcileSchedule';
-import type { SchedulePorts } from './SchedulePorts';
+import type { ScheduleDependencies } from './ScheduleDependencies';
 
 const KEY = { namespace: 'demo', name: 'nightly' };
 const ADA = 'user:default/ada';
@@ -44,7 +44,7 @@ function aCluster(overrides: Parameters<typeof aSchedule>[0] = {}) {
     ...schedule,
     metadata: { ...schedule.metadata, annotations },
   });
-  const ports: SchedulePorts = {
+  const ports: ScheduleDependencies = {
     store,
     clock,
     sealer: TEST_SEALER,
@@ -95,7 +95,7 @@ describe('the series of a scheduled workload', () => {
     const [workload] = store.workloads.list();
     if (!workload) throw new Error('The schedule launched nothing');
     const seriesOf = (one: AgentWorkload) =>
-      sealsOf(TEST_SEALER, store.clusterUid, one).seriesIdOf(one);
+      createWorkloadSeals(TEST_SEALER, store.clusterUid, one).getSeriesId(one);
     return { workload, seriesOf, uid: now().metadata.uid };
   }
 

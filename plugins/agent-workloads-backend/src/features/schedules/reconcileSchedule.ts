@@ -4,45 +4,46 @@ import type {
   AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { canonicalJson } from '../../core/domain/digest';
-import { toSeconds } from '../../core/domain/time';
-import { sealsOf } from '../../core/domain/seals/WorkloadSeals';
-import { timeOf } from '../../core/domain/schedule/scheduledNames';
-import { whatIsDue, type Due, type DueWork } from './due';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
+import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
+import { planSchedule, type DueRun, type SchedulePlan } from './planSchedule';
 import { withCondition } from '../../core/domain/workload/conditions';
-import { stopOf } from '../../core/domain/workload/stop';
+import { getStopIntent } from '../../core/domain/workload/stop';
 import type { ObjectRef } from '../../core/kube/ClusterStore';
 import {
   launchScheduled,
-  notLaunched,
+  notLaunchedCondition,
   type LaunchOutcome,
 } from './launchScheduled';
-import type { SchedulePorts } from './SchedulePorts';
-import { seeSchedule } from './SeenSchedule';
+import type { ScheduleDependencies } from './ScheduleDependencies';
+import { toLiveSchedule } from './LiveSchedule';
 
 /** Retry interval for problems that a person must fix. */
-const MEND_MS = 60_000;
+const RETRY_INTERVAL_MS = 60_000;
 
 /** One pass for one schedule. Safe to repeat after a crash between any two writes. */
 export async function reconcileSchedule(
-  ports: SchedulePorts,
+  ports: ScheduleDependencies,
   ref: ObjectRef,
 ): Promise<{ recheckAt?: Date }> {
   const { store, clock } = ports;
-  const mendAt = new Date(clock.now().getTime() + MEND_MS);
+  const mendAt = new Date(clock.now().getTime() + RETRY_INTERVAL_MS);
   const cached = store.schedules.cache.get(ref);
   if (!cached) return {};
   if (store.writeProblem) return { recheckAt: mendAt };
-  const isDue = planOf(ports, cached).due.kind !== 'nothing';
+  const isDue = planFromCache(ports, cached).due.kind !== 'nothing';
   // The cache may be old: somebody may have suspended the schedule, or the last pass may have launched this time.
   const schedule = isDue ? await store.schedules.read(ref) : cached;
   if (!schedule || schedule.metadata.deletionTimestamp) return {};
-  const plan = planOf(ports, schedule);
-  for (const workload of plan.stop) await stop(ports, workload, ref.name);
-  const outcome = await handle(ports, schedule, plan.due);
+  const plan = planFromCache(ports, schedule);
+  for (const workload of plan.stop)
+    await requestStop(ports, workload, ref.name);
+  const outcome = await handleDueRun(ports, schedule, plan.due);
   await writeStatus(
     ports,
     schedule,
-    statusAfter(ports, schedule, plan, outcome),
+    computeNextStatus(ports, schedule, plan, outcome),
   );
   for (const { metadata } of plan.remove)
     await store.deleteWorkload(metadata, metadata.uid);
@@ -50,34 +51,37 @@ export async function reconcileSchedule(
   return { recheckAt: isBlocked ? mendAt : plan.next };
 }
 
-function planOf(
-  { store, sealer, clock }: SchedulePorts,
+function planFromCache(
+  { store, sealer, clock }: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
-): DueWork {
+): SchedulePlan {
   const { namespace, name } = schedule.metadata;
-  return whatIsDue({
+  return planSchedule({
     schedule,
     workloads: store.workloads
       .list(namespace)
-      .filter(workload => timeOf(name, workload) !== undefined),
-    changedAt: seeSchedule(sealer, store, schedule).requester?.at,
+      .filter(workload => getScheduledTime(name, workload) !== undefined),
+    changedAt: toLiveSchedule(sealer, store, schedule).requester?.at,
     now: clock.now(),
   });
 }
 
-async function handle(
-  ports: SchedulePorts,
+async function handleDueRun(
+  ports: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
-  due: Due,
+  due: DueRun,
 ): Promise<LaunchOutcome | undefined> {
   switch (due.kind) {
     case 'launch':
       return launchScheduled(ports, schedule, due.name);
     case 'skip':
-      return { condition: notLaunched(due.reason, due.message), handled: true };
+      return {
+        condition: notLaunchedCondition(due.reason, due.message),
+        handled: true,
+      };
     case 'invalid':
       return {
-        condition: notLaunched(due.reason, due.message),
+        condition: notLaunchedCondition(due.reason, due.message),
         handled: false,
       };
     default:
@@ -85,18 +89,21 @@ async function handle(
   }
 }
 
-function statusAfter(
-  { clock }: SchedulePorts,
+function computeNextStatus(
+  { clock }: ScheduleDependencies,
   { metadata, status }: AgentWorkloadSchedule,
-  { due, observedTimes }: DueWork,
+  { due, observedTimes }: SchedulePlan,
   outcome: LaunchOutcome | undefined,
 ): AgentWorkloadScheduleStatus {
-  const at = { generation: metadata.generation, now: toSeconds(clock.now()) };
+  const at = {
+    generation: metadata.generation,
+    now: toKubeTimestamp(clock.now()),
+  };
   return {
     ...status,
     observedTimes,
     ...('time' in due &&
-      outcome?.handled && { lastScheduleTime: toSeconds(due.time) }),
+      outcome?.handled && { lastScheduleTime: toKubeTimestamp(due.time) }),
     ...(outcome && {
       conditions: withCondition(
         status?.conditions ?? [],
@@ -108,7 +115,7 @@ function statusAfter(
 }
 
 async function writeStatus(
-  { store }: SchedulePorts,
+  { store }: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
   status: AgentWorkloadScheduleStatus,
 ): Promise<void> {
@@ -117,15 +124,15 @@ async function writeStatus(
 }
 
 /** Asks the reconciler to end a run, as people do in the portal. */
-async function stop(
-  { store, sealer, clock }: SchedulePorts,
+async function requestStop(
+  { store, sealer, clock }: ScheduleDependencies,
   workload: AgentWorkload,
   schedule: string,
 ): Promise<void> {
-  const seals = sealsOf(sealer, store.clusterUid, workload);
+  const seals = createWorkloadSeals(sealer, store.clusterUid, workload);
   const attempt = workload.status?.attempt ?? 1;
   const requests = seals.readRequests(workload.status);
-  if (stopOf(workload, attempt, requests.stopRequest)) return;
+  if (getStopIntent(workload, attempt, requests.stopRequest)) return;
   const stopRequest = seals.sealStopRequest({
     attempt,
     strategy: 'Stop',

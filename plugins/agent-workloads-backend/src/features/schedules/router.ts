@@ -4,7 +4,10 @@ import type {
   ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { objectRef, queryOf } from '../../core/api/rest/requests';
+import {
+  parseObjectRefParams,
+  getValidatedQuery,
+} from '../../core/api/rest/requestParams';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import type { AuthorizedSchedules } from './AuthorizedSchedules';
 import type { ScheduleControl } from './ScheduleControl';
@@ -34,7 +37,7 @@ export function addScheduleRoutes(
   router.get(
     '/schedules',
     read((req, caller) =>
-      schedules.list(queryOf<ListSchedulesQuery>(req), caller),
+      schedules.list(getValidatedQuery<ListSchedulesQuery>(req), caller),
     ),
   );
 
@@ -59,7 +62,7 @@ export function addScheduleRoutes(
 
   router.get(
     PATH,
-    read((req, caller) => schedules.get(objectRef(req), caller)),
+    read((req, caller) => schedules.get(parseObjectRefParams(req), caller)),
   );
 
   router.patch(
@@ -68,7 +71,11 @@ export function addScheduleRoutes(
       eventId: 'schedule-change',
       act: async caller =>
         schedules.describe(
-          await scheduleControl.change(objectRef(req), req.body, caller),
+          await scheduleControl.update(
+            parseObjectRefParams(req),
+            req.body,
+            caller,
+          ),
           caller,
         ),
     })),
@@ -80,7 +87,7 @@ export function addScheduleRoutes(
       eventId: 'schedule-run',
       act: async caller => {
         const key = req.get('Idempotency-Key');
-        const ref = objectRef(req);
+        const ref = parseObjectRefParams(req);
         const run = await scheduleRunner.run(ref, req.body, caller, key);
         return workloads.describe(run, caller);
       },
@@ -93,8 +100,8 @@ export function addScheduleRoutes(
     change(req => ({
       eventId: 'schedule-delete',
       act: caller => {
-        const { uid } = queryOf<{ uid: string }>(req);
-        return scheduleControl.delete(objectRef(req), uid, caller);
+        const { uid } = getValidatedQuery<{ uid: string }>(req);
+        return scheduleControl.delete(parseObjectRefParams(req), uid, caller);
       },
     })),
   );

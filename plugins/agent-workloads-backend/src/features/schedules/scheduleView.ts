@@ -5,57 +5,59 @@ import {
   type ScheduleView,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { toSeconds } from '../../core/domain/time';
-import { isRunning, timingProblem } from './due';
-import { templateLookup } from '../../core/kube/templates';
-import type { TitleOf } from '../../core/api/workloads/filterValues';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { isRunning, findTimingProblem } from './planSchedule';
+import { createTemplateLookup } from '../../core/kube/templates';
+import type { PipelineTitleLookup } from '../../core/api/workloads/collectFilterValues';
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { shortened } from '../../core/api/workloads/workloadViews';
-import { valuesProblem } from './brokenSchedules';
-import { LAUNCHED } from './launchScheduled';
-import { launchedSpec, type SeenSchedule } from './SeenSchedule';
+import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import { findParameterProblem } from './describeBrokenSchedules';
+import { LAUNCHED_CONDITION } from './launchScheduled';
+import { summarizeWorkloadTemplate, type LiveSchedule } from './LiveSchedule';
 
-const SHOWN_TIMES = 5;
+const NEXT_RUNS_COUNT = 5;
 
 /** The inputs of a view, besides the schedule. */
 export interface ScheduleContext {
   now: Date;
-  titleOf: TitleOf;
+  titleOf: PipelineTitleLookup;
   /** The workloads of a schedule that the caller may read, newest first. */
-  runsOf(seen: SeenSchedule): readonly LiveWorkload[];
-  refusalsOf(seen: SeenSchedule): ScheduleView['refusals'];
+  runsOf(seen: LiveSchedule): readonly LiveWorkload[];
+  refusalsOf(seen: LiveSchedule): ScheduleView['refusals'];
 }
 
 /** A schedule as a row of a list. */
-export function scheduleSummary(
-  seen: SeenSchedule,
+export function toScheduleSummary(
+  seen: LiveSchedule,
   context: ScheduleContext,
 ): ScheduleView {
   const { schedule, resource } = seen;
   const { metadata, spec } = schedule;
-  const { objective, pipeline, isClusterWide } = launchedSpec(schedule);
+  const { objective, pipeline, isClusterWide } =
+    summarizeWorkloadTemplate(schedule);
   const title = context.titleOf({ ...resource, pipeline });
   const runs = context.runsOf(seen);
   const [last] = runs;
-  const cannot = timingProblem(spec);
-  const problem = cannot ?? pipelineProblem(seen) ?? problemOf(seen);
+  const cannot = findTimingProblem(spec);
+  const problem =
+    cannot ?? findPipelineProblem(seen) ?? findLaunchProblem(seen);
   return {
     ...resource,
     uid: metadata.uid,
     generation: metadata.generation ?? 1,
     createdAt: metadata.creationTimestamp,
-    objective: shortened(objective),
+    objective: truncateObjective(objective),
     pipeline: {
       name: pipeline,
       kind: isClusterWide ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate',
       ...(title !== undefined && { title }),
     },
-    timing: timingOf(spec),
+    timing: getTiming(spec),
     nextRuns:
       spec.suspend || cannot
         ? []
-        : listTimes(spec, { after: context.now, count: SHOWN_TIMES }).map(
-            toSeconds,
+        : listTimes(spec, { after: context.now, count: NEXT_RUNS_COUNT }).map(
+            toKubeTimestamp,
           ),
     ...(last && {
       lastRun: {
@@ -72,35 +74,38 @@ export function scheduleSummary(
 }
 
 /** A schedule with everything that it launches. */
-export function scheduleDetail(
-  seen: SeenSchedule,
+export function toScheduleDetail(
+  seen: LiveSchedule,
   context: ScheduleContext,
 ): ScheduleView {
   const { schedule } = seen;
   return {
-    ...scheduleSummary(seen, context),
-    objective: launchedSpec(schedule).objective,
+    ...toScheduleSummary(seen, context),
+    objective: summarizeWorkloadTemplate(schedule).objective,
     spec: { ...schedule.spec.workloadTemplate.spec },
     manifest: writeYaml(schedule.spec.workloadTemplate.spec),
   };
 }
 
 /** People learn it now, and not at the next time of the schedule. What the portal can't read is not missing. */
-function pipelineProblem({
+function findPipelineProblem({
   store,
   schedule,
   resource: { namespace },
-}: SeenSchedule): string | undefined {
-  const { pipeline, isClusterWide } = launchedSpec(schedule);
+}: LiveSchedule): string | undefined {
+  const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
   const isRead = isClusterWide
     ? store.clusterTemplates?.synced
-    : store.templates.listed(namespace);
-  if (!pipeline || !isRead || !store.environments.listed(namespace))
+    : store.templates.hasSynced(namespace);
+  if (!pipeline || !isRead || !store.environments.hasSynced(namespace))
     return undefined;
-  const template = templateLookup(store, namespace)(pipeline, isClusterWide);
+  const template = createTemplateLookup(store, namespace)(
+    pipeline,
+    isClusterWide,
+  );
   if (!template)
     return `Its pipeline ${pipeline} does not exist. Edit its workload, and choose another one`;
-  const problem = valuesProblem(schedule, template, store);
+  const problem = findParameterProblem(schedule, template, store);
   return (
     problem &&
     `Its pipeline does not take its values: ${problem}. Edit its workload`
@@ -108,11 +113,14 @@ function pipelineProblem({
 }
 
 /** Says nothing about a launch before the last change. */
-function problemOf({ store, schedule }: SeenSchedule): string | undefined {
+function findLaunchProblem({
+  store,
+  schedule,
+}: LiveSchedule): string | undefined {
   const { metadata, status } = schedule;
   const launched = status?.conditions?.find(
     ({ type, observedGeneration }) =>
-      type === LAUNCHED && observedGeneration === metadata.generation,
+      type === LAUNCHED_CONDITION && observedGeneration === metadata.generation,
   );
   return (
     store.writeProblem ??
@@ -120,7 +128,7 @@ function problemOf({ store, schedule }: SeenSchedule): string | undefined {
   );
 }
 
-function timingOf(spec: AgentWorkloadSchedule['spec']): ScheduleTiming {
+function getTiming(spec: AgentWorkloadSchedule['spec']): ScheduleTiming {
   const { workloadTemplate: _workloadTemplate, ...timing } = spec;
   return timing;
 }

@@ -1,14 +1,16 @@
-import type { Ask } from '../../core/kube/Ask';
+import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
 import { checkCluster } from './checkCluster';
-import { missingFields } from './checkKinds';
+import { findMissingSchemaFields } from './checkCrds';
 
 const OK = { status: 200, body: {} };
 const kubectl = 'kubectl --context prod';
 
 /** A ready cluster, except for `answers`. The first match counts. */
-function aCluster(...answers: Array<[RegExp, Awaited<ReturnType<Ask>>]>) {
+function aCluster(
+  ...answers: Array<[RegExp, Awaited<ReturnType<ApiServerFetch>>]>
+) {
   const asked: Array<{ method: string; path: string }> = [];
-  const ask: Ask = async (method, path, body) => {
+  const ask: ApiServerFetch = async (method, path, body) => {
     asked.push({ method, path });
     const found = answers.find(([pattern]) =>
       pattern.test(`${method} ${path} ${JSON.stringify(body ?? '')}`),
@@ -28,7 +30,7 @@ function aCluster(...answers: Array<[RegExp, Awaited<ReturnType<Ask>>]>) {
   return { asked, ask };
 }
 
-const check = (cluster: { ask: Ask }, options = {}) =>
+const check = (cluster: { ask: ApiServerFetch }, options = {}) =>
   checkCluster({
     ask: cluster.ask,
     kubectl,
@@ -182,6 +184,9 @@ it('fields are looked for in objects and lists', () => {
   const ours = {
     properties: { a: { items: { properties: { b: {} } } }, c: {} },
   };
-  expect(missingFields(ours, { properties: { a: {} } })).toEqual(['a.b', 'c']);
-  expect(missingFields(ours, ours)).toEqual([]);
+  expect(findMissingSchemaFields(ours, { properties: { a: {} } })).toEqual([
+    'a.b',
+    'c',
+  ]);
+  expect(findMissingSchemaFields(ours, ours)).toEqual([]);
 });

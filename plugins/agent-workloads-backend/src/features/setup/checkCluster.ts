@@ -1,10 +1,13 @@
 import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Ask, SetupProblem } from '../../core/kube/Ask';
-import { checkKinds } from './checkKinds';
-import { checkRights, chooseNamespaces } from './checkRights';
+import type {
+  ApiServerFetch,
+  SetupProblem,
+} from '../../core/kube/ApiServerFetch';
+import { checkCrds } from './checkCrds';
+import { checkRbac, chooseNamespaces } from './checkRbac';
 
 interface Options {
-  ask: Ask;
+  ask: ApiServerFetch;
   /** The command in the suggested repairs. */
   kubectl: string;
   /** Empty means all. */
@@ -52,8 +55,8 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
     contextNamespace,
   );
   const context = { ask, kubectl, user, namespaces };
-  let problems = await checkKinds(context);
-  if (problems.length === 0) problems = await checkRights(context);
+  let problems = await checkCrds(context);
+  if (problems.length === 0) problems = await checkRbac(context);
   if (problems.length === 0) problems = await checkAdmission(context);
   const { environment, notes } = await findEnvironments(context);
   return { user, namespaces, environment, problems, notes };

@@ -1,7 +1,7 @@
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
-import { Setup } from './Setup';
+import { SetupChecker } from './SetupChecker';
 
-/** Reports what does not work, and how to repair it. `unknownKeys` are the config keys that the backend ignores. */
+/** Reports what does not work, and how to repair it. `findUnknownConfigKeys` are the config keys that the backend ignores. */
 export function setupFeature(unknownKeys: readonly string[]): Feature {
   return createFeature({
     deps: [
@@ -11,19 +11,19 @@ export function setupFeature(unknownKeys: readonly string[]): Feature {
       'connections',
       'namespacePermissions',
       'policyHealth',
-      'portal',
+      'execution',
       'settings',
     ],
     init(
       { connections: clusters, namespacePermissions, ...services },
       extensions,
     ) {
-      const setup = new Setup({ ...services, clusters, unknownKeys });
+      const setup = new SetupChecker({ ...services, clusters, unknownKeys });
       extensions.addRoutes((router, { read }) => {
         router.get(
           '/setup',
           read(async (_req, { credentials }) =>
-            setup.report(await namespacePermissions.visible(credentials)),
+            setup.report(await namespacePermissions.getVisible(credentials)),
           ),
         );
       });

@@ -14,27 +14,27 @@ import {
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { WorkloadRef, WorkloadResource } from '../permissions/resource';
 import type {
-  Allowed,
+  AllowedWorkloads,
   WorkloadPermissions,
 } from '../permissions/WorkloadPermissions';
 import type { Clock } from '../../runtime/Clock';
-import type { Portal } from '../../execution/Portal';
+import type { ExecutionServices } from '../../execution/ExecutionServices';
 import { mapLimited } from '../../storage/runFiles/mapLimited';
 import { RunFiles } from '../../storage/runFiles/RunFiles';
-import { storedRunOf } from '../../storage/runFiles/storedRun';
-import type { SeenAttempt } from '../workloads/Attempts';
+import { toStoredRun } from '../../storage/runFiles/storedRun';
+import type { AttemptSnapshot } from '../workloads/AttemptReader';
 import type { AuthorizedWorkloads } from '../workloads/AuthorizedWorkloads';
 import { parseRange, type ByteRange } from './byteRange';
-import { servingOf, type Serving } from './contentTypes';
+import { getServeOptions, type ServeOptions } from './contentTypes';
 import { readAll } from '../../storage/artifacts/readAll';
-import { listShownFiles, type ShownFile } from './listShownFiles';
-import { RecentReads } from './RecentReads';
+import { listBrowsableFiles, type BrowsableFile } from './listBrowsableFiles';
+import { ArtifactReadCache } from './ArtifactReadCache';
 import { assertDigest, VerifyingStream } from './VerifyingStream';
 
 /** Files up to this size are checked before the first byte is sent. */
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
 /** File lists that one request reads at the same time: a run may have hundreds of steps. */
-const MAX_READS = 8;
+const READ_CONCURRENCY = 8;
 /** Somebody waits for the answer. */
 const TIMEOUT_MS = 30_000;
 
@@ -53,7 +53,7 @@ export interface FileRef extends AttemptRef {
 
 /** A file that is ready to send. */
 export interface OpenFile {
-  serving: Serving;
+  serving: ServeOptions;
   /** The name for downloads. */
   fileName: string;
   /** Bytes of the whole file. */
@@ -64,11 +64,11 @@ export interface OpenFile {
 }
 
 interface Options {
-  workloads: Pick<AuthorizedWorkloads, 'seeAttempt'>;
-  permissions: Pick<WorkloadPermissions, 'ask'>;
+  workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
   /** The object store of an environment. Undefined if none is configured. */
   storeOf(ref: WorkloadRef): ArtifactStore | undefined;
-  portal: Pick<Portal, 'requests' | 'work'>;
+  execution: Pick<ExecutionServices, 'requests' | 'work'>;
   clock: Clock;
 }
 
@@ -79,8 +79,8 @@ export interface ReadOptions {
 }
 
 /** Throws a NotAllowedError if the caller may not read the artifacts of a workload. */
-export function assertArtifacts(
-  permitted: Allowed,
+export function assertCanReadArtifacts(
+  permitted: AllowedWorkloads,
   workload: WorkloadResource,
 ): void {
   const { name } = agentWorkloadArtifactReadPermission;
@@ -93,24 +93,26 @@ export function assertArtifacts(
 /** Serves files to callers who may read the workload and its artifacts. */
 export class AuthorizedArtifacts {
   readonly #options: Options;
-  readonly #recent: RecentReads;
+  readonly #recent: ArtifactReadCache;
 
   constructor(options: Options) {
     this.#options = options;
-    this.#recent = new RecentReads(options.clock);
+    this.#recent = new ArtifactReadCache(options.clock);
   }
 
   async list(ref: AttemptRef, options: ReadOptions): Promise<ArtifactView[]> {
-    const seen = await this.see(ref, options.credentials);
+    const seen = await this.getReadableAttempt(ref, options.credentials);
     if (!seen.files) {
       return [];
     }
-    const store = this.#store(seen, options.signal);
+    const store = this.#getStore(seen, options.signal);
     const nodeIds = seen.files.artifacts.map(({ nodeId }) => nodeId);
-    const perStep = await mapLimited([...new Set(nodeIds)], MAX_READS, nodeId =>
-      this.#listStep(store, seen, nodeId),
+    const perStep = await mapLimited(
+      [...new Set(nodeIds)],
+      READ_CONCURRENCY,
+      nodeId => this.#listStep(store, seen, nodeId),
     );
-    return perStep.flat().map(artifactView);
+    return perStep.flat().map(toArtifactView);
   }
 
   /** Rejects with NotFoundError if the step has no such file. */
@@ -118,8 +120,8 @@ export class AuthorizedArtifacts {
     ref: FileRef,
     options: ReadOptions & { range?: string },
   ): Promise<OpenFile> {
-    const seen = await this.see(ref, options.credentials);
-    const store = this.#store(seen, options.signal);
+    const seen = await this.getReadableAttempt(ref, options.credentials);
+    const store = this.#getStore(seen, options.signal);
     const found = await this.#listStep(store, seen, ref.nodeId);
     const file = found.find(
       entry => entry.artifact === ref.artifact && entry.file === ref.file,
@@ -134,26 +136,26 @@ export class AuthorizedArtifacts {
     if (file.problem) throw new NotFoundError(file.problem);
     const range = parseRange(options.range, file.bytes);
     return {
-      serving: servingOf(file.contentType),
-      fileName: fileNameOf(file),
+      serving: getServeOptions(file.contentType),
+      fileName: getDownloadName(file),
       length: file.bytes,
       ...(range && { range }),
-      body: await this.#body(store, file, range, options.signal),
+      body: await this.#openBody(store, file, range, options.signal),
     };
   }
 
   #listStep(
     store: ArtifactStore,
-    seen: SeenAttempt,
+    seen: AttemptSnapshot,
     nodeId: string,
-  ): Promise<ShownFile[]> {
+  ): Promise<BrowsableFile[]> {
     // A list is outdated as soon as the Workflow's status names other locations.
     const locations = seen.files?.artifacts
       .filter(artifact => artifact.nodeId === nodeId)
       .map(artifact => artifact.key);
     const key = `list ${seen.view.workflowUid}/${nodeId} ${locations}`;
-    return this.#recent.get(key, endOf(seen), () =>
-      listShownFiles(store, seen, nodeId, AbortSignal.timeout(TIMEOUT_MS)),
+    return this.#recent.get(key, toCacheOptions(seen), () =>
+      listBrowsableFiles(store, seen, nodeId, AbortSignal.timeout(TIMEOUT_MS)),
     );
   }
 
@@ -161,20 +163,20 @@ export class AuthorizedArtifacts {
   async read(
     ref: AttemptRef,
     { credentials, signal }: ReadOptions,
-  ): Promise<{ seen: SeenAttempt; files: RunFiles }> {
-    const seen = await this.see(ref, credentials);
-    return { seen, files: this.filesOf(seen, signal, this.#recent) };
+  ): Promise<{ seen: AttemptSnapshot; files: RunFiles }> {
+    const seen = await this.getReadableAttempt(ref, credentials);
+    return { seen, files: this.getRunFiles(seen, signal, this.#recent) };
   }
 
   /** The same, of an attempt that the request has already found. */
-  filesOf(
-    seen: SeenAttempt,
+  getRunFiles(
+    seen: AttemptSnapshot,
     signal: AbortSignal,
-    recent?: RecentReads,
+    recent?: ArtifactReadCache,
   ): RunFiles {
     const { view, files, resource } = seen;
     const { workflowUid = '' } = view;
-    const run = storedRunOf({
+    const run = toStoredRun({
       ...view,
       workflowUid,
       artifacts: files?.artifacts ?? [],
@@ -182,29 +184,29 @@ export class AuthorizedArtifacts {
       request: files?.request,
     });
     const options = {
-      ...{ signal, timeoutMs: TIMEOUT_MS, portal: this.#options.portal },
+      ...{ signal, timeoutMs: TIMEOUT_MS, execution: this.#options.execution },
       ...(recent && {
         // Others may wait for the same answer when this caller gives up.
         signal: AbortSignal.timeout(TIMEOUT_MS),
         recall: <T>(key: string, read: () => Promise<T>) =>
-          recent.get(key, endOf(seen), read),
+          recent.get(key, toCacheOptions(seen), read),
       }),
     };
     return new RunFiles(this.#options.storeOf(resource), run, options);
   }
 
   /** An attempt whose files the caller may read. */
-  async see(
+  async getReadableAttempt(
     ref: AttemptRef,
     credentials: BackstageCredentials,
-  ): Promise<SeenAttempt> {
+  ): Promise<AttemptSnapshot> {
     const { permissions, workloads } = this.#options;
-    const { readable, permitted } = await permissions.ask(credentials, {
+    const { readable, permitted } = await permissions.authorize(credentials, {
       readable: agentWorkloadReadPermission,
       permitted: agentWorkloadArtifactReadPermission,
     });
-    const seen = await workloads.seeAttempt(ref, { credentials, readable });
-    assertArtifacts(permitted, seen.resource);
+    const seen = await workloads.loadAttempt(ref, { credentials, readable });
+    assertCanReadArtifacts(permitted, seen.resource);
     return seen;
   }
 
@@ -212,9 +214,9 @@ export class AuthorizedArtifacts {
    * Reads small files completely and checks them before it sends anything. Checks large files while it sends them, and
    * cuts them off if the digest differs. Can't check a part of a large file, or a file whose digest nobody recorded.
    */
-  async #body(
+  async #openBody(
     store: ArtifactStore,
-    file: ShownFile,
+    file: BrowsableFile,
     range: ByteRange | undefined,
     signal: AbortSignal,
   ): Promise<Readable> {
@@ -240,8 +242,8 @@ export class AuthorizedArtifacts {
     return body.pipe(verified);
   }
 
-  #store(seen: SeenAttempt, signal: AbortSignal): ArtifactStore {
-    const { store } = this.filesOf(seen, signal);
+  #getStore(seen: AttemptSnapshot, signal: AbortSignal): ArtifactStore {
+    const { store } = this.getRunFiles(seen, signal);
     if (!store) {
       throw new ServiceUnavailableError(
         'The portal has no object store. Set agentWorkloads.artifacts.s3 in the config of the portal',
@@ -251,13 +253,13 @@ export class AuthorizedArtifacts {
   }
 }
 
-function endOf({ view }: SeenAttempt): { isEnded: boolean } {
+function toCacheOptions({ view }: AttemptSnapshot): { isEnded: boolean } {
   return { isEnded: view.finishedAt !== undefined };
 }
 
-function artifactView(file: ShownFile): ArtifactView {
+function toArtifactView(file: BrowsableFile): ArtifactView {
   const { nodeId, step, artifact, bytes, sha256, title, problem } = file;
-  const { contentType, view } = servingOf(file.contentType);
+  const { contentType, view } = getServeOptions(file.contentType);
   return {
     nodeId,
     step,
@@ -272,6 +274,6 @@ function artifactView(file: ShownFile): ArtifactView {
   };
 }
 
-function fileNameOf({ file, key }: ShownFile): string {
+function getDownloadName({ file, key }: BrowsableFile): string {
   return (file ?? key).split('/').at(-1) ?? 'artifact';
 }

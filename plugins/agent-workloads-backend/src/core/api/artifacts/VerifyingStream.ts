@@ -29,7 +29,7 @@ export class VerifyingStream extends Transform {
 
   override _flush(done: TransformCallback): void {
     if (this.#hash.digest('hex') !== this.#sha256) {
-      done(differs());
+      done(createDigestMismatchError());
       return;
     }
     done(null, this.#held);
@@ -39,11 +39,11 @@ export class VerifyingStream extends Transform {
 /** Throws if the bytes are not those that the step recorded. */
 export function assertDigest(bytes: Buffer, sha256: string): void {
   if (createHash('sha256').update(bytes).digest('hex') !== sha256) {
-    throw differs();
+    throw createDigestMismatchError();
   }
 }
 
-function differs(): Error {
+function createDigestMismatchError(): Error {
   return new ConflictError(
     'Somebody changed this file after the step stored it, so the portal does not show it.',
   );

@@ -1,7 +1,7 @@
 import type { ArtifactView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** How to serve a stored file. Browsers must never run it. */
-export interface Serving {
+export interface ServeOptions {
   contentType: string;
   view: ArtifactView['view'];
   /** Only for download, never shown. */
@@ -10,35 +10,38 @@ export interface Serving {
 
 const IMAGES = ['image/png', 'image/jpeg', 'image/webp'];
 const TEXT = 'text/plain; charset=utf-8';
-const shown = (contentType: string, view: Serving['view']): Serving => ({
+const serveInline = (
+  contentType: string,
+  view: ServeOptions['view'],
+): ServeOptions => ({
   contentType,
   view,
   attachment: false,
 });
 
 /** Uses the content type that the step reports, if that is safe. */
-export function servingOf(stated: string): Serving {
+export function getServeOptions(stated: string): ServeOptions {
   const [type = ''] = stated.toLowerCase().split(';');
   const plain = type.trim();
   if (IMAGES.includes(plain)) {
-    return shown(plain, 'image');
+    return serveInline(plain, 'image');
   }
   switch (plain) {
     case 'text/markdown':
-      return shown('text/markdown; charset=utf-8', 'markdown');
+      return serveInline('text/markdown; charset=utf-8', 'markdown');
     case 'application/json':
-      return shown('application/json', 'json');
+      return serveInline('application/json', 'json');
     case 'text/csv':
-      return shown(TEXT, 'csv');
+      return serveInline(TEXT, 'csv');
     case 'text/x-diff':
-      return shown(TEXT, 'diff');
+      return serveInline(TEXT, 'diff');
     case 'text/html':
     case 'application/xhtml+xml':
-      return shown(TEXT, 'html');
+      return serveInline(TEXT, 'html');
     default:
       // An SVG can contain scripts, so it is no exception.
       return plain.startsWith('text/')
-        ? shown(TEXT, 'text')
+        ? serveInline(TEXT, 'text')
         : {
             contentType: 'application/octet-stream',
             view: 'download',
@@ -47,7 +50,7 @@ export function servingOf(stated: string): Serving {
   }
 }
 
-const TYPES: Readonly<Record<string, string>> = {
+const TYPES_BY_EXTENSION: Readonly<Record<string, string>> = {
   csv: 'text/csv',
   diff: 'text/x-diff',
   htm: 'text/html',
@@ -74,7 +77,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** The content type that a file's name promises. */
-export function contentTypeOf(name: string): string {
+export function guessContentType(name: string): string {
   const [, ending = ''] = /\.([a-z]+)$/i.exec(name) ?? [];
-  return TYPES[ending.toLowerCase()] ?? 'application/octet-stream';
+  return TYPES_BY_EXTENSION[ending.toLowerCase()] ?? 'application/octet-stream';
 }

@@ -13,63 +13,69 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  assertArtifacts,
+  assertCanReadArtifacts,
   type AuthorizedArtifacts,
 } from '../artifacts/AuthorizedArtifacts';
 import type { Clock } from '../../runtime/Clock';
-import { deniedOnce } from '../../domain/gate/actionVerdicts';
-import { notBefore } from '../../domain/gate/observedGates';
-import { selectionProblem, selectionText } from '../../domain/gate/selection';
-import { editProblem } from '../../domain/portalActions/inputProblem';
+import { mergeDenials } from '../../domain/gate/actionVerdicts';
+import { getNextRecordTime } from '../../domain/gate/observedGates';
 import {
-  begunEarly,
-  isChangedBy,
-  type WorkItem,
-} from '../../domain/portalActions/work';
-import { REQUEST_LOST } from '../../domain/restore/lostWork';
-import { fit } from '../../domain/text';
-import type { SignIns } from '../../execution/SignIns';
-import { keyOfGate } from '../../storage/WorkTable';
-import { MAX_ROUNDS, nextRound } from '../../domain/workload/sentBack';
+  findSelectionProblem,
+  serializeSelection,
+} from '../../domain/gate/selection';
+import { findEditProblem } from '../../domain/actions/checkInput';
+import {
+  listStartedEarlyActions,
+  isChangedBySelection,
+  type ActionRecord,
+} from '../../domain/actions/actionRecords';
+import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
+import { truncate } from '../../domain/text';
+import type { ApproverCredentials } from '../../execution/ApproverCredentials';
+import { toGateKey } from '../../storage/ActionStore';
+import {
+  MAX_SEND_BACK_ROUNDS,
+  getNextRound,
+} from '../../domain/workload/sentBack';
 import type { WorkloadRef } from '../permissions/resource';
-import type { Attempts } from '../workloads/Attempts';
+import type { AttemptReader } from '../workloads/AttemptReader';
 import {
   assertInteractive,
   assertPerson,
-  VIEW,
+  VIEW_PERMISSIONS,
   type CallerWith,
-  type Callers,
-} from '../workloads/Callers';
+  type CallerResolver,
+} from '../workloads/CallerResolver';
 import type { LiveWorkload, LiveWorkloads } from '../workloads/LiveWorkloads';
 import {
   checkComment,
   checkEvidence,
-  checkRepeated,
-  checkRoom,
+  checkIdempotentRetry,
+  checkRecordLimit,
   checkSelection,
-  chosenPart,
-  decisionId,
+  toDecisionFields,
+  computeDecisionId,
 } from './decisionRecord';
-import type { Members } from './Members';
+import type { GroupMembership } from './GroupMembership';
 import {
   mayWithdraw,
-  RUN_STOPS,
-  viewerRights,
+  RUN_STOPPING_DENIAL,
+  getViewerPermissions,
   type Viewer,
-  type ViewerRights,
+  type ViewerPermissions,
 } from './viewer';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;
 
 interface Options {
-  live: Pick<LiveWorkloads, 'readNow'>;
-  callers: Pick<Callers, 'resolve'>;
+  live: Pick<LiveWorkloads, 'readUncached'>;
+  callers: Pick<CallerResolver, 'resolve'>;
   clock: Clock;
-  members: Pick<Members, 'groupsOf'>;
-  attempts: Pick<Attempts, 'ofLive'>;
-  artifacts: Pick<AuthorizedArtifacts, 'filesOf'>;
-  signIns: Pick<SignIns, 'keep' | 'forget'>;
+  members: Pick<GroupMembership, 'getOwnershipRefs'>;
+  attempts: Pick<AttemptReader, 'getLive'>;
+  artifacts: Pick<AuthorizedArtifacts, 'getRunFiles'>;
+  approverCredentials: Pick<ApproverCredentials, 'set' | 'delete'>;
 }
 
 interface CallOptions {
@@ -78,7 +84,7 @@ interface CallOptions {
 }
 
 /** A gate, and the person who decides there. */
-interface Place {
+interface DecisionContext {
   workload: LiveWorkload;
   gate: WorkloadGate;
   viewer: Viewer;
@@ -91,7 +97,7 @@ export interface GateRef extends WorkloadRef {
 }
 
 const PERMISSIONS = {
-  ...VIEW,
+  ...VIEW_PERMISSIONS,
   artifacts: agentWorkloadArtifactReadPermission,
 };
 
@@ -118,7 +124,7 @@ export class AuthorizedApprovals {
     }: DecisionRequest & { idempotencyKey: string },
     options: CallOptions,
   ): Promise<GateDecision> {
-    const { live, callers, clock, signIns } = this.#options;
+    const { live, callers, clock, approverCredentials } = this.#options;
     const caller = await callers.resolve(options.credentials, PERMISSIONS, {
       fresh: true,
     });
@@ -131,25 +137,28 @@ export class AuthorizedApprovals {
     assertInteractive(person, 'decide at a gate');
     checkComment(request);
     for (let tries = 1; ; tries += 1) {
-      const workload = await live.readNow(ref, caller);
-      const gate = gateOf(workload, ref);
-      const id = decisionId(person.userEntityRef, gate, idempotencyKey);
+      const workload = await live.readUncached(ref, caller);
+      const gate = getTrustedGate(workload, ref);
+      const id = computeDecisionId(person.userEntityRef, gate, idempotencyKey);
       const recorded = gate.decisions?.find(decision => decision.id === id);
       if (recorded) {
-        return checkRepeated(recorded, request);
+        return checkIdempotentRetry(recorded, request);
       }
       const permitted = caller.decidable.includes(workload.resource);
       const viewer = { ...person, permitted };
       const place = { workload, gate, viewer, now: clock.now() };
       const lends = await this.#check(place, request, { ...options, caller });
-      const decision = seal(place, id, request);
+      const decision = buildSealedDecision(place, id, request);
       try {
         await workload.store.appendDecision(workload.stored, gate, decision);
         const { credentials } = options;
         if (lends)
-          signIns.keep(keyOfGate(gate), { user: decision.by, credentials });
+          approverCredentials.set(toGateKey(gate), {
+            user: decision.by,
+            credentials,
+          });
         if (['reject', 'sendBack'].includes(request.decision))
-          signIns.forget(keyOfGate(gate));
+          approverCredentials.delete(toGateKey(gate));
         return decision;
       } catch (error) {
         if (!ConflictError.is(error) || tries === MAX_TRIES) {
@@ -161,24 +170,24 @@ export class AuthorizedApprovals {
 
   /** Throws unless everything about the decision is right. True if the portal may need the person's rights afterwards. */
   async #check(
-    place: Place,
+    place: DecisionContext,
     request: DecisionRequest,
     options: CallOptions & { caller: CallerWith<'artifacts'> },
   ): Promise<boolean> {
     const { workload, gate } = place;
-    checkRoom(workload.stored, request);
+    checkRecordLimit(workload.stored, request);
     if (request.decision === 'claim' && request.assignee) {
       await this.#checkAssignee(gate, request.assignee);
     }
-    checkRights(place, request);
+    assertCanDecide(place, request);
     if (request.decision === 'sendBack') {
-      checkRounds(workload);
+      assertSendBackLimit(workload);
     }
     checkEvidence(gate, request);
     checkSelection(gate, request);
     if (request.decision === 'approve')
       return this.#checkProposal(place, request, options);
-    if (selectionText(request.selection ?? {}) !== undefined)
+    if (serializeSelection(request.selection ?? {}) !== undefined)
       await this.#checkProposal(place, request, options);
     return false;
   }
@@ -186,7 +195,7 @@ export class AuthorizedApprovals {
   /** People can only name somebody who can decide. */
   async #checkAssignee(gate: WorkloadGate, assignee: string): Promise<void> {
     const { clock, members } = this.#options;
-    const ownershipEntityRefs = await members.groupsOf(assignee, {
+    const ownershipEntityRefs = await members.getOwnershipRefs(assignee, {
       fresh: true,
     });
     if (!ownershipEntityRefs) {
@@ -197,7 +206,11 @@ export class AuthorizedApprovals {
       ownershipEntityRefs,
       permitted: true,
     };
-    const { mayDecide, reason } = viewerRights(gate, viewer, clock.now());
+    const { mayDecide, reason } = getViewerPermissions(
+      gate,
+      viewer,
+      clock.now(),
+    );
     if (!mayDecide) {
       throw new InputError(`${assignee} can't decide at this gate: ${reason}`);
     }
@@ -205,23 +218,23 @@ export class AuthorizedApprovals {
 
   /** The acting step gets only what fits the proposal, and every answer that the agent needs. True if the portal runs actions. */
   async #checkProposal(
-    { workload, gate }: Place,
+    { workload, gate }: DecisionContext,
     { decision, selection = {} }: DecisionRequest,
     options: CallOptions & { caller: CallerWith<'artifacts'> },
   ): Promise<boolean> {
     if (!gate.proposalDigest) return false;
     const { attempts, artifacts } = this.#options;
-    assertArtifacts(options.caller.artifacts, workload.resource);
-    const attempt = await attempts.ofLive(workload, gate.attempt);
-    const files = attempt && artifacts.filesOf(attempt, options.signal);
-    const { proposal, uses, work } = (await files?.dossierOf(gate)) ?? {};
+    assertCanReadArtifacts(options.caller.artifacts, workload.resource);
+    const attempt = await attempts.getLive(workload, gate.attempt);
+    const files = attempt && artifacts.getRunFiles(attempt, options.signal);
+    const { proposal, uses, work } = (await files?.loadDossier(gate)) ?? {};
     if (!proposal && (await files?.isRequestLost()))
-      throw new NotFoundError(REQUEST_LOST);
+      throw new NotFoundError(REQUEST_LOST_MESSAGE);
     if (!proposal)
       throw new NotFoundError(
         `The proposal of attempt ${gate.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
       );
-    checkEarly(work, selection);
+    assertEarlyActionsUnchanged(work, selection);
     // Whoever sends a proposal back need not answer its questions.
     const questions = proposal.questions?.filter(
       ({ id }) =>
@@ -229,8 +242,8 @@ export class AuthorizedApprovals {
     );
     const verdicts = gate.policy?.actionVerdicts;
     const problem =
-      selectionProblem({ ...proposal, questions }, verdicts, selection) ??
-      (uses && editProblem(proposal, uses, selection));
+      findSelectionProblem({ ...proposal, questions }, verdicts, selection) ??
+      (uses && findEditProblem(proposal, uses, selection));
     if (problem) {
       throw new InputError(problem);
     }
@@ -238,7 +251,7 @@ export class AuthorizedApprovals {
   }
 }
 
-function gateOf(workload: LiveWorkload, ref: GateRef): WorkloadGate {
+function getTrustedGate(workload: LiveWorkload, ref: GateRef): WorkloadGate {
   const seen = workload.gates().find(({ gate }) => gate.nodeId === ref.nodeId);
   if (!seen) {
     throw new NotFoundError(
@@ -253,8 +266,8 @@ function gateOf(workload: LiveWorkload, ref: GateRef): WorkloadGate {
   return seen.trusted;
 }
 
-function checkRights(
-  { workload, gate, viewer, now }: Place,
+function assertCanDecide(
+  { workload, gate, viewer, now }: DecisionContext,
   { decision }: DecisionRequest,
 ): void {
   if (decision === 'withdraw') {
@@ -264,22 +277,24 @@ function checkRights(
     return;
   }
   const rights = workload.stopping
-    ? RUN_STOPS
-    : viewerRights(gate, viewer, now);
+    ? RUN_STOPPING_DENIAL
+    : getViewerPermissions(gate, viewer, now);
   if (!rights.mayDecide) {
-    throw refusal(rights);
+    throw toDenialError(rights);
   }
 }
 
 /** A conflict, because the action may have begun after the person opened the page. */
-function checkEarly(
-  work: readonly WorkItem[] | undefined,
+function assertEarlyActionsUnchanged(
+  work: readonly ActionRecord[] | undefined,
   selection: Selection,
 ): void {
-  const item = begunEarly(work).find(one => isChangedBy(selection, one));
+  const item = listStartedEarlyActions(work).find(one =>
+    isChangedBySelection(selection, one),
+  );
   if (item) {
     throw new ConflictError(
-      `The rules allow “${fit(
+      `The rules allow “${truncate(
         item.action.title,
         120,
       )}”, and the portal has already begun it. So nobody can exclude or edit it. Reload the page, and decide about the other actions`,
@@ -287,16 +302,16 @@ function checkEarly(
   }
 }
 
-function checkRounds({ requests, attempt }: LiveWorkload): void {
-  if (nextRound(requests, attempt) > MAX_ROUNDS) {
+function assertSendBackLimit({ requests, attempt }: LiveWorkload): void {
+  if (getNextRound(requests, attempt) > MAX_SEND_BACK_ROUNDS) {
     throw new ConflictError(
-      `Approvers have sent this workload back ${MAX_ROUNDS} times. Approve or reject`,
+      `Approvers have sent this workload back ${MAX_SEND_BACK_ROUNDS} times. Approve or reject`,
     );
   }
 }
 
-function seal(
-  { workload, gate, viewer, now }: Place,
+function buildSealedDecision(
+  { workload, gate, viewer, now }: DecisionContext,
   id: string,
   request: DecisionRequest,
 ): GateDecision {
@@ -304,13 +319,13 @@ function seal(
     isMember(viewer, group),
   );
   return workload.seals.sealDecision(gate, {
-    ...chosenPart(request),
+    ...toDecisionFields(request),
     id,
     by: viewer.userEntityRef,
     ...(groups.length > 0 && { groups }),
     // The person does not expect these actions, even if the policy changes.
-    actionVerdicts: deniedOnce([gate.policy?.actionVerdicts]),
-    at: notBefore(gate.decisions ?? [], now).toISOString(),
+    actionVerdicts: mergeDenials([gate.policy?.actionVerdicts]),
+    at: getNextRecordTime(gate.decisions ?? [], now).toISOString(),
   });
 }
 
@@ -321,7 +336,7 @@ function isMember({ ownershipEntityRefs }: Viewer, group: string): boolean {
 }
 
 /** If the gate's state prevents the decision, it is a conflict. If the person may not decide, it is forbidden. */
-function refusal({ code, reason }: ViewerRights): Error {
+function toDenialError({ code, reason }: ViewerPermissions): Error {
   return code && ['resolved', 'expired', 'already-decided'].includes(code)
     ? new ConflictError(reason)
     : new NotAllowedError(reason);

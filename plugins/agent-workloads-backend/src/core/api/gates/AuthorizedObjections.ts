@@ -9,7 +9,7 @@ import type {
 } from '@backstage/backend-plugin-api';
 import { NotFoundError, stringifyError } from '@backstage/errors';
 import type { Dossier } from '../../domain/gate/dossier';
-import { objectionKey } from '../../domain/gate/objections';
+import { computeObjectionKey } from '../../domain/gate/objections';
 import type { Clusters } from '../../kube/Clusters';
 import type { WorkloadPermissions } from '../permissions/WorkloadPermissions';
 import type { AuthorizedWorkloads } from '../workloads/AuthorizedWorkloads';
@@ -18,8 +18,8 @@ import type { ObjectionStore } from '../../storage/ObjectionStore';
 interface Options {
   objections: Pick<ObjectionStore, 'find'>;
   clusters: Clusters;
-  permissions: Pick<WorkloadPermissions, 'ask'>;
-  workloads: Pick<AuthorizedWorkloads, 'seeAttempt'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
+  workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
   logger: LoggerService;
 }
 
@@ -46,7 +46,9 @@ export class AuthorizedObjections {
     dossier: Dossier,
     credentials: BackstageCredentials,
   ): Promise<Array<Objection | undefined>> {
-    const keys = dossier.actions.map(({ proposed }) => objectionKey(proposed));
+    const keys = dossier.actions.map(({ proposed }) =>
+      computeObjectionKey(proposed),
+    );
     const found = await this.#find(ref, dossier, keys);
     const links = new Map(
       [...found.values()].flatMap(({ gate }) =>
@@ -91,12 +93,12 @@ export class AuthorizedObjections {
     credentials: BackstageCredentials,
   ): Promise<boolean> {
     const { permissions, workloads } = this.#options;
-    const { readable } = await permissions.ask(credentials, {
+    const { readable } = await permissions.authorize(credentials, {
       readable: agentWorkloadReadPermission,
     });
     try {
       const run = { cluster, namespace, name, uid, attempt };
-      await workloads.seeAttempt(run, { credentials, readable });
+      await workloads.loadAttempt(run, { credentials, readable });
       return true;
     } catch (error) {
       if (NotFoundError.is(error)) return false;

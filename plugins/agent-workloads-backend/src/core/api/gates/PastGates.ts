@@ -6,40 +6,43 @@ import {
   type GateReport,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../runtime/Clock';
-import { statisticsBy, statisticsOf } from '../../domain/gate/statistics';
+import {
+  groupGateStatistics,
+  computeGateStatistics,
+} from '../../domain/gate/statistics';
 import type { Clusters } from '../../kube/Clusters';
 import type { NamespacePermissions } from '../permissions';
 import type { WorkloadPermissions } from '../permissions/WorkloadPermissions';
 import {
-  AFTER,
+  AFTER_CURSOR_SQL,
   NEWEST_FIRST,
-  type GateCase,
-  type GateRow,
-} from '../../policy/GateCases';
+  type GateEvaluation,
+  type GateEvaluationRow,
+} from '../../policy/GateEvaluationStore';
 
 const DAY_MS = 86_400_000;
 /** Enough for a busy month. More would take long to add up. */
-const MAX_ENDS = 10_000;
+const MAX_REPORT_GATES = 10_000;
 /** Rows that a page reads at most to find what the caller may see. */
-const MAX_READ = 1_000;
-const PAGE = 25;
+const MAX_SCANNED_ROWS = 1_000;
+const PAGE_SIZE = 25;
 
 interface Options {
   clusters: Clusters;
   /** The plugin's database. The reconciler keeps a row of each gate there. */
   db: Knex;
-  permissions: Pick<WorkloadPermissions, 'ask'>;
-  namespacePermissions: Pick<NamespacePermissions, 'visible'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
+  namespacePermissions: Pick<NamespacePermissions, 'getVisible'>;
   clock: Clock;
 }
 
-type Position = Pick<GateCase, 'at' | 'workflowUid' | 'nodeId'>;
+type Position = Pick<GateEvaluation, 'at' | 'workflowUid' | 'nodeId'>;
 
-function cursorOf({ at, workflowUid, nodeId }: Position): string {
+function encodeGateCursor({ at, workflowUid, nodeId }: Position): string {
   return [at, workflowUid, nodeId].join(' ');
 }
 
-function positionOf(cursor: string | undefined): Position | undefined {
+function decodeGateCursor(cursor: string | undefined): Position | undefined {
   const [at, workflowUid, nodeId] = cursor?.split(' ') ?? [];
   return at && workflowUid && nodeId !== undefined
     ? { at, workflowUid, nodeId }
@@ -67,19 +70,22 @@ export class PastGates {
     { cursor, cluster: wanted, ...place }: PastGatesQuery,
     { credentials }: { credentials: BackstageCredentials },
   ): Promise<{ items: DecidedGate[]; nextCursor?: string }> {
-    const { readable } = await this.#options.permissions.ask(credentials, {
-      readable: agentWorkloadReadPermission,
-    });
+    const { readable } = await this.#options.permissions.authorize(
+      credentials,
+      {
+        readable: agentWorkloadReadPermission,
+      },
+    );
     const names = this.#clusterNames();
     const clusters = [...names].flatMap(([uid, name]) =>
       wanted === undefined || wanted === name ? [uid] : [],
     );
     const items: DecidedGate[] = [];
-    let last = positionOf(cursor);
-    for (let read = 0; read < MAX_READ; read += PAGE) {
-      const rows = await this.#rowsAfter(last, clusters, place);
+    let last = decodeGateCursor(cursor);
+    for (let read = 0; read < MAX_SCANNED_ROWS; read += PAGE_SIZE) {
+      const rows = await this.#listRowsAfter(last, clusters, place);
       for (const { cluster_uid: clusterUid, pipeline, record } of rows) {
-        const { input, ...gate }: GateCase = JSON.parse(record);
+        const { input, ...gate }: GateEvaluation = JSON.parse(record);
         last = gate;
         const cluster = names.get(clusterUid);
         if (cluster === undefined) continue;
@@ -99,13 +105,14 @@ export class PastGates {
           by: gate.by,
           at: gate.at,
         });
-        if (items.length === PAGE) return { items, nextCursor: cursorOf(last) };
+        if (items.length === PAGE_SIZE)
+          return { items, nextCursor: encodeGateCursor(last) };
       }
-      if (rows.length < PAGE) return { items };
+      if (rows.length < PAGE_SIZE) return { items };
     }
     // The id of a gate contains the name of its workload, which the caller may not read.
     const hidden = last && { ...last, nodeId: '' };
-    return { items, ...(hidden && { nextCursor: cursorOf(hidden) }) };
+    return { items, ...(hidden && { nextCursor: encodeGateCursor(hidden) }) };
   }
 
   /** How the gates of the last days ended, in the environments that the caller may see. */
@@ -114,13 +121,13 @@ export class PastGates {
     { credentials }: { credentials: BackstageCredentials },
   ): Promise<GateReport> {
     const { db, namespacePermissions, clock } = this.#options;
-    const visible = await namespacePermissions.visible(credentials);
+    const visible = await namespacePermissions.getVisible(credentials);
     const names = this.#clusterNames();
     const since = new Date(clock.now().getTime() - days * DAY_MS);
-    const rows: GateRow[] = await db<GateRow>('gate_cases')
+    const rows: GateEvaluationRow[] = await db<GateEvaluationRow>('gate_cases')
       .where('at', '>=', since.toISOString())
       .orderBy('at', 'desc')
-      .limit(MAX_ENDS)
+      .limit(MAX_REPORT_GATES)
       .select(
         ...(['cluster_uid', 'namespace', 'pipeline', 'opened_at'] as const),
         ...(['at', 'outcome', 'by_policy', 'approvers', 'rule'] as const),
@@ -134,27 +141,28 @@ export class PastGates {
       return [{ ...row, openedAt, byPolicy: Boolean(row.by_policy) }];
     });
     return {
-      all: statisticsOf('', ends),
-      pipelines: statisticsBy(ends, ({ pipeline }) => pipeline),
-      approvers: statisticsBy(ends, ({ approvers }) => approvers),
-      rules: statisticsBy(ends, ({ rule }) => rule),
+      all: computeGateStatistics('', ends),
+      pipelines: groupGateStatistics(ends, ({ pipeline }) => pipeline),
+      approvers: groupGateStatistics(ends, ({ approvers }) => approvers),
+      rules: groupGateStatistics(ends, ({ rule }) => rule),
     };
   }
 
   /** The newest gates after a position. Several gates can end in the same second. */
-  async #rowsAfter(
+  async #listRowsAfter(
     last: Position | undefined,
     clusters: string[],
     place: { namespace?: string; pipeline?: string },
-  ): Promise<GateRow[]> {
+  ): Promise<GateEvaluationRow[]> {
     const rows = this.#options
-      .db<GateRow>('gate_cases')
+      .db<GateEvaluationRow>('gate_cases')
       .whereIn('cluster_uid', clusters)
       .orderBy(NEWEST_FIRST)
-      .limit(PAGE);
+      .limit(PAGE_SIZE);
     for (const column of ['namespace', 'pipeline'] as const)
       if (place[column] !== undefined) rows.where(column, place[column]);
-    if (last) rows.whereRaw(AFTER, [last.at, last.workflowUid, last.nodeId]);
+    if (last)
+      rows.whereRaw(AFTER_CURSOR_SQL, [last.at, last.workflowUid, last.nodeId]);
     return rows;
   }
 

@@ -5,19 +5,19 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, InputError } from '@backstage/errors';
-import { canonicalJson, digestOf } from '../../domain/digest';
-import { selectionText } from '../../domain/gate/selection';
+import { canonicalJson, computeDigest } from '../../domain/digest';
+import { serializeSelection } from '../../domain/gate/selection';
 
 /** Limit for a comment in the custom resource and in the gate's output. */
 const MAX_COMMENT_BYTES = 1024;
 const ID_LENGTH = 32;
 
 /** Limits for one selection and for all at a gate, in bytes. The cluster stores at most 1.5 MiB for a workload. */
-const MAX_SELECTION = 8 * 1024;
-const MAX_SELECTIONS = 64 * 1024;
+const MAX_SELECTION_BYTES = 8 * 1024;
+const MAX_TOTAL_SELECTION_BYTES = 64 * 1024;
 
 /** Records of a workload before which each decision is possible. The CRD's schema allows 32. */
-const ROOM: Record<DecisionRequest['decision'], number> = {
+const RECORD_LIMITS: Record<DecisionRequest['decision'], number> = {
   claim: 16,
   release: 16,
   withdraw: 20,
@@ -27,41 +27,41 @@ const ROOM: Record<DecisionRequest['decision'], number> = {
 };
 
 /** Returns the same id for the same user, gate and key, so that a repeated request is the same decision. */
-export function decisionId(
+export function computeDecisionId(
   user: string,
   gate: Pick<WorkloadGate, 'workflowUid' | 'nodeId'>,
   idempotencyKey: string,
 ): string {
   const { workflowUid, nodeId } = gate;
-  return digestOf({ user, workflowUid, nodeId, idempotencyKey }).slice(
+  return computeDigest({ user, workflowUid, nodeId, idempotencyKey }).slice(
     'sha256:'.length,
     'sha256:'.length + ID_LENGTH,
   );
 }
 
 /** Where somebody decided is no part of the decision. */
-type Chosen = Exclude<keyof DecisionRequest, 'onPage'>;
+type UserDecisionField = Exclude<keyof DecisionRequest, 'onPage'>;
 
 /** The part of a decision's record that the person chose. */
-export function chosenPart({
+export function toDecisionFields({
   decision,
   comment,
   selection = {},
   assignee,
   evidenceDigest,
-}: DecisionRequest): Pick<GateDecision, Chosen> {
+}: DecisionRequest): Pick<GateDecision, UserDecisionField> {
   return {
     decision,
     comment: comment?.trim() || undefined,
-    selection: selectionText(selection),
+    selection: serializeSelection(selection),
     assignee: decision === 'claim' ? assignee : undefined,
     evidenceDigest,
-  } satisfies Record<Chosen, unknown>;
+  } satisfies Record<UserDecisionField, unknown>;
 }
 
 /** Throws if the comment is too long, or if a rejection has none. */
 export function checkComment(request: DecisionRequest): void {
-  const { comment } = chosenPart(request);
+  const { comment } = toDecisionFields(request);
   if (!comment) {
     if (request.decision === 'reject') {
       throw new InputError('To reject, write a comment that says why');
@@ -80,11 +80,11 @@ export function checkComment(request: DecisionRequest): void {
 }
 
 /** Returns the recorded decision if the repeated request says the same. Throws a conflict if not. */
-export function checkRepeated(
+export function checkIdempotentRetry(
   recorded: GateDecision,
   request: DecisionRequest,
 ): GateDecision {
-  const repeated = { ...recorded, ...chosenPart(request) };
+  const repeated = { ...recorded, ...toDecisionFields(request) };
   if (canonicalJson(repeated) !== canonicalJson(recorded)) {
     throw new ConflictError(
       'This Idempotency-Key belongs to another decision, which still counts. Use a new key',
@@ -98,7 +98,7 @@ export function checkSelection(
   gate: WorkloadGate,
   { decision, selection = {} }: DecisionRequest,
 ): void {
-  const text = selectionText(selection);
+  const text = serializeSelection(selection);
   if (text === undefined) return;
   if (decision !== 'approve' && decision !== 'sendBack') {
     throw new InputError('Only approve and sendBack can have a selection');
@@ -109,13 +109,13 @@ export function checkSelection(
     );
   }
   const bytes = Buffer.byteLength(text, 'utf8');
-  if (bytes > MAX_SELECTION) {
+  if (bytes > MAX_SELECTION_BYTES) {
     throw new InputError(
-      `Your changes have ${bytes} bytes. At most ${MAX_SELECTION} are allowed. Reject, and ask for a smaller proposal`,
+      `Your changes have ${bytes} bytes. At most ${MAX_SELECTION_BYTES} are allowed. Reject, and ask for a smaller proposal`,
     );
   }
   const all = (gate.decisions ?? []).map(one => one.selection ?? '').join('');
-  if (Buffer.byteLength(all, 'utf8') + bytes > MAX_SELECTIONS) {
+  if (Buffer.byteLength(all, 'utf8') + bytes > MAX_TOTAL_SELECTION_BYTES) {
     throw new InputError(
       'The approvers of this gate have changed too much. Confirm the last selection, or reject',
     );
@@ -123,12 +123,12 @@ export function checkSelection(
 }
 
 /** Keeps room for what ends a gate: a workload has a fixed number of records. */
-export function checkRoom(
+export function checkRecordLimit(
   { status }: Pick<AgentWorkload, 'status'>,
   { decision }: DecisionRequest,
 ): void {
   const records = (status?.gates ?? []).flatMap(gate => gate.decisions ?? []);
-  if (records.length >= ROOM[decision]) {
+  if (records.length >= RECORD_LIMITS[decision]) {
     throw new ConflictError(
       `This workload has ${records.length} records of decisions, so it has no room for this one. Reject, or stop the run`,
     );

@@ -1,6 +1,6 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aDecision, aGate } from '../../../testUtils';
-import { viewerRights, type Viewer } from './viewer';
+import { getViewerPermissions, type Viewer } from './viewer';
 
 const NOW = new Date('2026-11-23T12:10:00Z');
 const GRACE: Viewer = {
@@ -52,7 +52,7 @@ describe('viewerRights', () => {
       viewer: ADA,
     },
   ])('$why', ({ gate = aGate(), viewer = GRACE, at = NOW }) =>
-    expect(viewerRights(gate, viewer, at)).toEqual({ mayDecide: true }),
+    expect(getViewerPermissions(gate, viewer, at)).toEqual({ mayDecide: true }),
   );
 
   it.each<{
@@ -115,7 +115,7 @@ describe('viewerRights', () => {
     },
   ])('$code: $why', ({ code, gate = aGate(), viewer = GRACE, at = NOW }) => {
     const who = viewer === 'nobody' ? undefined : viewer;
-    expect(viewerRights(gate, who, at)).toMatchObject({
+    expect(getViewerPermissions(gate, who, at)).toMatchObject({
       mayDecide: false,
       code,
       reason: expect.stringMatching(/\.$/),

@@ -2,10 +2,16 @@ import type {
   GateView,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { approversNow, deadlineNow } from '../../domain/gate/deadlines';
-import { toSeconds } from '../../domain/time';
-import { acceptsDecisions, standingVotes } from '../../domain/gate/judgeGate';
-import { resolutionText } from '../../domain/gate/resolution';
+import {
+  getCurrentApprovers,
+  getCurrentDeadline,
+} from '../../domain/gate/deadlines';
+import { toKubeTimestamp } from '../../domain/time';
+import {
+  acceptsDecisions,
+  getEffectiveVotes,
+} from '../../domain/gate/evaluateGate';
+import { formatResolution } from '../../domain/gate/resolution';
 
 /** A person who looks at a gate. */
 export interface Viewer {
@@ -19,30 +25,30 @@ export interface Viewer {
 }
 
 /** Whether a person may decide at a gate, and why not. */
-export type ViewerRights = GateView['viewer'];
+export type ViewerPermissions = GateView['viewer'];
 
 /** Nobody decides while a run ends early: an approval would have no effect. */
-export const RUN_STOPS = {
+export const RUN_STOPPING_DENIAL = {
   mayDecide: false,
   code: 'resolved',
   reason: 'The run is being stopped, so nobody can decide any more.',
-} as const satisfies ViewerRights;
+} as const satisfies ViewerPermissions;
 
-type Refusal = Required<Pick<ViewerRights, 'code' | 'reason'>>;
+type ViewerDenial = Required<Pick<ViewerPermissions, 'code' | 'reason'>>;
 
-const same = (left: string, right: string) =>
+const isSameRef = (left: string, right: string) =>
   left.toLowerCase() === right.toLowerCase();
 
 /**
  * Checks if a person may decide at a gate. The page and the API use this same check. `gate` must contain only decisions
  * with a valid seal.
  */
-export function viewerRights(
+export function getViewerPermissions(
   gate: WorkloadGate,
   viewer: Viewer | undefined,
   now: Date,
-): ViewerRights {
-  const refusal = refuse(gate, viewer, now);
+): ViewerPermissions {
+  const refusal = findDecisionDenial(gate, viewer, now);
   if (!refusal) return { mayDecide: true };
   const canWithdraw = viewer !== undefined && mayWithdraw(gate, viewer, now);
   return {
@@ -53,7 +59,7 @@ export function viewerRights(
 }
 
 /** Explains why a token that does not come from a browser sign-in is refused. Undefined if the token is accepted. */
-export function whyNotInteractive(
+export function findTokenDenial(
   { missingClaim }: Pick<Viewer, 'missingClaim'>,
   what: string,
 ): string | undefined {
@@ -64,31 +70,34 @@ export function whyNotInteractive(
 }
 
 /**
- * Removes the rights that the viewer's token can't use. This is separate from `viewerRights`, so that an MCP client can
+ * Removes the rights that the viewer's token can't use. This is separate from `getViewerPermissions`, so that an MCP client can
  * still list the gates that wait for its user.
  */
 export function limitToToken(
-  rights: ViewerRights,
+  rights: ViewerPermissions,
   viewer: Viewer | undefined,
-): ViewerRights {
-  const reason = viewer && whyNotInteractive(viewer, 'decide');
+): ViewerPermissions {
+  const reason = viewer && findTokenDenial(viewer, 'decide');
   return reason && (rights.mayDecide || rights.mayWithdraw)
     ? { mayDecide: false, reason }
     : rights;
 }
 
-function refuse(
+function findDecisionDenial(
   gate: WorkloadGate,
   viewer: Viewer | undefined,
   now: Date,
-): Refusal | undefined {
-  return refuseEveryone(gate, now) ?? refusePerson(gate, viewer);
+): ViewerDenial | undefined {
+  return findGateDenial(gate, now) ?? findViewerDenial(gate, viewer);
 }
 
-function refuseEveryone(gate: WorkloadGate, now: Date): Refusal | undefined {
+function findGateDenial(
+  gate: WorkloadGate,
+  now: Date,
+): ViewerDenial | undefined {
   if (gate.resolution) {
     const { state, by } = gate.resolution;
-    const reason = `This gate is closed: ${resolutionText({ state, by })}.`;
+    const reason = `This gate is closed: ${formatResolution({ state, by })}.`;
     return { code: 'resolved', reason };
   }
   if (gate.state !== 'Waiting') {
@@ -105,24 +114,24 @@ function refuseEveryone(gate: WorkloadGate, now: Date): Refusal | undefined {
     ? undefined
     : {
         code: 'expired',
-        reason: `The time for this gate ended at ${toSeconds(
-          deadlineNow(gate),
+        reason: `The time for this gate ended at ${toKubeTimestamp(
+          getCurrentDeadline(gate),
         )}.`,
       };
 }
 
 /** Whoever could have approved may let approved actions run with their rights. Undefined if this person may. */
-export function whyNotContinue(
+export function findContinueDenial(
   gate: WorkloadGate,
   viewer: Viewer | undefined,
 ): string | undefined {
-  return refusePerson({ ...gate, decisions: [] }, viewer)?.reason;
+  return findViewerDenial({ ...gate, decisions: [] }, viewer)?.reason;
 }
 
-function refusePerson(
+function findViewerDenial(
   gate: WorkloadGate,
   viewer: Viewer | undefined,
-): Refusal | undefined {
+): ViewerDenial | undefined {
   if (!viewer) {
     return {
       code: 'not-approver',
@@ -139,7 +148,7 @@ function refusePerson(
   if (
     !allowSelfApproval &&
     requester !== undefined &&
-    same(requester, viewer.userEntityRef)
+    isSameRef(requester, viewer.userEntityRef)
   ) {
     return {
       code: 'self-approval',
@@ -152,7 +161,7 @@ function refusePerson(
       reason: 'You have already decided at this gate.',
     };
   }
-  return refuseStranger(gate, viewer);
+  return findNonApproverDenial(gate, viewer);
 }
 
 /** True if this person's approval counts and can be withdrawn. */
@@ -161,34 +170,34 @@ export function mayWithdraw(
   { userEntityRef }: Pick<Viewer, 'userEntityRef'>,
   now: Date,
 ): boolean {
-  const votes = standingVotes({ ...gate, decisions: gate.decisions ?? [] });
+  const votes = getEffectiveVotes({ ...gate, decisions: gate.decisions ?? [] });
   return (
-    refuseEveryone(gate, now) === undefined &&
-    votes.approvals.some(({ by }) => same(by, userEntityRef))
+    findGateDenial(gate, now) === undefined &&
+    votes.approvals.some(({ by }) => isSameRef(by, userEntityRef))
   );
 }
 
 /** An approval can stop counting: the evidence changed, or another selection replaced it, or the policy denies it. */
 function hasDecided(gate: WorkloadGate, viewer: Viewer): boolean {
-  const { veto, approvals } = standingVotes({
+  const { veto, approvals } = getEffectiveVotes({
     ...gate,
     decisions: gate.decisions ?? [],
   });
   const counting =
     gate.evidenceChanged || gate.policy?.deniedEdit ? [] : approvals;
   return [...(veto ? [veto] : []), ...counting].some(({ by }) =>
-    same(by, viewer.userEntityRef),
+    isSameRef(by, viewer.userEntityRef),
   );
 }
 
 /** Without approvers, nobody may decide. */
-function refuseStranger(
+function findNonApproverDenial(
   gate: WorkloadGate,
   viewer: Viewer,
-): Refusal | undefined {
-  const approvers = approversNow(gate);
+): ViewerDenial | undefined {
+  const approvers = getCurrentApprovers(gate);
   const mine = [viewer.userEntityRef, ...viewer.ownershipEntityRefs];
-  if (approvers.some(approver => mine.some(ref => same(ref, approver)))) {
+  if (approvers.some(approver => mine.some(ref => isSameRef(ref, approver)))) {
     return undefined;
   }
   return {

@@ -6,7 +6,7 @@ import {
 import type { ClusterStore, ConfigMap } from '../../kube/ClusterStore';
 import type { NamespaceRef, NamespaceView } from '../permissions';
 import type { Clusters } from '../../kube/Clusters';
-import { catalogFacts } from './catalogFacts';
+import { readCatalogMetadata } from './readCatalogMetadata';
 
 /** The environments that the caller may see: namespaces with the ConfigMap of platform parameters. */
 export function listEnvironments(
@@ -19,20 +19,22 @@ export function listEnvironments(
     .flatMap(store =>
       store.environments
         .list()
-        .map(configMap => environmentView(store, configMap)),
+        .map(configMap => toEnvironmentView(store, configMap)),
     )
     .filter(environment => visible.includes(environment))
     .map(view => ({ ...view, mayLaunch: launchable.includes(view) }))
-    .sort((a, b) => idOf(a).localeCompare(idOf(b), 'en'));
+    .sort((a, b) =>
+      formatNamespaceRef(a).localeCompare(formatNamespaceRef(b), 'en'),
+    );
 }
 
-export function environmentView(
+export function toEnvironmentView(
   store: ClusterStore,
   { metadata, data }: Pick<ConfigMap, 'metadata' | 'data'>,
 ): Omit<EnvironmentView, 'mayLaunch'> {
   const { namespace, annotations } = metadata;
   const description = annotations?.[ANNOTATIONS.description];
-  const { owner, system, external } = catalogFacts(metadata);
+  const { owner, system, external } = readCatalogMetadata(metadata);
   return {
     cluster: store.name,
     namespace,
@@ -52,6 +54,6 @@ export function environmentView(
   };
 }
 
-function idOf({ cluster, namespace }: NamespaceRef): string {
+function formatNamespaceRef({ cluster, namespace }: NamespaceRef): string {
   return `${cluster}/${namespace}`;
 }

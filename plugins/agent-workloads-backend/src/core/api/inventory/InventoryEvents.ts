@@ -32,11 +32,13 @@ export class InventoryEvents {
     this.#unsubscribe = [...this.#options.clusters.values()].flatMap(store => {
       const { templates, environments, clusterTemplates } = store;
       const hint = ({ metadata }: { metadata: ObjectMeta }) =>
-        this.#hint(store.name, metadata.namespace ?? '');
+        this.#scheduleEvent(store.name, metadata.namespace ?? '');
       return [
         templates.onChange(hint),
         environments.onChange(hint),
-        store.onNamespaceChange(namespace => this.#hint(store.name, namespace)),
+        store.onNamespaceChange(namespace =>
+          this.#scheduleEvent(store.name, namespace),
+        ),
         ...(clusterTemplates ? [clusterTemplates.onChange(hint)] : []),
       ];
     });
@@ -50,7 +52,7 @@ export class InventoryEvents {
   }
 
   /** Throttled: one event per namespace and interval. */
-  #hint(cluster: string, namespace: string): void {
+  #scheduleEvent(cluster: string, namespace: string): void {
     const key = `${cluster}/${namespace}`;
     if (this.#pending.has(key)) return;
     const publish = () => {

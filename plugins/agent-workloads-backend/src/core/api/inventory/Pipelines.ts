@@ -7,31 +7,37 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { ArgoParameter, WorkflowTemplate } from '../../domain/run/argo';
-import { pipelineApproval } from '../../domain/gate/floor';
-import { gateSecondsOf } from '../../domain/pipeline/gateSeconds';
+import { readPipelineApproval } from '../../domain/gate/floor';
+import { readGateSeconds } from '../../domain/pipeline/gateSeconds';
 import {
-  isBuiltIn,
-  isPlatform,
-  isResource,
-  openParameters,
+  isBuiltInParameter,
+  isPlatformParameter,
+  isResourceParameter,
+  listUserParameters,
 } from '../../domain/pipeline/preflightParameters';
 import {
   checkPipeline,
-  gatesOf,
+  listPipelineGates,
 } from '../../domain/pipeline/preflightPipeline';
 import {
-  defaultedSpec,
+  applySpecDefaults,
   withPipelineDefaults,
 } from '../../domain/workload/spec';
-import { effectiveTerms, type TermsSettings } from '../../domain/gate/terms';
+import {
+  computeEffectiveTerms,
+  type TermsSettings,
+} from '../../domain/gate/terms';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { NamespaceView } from '../permissions';
-import { catalogFacts } from './catalogFacts';
+import { readCatalogMetadata } from './readCatalogMetadata';
 import type { Clusters } from '../../kube/Clusters';
-import { parameterTypes } from './parameterTypes';
-import { templateLookup } from '../../kube/templates';
+import { readParameterTypes } from './readParameterTypes';
+import { createTemplateLookup } from '../../kube/templates';
 
-const FILLED_FROM = new Map<string, PipelineParameter['filledFrom']>([
+const SPEC_FIELD_BY_PARAMETER = new Map<
+  string,
+  PipelineParameter['filledFrom']
+>([
   ['job_id', 'jobId'],
   ['target_urls', 'targetUrls'],
   ['objective', 'objective'],
@@ -39,7 +45,7 @@ const FILLED_FROM = new Map<string, PipelineParameter['filledFrom']>([
 ]);
 
 /** What launches get that ask for nothing else. */
-interface Defaults {
+interface LaunchDefaults {
   settings: TermsSettings;
   gateSeconds: number;
 }
@@ -48,7 +54,7 @@ interface Defaults {
 export function listPipelines(
   clusters: Clusters,
   where: { cluster?: string; namespace?: string },
-  { visible, launchable, ...defaults }: NamespaceView & Defaults,
+  { visible, launchable, ...defaults }: NamespaceView & LaunchDefaults,
 ): PipelineView[] {
   return [...clusters.values()]
     .filter(({ name }) => where.cluster === undefined || name === where.cluster)
@@ -58,7 +64,7 @@ export function listPipelines(
           template,
           namespace: template.metadata.namespace,
         })),
-        ...launchNamespaces(store).flatMap(namespace =>
+        ...listLaunchNamespaces(store).flatMap(namespace =>
           (store.clusterTemplates?.list() ?? []).map(template => ({
             template,
             namespace,
@@ -73,26 +79,29 @@ export function listPipelines(
         visible.includes({ cluster: store.name, namespace }),
     )
     .map(({ store, template, namespace }) => {
-      const view = viewOrProblem(store, template, namespace, defaults);
+      const view = toPipelineViewSafely(store, template, namespace, defaults);
       return launchable.includes(view)
         ? view
-        : { ...view, problems: [notLaunchable(namespace), ...view.problems] };
+        : {
+            ...view,
+            problems: [formatLaunchDenial(namespace), ...view.problems],
+          };
     });
 }
 
-function notLaunchable(namespace: string): string {
+function formatLaunchDenial(namespace: string): string {
   return `You may not launch workloads in ${namespace}. You need the permission ${agentWorkloadCreatePermission.name} there`;
 }
 
 /** Not every cluster validates templates. An invalid one must not hide the others. */
-function viewOrProblem(
+function toPipelineViewSafely(
   store: ClusterStore,
   template: WorkflowTemplate,
   namespace: string,
-  defaults: Defaults,
+  defaults: LaunchDefaults,
 ): PipelineView {
   try {
-    return pipelineView(store, template, namespace, defaults);
+    return toPipelineView(store, template, namespace, defaults);
   } catch (error) {
     const { name } = template.metadata;
     return {
@@ -111,22 +120,22 @@ function viewOrProblem(
 }
 
 /** The namespaces that may launch. If the portal watches all namespaces, only environments may. */
-function launchNamespaces(store: ClusterStore): readonly string[] {
+function listLaunchNamespaces(store: ClusterStore): readonly string[] {
   return !store.watchesAll
     ? store.namespaces
     : store.environments.list().map(({ metadata }) => metadata.namespace);
 }
 
-function pipelineView(
+function toPipelineView(
   store: ClusterStore,
   template: WorkflowTemplate,
   namespace: string,
-  defaults: Defaults,
+  defaults: LaunchDefaults,
 ): PipelineView {
   const { name, annotations } = template.metadata;
-  const lookup = templateLookup(store, namespace);
+  const lookup = createTemplateLookup(store, namespace);
   const description = annotations?.[ANNOTATIONS.description];
-  const fixed = fixedParameters(template);
+  const fixed = listFixedParameters(template);
   const launchable = template.metadata.labels?.[LABELS.launchable] === 'true';
   return {
     cluster: store.name,
@@ -135,31 +144,31 @@ function pipelineView(
     kind: template.kind,
     title: annotations?.[ANNOTATIONS.title] ?? name,
     ...(description && { description }),
-    ...catalogFacts(template.metadata),
+    ...readCatalogMetadata(template.metadata),
     ...(launchable && { launchable }),
     ...(annotations?.[ANNOTATIONS.launchedBy] === 'programs' && {
       forPrograms: true,
     }),
-    parameters: parametersOf(template),
+    parameters: listParameterViews(template),
     ...(fixed.length > 0 && { fixedParameters: fixed }),
-    gates: gatesOf(template, lookup),
-    terms: usualTerms(template, defaults.settings),
-    gateSeconds: gateSecondsOf(template) ?? defaults.gateSeconds,
+    gates: listPipelineGates(template, lookup),
+    terms: computeDefaultTerms(template, defaults.settings),
+    gateSeconds: readGateSeconds(template) ?? defaults.gateSeconds,
     problems: checkPipeline(template, lookup).map(({ message }) => message),
   };
 }
 
 /** The terms of its gates if a workload asks for nothing else. */
-function usualTerms(
+function computeDefaultTerms(
   template: WorkflowTemplate,
   settings: TermsSettings,
 ): PipelineView['terms'] {
-  const { floor, defaults } = pipelineApproval(template);
+  const { floor, defaults } = readPipelineApproval(template);
   const { name } = template.metadata;
   const orchestration = { workflowTemplateRef: { name } };
   const spec = withPipelineDefaults({ objective: '', orchestration }, defaults);
-  const { terms } = effectiveTerms({
-    spec: defaultedSpec(spec),
+  const { terms } = computeEffectiveTerms({
+    spec: applySpecDefaults(spec),
     pipelineFloor: floor,
     settings,
     requester: '',
@@ -169,37 +178,39 @@ function usualTerms(
 }
 
 /** The parameters that people may set, and those that the workload's own fields fill. */
-function parametersOf(template: WorkflowTemplate): PipelineParameter[] {
-  const open = openParameters(template);
-  const types = parameterTypes(template);
+function listParameterViews(template: WorkflowTemplate): PipelineParameter[] {
+  const open = listUserParameters(template);
+  const types = readParameterTypes(template);
   return (template.spec.arguments?.parameters ?? [])
-    .filter(({ name }) => open.includes(name) || FILLED_FROM.has(name))
-    .map(parameter => parameterView(parameter, types.get(parameter.name)));
+    .filter(
+      ({ name }) => open.includes(name) || SPEC_FIELD_BY_PARAMETER.has(name),
+    )
+    .map(parameter => toParameterView(parameter, types.get(parameter.name)));
 }
 
 /** Parameters that nobody can set, because the pipeline does not say which ones people may set. */
-function fixedParameters(template: WorkflowTemplate): string[] {
+function listFixedParameters(template: WorkflowTemplate): string[] {
   const { annotations = {} } = template.metadata;
   if (annotations[ANNOTATIONS.userParameters] !== undefined) return [];
-  const open = openParameters(template);
+  const open = listUserParameters(template);
   return (template.spec.arguments?.parameters ?? [])
     .map(({ name }) => name)
     .filter(
       name =>
         !open.includes(name) &&
-        !isPlatform(name) &&
-        !isBuiltIn(name) &&
-        !isResource(name),
+        !isPlatformParameter(name) &&
+        !isBuiltInParameter(name) &&
+        !isResourceParameter(name),
     );
 }
 
-function parameterView(
+function toParameterView(
   parameter: ArgoParameter,
   type: PipelineParameter['type'],
 ): PipelineParameter {
   const { name, description } = parameter;
   const preset = parameter.value ?? parameter.default;
-  const filledFrom = FILLED_FROM.get(name);
+  const filledFrom = SPEC_FIELD_BY_PARAMETER.get(name);
   return {
     name,
     ...(description && { description }),

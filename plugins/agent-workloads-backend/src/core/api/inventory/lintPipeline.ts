@@ -3,10 +3,10 @@ import {
   type LintProblem,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { lintTemplate } from '../../domain/pipeline/lint';
-import { listed } from '../../domain/text';
+import { splitCommaList } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import { assertListed } from '../../kube/Clusters';
-import { templateLookup } from '../../kube/templates';
+import { assertCacheSynced } from '../../kube/Clusters';
+import { createTemplateLookup } from '../../kube/templates';
 
 /** Finds problems in a WorkflowTemplate. Looks up its references and Secrets in the environment where it will run. */
 export function lintPipeline(
@@ -17,11 +17,11 @@ export function lintPipeline(
   // A namespace that does not exist yet has no templates to look up.
   if (namespace === undefined || !store.watches(namespace))
     return lintTemplate(manifest);
-  assertListed(store, namespace);
+  assertCacheSynced(store, namespace);
   const [environment] = store.environments.list(namespace);
   return lintTemplate(manifest, {
-    lookup: templateLookup(store, namespace),
-    safeSecrets: listed(
+    lookup: createTemplateLookup(store, namespace),
+    safeSecrets: splitCommaList(
       environment?.metadata.annotations?.[ANNOTATIONS.secretsBeforeGate],
     ),
   });

@@ -16,8 +16,8 @@ import {
   createConditionAuthorizer,
   type PermissionRuleset,
 } from '@backstage/plugin-permission-node';
-import { ask } from './ask';
-import { namespaceResource, type Environments } from './loadNamespaces';
+import { authorizeBatch } from './authorizeBatch';
+import { getNamespaceResource, type Environments } from './loadNamespaces';
 import {
   toNamespaceRef,
   type NamespaceFilter,
@@ -66,24 +66,26 @@ export class NamespacePermissions {
   }
 
   /** The namespaces for which the caller has each of the permissions. */
-  ask<Name extends string>(
+  authorize<Name extends string>(
     credentials: BackstageCredentials,
     asked: Record<Name, NamespacePermission>,
   ): Promise<Record<Name, AllowedNamespaces>> {
-    return ask(this.#permissions, credentials, asked, decision => ({
+    return authorizeBatch(this.#permissions, credentials, asked, decision => ({
       isDenied: decision.result === AuthorizeResult.DENY,
       includes: ref =>
-        this.#isAllowed(decision, namespaceResource(this.#clusters, ref)),
+        this.#isAllowed(decision, getNamespaceResource(this.#clusters, ref)),
     }));
   }
 
-  async visible(credentials: BackstageCredentials): Promise<AllowedNamespaces> {
+  async getVisible(
+    credentials: BackstageCredentials,
+  ): Promise<AllowedNamespaces> {
     const permission = { visible: agentWorkloadEnvironmentReadPermission };
-    return (await this.ask(credentials, permission)).visible;
+    return (await this.authorize(credentials, permission)).visible;
   }
 
-  viewOf(credentials: BackstageCredentials): Promise<NamespaceView> {
-    return this.ask(credentials, {
+  getView(credentials: BackstageCredentials): Promise<NamespaceView> {
+    return this.authorize(credentials, {
       visible: agentWorkloadEnvironmentReadPermission,
       launchable: agentWorkloadCreatePermission,
     });
@@ -95,13 +97,15 @@ export class NamespacePermissions {
     permission: NamespacePermission,
     namespaces: readonly NamespaceRef[],
   ): Promise<void> {
-    const { allowed } = await this.ask(credentials, { allowed: permission });
-    assertIn(namespaces, allowed, permission);
+    const { allowed } = await this.authorize(credentials, {
+      allowed: permission,
+    });
+    assertNamespacesAllowed(namespaces, allowed, permission);
   }
 }
 
 /** Throws with the namespaces in which the caller lacks the permission. */
-export function assertIn(
+export function assertNamespacesAllowed(
   namespaces: readonly NamespaceRef[],
   allowed: AllowedNamespaces,
   { name }: NamespacePermission,

@@ -33,7 +33,7 @@ it('lets the rules of a portal check the names of workloads', async () => {
     }),
     rules: { getRuleByName: () => isNamed },
   });
-  const { readable } = await permissions.ask(mockCredentials.user(), {
+  const { readable } = await permissions.authorize(mockCredentials.user(), {
     readable: agentWorkloadReadPermission,
   });
   const place = { cluster: 'embedded', namespace: 'demo' };

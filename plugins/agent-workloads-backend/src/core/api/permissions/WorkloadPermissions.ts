@@ -14,21 +14,21 @@ import {
   type PermissionRuleset,
 } from '@backstage/plugin-permission-node';
 import type { HistoryFilter } from '../../storage/history/History';
-import { ask } from './ask';
+import { authorizeBatch } from './authorizeBatch';
 import { toResourceRef, type WorkloadResource } from './resource';
 
 /** A permission for workloads. */
 export type WorkloadPermission = ResourcePermission<'agent-workload'>;
 
 /** The workloads for which a caller has a permission: as a test, and as a filter for the archive. */
-export interface Allowed {
+export interface AllowedWorkloads {
   includes(workload: WorkloadResource): boolean;
   /** Undefined if all are allowed. */
   filter: HistoryFilter | undefined;
 }
 
 /** Matches no row. */
-const NOTHING: HistoryFilter = { anyOf: [] };
+const MATCH_NONE: HistoryFilter = { anyOf: [] };
 
 /** The only place that asks the permission framework about workloads. Lists and single reads use the same decision. */
 export class WorkloadPermissions {
@@ -49,37 +49,37 @@ export class WorkloadPermissions {
   }
 
   /** The workloads for which the caller has each of the permissions. */
-  ask<Name extends string>(
+  authorize<Name extends string>(
     credentials: BackstageCredentials,
     asked: Record<Name, WorkloadPermission>,
-  ): Promise<Record<Name, Allowed>> {
-    return ask(this.#permissions, credentials, asked, decision => {
+  ): Promise<Record<Name, AllowedWorkloads>> {
+    return authorizeBatch(this.#permissions, credentials, asked, decision => {
       const judge = (workload: WorkloadResource) =>
         this.#isAllowed(decision, workload);
       return {
         includes:
           decision.result === AuthorizeResult.CONDITIONAL
-            ? onceEach(judge)
+            ? memoizeByWorkload(judge)
             : judge,
-        filter: this.#filterOf(decision),
+        filter: this.#toFilter(decision),
       };
     });
   }
 
-  #filterOf(decision: PolicyDecision): HistoryFilter | undefined {
+  #toFilter(decision: PolicyDecision): HistoryFilter | undefined {
     switch (decision.result) {
       case AuthorizeResult.ALLOW:
         return undefined;
       case AuthorizeResult.CONDITIONAL:
         return this.#transform(decision.conditions);
       default:
-        return NOTHING;
+        return MATCH_NONE;
     }
   }
 }
 
 /** Caches the answers of a request: a list asks several times about each workload. */
-function onceEach(judge: (workload: WorkloadResource) => boolean) {
+function memoizeByWorkload(judge: (workload: WorkloadResource) => boolean) {
   const answers = new WeakMap<WorkloadResource, boolean>();
   return (workload: WorkloadResource): boolean => {
     const answer = answers.get(workload) ?? judge(workload);
@@ -89,7 +89,7 @@ function onceEach(judge: (workload: WorkloadResource) => boolean) {
 }
 
 /** The same error for missing workloads and for those that the caller may not see. */
-export function noSuchWorkload(
+export function createWorkloadNotFoundError(
   workload: Parameters<typeof toResourceRef>[0],
 ): NotFoundError {
   const which = workload.uid ? ` with the uid ${workload.uid}` : '';

@@ -16,7 +16,7 @@ export type Environments = ReadonlyMap<
 >;
 
 /** A namespace with the owner of its environment. The namespace need not exist. */
-export function namespaceResource(
+export function getNamespaceResource(
   clusters: Environments,
   { cluster, namespace }: NamespaceRef,
 ): NamespaceResource {
@@ -34,6 +34,6 @@ export async function loadNamespaces(
 ): Promise<Array<NamespaceResource | undefined>> {
   return refs.map(text => {
     const ref = parseNamespaceRef(text);
-    return ref && namespaceResource(clusters, ref);
+    return ref && getNamespaceResource(clusters, ref);
   });
 }

@@ -1,7 +1,7 @@
 import { createPermissionRule } from '@backstage/plugin-permission-node';
 import { z } from 'zod';
 import { agentWorkloadNamespaceResourceRef } from './namespaceResource';
-import { has, lower, refs } from './refs';
+import { includesRef, toLowerCaseRefs, refListSchema } from './refs';
 
 /**
  * Namespaces with one of the given names, in any cluster.
@@ -15,7 +15,7 @@ export const isNamespace = createPermissionRule({
   description: 'Namespaces with one of the given names',
   resourceRef: agentWorkloadNamespaceResourceRef,
   paramsSchema: z.object({
-    namespaces: refs.describe('Names of Kubernetes namespaces'),
+    namespaces: refListSchema.describe('Names of Kubernetes namespaces'),
   }),
   apply: ({ namespace }, { namespaces }) => namespaces.includes(namespace),
   toQuery: ({ namespaces }) => ({ property: 'namespace', values: namespaces }),
@@ -33,7 +33,9 @@ export const inCluster = createPermissionRule({
   description: 'Namespaces of one of the given clusters',
   resourceRef: agentWorkloadNamespaceResourceRef,
   paramsSchema: z.object({
-    clusters: refs.describe("Names of clusters in the portal's config"),
+    clusters: refListSchema.describe(
+      "Names of clusters in the portal's config",
+    ),
   }),
   apply: ({ cluster }, { clusters }) => clusters.includes(cluster),
   toQuery: ({ clusters }) => ({ property: 'cluster', values: clusters }),
@@ -52,10 +54,15 @@ export const isEnvironmentOwner = createPermissionRule({
   description: 'Environments that belong to one of the given entities',
   resourceRef: agentWorkloadNamespaceResourceRef,
   paramsSchema: z.object({
-    owners: refs.describe('Entity refs, e.g. group:default/market-research'),
+    owners: refListSchema.describe(
+      'Entity refs, e.g. group:default/market-research',
+    ),
   }),
-  apply: ({ owner }, { owners }) => has(owners, owner),
-  toQuery: ({ owners }) => ({ property: 'owner', values: lower(owners) }),
+  apply: ({ owner }, { owners }) => includesRef(owners, owner),
+  toQuery: ({ owners }) => ({
+    property: 'owner',
+    values: toLowerCaseRefs(owners),
+  }),
 });
 
 /** All rules for namespaces, by the names of their conditions. */

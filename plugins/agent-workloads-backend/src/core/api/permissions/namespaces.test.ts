@@ -106,7 +106,9 @@ describe('NamespacePermissions', () => {
       }),
     );
     const permissions = under(decision);
-    const { allowed } = await permissions.ask(user, { allowed: permission });
+    const { allowed } = await permissions.authorize(user, {
+      allowed: permission,
+    });
     expect([resource, other].map(one => allowed.includes(one))).toEqual([
       true,
       false,

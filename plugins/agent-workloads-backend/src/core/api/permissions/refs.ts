@@ -1,13 +1,16 @@
 import { z } from 'zod';
 
 /** A parameter that lists names or entity refs. */
-export const refs = z.array(z.string());
+export const refListSchema = z.array(z.string());
 
 /** Entity refs ignore case. */
-export const lower = (values: readonly string[]) =>
+export const toLowerCaseRefs = (values: readonly string[]) =>
   values.map(value => value.toLocaleLowerCase('en-US'));
 
 /** Whether the list contains the ref. Undefined is never in it. */
-export const has = (values: readonly string[], value: string | undefined) =>
+export const includesRef = (
+  values: readonly string[],
+  value: string | undefined,
+) =>
   value !== undefined &&
-  lower(values).includes(value.toLocaleLowerCase('en-US'));
+  toLowerCaseRefs(values).includes(value.toLocaleLowerCase('en-US'));

@@ -1,6 +1,6 @@
 import { createPermissionRule } from '@backstage/plugin-permission-node';
 import { z } from 'zod';
-import { has, lower, refs } from './refs';
+import { includesRef, toLowerCaseRefs, refListSchema } from './refs';
 import { agentWorkloadResourceRef } from './resource';
 
 /**
@@ -15,10 +15,15 @@ export const isOwner = createPermissionRule({
   description: 'Workloads owned by one of the given entities',
   resourceRef: agentWorkloadResourceRef,
   paramsSchema: z.object({
-    owners: refs.describe('Entity refs, e.g. group:default/market-research'),
+    owners: refListSchema.describe(
+      'Entity refs, e.g. group:default/market-research',
+    ),
   }),
-  apply: (workload, { owners }) => has(owners, workload.owner),
-  toQuery: ({ owners }) => ({ column: 'owner', values: lower(owners) }),
+  apply: (workload, { owners }) => includesRef(owners, workload.owner),
+  toQuery: ({ owners }) => ({
+    column: 'owner',
+    values: toLowerCaseRefs(owners),
+  }),
 });
 
 /**
@@ -33,10 +38,13 @@ export const isRequester = createPermissionRule({
   description: 'Workloads launched by one of the given users',
   resourceRef: agentWorkloadResourceRef,
   paramsSchema: z.object({
-    users: refs.describe('Entity refs, e.g. user:default/rita'),
+    users: refListSchema.describe('Entity refs, e.g. user:default/rita'),
   }),
-  apply: (workload, { users }) => has(users, workload.requester),
-  toQuery: ({ users }) => ({ column: 'requester', values: lower(users) }),
+  apply: (workload, { users }) => includesRef(users, workload.requester),
+  toQuery: ({ users }) => ({
+    column: 'requester',
+    values: toLowerCaseRefs(users),
+  }),
 });
 
 /**
@@ -51,7 +59,7 @@ export const inNamespace = createPermissionRule({
   description: 'Workloads in one of the given namespaces',
   resourceRef: agentWorkloadResourceRef,
   paramsSchema: z.object({
-    namespaces: refs.describe('Names of Kubernetes namespaces'),
+    namespaces: refListSchema.describe('Names of Kubernetes namespaces'),
     cluster: z
       .string()
       .optional()

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import express, { type Response } from 'express';
-import { Readers } from './Readers';
+import { DownloadLimiter } from './Readers';
 
 const adam = mockCredentials.user('user:default/adam');
 
@@ -30,12 +30,12 @@ async function startServer() {
 
 it('does not count readers that left before their turn', async () => {
   const server = await startServer();
-  const readers = new Readers();
+  const readers = new DownloadLimiter();
   const gone = await server.open();
   gone.client.destroy();
   await once(gone.res, 'close');
-  for (let i = 0; i < 20; i++) readers.add(adam, gone.res);
+  for (let i = 0; i < 20; i++) readers.acquire(adam, gone.res);
   const here = await server.open();
-  expect(() => readers.add(adam, here.res)).not.toThrow();
+  expect(() => readers.acquire(adam, here.res)).not.toThrow();
   server.stop();
 });

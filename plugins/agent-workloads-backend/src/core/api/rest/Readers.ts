@@ -7,8 +7,8 @@ import { CustomErrorBase, ServiceUnavailableError } from '@backstage/errors';
 import type { Response } from 'express';
 
 /** Each open file may need 8 MiB of memory until it is sent. */
-const MAX_OWN = 20;
-const MAX_ALL = 100;
+const MAX_DOWNLOADS_PER_CALLER = 20;
+const MAX_TOTAL_DOWNLOADS = 100;
 const RETRY_AFTER_SECONDS = '5';
 
 class TooManyRequestsError extends CustomErrorBase {
@@ -16,17 +16,17 @@ class TooManyRequestsError extends CustomErrorBase {
 }
 
 /** The callers that read files now, one entry per file. */
-export class Readers {
+export class DownloadLimiter {
   readonly #names: string[] = [];
   readonly #all: number;
 
   /** `all` is how many may read at a time. */
-  constructor({ all = MAX_ALL }: { all?: number } = {}) {
+  constructor({ all = MAX_TOTAL_DOWNLOADS }: { all?: number } = {}) {
     this.#all = all;
   }
 
   /** Counts a reader until the response is closed. Throws if there are too many. */
-  add(
+  acquire(
     {
       principal,
     }: BackstageCredentials<BackstageUserPrincipal | BackstageServicePrincipal>,
@@ -37,11 +37,11 @@ export class Readers {
     const name =
       principal.type === 'user' ? principal.userEntityRef : principal.subject;
     const own = this.#names.filter(other => other === name).length;
-    if (own >= MAX_OWN || this.#names.length >= this.#all) {
+    if (own >= MAX_DOWNLOADS_PER_CALLER || this.#names.length >= this.#all) {
       res.set('Retry-After', RETRY_AFTER_SECONDS);
-      throw own >= MAX_OWN
+      throw own >= MAX_DOWNLOADS_PER_CALLER
         ? new TooManyRequestsError(
-            `You read ${MAX_OWN} files at a time already; wait until one of them is there`,
+            `You read ${MAX_DOWNLOADS_PER_CALLER} files at a time already; wait until one of them is there`,
           )
         : new ServiceUnavailableError(
             'Too many people are reading files now. Try again in a few seconds',

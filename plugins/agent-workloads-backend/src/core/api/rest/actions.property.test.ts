@@ -1,6 +1,6 @@
 import { TestDatabases } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
-import { HOLD_MS } from '../../storage/WorkTable';
+import { HEARTBEAT_TTL_MS } from '../../storage/ActionStore';
 import type { Task } from '../../../testUtils/advanceWorkflow';
 import { startPipeline } from '../../../testUtils/startPipeline';
 
@@ -186,7 +186,7 @@ async function play(given: Scenario, seen: Set<string>) {
       else if (step.type === 'crash')
         // The backend dies after an action has run, and before it has recorded that.
         jest
-          .spyOn(portal.ports.portal.work, 'record')
+          .spyOn(portal.ports.execution.work, 'recordResult')
           .mockRejectedValueOnce(new Error('crashed'));
       else if (step.type === 'askAgain') {
         await run.stop();
@@ -196,7 +196,7 @@ async function play(given: Scenario, seen: Set<string>) {
         run = launch();
         await turns(4);
       } else {
-        await portal.api.clock.advance(2 * HOLD_MS);
+        await portal.api.clock.advance(2 * HEARTBEAT_TTL_MS);
         await turns(2);
         for (const { name } of deciding) await run.continue(name);
       }

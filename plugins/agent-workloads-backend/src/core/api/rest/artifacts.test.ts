@@ -4,7 +4,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import type { ArtifactView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { digestOf } from '../../domain/digest';
+import { computeDigest } from '../../domain/digest';
 import type { ArgoArtifact } from '../../domain/run/argo';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
@@ -496,12 +496,12 @@ describe('GET …/nodes/{nodeId}/artifacts/{artifact}', () => {
 describe('GET …/proposals/{digest}', () => {
   const proposal = { actions: [{ id: 'T-1', title: 'Refund {{20}} €' }] };
   const key = `${RUN}/dom/proposal.json`;
-  const readProposal = (digest = digestOf(proposal)) =>
+  const readProposal = (digest = computeDigest(proposal)) =>
     request(api.server).get(`${ATTEMPT}/proposals/${digest}`);
 
   beforeEach(() => {
     runOf({ proposal: key });
-    const proposalDigest = digestOf(proposal);
+    const proposalDigest = computeDigest(proposal);
     const gate = aGate({ nodeId: NODE_IDS.gate, proposalDigest });
     const [workload] = api.store.workloads.list();
     api.store.put({
@@ -514,7 +514,7 @@ describe('GET …/proposals/{digest}', () => {
     api.artifactStore.put('artifacts', key, JSON.stringify(proposal));
     const { status, body } = await readProposal();
     expect([status, body]).toEqual([200, proposal]);
-    expect((await readProposal(digestOf('another'))).status).toBe(404);
+    expect((await readProposal(computeDigest('another'))).status).toBe(404);
   });
 
   it('says that somebody changed it', async () => {

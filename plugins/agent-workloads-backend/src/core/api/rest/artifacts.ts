@@ -1,43 +1,43 @@
 import type { Request, Router } from 'express';
 import { NotFoundError } from '@backstage/errors';
-import { REQUEST_LOST } from '../../domain/restore/lostWork';
+import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
 import type { CoreRouteOptions } from './CoreRouteOptions';
-import type { Caller } from './handlers';
-import { Readers } from './Readers';
-import { attemptRef, queryOf } from './requests';
+import type { HttpCaller } from './handlers';
+import { DownloadLimiter } from './Readers';
+import { parseAttemptParams, getValidatedQuery } from './requestParams';
 import { sendFile } from './sendFile';
 
-const ATTEMPT = '/workloads/:cluster/:namespace/:name/attempts/:attempt';
+const ATTEMPT_PATH = '/workloads/:cluster/:namespace/:name/attempts/:attempt';
 
 export function addArtifactRoutes(
   router: Router,
   { artifacts, openRecorded, read }: CoreRouteOptions,
 ): void {
-  const readers = new Readers();
-  const readFiles = (answer: (req: Request, caller: Caller) => unknown) =>
+  const readers = new DownloadLimiter();
+  const readFiles = (answer: (req: Request, caller: HttpCaller) => unknown) =>
     read((req, caller, res) => {
-      readers.add(caller.credentials, res);
+      readers.acquire(caller.credentials, res);
       return answer(req, caller);
     });
 
   router.get(
-    `${ATTEMPT}/artifacts`,
+    `${ATTEMPT_PATH}/artifacts`,
     readFiles(async (req, caller) => ({
-      items: await artifacts.list(attemptRef(req), caller),
+      items: await artifacts.list(parseAttemptParams(req), caller),
     })),
   );
 
   router.get(
-    `${ATTEMPT}/proposals/:digest`,
+    `${ATTEMPT_PATH}/proposals/:digest`,
     readFiles(async (req, caller) => {
-      const ref = attemptRef(req);
+      const ref = parseAttemptParams(req);
       const { seen, files } = await artifacts.read(ref, caller);
       const found = seen
         .gates()
         .find(({ gate }) => gate.proposalDigest === req.params.digest);
-      const proposal = found && (await files.proposalOf(found.gate));
+      const proposal = found && (await files.readVerifiedProposal(found.gate));
       if (!proposal && (await files.isRequestLost()))
-        throw new NotFoundError(REQUEST_LOST);
+        throw new NotFoundError(REQUEST_LOST_MESSAGE);
       if (!proposal)
         throw new NotFoundError(
           `The proposal of attempt ${ref.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
@@ -47,10 +47,10 @@ export function addArtifactRoutes(
   );
 
   router.get(
-    `${ATTEMPT}/results`,
+    `${ATTEMPT_PATH}/results`,
     readFiles(async (req, caller) => {
-      const { files } = await artifacts.read(attemptRef(req), caller);
-      const results = await files.results();
+      const { files } = await artifacts.read(parseAttemptParams(req), caller);
+      const results = await files.readResults();
       return {
         items: results.map(({ result, ...at }) => ({ ...at, ...result })),
       };
@@ -58,20 +58,20 @@ export function addArtifactRoutes(
   );
 
   router.get(
-    `${ATTEMPT}/nodes/:nodeId/artifacts/:artifact`,
+    `${ATTEMPT_PATH}/nodes/:nodeId/artifacts/:artifact`,
     async (req, res) => {
       const { nodeId, artifact } = req.params;
-      const { file, download = false } = queryOf<{
+      const { file, download = false } = getValidatedQuery<{
         file?: string;
         download?: boolean;
       }>(req);
-      const ref = { ...attemptRef(req), nodeId, artifact, file };
+      const ref = { ...parseAttemptParams(req), nodeId, artifact, file };
       const event = {
         eventId: 'artifact-read',
         meta: { ...ref, file: file ?? '' },
       };
       const opened = await openRecorded([req, res], event, caller => {
-        readers.add(caller.credentials, res);
+        readers.acquire(caller.credentials, res);
         return artifacts.open(ref, { ...caller, range: req.get('Range') });
       });
       await sendFile(res, opened, { download });

@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { agentWorkloadGateDecidePermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
-import { digestOf } from '../../domain/digest';
+import { computeDigest } from '../../domain/digest';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
 import { startApi } from '../../../testUtils/startApi';
@@ -22,7 +22,7 @@ afterEach(() => api.stop());
 /** Adds a workload that waits for the approval of a proposal. */
 function putProposal() {
   const { name, namespace, uid } = aWorkflow().metadata;
-  const gate = aGate({ proposalDigest: digestOf(PROPOSAL) });
+  const gate = aGate({ proposalDigest: computeDigest(PROPOSAL) });
   const status = {
     phase: 'Suspended' as const,
     attempt: 1,

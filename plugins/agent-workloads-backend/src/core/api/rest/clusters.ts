@@ -1,10 +1,10 @@
 import type { Router } from 'express';
-import { clusterViews } from '../inventory/clusterViews';
+import { listClusterViews } from '../inventory/listClusterViews';
 import { listEnvironments } from '../inventory/Environments';
-import { inventoryGaps } from '../inventory/gaps';
+import { findInventoryGaps } from '../inventory/cacheGaps';
 import { listPipelines } from '../inventory/Pipelines';
 import type { CoreRouteOptions } from './CoreRouteOptions';
-import { queryOf } from './requests';
+import { getValidatedQuery } from './requestParams';
 import { isReachable } from '../../kube/Clusters';
 
 /** Lists clusters, environments and pipelines in the namespaces that the caller may see. All others seem not to exist. */
@@ -24,9 +24,9 @@ export function addClusterRoutes(
   router.get(
     '/clusters',
     read(async (_req, { credentials }) => {
-      const visible = await namespacePermissions.visible(credentials);
+      const visible = await namespacePermissions.getVisible(credentials);
       return {
-        items: clusterViews(clusters, visible).map(view => ({
+        items: listClusterViews(clusters, visible).map(view => ({
           ...view,
           newNamespaces: connections.some(
             ({ store, provisioner }) => provisioner && store.name === view.name,
@@ -48,11 +48,11 @@ export function addClusterRoutes(
   router.get(
     '/environments',
     read(async (req, { credentials }) => {
-      const where = queryOf<{ cluster?: string }>(req);
-      const view = await namespacePermissions.viewOf(credentials);
+      const where = getValidatedQuery<{ cluster?: string }>(req);
+      const view = await namespacePermissions.getView(credentials);
       return {
         items: listEnvironments(clusters, where, view),
-        incomplete: inventoryGaps(clusters, where, view.visible),
+        incomplete: findInventoryGaps(clusters, where, view.visible),
       };
     }),
   );
@@ -60,12 +60,14 @@ export function addClusterRoutes(
   router.get(
     '/pipelines',
     read(async (req, { credentials }) => {
-      const where = queryOf<{ cluster?: string; namespace?: string }>(req);
-      const view = await namespacePermissions.viewOf(credentials);
+      const where = getValidatedQuery<{ cluster?: string; namespace?: string }>(
+        req,
+      );
+      const view = await namespacePermissions.getView(credentials);
       const defaults = { settings, gateSeconds };
       return {
         items: listPipelines(clusters, where, { ...view, ...defaults }),
-        incomplete: inventoryGaps(clusters, where, view.visible),
+        incomplete: findInventoryGaps(clusters, where, view.visible),
       };
     }),
   );

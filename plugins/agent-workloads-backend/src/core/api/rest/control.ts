@@ -5,7 +5,11 @@ import type {
   StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { CoreRouteOptions } from './CoreRouteOptions';
-import { objectRef, queryOf, workloadRef } from './requests';
+import {
+  parseObjectRefParams,
+  getValidatedQuery,
+  parseWorkloadParams,
+} from './requestParams';
 
 const PATH = '/workloads/:cluster/:namespace/:name';
 const resultMeta = ({ changed }: RequestResult) => ({ changed });
@@ -22,7 +26,7 @@ export function addControlRoutes(
       return {
         eventId: 'workload-run-again',
         meta: { attempt: body.attempt },
-        act: caller => control.runAgain(workloadRef(req), body, caller),
+        act: caller => control.runAgain(parseWorkloadParams(req), body, caller),
         resultMeta,
       };
     }),
@@ -35,7 +39,7 @@ export function addControlRoutes(
       return {
         eventId: 'workload-stop',
         meta: { ...body },
-        act: caller => control.stop(workloadRef(req), body, caller),
+        act: caller => control.stop(parseWorkloadParams(req), body, caller),
         resultMeta,
       };
     }),
@@ -46,8 +50,8 @@ export function addControlRoutes(
     change(req => ({
       eventId: 'workload-delete',
       act: caller => {
-        const { uid } = queryOf<{ uid: string }>(req);
-        return control.delete(objectRef(req), uid, caller);
+        const { uid } = getValidatedQuery<{ uid: string }>(req);
+        return control.delete(parseObjectRefParams(req), uid, caller);
       },
       resultMeta,
     })),

@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { ConflictError } from '@backstage/errors';
 import request from 'supertest';
-import { digestOf } from '../../domain/digest';
+import { computeDigest } from '../../domain/digest';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import {
   aDecision,
@@ -378,7 +378,7 @@ describe('an approval that changes the proposal', () => {
     ],
     questions: [{ id: 'why', text: 'Why?', type: 'string' }],
   };
-  const proposalDigest = digestOf(proposal);
+  const proposalDigest = computeDigest(proposal);
   const selection = {
     excluded: ['T-2'],
     edited: { 'T-1': { amount: 15 } },

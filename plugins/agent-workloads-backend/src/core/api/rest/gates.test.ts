@@ -1,6 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import { digestOf } from '../../domain/digest';
+import { computeDigest } from '../../domain/digest';
 import {
   aDecision,
   aGate,
@@ -27,7 +27,7 @@ beforeEach(async () => {
   const { name, namespace, uid } = aWorkflow().metadata;
   const opened = aGate({
     ...{ attempt: 3, doneBefore: '-1-' },
-    proposalDigest: digestOf(PROPOSAL),
+    proposalDigest: computeDigest(PROPOSAL),
   });
   const selection = JSON.stringify({ edited: { 'T-1': { amount: 15 } } });
   const gate = {

@@ -9,24 +9,27 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Router } from 'express';
 import type { Dossier } from '../../domain/gate/dossier';
-import { findUse } from '../../domain/portalActions/uses';
-import { currentItem, resultOf } from '../../domain/portalActions/work';
-import { decisionView } from '../workloads/gateView';
+import { findActionDescriptor } from '../../domain/actions/actionDescriptors';
+import {
+  findCurrentAction,
+  toPortalResult,
+} from '../../domain/actions/actionRecords';
+import { toDecisionView } from '../workloads/toGateView';
 import type { CoreRouteOptions } from './CoreRouteOptions';
-import { Readers } from './Readers';
-import { attemptRef, workloadRef } from './requests';
+import { DownloadLimiter } from './Readers';
+import { parseAttemptParams, parseWorkloadParams } from './requestParams';
 
 /** Shows gates, and takes decisions of people. */
 export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
   const { approvals, artifacts, continuations, workloads } = routes;
-  const { gateCases, change, objections, read } = routes;
-  const readers = new Readers();
+  const { gateEvaluations, change, objections, read } = routes;
+  const readers = new DownloadLimiter();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
     read(async (req, caller, res) => {
-      readers.add(caller.credentials, res);
+      readers.acquire(caller.credentials, res);
       const { nodeId } = req.params;
-      const ref = attemptRef(req);
+      const ref = parseAttemptParams(req);
       const { seen, files } = await artifacts.read(ref, caller);
       const found = seen.gates().find(({ gate }) => gate.nodeId === nodeId);
       const { gateHistory, phase, pipeline } = await workloads.get(ref, caller);
@@ -35,11 +38,11 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
         throw new NotFoundError(
           `The attempt ${ref.attempt} of ${ref.name} has no gate ${nodeId}`,
         );
-      const dossier = await files.dossierOf(found.trusted ?? found.gate);
+      const dossier = await files.loadDossier(found.trusted ?? found.gate);
       const isEnded = isFinalPhase(phase);
       const mayContinue =
         !isEnded &&
-        currentItem(dossier.work?.filter(item => !item.otherGate) ?? [])
+        findCurrentAction(dossier.work?.filter(item => !item.otherGate) ?? [])
           ?.state === 'waiting' &&
         (await continuations.mayContinue(seen.resource, found, caller));
       const objected = await objections.list(
@@ -49,7 +52,7 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
       );
       return {
         gate,
-        ...contentOf(dossier, objected, { isEnded }),
+        ...toDossierContent(dossier, objected, { isEnded }),
         ...(mayContinue && { mayContinue }),
       } satisfies GateDossier;
     }),
@@ -59,7 +62,7 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
     '/workloads/:cluster/:namespace/:name/gates/:nodeId/decisions',
     change(req => {
       const { nodeId = '' } = req.params;
-      const gate = { ...workloadRef(req), nodeId };
+      const gate = { ...parseWorkloadParams(req), nodeId };
       const body: DecisionRequest = req.body;
       const idempotencyKey = req.get('Idempotency-Key') ?? '';
       return {
@@ -71,8 +74,8 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
           const decision = await approvals.decide(gate, request, caller);
           // The decision counts already. Without the mark, it is only no example for a rule.
           if (body.onPage && body.decision === 'approve')
-            await gateCases.markOnPage(decision).catch(() => {});
-          return decisionView(decision);
+            await gateEvaluations.markApprovedInUi(decision).catch(() => {});
+          return toDecisionView(decision);
         },
         resultMeta: ({ id, by }) => ({ decisionId: id, by }),
         status: 201,
@@ -83,7 +86,10 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
   router.post(
     '/workloads/:cluster/:namespace/:name/gates/:nodeId/continuations',
     change(req => {
-      const gate = { ...workloadRef(req), nodeId: req.params.nodeId ?? '' };
+      const gate = {
+        ...parseWorkloadParams(req),
+        nodeId: req.params.nodeId ?? '',
+      };
       return {
         eventId: 'gate-continue',
         severityLevel: 'high',
@@ -93,7 +99,7 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
   );
 }
 
-function contentOf(
+function toDossierContent(
   dossier: Dossier,
   objections: ReadonlyArray<Objection | undefined>,
   run: { isEnded: boolean },
@@ -115,7 +121,7 @@ function contentOf(
     actions: actions.map(
       ({ proposed, verdict, reason, before, runs }, index) => ({
         proposed,
-        ...portalPart(proposed, index, dossier, run),
+        ...toBackendActionView(proposed, index, dossier, run),
         ...(verdict && { verdict }),
         ...(reason && { reason }),
         ...(before && { before }),
@@ -126,13 +132,13 @@ function contentOf(
   };
 }
 
-function portalPart(
+function toBackendActionView(
   action: ProposedAction,
   index: number,
   { uses = {}, work = [], otherGates = [] }: Dossier,
   run: { isEnded: boolean },
 ): { portal?: PortalAction } {
-  const use = findUse(action, uses);
+  const use = findActionDescriptor(action, uses);
   if (!use) return {};
   const item = work.find(one => one.action.id === action.id);
   const sharing = otherGates.filter(({ indexes }) => indexes.has(index));
@@ -142,7 +148,7 @@ function portalPart(
       ...(use.template && { template: use.template }),
       ...(use.readsUser && { readsUser: true }),
       ...(sharing.length > 0 && { otherGates: sharing.map(one => one.name) }),
-      ...(item && { result: resultOf(item, run) }),
+      ...(item && { result: toPortalResult(item, run) }),
       ...(item?.isEarly && item.state !== 'notDone' && { isEarly: true }),
     },
   };

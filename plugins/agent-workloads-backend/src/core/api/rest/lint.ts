@@ -1,6 +1,6 @@
 import type { Router } from 'express';
 import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { clusterNamed } from '../../kube/Clusters';
+import { getClusterOrThrow } from '../../kube/Clusters';
 import { lintPipeline } from '../inventory/lintPipeline';
 import type { WorkflowTemplate } from '../../domain/run/argo';
 import type { CoreRouteOptions } from './CoreRouteOptions';
@@ -16,7 +16,7 @@ export function addLintRoutes(
   router.post(
     '/clusters/:cluster/pipelines/lint',
     read(async (req, { credentials }) => {
-      const store = clusterNamed(clusters, req.params.cluster ?? '');
+      const store = getClusterOrThrow(clusters, req.params.cluster ?? '');
       const { manifest, namespace }: { manifest: object; namespace?: string } =
         req.body;
       if (namespace !== undefined)

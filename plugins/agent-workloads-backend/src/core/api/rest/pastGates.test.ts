@@ -8,7 +8,10 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { DatabaseHistory } from '../../storage/history';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { GateCases, type GateCase } from '../../policy/GateCases';
+import {
+  GateEvaluationStore,
+  type GateEvaluation,
+} from '../../policy/GateEvaluationStore';
 import { startApi } from '../../../testUtils/startApi';
 
 const BASE = '/api/agent-workloads/gates';
@@ -20,7 +23,7 @@ const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 async function start() {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const cases = new GateCases(knex);
+  const cases = new GateEvaluationStore(knex);
   const history = new InMemoryHistory();
   const started = await startApi({ history, db: knex });
   return { ...started, cases };
@@ -40,7 +43,7 @@ const get = async (path: string) =>
 
 function ended(
   number: number,
-  outcome: GateCase['outcome'] = 'Approved',
+  outcome: GateEvaluation['outcome'] = 'Approved',
   pipeline = 'refunds',
 ) {
   return api.cases.add(

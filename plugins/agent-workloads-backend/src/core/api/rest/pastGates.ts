@@ -1,7 +1,7 @@
 import type { Router } from 'express';
 import type { PastGatesQuery } from '../gates/PastGates';
 import type { CoreRouteOptions } from './CoreRouteOptions';
-import { queryOf } from './requests';
+import { getValidatedQuery } from './requestParams';
 
 /** How gates ended. */
 export function addPastGateRoutes(
@@ -10,13 +10,15 @@ export function addPastGateRoutes(
 ): void {
   router.get(
     '/gates/decided',
-    read((req, caller) => pastGates.list(queryOf<PastGatesQuery>(req), caller)),
+    read((req, caller) =>
+      pastGates.list(getValidatedQuery<PastGatesQuery>(req), caller),
+    ),
   );
 
   router.get(
     '/gates/report',
     read((req, caller) =>
-      pastGates.report(queryOf<{ days: number }>(req).days, caller),
+      pastGates.report(getValidatedQuery<{ days: number }>(req).days, caller),
     ),
   );
 }

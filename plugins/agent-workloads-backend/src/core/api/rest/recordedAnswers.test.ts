@@ -13,14 +13,14 @@ import {
 } from '@backstage/backend-test-utils';
 
 import request from 'supertest';
-import { digestOf } from '../../domain/digest';
-import { resolutionText } from '../../domain/gate/resolution';
+import { computeDigest } from '../../domain/digest';
+import { formatResolution } from '../../domain/gate/resolution';
 import { WorkloadSeals } from '../../domain/seals/WorkloadSeals';
 import { DatabaseHistory } from '../../storage/history';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { GateCases } from '../../policy/GateCases';
-import { LeftOverPolicies } from '../../policy/LeftOverPolicies';
-import { PolicyChanges } from '../../policy/PolicyChanges';
+import { GateEvaluationStore } from '../../policy/GateEvaluationStore';
+import { OrphanedPolicies } from '../../policy/OrphanedPolicies';
+import { PolicyChangeStore } from '../../policy/PolicyChangeStore';
 import { RegoEngine } from '../../policy/RegoEngine';
 import {
   aDecision,
@@ -122,8 +122,8 @@ function named<T>(value: T, name: string): T {
 async function start() {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const cases = new GateCases(knex);
-  const changes = new PolicyChanges(knex);
+  const cases = new GateEvaluationStore(knex);
+  const changes = new PolicyChangeStore(knex);
   const platform = {
     engine: 'built-in',
     evaluate: async () => ({ verdict: 'review' as const, reasons: [] }),
@@ -134,7 +134,7 @@ async function start() {
     settings: { defaultApprovers: ['group:default/approvers'] },
     policies: {
       ...{ cases, changes, rego, platform },
-      leftOvers: new LeftOverPolicies({ cases, changes }),
+      leftOvers: new OrphanedPolicies({ cases, changes }),
     },
     db: knex,
   });
@@ -273,7 +273,7 @@ function gateOf({ store }: Api, name: string, attempt: number) {
     nodeId: `${name}-1-gate`,
     workflowUid: `run-${name}`,
     attempt,
-    proposalDigest: digestOf(PROPOSAL),
+    proposalDigest: computeDigest(PROPOSAL),
     policy: {
       verdict: 'review',
       engine: 'built-in',
@@ -304,7 +304,7 @@ function approvedGate(api: Api, name: string, attempt: number): WorkloadGate {
   return {
     ...gate,
     state: 'Approved',
-    reason: resolutionText(resolution),
+    reason: formatResolution(resolution),
     resolvedAt: at,
     resolution,
     decisions: [aDecision(gate, { place, comment, at })],

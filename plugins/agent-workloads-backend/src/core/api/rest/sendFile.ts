@@ -3,7 +3,7 @@ import type { Response } from 'express';
 import type { OpenFile } from '../artifacts/AuthorizedArtifacts';
 
 /** How long a client may read nothing. Node may need twice as long to notice. */
-const PATIENCE_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 
 /** Sends a file so that no browser runs it. */
 export async function sendFile(
@@ -11,13 +11,15 @@ export async function sendFile(
   file: OpenFile,
   options: { download: boolean; patienceMs?: number },
 ): Promise<void> {
-  const { download, patienceMs = PATIENCE_MS } = options;
+  const { download, patienceMs = IDLE_TIMEOUT_MS } = options;
   const { serving, range, length, body } = file;
   const disposition = download || serving.attachment ? 'attachment' : 'inline';
   res.status(range ? 206 : 200).set({
     'Accept-Ranges': 'bytes',
     'Cache-Control': 'private, no-store',
-    'Content-Disposition': `${disposition}; ${fileNames(file.fileName)}`,
+    'Content-Disposition': `${disposition}; ${formatFilenameParams(
+      file.fileName,
+    )}`,
     'Content-Length': String(range ? range.last - range.first + 1 : length),
     'Content-Security-Policy': "default-src 'none'; sandbox",
     'Content-Type': serving.contentType,
@@ -37,7 +39,7 @@ export async function sendFile(
 }
 
 /** Both forms of a file's name: old programs know only the first one. */
-function fileNames(name: string): string {
+function formatFilenameParams(name: string): string {
   const plain = name.replace(/[^-A-Za-z0-9._]/g, '_');
   if (plain === name) return `filename="${name}"`;
   const exact = encodeURIComponent(name).replace(

@@ -9,7 +9,7 @@ export const BODY_LIMIT = '2mb';
  * Refuses requests that do not match openapi.yaml, and serves that document. It takes a quarter of a second to make, so
  * tests share one.
  */
-export function createValidation({ responses = false } = {}): Router {
+export function createValidationRouter({ responses = false } = {}): Router {
   // No route uses the types that Backstage derives from the document, and they triple the time of a type check.
   const router: unknown = createValidatedOpenApiRouterFromGeneratedEndpointMap<
     Record<string, never>

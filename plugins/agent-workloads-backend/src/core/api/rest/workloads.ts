@@ -4,7 +4,12 @@ import type {
   ListWorkloadsQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { CoreRouteOptions } from './CoreRouteOptions';
-import { attemptRef, listQuery, queryOf, workloadRef } from './requests';
+import {
+  parseAttemptParams,
+  parseListQuery,
+  getValidatedQuery,
+  parseWorkloadParams,
+} from './requestParams';
 
 export function addWorkloadRoutes(
   router: Router,
@@ -12,14 +17,14 @@ export function addWorkloadRoutes(
 ): void {
   router.get(
     '/workloads',
-    read((req, caller) => workloads.list(listQuery(req), caller)),
+    read((req, caller) => workloads.list(parseListQuery(req), caller)),
   );
 
   router.get(
     '/workloads/filters',
     read((req, caller) =>
-      workloads.filters(
-        queryOf<Pick<ListWorkloadsQuery, 'archived'>>(req),
+      workloads.getFilters(
+        getValidatedQuery<Pick<ListWorkloadsQuery, 'archived'>>(req),
         caller,
       ),
     ),
@@ -45,20 +50,22 @@ export function addWorkloadRoutes(
     };
   });
   router.post('/workloads', (req, res) => {
-    const { dryRun } = queryOf<{ dryRun: boolean }>(req);
+    const { dryRun } = getValidatedQuery<{ dryRun: boolean }>(req);
     return dryRun ? preview(req, res) : launch(req, res);
   });
 
   router.get(
     '/workloads/:cluster/:namespace/:name',
     read((req, caller) => {
-      const { attempt } = queryOf<{ attempt?: number }>(req);
-      return workloads.get({ ...workloadRef(req), attempt }, caller);
+      const { attempt } = getValidatedQuery<{ attempt?: number }>(req);
+      return workloads.get({ ...parseWorkloadParams(req), attempt }, caller);
     }),
   );
 
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt',
-    read((req, caller) => workloads.getAttempt(attemptRef(req), caller)),
+    read((req, caller) =>
+      workloads.getAttempt(parseAttemptParams(req), caller),
+    ),
   );
 }

@@ -9,50 +9,63 @@ import {
   type WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../runtime/Clock';
-import { standingOf } from '../../domain/workload/standing';
+import { computeStanding } from '../../domain/workload/standing';
 import type {
   AttemptRecord,
   History,
-  RunPlace,
+  ArchivedRunScope,
 } from '../../storage/history/History';
 import type { WorkloadRef } from '../permissions/resource';
 import type { NamespacePermissions } from '../permissions';
 import {
-  noSuchWorkload,
-  type Allowed,
+  createWorkloadNotFoundError,
+  type AllowedWorkloads,
   type WorkloadPermissions,
 } from '../permissions/WorkloadPermissions';
-import type { AbsentApprovers } from './AbsentApprovers';
-import { archiveQuery } from './archiveQuery';
-import type { Audience } from './Audience';
-import { attemptSummaries, type Attempts, type SeenAttempt } from './Attempts';
-import { VIEW, type Caller, type Callers, type CallOptions } from './Callers';
-import { filterValues } from './filterValues';
-import type { Launched } from './Launcher';
-import { dayBefore, livePage } from './livePage';
+import type { ApproverValidator } from './ApproverValidator';
+import { buildArchiveQuery } from './buildArchiveQuery';
+import type { ActiveViewers } from './ActiveViewers';
+import {
+  listAttemptSummaries,
+  type AttemptReader,
+  type AttemptSnapshot,
+} from './AttemptReader';
+import {
+  VIEW_PERMISSIONS,
+  type Caller,
+  type CallerResolver,
+  type CallOptions,
+} from './CallerResolver';
+import { collectFilterValues } from './collectFilterValues';
+import type { LaunchedWorkload } from './Launcher';
+import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
 import type { LiveWorkload, LiveWorkloads } from './LiveWorkloads';
-import { CONTROL, runControls } from './runControls';
-import { archivedResourceOf, type SeenWorkload } from './SeenWorkload';
-import { detailOf, summaryOf, type ViewContext } from './workloadViews';
+import { CONTROL_PERMISSIONS, buildRunControls } from './buildRunControls';
+import { toArchivedResource, type WorkloadSnapshot } from './WorkloadSnapshot';
+import {
+  toWorkloadDetail,
+  toWorkloadSummary,
+  type ViewContext,
+} from './workloadViews';
 
 interface Options {
   live: LiveWorkloads;
   history: History;
-  attempts: Attempts;
-  callers: Pick<Callers, 'resolve'>;
-  permissions: Pick<WorkloadPermissions, 'ask'>;
-  namespacePermissions: Pick<NamespacePermissions, 'visible'>;
-  absentApprovers: AbsentApprovers;
-  audience: Pick<Audience, 'add'>;
+  attempts: AttemptReader;
+  callers: Pick<CallerResolver, 'resolve'>;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
+  namespacePermissions: Pick<NamespacePermissions, 'getVisible'>;
+  absentApprovers: ApproverValidator;
+  audience: Pick<ActiveViewers, 'add'>;
   clock: Clock;
 }
 
-type Found =
+type WorkloadLookup =
   | { kind: 'live'; live: LiveWorkload }
   | { kind: 'archived'; record: AttemptRecord };
 
 /** The most combinations of cluster, namespace, owner and pipeline that are read for filters. */
-const MAX_PLACES = 5_000;
+const MAX_FILTER_SCOPES = 5_000;
 
 /** Reads workloads for a caller. Returns only what the caller may read; this includes counts. */
 export class AuthorizedWorkloads {
@@ -67,18 +80,20 @@ export class AuthorizedWorkloads {
     { credentials }: CallOptions,
   ): Promise<WorkloadPage> {
     const { audience, callers, history, live } = this.#options;
-    const context = this.#context(await callers.resolve(credentials, VIEW));
+    const context = this.#buildViewContext(
+      await callers.resolve(credentials, VIEW_PERMISSIONS),
+    );
     audience.add(context.caller);
-    const toItems = (items: SeenWorkload[]) =>
-      items.map(seen => summaryOf(seen, context));
+    const toItems = (items: WorkloadSnapshot[]) =>
+      items.map(seen => toWorkloadSummary(seen, context));
     if (!query.archived) {
-      const page = livePage(live.list, query, context);
+      const page = queryLiveWorkloads(live.list, query, context);
       return { ...page, items: toItems(page.items) };
     }
-    const { counts } = livePage(live.list, {}, context);
+    const { counts } = queryLiveWorkloads(live.list, {}, context);
     const find = (asked: ListWorkloadsQuery) =>
-      history.list(archiveQuery(asked, context.caller));
-    const finishedSince = dayBefore(context.now);
+      history.list(buildArchiveQuery(asked, context.caller));
+    const finishedSince = oneDayBefore(context.now);
     const [page, failures] = await Promise.all([
       find(query),
       // The archive also knows the runs that somebody has deleted.
@@ -86,23 +101,27 @@ export class AuthorizedWorkloads {
     ]);
     return {
       ...page,
-      items: toItems(page.items.map(record => live.seeArchived(record))),
+      items: toItems(
+        page.items.map(record => live.getArchivedSnapshot(record)),
+      ),
       counts: { ...counts, failures24h: failures.total },
     };
   }
 
   /** The values by which the caller can filter lists. */
-  async filters(
+  async getFilters(
     { archived }: Pick<ListWorkloadsQuery, 'archived'>,
     { credentials }: CallOptions,
   ): Promise<WorkloadFilters> {
     const { callers, history, live } = this.#options;
-    const context = this.#context(await callers.resolve(credentials, VIEW));
-    const { filter } = archiveQuery({}, context.caller);
+    const context = this.#buildViewContext(
+      await callers.resolve(credentials, VIEW_PERMISSIONS),
+    );
+    const { filter } = buildArchiveQuery({}, context.caller);
     const places = archived
-      ? await history.places({ filter, limit: MAX_PLACES })
-      : livePlaces(live.list.read(context.now), context.caller);
-    return filterValues(places, context.titleOf);
+      ? await history.listRunScopes({ filter, limit: MAX_FILTER_SCOPES })
+      : listLiveScopes(live.list.read(context.now), context.caller);
+    return collectFilterValues(places, context.titleOf);
   }
 
   /** Without `attempt`, the current one. */
@@ -111,40 +130,49 @@ export class AuthorizedWorkloads {
     { credentials }: CallOptions,
   ): Promise<WorkloadDetail> {
     const { audience, callers, history, live } = this.#options;
-    const asked = { ...VIEW, ...CONTROL };
+    const asked = { ...VIEW_PERMISSIONS, ...CONTROL_PERMISSIONS };
     const caller = await callers.resolve(credentials, asked);
     audience.add(caller);
     const found = await this.#find(ref, caller, credentials);
     const newest =
-      found.kind === 'live' ? found.live : live.seeArchived(found.record);
+      found.kind === 'live'
+        ? found.live
+        : live.getArchivedSnapshot(found.record);
     if (earlier !== undefined && earlier !== newest.attempt)
-      return this.#getEarlier(newest, earlier, caller);
+      return this.#getEarlierAttempt(newest, earlier, caller);
     const { attempt, status, uid, clusterUid } = newest;
-    const archived = await history.attemptsOf({ clusterUid, workloadUid: uid });
-    const attempts = attemptSummaries(archived, {
+    const archived = await history.listAttempts({
+      clusterUid,
+      workloadUid: uid,
+    });
+    const attempts = listAttemptSummaries(archived, {
       attempt,
-      ...standingOf(status),
+      ...computeStanding(status),
       startedAt: status.startedAt,
       finishedAt: status.finishedAt,
     });
     const ran = archived.find(record => record.attempt === attempt);
     return this.#withApproverProblems({
-      ...detailOf(newest, attempts, this.#context(caller)),
+      ...toWorkloadDetail(newest, attempts, this.#buildViewContext(caller)),
       ...(found.kind === 'live' && {
-        controls: runControls(found.live, caller, ran?.spec),
+        controls: buildRunControls(found.live, caller, ran?.spec),
       }),
     });
   }
 
-  async #getEarlier(
-    { clusterUid, uid, resource }: SeenWorkload,
+  async #getEarlierAttempt(
+    { clusterUid, uid, resource }: WorkloadSnapshot,
     attempt: number,
     caller: Caller,
   ): Promise<WorkloadDetail> {
     const { history, live } = this.#options;
     const record = await history.get({ clusterUid, workloadUid: uid, attempt });
-    if (!record) throw noSuchAttempt(resource.name, attempt);
-    return detailOf(live.seeArchived(record), [], this.#context(caller));
+    if (!record) throw attemptNotFoundError(resource.name, attempt);
+    return toWorkloadDetail(
+      live.getArchivedSnapshot(record),
+      [],
+      this.#buildViewContext(caller),
+    );
   }
 
   /** Adds problems with approvers to the gates that wait for people. */
@@ -168,15 +196,17 @@ export class AuthorizedWorkloads {
 
   /** Describes a workload right after its launch, when the caches may not have it yet. */
   async describe(
-    { store, workload, person }: Launched,
+    { store, workload, person }: LaunchedWorkload,
     { credentials }: CallOptions,
   ): Promise<WorkloadDetail> {
     const { callers, live } = this.#options;
-    const caller = await callers.resolve(credentials, VIEW, { person });
-    const seen = live.see(store, workload);
+    const caller = await callers.resolve(credentials, VIEW_PERMISSIONS, {
+      person,
+    });
+    const seen = live.getSnapshot(store, workload);
     const { attempt, status } = seen;
-    const attempts = [{ attempt, ...standingOf(status) }];
-    return detailOf(seen, attempts, this.#context(caller));
+    const attempts = [{ attempt, ...computeStanding(status) }];
+    return toWorkloadDetail(seen, attempts, this.#buildViewContext(caller));
   }
 
   async getAttempt(
@@ -184,36 +214,36 @@ export class AuthorizedWorkloads {
     { credentials }: CallOptions,
   ): Promise<AttemptView> {
     const { permissions } = this.#options;
-    const caller = await permissions.ask(credentials, {
+    const caller = await permissions.authorize(credentials, {
       readable: agentWorkloadReadPermission,
     });
-    return (await this.seeAttempt(ref, { ...caller, credentials })).view;
+    return (await this.loadAttempt(ref, { ...caller, credentials })).view;
   }
 
   /** Returns an attempt with the location of its files, if it is of a readable workload. */
-  async seeAttempt(
+  async loadAttempt(
     ref: WorkloadRef & { attempt: number },
-    caller: CallOptions & { readable: Allowed },
-  ): Promise<SeenAttempt> {
+    caller: CallOptions & { readable: AllowedWorkloads },
+  ): Promise<AttemptSnapshot> {
     const found = await this.#find(ref, caller, caller.credentials);
     const { attempts } = this.#options;
     const seen =
       found.kind === 'live'
-        ? await attempts.ofLive(found.live, ref.attempt)
-        : await attempts.ofArchived(found.record, ref.attempt);
-    if (!seen) throw noSuchAttempt(ref.name, ref.attempt);
+        ? await attempts.getLive(found.live, ref.attempt)
+        : await attempts.getArchived(found.record, ref.attempt);
+    if (!seen) throw attemptNotFoundError(ref.name, ref.attempt);
     return seen;
   }
 
   async #find(
     ref: WorkloadRef,
-    { readable }: { readable: Allowed },
+    { readable }: { readable: AllowedWorkloads },
     credentials: BackstageCredentials,
-  ): Promise<Found> {
+  ): Promise<WorkloadLookup> {
     const live = await this.#options.live.read(ref);
     if (live) {
       if (!readable.includes(live.resource)) {
-        throw noSuchWorkload(ref);
+        throw createWorkloadNotFoundError(ref);
       }
       return { kind: 'live', live };
     }
@@ -221,8 +251,8 @@ export class AuthorizedWorkloads {
     if (!record) {
       await this.#assertMissing(ref, credentials);
     }
-    if (!record || !readable.includes(archivedResourceOf(record))) {
-      throw noSuchWorkload(ref);
+    if (!record || !readable.includes(toArchivedResource(record))) {
+      throw createWorkloadNotFoundError(ref);
     }
     return { kind: 'archived', record };
   }
@@ -233,27 +263,27 @@ export class AuthorizedWorkloads {
     credentials: BackstageCredentials,
   ): Promise<void> {
     const { namespacePermissions, live } = this.#options;
-    const visible = await namespacePermissions.visible(credentials);
+    const visible = await namespacePermissions.getVisible(credentials);
     if (visible.includes(ref)) {
       live.assertMissing(ref);
     }
   }
 
-  #context(caller: Caller): ViewContext {
+  #buildViewContext(caller: Caller): ViewContext {
     const { clock, live } = this.#options;
     return {
       caller,
       now: clock.now(),
-      titleOf: place => live.titleOf(place),
+      titleOf: place => live.getPipelineTitle(place),
     };
   }
 }
 
 /** Where the live workloads are that the caller may read. */
-function livePlaces(
+function listLiveScopes(
   { groups }: ReturnType<LiveWorkloads['list']['read']>,
   { readable }: Caller,
-): RunPlace[] {
+): ArchivedRunScope[] {
   return [...groups].flatMap(({ rows }) => {
     const [first] = rows;
     if (!first || !readable.includes(first.seen.resource)) return [];
@@ -266,6 +296,6 @@ function livePlaces(
   });
 }
 
-function noSuchAttempt(name: string, attempt: number): NotFoundError {
+function attemptNotFoundError(name: string, attempt: number): NotFoundError {
   return new NotFoundError(`The workload ${name} has no attempt ${attempt}`);
 }

@@ -11,14 +11,14 @@ import {
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../runtime/Clock';
-import { launcherOf } from '../../domain/seals/launch';
+import { verifyLaunchRequester } from '../../domain/seals/launch';
 import type { Sealer } from '../../domain/seals/Sealer';
-import { templateOf } from '../../kube/templates';
+import { findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import type { Person } from './Callers';
-import { assertNoProblems } from './checkStart';
+import type { Person } from './CallerResolver';
+import { assertNoProblems } from './validateRunStart';
 import { createWorkload } from './createWorkload';
-import { defaultName, launchIdOf } from './launchSpec';
+import { generateWorkloadName, computeLaunchId } from './buildLaunchSpec';
 import {
   prepareLaunch,
   type LaunchOptions,
@@ -38,7 +38,7 @@ interface Launch extends PreparedLaunch {
 }
 
 /** A workload that was just launched, and by whom. */
-export interface Launched {
+export interface LaunchedWorkload {
   store: ClusterStore;
   workload: AgentWorkload;
   person: Person;
@@ -57,9 +57,9 @@ export class Launcher {
     request: LaunchRequest,
     credentials: BackstageCredentials,
     key?: string,
-  ): Promise<Launched> {
+  ): Promise<LaunchedWorkload> {
     const launch = await this.#prepare(request, credentials, key);
-    const workload = await this.#once(launch, async () => {
+    const workload = await this.#createIdempotently(launch, async () => {
       assertNoProblems(launch.problems, "The workload can't be launched");
       return this.#create(launch, { dryRun: false });
     });
@@ -75,7 +75,7 @@ export class Launcher {
     const launch = await this.#prepare(request, credentials, key);
     const [refused, lacking] = await Promise.all([
       this.#dryRun(launch),
-      this.#lacking(launch),
+      this.#findMissingPrerequisites(launch),
     ]);
     const { namespace, name } = launch.workload.metadata;
     return {
@@ -106,8 +106,8 @@ export class Launcher {
     );
     const { userEntityRef: by } = person;
     const { cluster, namespace, pipeline } = request;
-    const id = launchIdOf({ by, cluster, namespace, key });
-    const name = request.name || defaultName(pipeline.name, id);
+    const id = computeLaunchId({ by, cluster, namespace, key });
+    const name = request.name || generateWorkloadName(pipeline.name, id);
     const named = { ...request, name };
     const launch = await prepareLaunch(
       this.#options,
@@ -119,7 +119,7 @@ export class Launcher {
   }
 
   /** After an error, looks for the workload: an earlier try may have created it and lost the response. */
-  async #once(
+  async #createIdempotently(
     launch: Launch,
     create: () => Promise<AgentWorkload>,
   ): Promise<AgentWorkload> {
@@ -150,7 +150,11 @@ export class Launcher {
       return false;
     }
     const asked = { ...existing, spec: workload.spec };
-    const requester = launcherOf(this.#options.sealer, store.clusterUid, asked);
+    const requester = verifyLaunchRequester(
+      this.#options.sealer,
+      store.clusterUid,
+      asked,
+    );
     if (requester.kind !== 'known' || requester.by !== by) {
       throw new ConflictError(
         `This Idempotency-Key has already launched the workload ${name} with other content. Use a new key for another launch`,
@@ -159,8 +163,11 @@ export class Launcher {
     return true;
   }
 
-  async #lacking({ store, workload }: Launch): Promise<string[]> {
-    const pipeline = templateOf(store, workload);
+  async #findMissingPrerequisites({
+    store,
+    workload,
+  }: Launch): Promise<string[]> {
+    const pipeline = findWorkloadTemplate(store, workload);
     const { namespace } = workload.metadata;
     if (!pipeline) return [];
     const warnings = await Promise.all(
@@ -173,7 +180,9 @@ export class Launcher {
 
   async #dryRun(launch: Launch): Promise<LaunchPreview['problems']> {
     try {
-      await this.#once(launch, () => this.#create(launch, { dryRun: true }));
+      await this.#createIdempotently(launch, () =>
+        this.#create(launch, { dryRun: true }),
+      );
       return [];
     } catch (error) {
       if (ConflictError.is(error)) {

@@ -8,28 +8,36 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../../domain/run/argo';
 import {
-  sealsOf,
-  type ReadRequests,
+  createWorkloadSeals,
+  type VerifiedRequests,
   type WorkloadSeals,
 } from '../../domain/seals/WorkloadSeals';
-import { withChanges, type RunSpec } from '../../domain/workload/spec';
-import { stopOf } from '../../domain/workload/stop';
-import { standingOf } from '../../domain/workload/standing';
+import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
+import { getStopIntent } from '../../domain/workload/stop';
+import { computeStanding } from '../../domain/workload/standing';
 import type { AttemptRecord, History } from '../../storage/history/History';
 import type { Sealer } from '../../domain/seals/Sealer';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { WorkloadRef } from '../permissions/resource';
 import {
-  noSuchWorkload,
-  type Allowed,
+  createWorkloadNotFoundError,
+  type AllowedWorkloads,
 } from '../permissions/WorkloadPermissions';
-import { assertListed, clusterNamed, type Clusters } from '../../kube/Clusters';
-import type { TitleOf } from './filterValues';
-import { LiveList } from './LiveList';
-import { seenArchived, seenGates, type SeenWorkload } from './SeenWorkload';
+import {
+  assertCacheSynced,
+  getClusterOrThrow,
+  type Clusters,
+} from '../../kube/Clusters';
+import type { PipelineTitleLookup } from './collectFilterValues';
+import { WorkloadIndex } from './WorkloadIndex';
+import {
+  toArchivedSnapshot,
+  toGateSnapshots,
+  type WorkloadSnapshot,
+} from './WorkloadSnapshot';
 
 /** A workload from a cluster's cache, with the spec that its current run started with. */
-export interface LiveWorkload extends SeenWorkload, ReadRequests {
+export interface LiveWorkload extends WorkloadSnapshot, VerifiedRequests {
   store: ClusterStore;
   workload: AgentWorkload;
   /** The same workload as it is in the cluster. */
@@ -53,7 +61,7 @@ export class LiveWorkloads {
   /** What ended runs started with, from the archive. */
   readonly #started = new WeakMap<AgentWorkload, Promise<void>>();
   /** All of them, for lists. */
-  readonly list: LiveList<LiveWorkload>;
+  readonly list: WorkloadIndex<LiveWorkload>;
 
   constructor(options: {
     clusters: Clusters;
@@ -63,17 +71,19 @@ export class LiveWorkloads {
     this.#clusters = options.clusters;
     this.#sealer = options.sealer;
     this.#history = options.history;
-    this.list = new LiveList(this.#clusters, ref => this.find(ref));
+    this.list = new WorkloadIndex(this.#clusters, ref => this.find(ref));
   }
 
-  knows(cluster: string): boolean {
+  hasCluster(cluster: string): boolean {
     return this.#clusters.has(cluster);
   }
 
   find(ref: WorkloadRef): LiveWorkload | undefined {
-    const store = clusterNamed(this.#clusters, ref.cluster);
+    const store = getClusterOrThrow(this.#clusters, ref.cluster);
     const workload = store.workloads.get(ref);
-    return isMeant(workload, ref) ? this.see(store, workload) : undefined;
+    return matchesRefUid(workload, ref)
+      ? this.getSnapshot(store, workload)
+      : undefined;
   }
 
   /**
@@ -81,42 +91,46 @@ export class LiveWorkloads {
    * the namespace works.
    */
   async read(ref: WorkloadRef): Promise<LiveWorkload | undefined> {
-    const store = clusterNamed(this.#clusters, ref.cluster);
+    const store = getClusterOrThrow(this.#clusters, ref.cluster);
     const found = this.find(ref);
     const heard =
-      store.watches(ref.namespace) && !store.workloads.problemIn(ref.namespace);
+      store.watches(ref.namespace) &&
+      !store.workloads.getNamespaceProblem(ref.namespace);
     if (found) {
-      await this.#readStart(found);
+      await this.#loadStartedSpec(found);
       return this.find(ref);
     }
     if (!heard) return undefined;
     const workload = await store.readWorkload(ref);
-    return isMeant(workload, ref) ? this.see(store, workload) : undefined;
+    return matchesRefUid(workload, ref)
+      ? this.getSnapshot(store, workload)
+      : undefined;
   }
 
   /** Reads from the cluster, not from its cache: a write must go to the same version that was checked. */
-  async readNow(
+  async readUncached(
     ref: WorkloadRef,
-    { readable }: { readable: Pick<Allowed, 'includes'> },
+    { readable }: { readable: Pick<AllowedWorkloads, 'includes'> },
   ): Promise<LiveWorkload> {
-    const store = clusterNamed(this.#clusters, ref.cluster);
+    const store = getClusterOrThrow(this.#clusters, ref.cluster);
     if (store.writeProblem)
       throw new ServiceUnavailableError(store.writeProblem);
     const workload = store.watches(ref.namespace)
       ? await store.readWorkload(ref)
       : undefined;
-    if (!isMeant(workload, ref)) throw noSuchWorkload(ref);
-    await this.#readStart(this.see(store, workload));
-    const found = this.see(store, workload);
-    if (!readable.includes(found.resource)) throw noSuchWorkload(ref);
+    if (!matchesRefUid(workload, ref)) throw createWorkloadNotFoundError(ref);
+    await this.#loadStartedSpec(this.getSnapshot(store, workload));
+    const found = this.getSnapshot(store, workload);
+    if (!readable.includes(found.resource))
+      throw createWorkloadNotFoundError(ref);
     return found;
   }
 
   /** Throws if the workload may exist although the cache does not have it. */
   assertMissing({ cluster, namespace }: WorkloadRef): void {
-    const store = clusterNamed(this.#clusters, cluster);
-    assertListed(store, namespace);
-    const problem = store.workloads.problemIn(namespace);
+    const store = getClusterOrThrow(this.#clusters, cluster);
+    assertCacheSynced(store, namespace);
+    const problem = store.workloads.getNamespaceProblem(namespace);
     if (problem) {
       throw new ServiceUnavailableError(
         `The portal can't read the namespace "${namespace}" of the cluster "${cluster}" now: ${problem}. Try again in a moment`,
@@ -125,12 +139,12 @@ export class LiveWorkloads {
   }
 
   /** A pipeline's title. Undefined if it has none or was deleted. */
-  titleOf({
+  getPipelineTitle({
     cluster,
     namespace,
     pipeline: name,
     createdAt,
-  }: Parameters<TitleOf>[0]): string | undefined {
+  }: Parameters<PipelineTitleLookup>[0]): string | undefined {
     const store = this.#clusters.get(cluster);
     const template =
       store?.templates.get({ namespace, name }) ??
@@ -140,23 +154,23 @@ export class LiveWorkloads {
     return isLater ? undefined : annotations?.[ANNOTATIONS.title];
   }
 
-  see(store: ClusterStore, stored: AgentWorkload): LiveWorkload {
-    const workflow = currentWorkflow(store, stored);
+  getSnapshot(store: ClusterStore, stored: AgentWorkload): LiveWorkload {
+    const workflow = findCurrentWorkflow(store, stored);
     const known = this.#seen.get(stored);
     if (known && known.workflow === workflow) return known;
-    const live = this.#prove(store, stored, workflow);
+    const live = this.#buildVerifiedSnapshot(store, stored, workflow);
     this.#seen.set(stored, live);
     // Somebody changed the spec for the next attempt. Lists know more a moment later.
     if (
       !live.resource.requester &&
       ANNOTATIONS.requestedBy in (stored.metadata.annotations ?? {})
     )
-      this.#readStart(live).catch(() => {});
+      this.#loadStartedSpec(live).catch(() => {});
     return live;
   }
 
   /** Argo deletes ended runs, and with them what they started with. From then on, only the archive knows it. */
-  #readStart(live: LiveWorkload): Promise<void> {
+  #loadStartedSpec(live: LiveWorkload): Promise<void> {
     const { stored, status, workflow, clusterUid, attempt } = live;
     if (workflow || !isFinalPhase(status.phase)) return Promise.resolve();
     const known = this.#started.get(stored);
@@ -171,36 +185,39 @@ export class LiveWorkloads {
         workload: { ...live.workload, spec },
         resource: { ...live.resource, owner, requester },
       });
-      this.list.changed(live.resource);
+      this.list.invalidate(live.resource);
     });
     this.#started.set(stored, reading);
     reading.catch(() => this.#started.delete(stored));
     return reading;
   }
 
-  seeArchived(record: AttemptRecord): SeenWorkload {
+  getArchivedSnapshot(record: AttemptRecord): WorkloadSnapshot {
     const { clusterUid, namespace, workloadUid: uid } = record;
     const workload = { metadata: { namespace, uid } };
-    return seenArchived(record, sealsOf(this.#sealer, clusterUid, workload));
+    return toArchivedSnapshot(
+      record,
+      createWorkloadSeals(this.#sealer, clusterUid, workload),
+    );
   }
 
-  #prove(
+  #buildVerifiedSnapshot(
     store: ClusterStore,
     stored: AgentWorkload,
     workflow: Workflow | undefined,
   ): LiveWorkload {
     const { name: cluster, clusterUid } = store;
     const { metadata, status = {} } = stored;
-    const seals = sealsOf(this.#sealer, clusterUid, stored);
+    const seals = createWorkloadSeals(this.#sealer, clusterUid, stored);
     const read = seals.readRequests(status);
     const { requests, stopRequest } = read;
     const attempt = status.attempt ?? stored.spec.attempt ?? 1;
     const request = requests.find(one => one.attempt === attempt);
     const start = workflow && seals.readStart(workflow, attempt);
-    const spec = startedSpec(stored, start?.spec, request?.changes);
+    const spec = resolveStartedSpec(stored, start?.spec, request?.changes);
     const workload = { ...stored, spec };
-    const requester = seals.requesterOf(workload, attempt, read);
-    const stop = stopOf(workload, attempt, stopRequest);
+    const requester = seals.getRequester(workload, attempt, read);
+    const stop = getStopIntent(workload, attempt, stopRequest);
     return {
       store,
       workload,
@@ -221,11 +238,11 @@ export class LiveWorkloads {
       stopping: stop !== undefined,
       spec,
       status,
-      ...standingOf(status),
+      ...computeStanding(status),
       openGates: (status.gates ?? [])
         .filter(({ state }) => state === 'Waiting' && !stop)
-        .map(gate => ({ gate, trusted: seals.provenGate(gate) })),
-      gates: () => seenGates(status, seals),
+        .map(gate => ({ gate, trusted: seals.getTrustedGate(gate) })),
+      gates: () => toGateSnapshots(status, seals),
       feedback: request?.feedback,
       nextAttempt: requests.find(one => one.attempt > attempt)?.attempt,
       archived: false,
@@ -235,7 +252,7 @@ export class LiveWorkloads {
 }
 
 /** False if another workload has the name of the one that is meant. */
-function isMeant(
+function matchesRefUid(
   workload: AgentWorkload | undefined,
   { uid }: WorkloadRef,
 ): workload is AgentWorkload {
@@ -245,7 +262,7 @@ function isMeant(
 }
 
 /** The Workflow of a workload's current attempt, if Argo still has it. */
-function currentWorkflow(
+function findCurrentWorkflow(
   store: ClusterStore,
   { status }: AgentWorkload,
 ): Workflow | undefined {
@@ -258,14 +275,14 @@ function currentWorkflow(
  * The spec that a run started with. People with edit rights can change the spec in the cluster later; approvers must see
  * what the steps received.
  */
-function startedSpec(
+function resolveStartedSpec(
   { spec }: AgentWorkload,
   start: RunSpec | undefined,
   changes: RunChanges | undefined,
 ): AgentWorkloadSpec {
   const { attempt, shutdown } = spec;
   return {
-    ...(start ?? withChanges(spec, changes)),
+    ...(start ?? applyRunChanges(spec, changes)),
     ...(attempt !== undefined && { attempt }),
     ...(shutdown !== undefined && { shutdown }),
   };

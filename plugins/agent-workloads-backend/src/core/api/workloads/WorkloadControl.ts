@@ -10,56 +10,60 @@ import {
   type StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../runtime/Clock';
-import { digestOf } from '../../domain/digest';
+import { computeDigest } from '../../domain/digest';
 import type { TermsSettings } from '../../domain/gate/terms';
 import {
-  nextSpec,
-  answerRunAgain,
-  answerStop,
-  type Answer,
+  getNextAttemptSpec,
+  evaluateRunAgain,
+  evaluateStopRequest,
+  type AttemptRequestOutcome,
 } from '../../domain/workload/runAgain';
 import { isRequestId } from '../../domain/request/requestKey';
-import { specDigest, withChanges } from '../../domain/workload/spec';
-import { stopOf } from '../../domain/workload/stop';
-import { templateOf } from '../../kube/templates';
+import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
+import { getStopIntent } from '../../domain/workload/stop';
+import { findWorkloadTemplate } from '../../kube/templates';
 import { stopWorkflow } from '../../kube/stopWorkflow';
 import type { WorkloadRef } from '../permissions/resource';
-import type { Portal } from '../../execution/Portal';
-import type { AbsentApprovers } from './AbsentApprovers';
+import type { ExecutionServices } from '../../execution/ExecutionServices';
+import type { ApproverValidator } from './ApproverValidator';
 import {
   assertPerson,
-  type Callers,
+  type CallerResolver,
   type CallerWith,
   type CallOptions,
-} from './Callers';
-import { assertNoProblems, checkStart } from './checkStart';
+} from './CallerResolver';
+import { assertNoProblems, validateRunStart } from './validateRunStart';
 import type { LiveWorkload, LiveWorkloads } from './LiveWorkloads';
-import { assertStays } from './prepareLaunch';
-import { CONTROL, missing, neededFor } from './runControls';
+import { assertNotBeingRemoved } from './prepareLaunch';
+import {
+  CONTROL_PERMISSIONS,
+  formatMissingPermission,
+  listRequiredPermissions,
+} from './buildRunControls';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
-const MAX_TRIES = 6;
+const MAX_CONFLICT_ATTEMPTS = 6;
 
 interface Options {
-  live: Pick<LiveWorkloads, 'readNow'>;
-  callers: Pick<Callers, 'resolve'>;
-  absentApprovers: Pick<AbsentApprovers, 'check'>;
-  portal?: Pick<Portal, 'requests'>;
+  live: Pick<LiveWorkloads, 'readUncached'>;
+  callers: Pick<CallerResolver, 'resolve'>;
+  absentApprovers: Pick<ApproverValidator, 'check'>;
+  execution?: Pick<ExecutionServices, 'requests'>;
   clock: Clock;
   settings: TermsSettings;
 }
 
-type Action = keyof typeof CONTROL;
+type ControlOperation = keyof typeof CONTROL_PERMISSIONS;
 
 /** A person who wants to do something, and what they may do with workloads. */
-interface Controller extends CallerWith<'readable' | Action> {
+interface ControlCaller extends CallerWith<'readable' | ControlOperation> {
   by: string;
-  action: Action;
+  action: ControlOperation;
 }
 
 /** An answer, and the status that records it. */
-interface Step {
-  answer: Answer;
+interface StatusUpdate {
+  answer: AttemptRequestOutcome;
   status: AgentWorkloadStatus;
   message: string;
   /** How to end the current run at once. If that fails, the reconciler does it a moment later. */
@@ -82,16 +86,16 @@ export class WorkloadControl {
     request: RunAgainRequest,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
-    const caller = await this.#find(credentials, 'runAgain');
-    const read = () => this.#read(ref, caller);
-    return this.#record(read, async found => {
+    const caller = await this.#resolveCaller(credentials, 'runAgain');
+    const read = () => this.#readAuthorized(ref, caller);
+    return this.#updateStatus(read, async found => {
       const { stored, requests } = found;
-      const answer = answerRunAgain(stored, requests, request.attempt);
+      const answer = evaluateRunAgain(stored, requests, request.attempt);
       const status = { ...stored.status };
       const message = 'The next attempt starts in a moment';
       if (answer.kind !== 'record') return { answer, status, message };
-      assertMay(found, caller, answer);
-      const next = await this.#requestRun(found, request, {
+      assertPermitted(found, caller, answer);
+      const next = await this.#buildRunRequest(found, request, {
         by: caller.by,
         attempt: answer.attempt,
       });
@@ -99,7 +103,7 @@ export class WorkloadControl {
       status.runRequests = [...current, next];
       if (!answer.endsCurrent) return { answer, status, message };
       const end = 'Stop';
-      status.stopRequest = this.#requestStop(found, caller, {
+      status.stopRequest = this.#buildStopRequest(found, caller, {
         attempt: request.attempt,
         strategy: end,
       });
@@ -113,9 +117,9 @@ export class WorkloadControl {
     request: StopRunRequest,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
-    const caller = await this.#find(credentials, 'stop');
-    return this.#record(
-      () => this.#read(ref, caller),
+    const caller = await this.#resolveCaller(credentials, 'stop');
+    return this.#updateStatus(
+      () => this.#readAuthorized(ref, caller),
       async found => this.#prepareStop(found, caller, request),
     );
   }
@@ -131,20 +135,22 @@ export class WorkloadControl {
     const { callers, live } = this.#options;
     const caller = await callers.resolve(credentials, {
       readable: agentWorkloadReadPermission,
-      stop: CONTROL.stop,
+      stop: CONTROL_PERMISSIONS.stop,
     });
     const by =
       service ??
       assertPerson(caller, 'Sign in to withdraw a request').userEntityRef;
     let earlier: string | undefined;
-    const { changed } = await this.#record(
-      () => live.readNow(ref, caller),
+    const { changed } = await this.#updateStatus(
+      () => live.readUncached(ref, caller),
       async found => {
         const { resource, stopRequest } = found;
         const isOwn = service !== undefined || resource.requester === by;
         if (!isOwn && !caller.stop.includes(resource))
           throw new NotAllowedError(
-            `${missing(CONTROL.stop)}, and somebody else made the request`,
+            `${formatMissingPermission(
+              CONTROL_PERMISSIONS.stop,
+            )}, and somebody else made the request`,
           );
         earlier = stopRequest?.by;
         const request = { attempt: 1, strategy: 'Stop' } as const;
@@ -156,16 +162,16 @@ export class WorkloadControl {
 
   #prepareStop(
     found: LiveWorkload,
-    caller: Pick<Controller, 'by'>,
+    caller: Pick<ControlCaller, 'by'>,
     { attempt: seen, strategy }: StopRunRequest,
-  ): Step {
+  ): StatusUpdate {
     const { stored, requests } = found;
-    const answer = answerStop(stored, requests, {
+    const answer = evaluateStopRequest(stored, requests, {
       seen,
       strategy,
-      stop: stopOf(stored, seen, found.stopRequest),
+      stop: getStopIntent(stored, seen, found.stopRequest),
     });
-    const stopRequest = this.#requestStop(found, caller, {
+    const stopRequest = this.#buildStopRequest(found, caller, {
       attempt: seen,
       strategy,
     });
@@ -182,18 +188,18 @@ export class WorkloadControl {
     uid: string,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
-    const caller = await this.#find(credentials, 'delete');
-    const { store, stored } = await this.#read(ref, caller);
+    const caller = await this.#resolveCaller(credentials, 'delete');
+    const { store, stored } = await this.#readAuthorized(ref, caller);
     if (stored.metadata.uid !== uid)
-      return settled(
+      return unchangedResult(
         `The workload was deleted already. Another one has the name ${ref.name} now, and it was not deleted`,
       );
     if (stored.metadata.deletionTimestamp)
-      return settled('The workload is being deleted already');
+      return unchangedResult('The workload is being deleted already');
     await store.deleteWorkload(ref, uid);
     // Tells this apart from a clean-up, which leaves the answer of an ended request as it is.
     if (isRequestId(ref.name))
-      await this.#options.portal?.requests.recordDeletion(
+      await this.#options.execution?.requests.recordDeletion(
         ref.name,
         uid,
         caller.by,
@@ -204,13 +210,13 @@ export class WorkloadControl {
   }
 
   /** Finds the person, and what they may do. */
-  async #find(
+  async #resolveCaller(
     credentials: BackstageCredentials,
-    action: Action,
-  ): Promise<Controller> {
+    action: ControlOperation,
+  ): Promise<ControlCaller> {
     const caller = await this.#options.callers.resolve(credentials, {
       readable: agentWorkloadReadPermission,
-      ...CONTROL,
+      ...CONTROL_PERMISSIONS,
     });
     const { userEntityRef: by } = assertPerson(
       caller,
@@ -219,26 +225,30 @@ export class WorkloadControl {
     return { ...caller, by, action };
   }
 
-  async #read(ref: WorkloadRef, caller: Controller): Promise<LiveWorkload> {
-    const found = await this.#options.live.readNow(ref, caller);
-    assertMay(found, caller);
+  async #readAuthorized(
+    ref: WorkloadRef,
+    caller: ControlCaller,
+  ): Promise<LiveWorkload> {
+    const found = await this.#options.live.readUncached(ref, caller);
+    assertPermitted(found, caller);
     return found;
   }
 
   /** Writes only to the version that was checked. After a conflict, checks again. */
-  async #record(
+  async #updateStatus(
     read: () => Promise<LiveWorkload>,
-    prepare: (found: LiveWorkload) => Promise<Step>,
+    prepare: (found: LiveWorkload) => Promise<StatusUpdate>,
   ): Promise<RequestResult> {
     for (let tries = 1; ; tries += 1) {
       const found = await read();
       const { answer, status, message, end } = await prepare(found);
-      if (answer.kind === 'settled') return settled(answer.message);
+      if (answer.kind === 'settled') return unchangedResult(answer.message);
       if (answer.kind === 'refused') throw new ConflictError(answer.message);
       try {
         await found.store.replaceStatus(found.stored, status);
       } catch (error) {
-        if (!ConflictError.is(error) || tries === MAX_TRIES) throw error;
+        if (!ConflictError.is(error) || tries === MAX_CONFLICT_ATTEMPTS)
+          throw error;
         continue;
       }
       const run = found.stored.status?.argoWorkflow;
@@ -247,9 +257,9 @@ export class WorkloadControl {
     }
   }
 
-  #requestStop(
+  #buildStopRequest(
     { seals }: LiveWorkload,
-    { by }: Pick<Controller, 'by'>,
+    { by }: Pick<ControlCaller, 'by'>,
     stop: StopRunRequest,
   ): StopRequest {
     const at = this.#options.clock.now().toISOString();
@@ -257,48 +267,50 @@ export class WorkloadControl {
   }
 
   /** Checks the spec of the next attempt, and seals the request for it. */
-  async #requestRun(
+  async #buildRunRequest(
     { store, stored, requests, seals }: LiveWorkload,
     request: RunAgainRequest,
     { by, attempt }: { by: string; attempt: number },
   ): Promise<RunRequest> {
     const { namespace, name } = stored.metadata;
-    assertStays(store, namespace);
-    const shown = nextSpec(stored, requests);
-    if (specDigest(shown) !== request.specDigest)
+    assertNotBeingRemoved(store, namespace);
+    const shown = getNextAttemptSpec(stored, requests);
+    if (computeSpecDigest(shown) !== request.specDigest)
       throw new ConflictError(
         'The spec of the workload was changed since you looked at it. Reload the page, and look at what would run',
       );
-    const spec = withChanges(shown, request.changes);
+    const spec = applyRunChanges(shown, request.changes);
     const workload = { metadata: { namespace, name }, spec };
-    const template = templateOf(store, workload);
+    const template = findWorkloadTemplate(store, workload);
     const run = { store, by, workload, template };
-    const { problems } = await checkStart(run, this.#options);
+    const { problems } = await validateRunStart(run, this.#options);
     assertNoProblems(problems, "The workload can't run again");
     const last = requests.find(one => one.attempt === stored.status?.attempt);
     const changes = { ...last?.changes, ...request.changes };
     const at = this.#options.clock.now().toISOString();
     return seals.sealRunRequest({
-      id: digestOf({ attempt, by, at }).slice(-32),
+      id: computeDigest({ attempt, by, at }).slice(-32),
       attempt,
       ...(Object.keys(changes).length > 0 && { changes }),
-      specDigest: specDigest(spec),
+      specDigest: computeSpecDigest(spec),
       by,
       at,
     });
   }
 }
 
-function assertMay(
+function assertPermitted(
   { resource }: LiveWorkload,
-  caller: Controller,
-  answer?: Answer,
+  caller: ControlCaller,
+  answer?: AttemptRequestOutcome,
 ): void {
-  for (const action of neededFor(caller.action, answer))
+  for (const action of listRequiredPermissions(caller.action, answer))
     if (!caller[action].includes(resource))
-      throw new NotAllowedError(missing(CONTROL[action]));
+      throw new NotAllowedError(
+        formatMissingPermission(CONTROL_PERMISSIONS[action]),
+      );
 }
 
-function settled(message: string): RequestResult {
+function unchangedResult(message: string): RequestResult {
   return { changed: false, message };
 }

@@ -6,7 +6,7 @@ import {
   TEST_SEALER,
 } from '../../../testUtils';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { Audience } from './Audience';
+import { ActiveViewers } from './ActiveViewers';
 import { LiveWorkloads } from './LiveWorkloads';
 import { WorkloadSignals } from './WorkloadSignals';
 
@@ -17,7 +17,7 @@ function start() {
   const clock = new FakeClock();
   const store = new InMemoryClusterStore();
   const clusters = new Map([[store.name, store]]);
-  const audience = new Audience(clock);
+  const audience = new ActiveViewers(clock);
   const publish = jest.fn().mockResolvedValue(undefined);
   const live = {
     clusters,
@@ -97,7 +97,7 @@ it('tells all pages once more than 100 people look', async () => {
 it('survives a workload that it can not judge', async () => {
   const { audience, look, heard } = start();
   look('ada');
-  const judge = jest.spyOn(audience, 'of').mockImplementation(() => {
+  const judge = jest.spyOn(audience, 'listReaders').mockImplementation(() => {
     throw new Error('a broken rule');
   });
   expect(await heard()).toEqual([]);

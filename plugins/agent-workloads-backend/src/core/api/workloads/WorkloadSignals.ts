@@ -9,7 +9,7 @@ import type { SignalsService } from '@backstage/plugin-signals-node';
 import type { Clock } from '../../runtime/Clock';
 import type { Clusters } from '../../kube/Clusters';
 import type { WorkloadResource } from '../permissions/resource';
-import type { Audience } from './Audience';
+import type { ActiveViewers } from './ActiveViewers';
 import type { LiveWorkloads } from './LiveWorkloads';
 
 /** A run changes many times a second. Pages need only a few updates a second. */
@@ -19,8 +19,8 @@ const MAX_RECIPIENTS = 100;
 
 interface Options {
   clusters: Clusters;
-  live: Pick<LiveWorkloads, 'see'>;
-  audience: Audience;
+  live: Pick<LiveWorkloads, 'getSnapshot'>;
+  audience: ActiveViewers;
   signals: SignalsService;
   clock: Clock;
   logger: LoggerService;
@@ -44,16 +44,18 @@ export class WorkloadSignals {
     this.#unsubscribe = [...clusters.values()].flatMap(store => {
       const { workloads, workflows } = store;
       const hint = (workload: AgentWorkload) =>
-        this.#hint(workload.metadata.uid, () => live.see(store, workload));
+        this.#scheduleSignal(workload.metadata.uid, () =>
+          live.getSnapshot(store, workload),
+        );
       return [
         // The first list of a namespace is no news.
         workloads.onChange(workload => {
-          if (workloads.listed(workload.metadata.namespace)) hint(workload);
+          if (workloads.hasSynced(workload.metadata.namespace)) hint(workload);
         }),
         workflows.onChange(({ metadata: { labels, namespace = '' } }) => {
           const name = labels?.[LABELS.workload];
           const workload = name && workloads.get({ namespace, name });
-          if (workload && workflows.listed(namespace)) hint(workload);
+          if (workload && workflows.hasSynced(namespace)) hint(workload);
         }),
       ];
     });
@@ -67,14 +69,17 @@ export class WorkloadSignals {
   }
 
   /** Throttled: one signal per workload and interval. */
-  #hint(uid: string, see: () => { resource: WorkloadResource }): void {
+  #scheduleSignal(
+    uid: string,
+    see: () => { resource: WorkloadResource },
+  ): void {
     const { audience, clock, logger, signals } = this.#options;
     if (this.#pending.has(uid) || audience.isEmpty) {
       return;
     }
     const message: WorkloadSignal = { uid };
     const publish = async () => {
-      const people = audience.of(see().resource);
+      const people = audience.listReaders(see().resource);
       if (people.length === 0) return;
       await signals.publish({
         recipients:

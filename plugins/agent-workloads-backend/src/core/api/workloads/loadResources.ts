@@ -1,7 +1,7 @@
 import type { History } from '../../storage/history/History';
 import { parseResourceRef, type WorkloadResource } from '../permissions';
 import type { LiveWorkloads } from './LiveWorkloads';
-import { archivedResourceOf } from './SeenWorkload';
+import { toArchivedResource } from './WorkloadSnapshot';
 
 /** Loads workloads for conditions that the permission framework evaluates itself. */
 export function loadResources(
@@ -11,12 +11,12 @@ export function loadResources(
   return Promise.all(
     refs.map(async text => {
       const ref = parseResourceRef(text);
-      if (!ref || !live.knows(ref.cluster)) {
+      if (!ref || !live.hasCluster(ref.cluster)) {
         return undefined;
       }
       const found = live.find(ref);
       const record = found ? undefined : await history.findByName(ref);
-      return found?.resource ?? (record && archivedResourceOf(record));
+      return found?.resource ?? (record && toArchivedResource(record));
     }),
   );
 }

@@ -12,30 +12,34 @@ import {
   validateObjectName,
   type LaunchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { pipelineApproval } from '../../domain/gate/floor';
+import { readPipelineApproval } from '../../domain/gate/floor';
 import type { TermsSettings } from '../../domain/gate/terms';
 import type { Problem } from '../../domain/pipeline/problem';
 import { withPipelineDefaults } from '../../domain/workload/spec';
-import { assertListed, clusterNamed, type Clusters } from '../../kube/Clusters';
-import { templateOf } from '../../kube/templates';
+import {
+  assertCacheSynced,
+  getClusterOrThrow,
+  type Clusters,
+} from '../../kube/Clusters';
+import { findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import type { NamespacePermissions } from '../permissions';
-import type { AbsentApprovers } from './AbsentApprovers';
-import type { Callers, Person } from './Callers';
-import { checkStart, type StartCheck } from './checkStart';
-import { launchSpec } from './launchSpec';
+import type { ApproverValidator } from './ApproverValidator';
+import type { CallerResolver, Person } from './CallerResolver';
+import { validateRunStart, type RunStartValidation } from './validateRunStart';
+import { buildLaunchSpec } from './buildLaunchSpec';
 
 /** Dependencies of everything that launches workloads for people. */
 export interface LaunchOptions {
   clusters: Clusters;
   namespacePermissions: Pick<NamespacePermissions, 'assertAllowed'>;
-  callers: Pick<Callers, 'assertPerson'>;
-  absentApprovers: Pick<AbsentApprovers, 'check'>;
+  callers: Pick<CallerResolver, 'assertPerson'>;
+  absentApprovers: Pick<ApproverValidator, 'check'>;
   settings: TermsSettings;
 }
 
 /** A workload that a person asked for, and the reasons why it would not run. */
-export interface PreparedLaunch extends StartCheck {
+export interface PreparedLaunch extends RunStartValidation {
   store: ClusterStore;
   /** Undefined if a service asks alone. */
   by: string | undefined;
@@ -50,41 +54,41 @@ export async function prepareLaunch(
   credentials: BackstageCredentials,
 ): Promise<PreparedLaunch> {
   const { namespacePermissions, clusters } = options;
-  const store = clusterNamed(clusters, request.cluster);
+  const store = getClusterOrThrow(clusters, request.cluster);
   await namespacePermissions.assertAllowed(
     credentials,
     agentWorkloadCreatePermission,
     [request],
   );
   const by = person?.userEntityRef;
-  const owner = person && checkOwner(request.owner, person);
+  const owner = person && resolveOwner(request.owner, person);
   const { namespace, name } = request;
-  assertListed(store, namespace);
+  assertCacheSynced(store, namespace);
   assertWatched(store, namespace);
-  assertStays(store, namespace);
-  assertRuns(store);
+  assertNotBeingRemoved(store, namespace);
+  assertClusterWritable(store);
   const asked: NewWorkload = {
     metadata: { namespace, name },
-    spec: launchSpec(request, owner),
+    spec: buildLaunchSpec(request, owner),
   };
-  const template = templateOf(store, asked);
-  const { defaults } = pipelineApproval(template);
+  const template = findWorkloadTemplate(store, asked);
+  const { defaults } = readPipelineApproval(template);
   const spec = withPipelineDefaults(asked.spec, defaults);
   const parts = { store, by, workload: { ...asked, spec }, template };
-  const check = await checkStart(parts, options);
+  const check = await validateRunStart(parts, options);
   return {
     ...parts,
     ...check,
-    problems: [...nameProblems(name), ...check.problems],
+    problems: [...validateLaunchName(name), ...check.problems],
   };
 }
 
-function nameProblems(name: string): Problem[] {
+function validateLaunchName(name: string): Problem[] {
   const message = validateObjectName(name);
   return message ? [{ code: 'InvalidName', field: 'name', message }] : [];
 }
 
-function checkOwner(
+function resolveOwner(
   given: string | undefined,
   { userEntityRef, ownershipEntityRefs }: Person,
 ): string {
@@ -102,7 +106,10 @@ function checkOwner(
 }
 
 /** Refuses new runs in an environment that is being removed. */
-export function assertStays(store: ClusterStore, namespace: string): void {
+export function assertNotBeingRemoved(
+  store: ClusterStore,
+  namespace: string,
+): void {
   const environment = store.environments.get({
     namespace,
     name: ENVIRONMENT_CONFIGMAP,
@@ -116,7 +123,7 @@ export function assertStays(store: ClusterStore, namespace: string): void {
 }
 
 /** Without this check, the workload would stay pending. */
-function assertRuns({ writeProblem }: ClusterStore): void {
+function assertClusterWritable({ writeProblem }: ClusterStore): void {
   if (writeProblem) {
     throw new ServiceUnavailableError(writeProblem);
   }

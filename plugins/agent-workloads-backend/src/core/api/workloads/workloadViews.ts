@@ -6,29 +6,29 @@ import {
   type WorkloadGate,
   type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { deadlineNow } from '../../domain/gate/deadlines';
+import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { isDoneBefore } from '../../domain/gate/doneBefore';
-import { toSeconds } from '../../domain/time';
-import { blockedIn } from '../../domain/run/blockedStep';
-import { standingOf } from '../../domain/workload/standing';
-import { viewerAt, type Caller } from './Callers';
-import { viewerRights } from '../gates/viewer';
-import type { TitleOf } from './filterValues';
-import { gateView } from './gateView';
-import type { SeenGate, SeenWorkload } from './SeenWorkload';
+import { toKubeTimestamp } from '../../domain/time';
+import { findBlockedMessage } from '../../domain/run/blockedStep';
+import { computeStanding } from '../../domain/workload/standing';
+import { toGateViewer, type Caller } from './CallerResolver';
+import { getViewerPermissions } from '../gates/viewer';
+import type { PipelineTitleLookup } from './collectFilterValues';
+import { toGateView } from './toGateView';
+import type { GateSnapshot, WorkloadSnapshot } from './WorkloadSnapshot';
 
-const SHOWN_OBJECTIVE = 200;
+const MAX_OBJECTIVE_LENGTH = 200;
 
 /** The inputs of a view, besides the workload. */
 export interface ViewContext {
   caller: Caller;
   now: Date;
-  titleOf: TitleOf;
+  titleOf: PipelineTitleLookup;
 }
 
 /** A workload as a row of a list. */
-export function summaryOf(
-  seen: SeenWorkload,
+export function toWorkloadSummary(
+  seen: WorkloadSnapshot,
   context: ViewContext,
 ): WorkloadSummary {
   const { resource, spec, status } = seen;
@@ -37,7 +37,7 @@ export function summaryOf(
   return withoutUndefined({
     ...resource,
     uid: seen.uid,
-    objective: shortened(spec.objective),
+    objective: truncateObjective(spec.objective),
     pipeline: withoutUndefined({
       name,
       kind,
@@ -47,97 +47,106 @@ export function summaryOf(
         ...(seen.archived && { createdAt: seen.createdAt }),
       }),
     }),
-    ...standingOf(status),
+    ...computeStanding(status),
     argoPhase: status.argoPhase,
-    message: messageOf(seen),
-    progress: progressOf(status.progress),
-    blocked: blockedIn(status),
+    message: getStatusMessage(seen),
+    progress: parseProgress(status.progress),
+    blocked: findBlockedMessage(status),
     attempt: seen.attempt,
     createdAt: seen.createdAt,
     startedAt: status.startedAt,
     finishedAt: status.finishedAt,
-    gates: waitingGates(seen, context),
+    gates: summarizeWaitingGates(seen, context),
     archived: seen.archived,
   });
 }
 
 /** If the portal runs nothing in the cluster, the status is old, so this says why. */
-function messageOf({ status, store }: SeenWorkload): string | undefined {
+function getStatusMessage({
+  status,
+  store,
+}: WorkloadSnapshot): string | undefined {
   return isFinalPhase(status.phase)
     ? status.message
     : store?.writeProblem ?? status.message;
 }
 
 /** Ends with "…" if it is shortened. */
-export function shortened(objective: string): string {
+export function truncateObjective(objective: string): string {
   const letters = [...objective];
-  return letters.length > SHOWN_OBJECTIVE
-    ? `${letters.slice(0, SHOWN_OBJECTIVE - 1).join('')}…`
+  return letters.length > MAX_OBJECTIVE_LENGTH
+    ? `${letters.slice(0, MAX_OBJECTIVE_LENGTH - 1).join('')}…`
     : objective;
 }
 
 /** Everything about one workload except the graph of its run. */
-export function detailOf(
-  seen: SeenWorkload,
+export function toWorkloadDetail(
+  seen: WorkloadSnapshot,
   attempts: AttemptSummary[],
   context: ViewContext,
 ): WorkloadDetail {
   const { spec, status, feedback, nextAttempt } = seen;
   return {
-    ...summaryOf(seen, context),
+    ...toWorkloadSummary(seen, context),
     objective: spec.objective,
     ...(feedback && { feedback }),
     ...(nextAttempt && { nextAttempt }),
     spec: { ...spec },
     conditions: status.conditions ?? [],
     attempts,
-    gateHistory: gateViews(seen, context),
+    gateHistory: buildGateHistory(seen, context),
     workflowArtifacts: status.workflowArtifacts ?? {},
   };
 }
 
 /** How many gates of the workload the caller can decide. */
-export function gatesForCaller(
-  seen: SeenWorkload,
+export function countDecidableGates(
+  seen: WorkloadSnapshot,
   context: ViewContext,
 ): number {
-  return seen.openGates.filter(waitsFor(seen, context)).length;
+  return seen.openGates.filter(createDecidableFilter(seen, context)).length;
 }
 
-function waitsFor(
-  { resource, store }: SeenWorkload,
+function createDecidableFilter(
+  { resource, store }: WorkloadSnapshot,
   { caller, now }: ViewContext,
 ) {
-  return ({ trusted }: SeenGate): boolean =>
+  return ({ trusted }: GateSnapshot): boolean =>
     trusted !== undefined &&
     !store?.writeProblem &&
-    viewerRights(trusted, viewerAt(caller, resource), now).mayDecide;
+    getViewerPermissions(trusted, toGateViewer(caller, resource), now)
+      .mayDecide;
 }
 
-function waitingGates(
-  seen: SeenWorkload,
+function summarizeWaitingGates(
+  seen: WorkloadSnapshot,
   context: ViewContext,
 ): WorkloadSummary['gates'] {
-  const forCaller = waitsFor(seen, context);
+  const forCaller = createDecidableFilter(seen, context);
   return seen.openGates.map(open => ({
     nodeId: open.gate.nodeId,
     name: open.gate.name,
-    deadline: toSeconds(deadlineNow(open.trusted ?? open.gate)),
+    deadline: toKubeTimestamp(getCurrentDeadline(open.trusted ?? open.gate)),
     waitingForMe: forCaller(open),
-    ...actionsOf(open.gate),
+    ...countProposedActions(open.gate),
   }));
 }
 
-function actionsOf({ policy, doneBefore }: WorkloadGate): { actions?: number } {
+function countProposedActions({ policy, doneBefore }: WorkloadGate): {
+  actions?: number;
+} {
   const verdicts = policy?.actionVerdicts;
   if (verdicts === undefined) return {};
   const asked = [...verdicts].filter((_, at) => !isDoneBefore(doneBefore, at));
   return { actions: asked.length };
 }
 
-function gateViews(seen: SeenWorkload, context: ViewContext): GateView[] {
+function buildGateHistory(
+  seen: WorkloadSnapshot,
+  context: ViewContext,
+): GateView[] {
   const forGates = {
-    viewer: viewerAt(context.caller, seen.resource),
+    viewer: toGateViewer(context.caller, seen.resource),
     now: context.now,
     writeProblem: seen.store?.writeProblem,
     stopping: seen.stopping,
@@ -145,10 +154,10 @@ function gateViews(seen: SeenWorkload, context: ViewContext): GateView[] {
   return seen
     .gates()
     .sort((a, b) => b.gate.openedAt.localeCompare(a.gate.openedAt))
-    .map(gate => gateView(gate, forGates));
+    .map(gate => toGateView(gate, forGates));
 }
 
-function progressOf(
+function parseProgress(
   progress: string | undefined,
 ): WorkloadSummary['progress'] | undefined {
   const [done, total] = (progress ?? '').split('/').map(Number);

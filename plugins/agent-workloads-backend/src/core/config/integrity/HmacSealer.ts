@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { canonicalJson } from '../../domain/digest';
-import type { SealKind, SealPlace, Sealer } from '../../domain/seals/Sealer';
+import type { SealKind, SealScope, Sealer } from '../../domain/seals/Sealer';
 
 /** Shorter keys can be guessed. */
 export const MIN_KEY_LENGTH = 32;
@@ -25,15 +25,15 @@ export class HmacSealer implements Sealer {
       .slice(0, 16);
   }
 
-  seal(kind: SealKind, place: SealPlace, content: unknown): string {
+  seal(kind: SealKind, place: SealScope, content: unknown): string {
     return createHmac('sha256', this.#key)
       .update(canonicalJson({ kind, place, content }), 'utf8')
       .digest('hex');
   }
 
-  holds(
+  verify(
     kind: SealKind,
-    place: SealPlace,
+    place: SealScope,
     content: unknown,
     mac: string | undefined,
   ): boolean {

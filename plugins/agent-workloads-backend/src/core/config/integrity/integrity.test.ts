@@ -20,7 +20,7 @@ const MAC = sealer.seal('decision', PLACE, CONTENT);
 describe('a seal', () => {
   it('holds for what was sealed, whatever the order of its keys', () => {
     expect(
-      sealer.holds(
+      sealer.verify(
         'decision',
         PLACE,
         { at: 'now', by: 'user:default/ada' },
@@ -33,28 +33,28 @@ describe('a seal', () => {
   it.each<[string, () => boolean]>([
     [
       'other content',
-      () => sealer.holds('decision', PLACE, { ...CONTENT, by: 'x' }, MAC),
+      () => sealer.verify('decision', PLACE, { ...CONTENT, by: 'x' }, MAC),
     ],
-    ['another kind', () => sealer.holds('gate', PLACE, CONTENT, MAC)],
+    ['another kind', () => sealer.verify('gate', PLACE, CONTENT, MAC)],
     [
       'another workload',
       () =>
-        sealer.holds('decision', { ...PLACE, workloadUid: 'x' }, CONTENT, MAC),
+        sealer.verify('decision', { ...PLACE, workloadUid: 'x' }, CONTENT, MAC),
     ],
     [
       'another cluster',
       () =>
-        sealer.holds('decision', { ...PLACE, clusterUid: 'x' }, CONTENT, MAC),
+        sealer.verify('decision', { ...PLACE, clusterUid: 'x' }, CONTENT, MAC),
     ],
     [
       'another key',
       () =>
-        new HmacSealer('x'.repeat(32)).holds('decision', PLACE, CONTENT, MAC),
+        new HmacSealer('x'.repeat(32)).verify('decision', PLACE, CONTENT, MAC),
     ],
-    ['no seal', () => sealer.holds('decision', PLACE, CONTENT, undefined)],
+    ['no seal', () => sealer.verify('decision', PLACE, CONTENT, undefined)],
     [
       'half a seal',
-      () => sealer.holds('decision', PLACE, CONTENT, MAC.slice(0, 32)),
+      () => sealer.verify('decision', PLACE, CONTENT, MAC.slice(0, 32)),
     ],
   ])('does not hold for %s', (_what, holds) => {
     expect(holds()).toBe(false);

@@ -1,8 +1,8 @@
 import { aGate, aWorkload } from '../../../testUtils';
-import { dossierOf } from '../gate/dossier';
+import { buildDossier } from '../gate/dossier';
 import { AGENT_FILES } from './agentFiles';
-import { approvedFiles } from '../gate/approvedFiles';
-import { requestFile } from './runFiles';
+import { buildApprovedFiles } from '../gate/buildApprovedFiles';
+import { buildRequestFile } from './runFiles';
 
 const pipeline = {
   arguments: { parameters: [{ name: 'limit', value: '500' }] },
@@ -11,7 +11,7 @@ const pipeline = {
 
 it('writes the request and the approval as their schemas promise', () => {
   const files = [
-    ...requestFile({
+    ...buildRequestFile({
       workflowName: 'refunds-1',
       workload: aWorkload(),
       pipeline,
@@ -20,11 +20,11 @@ it('writes the request and the approval as their schemas promise', () => {
       series: 'workload-1',
       feedback: 'Only small refunds',
     }),
-    ...approvedFiles({
+    ...buildApprovedFiles({
       workflowName: 'refunds-1',
       mounted: new Set(['approved']),
       gates: 1,
-      dossier: dossierOf(aGate(), {
+      dossier: buildDossier(aGate(), {
         actions: [{ id: 'T-1', title: 'Refund 20 EUR' }],
       }),
     }),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { actionSchema, proposalSchema } from './proposal';
-import { doneSchema, resultSchema } from './result';
+import { resultEntrySchema, resultSchema } from './result';
 
 const requestSchema = z
   .strictObject({
@@ -19,7 +19,7 @@ const requestSchema = z
   })
   .describe('What the workload asks for. The portal writes it.');
 
-const portalSchema = z
+const actionResultsSchema = z
   .array(
     z.strictObject({
       id: z.string(),
@@ -51,7 +51,7 @@ const approvedSchema = z
     comments: commentsSchema,
     actions: z.array(actionSchema),
     answers: answersSchema,
-    portal: portalSchema.describe(
+    portal: actionResultsSchema.describe(
       'How the actions with `use` ended. The portal has run them.',
     ),
   })
@@ -78,7 +78,7 @@ const previousSchema = z
       })
       .optional()
       .describe('What the approver changed before sending the proposal back.'),
-    portal: portalSchema.describe(
+    portal: actionResultsSchema.describe(
       'How the actions ended that the portal began before people decided.',
     ),
   })
@@ -90,7 +90,7 @@ const resultsSchema = z
   .strictObject({
     done: z
       .array(
-        doneSchema
+        resultEntrySchema
           .omit({ recorded: true })
           .extend({ attempt: z.int().min(1) })
           .strict(),
@@ -106,12 +106,12 @@ const resultsSchema = z
 /** The content of `in/request.json`. */
 export type AgentRequest = z.infer<typeof requestSchema>;
 /** The content of `in/approved.json`. */
-export type Approved = z.infer<typeof approvedSchema>;
+export type ApprovedFileContent = z.infer<typeof approvedSchema>;
 
 /** The content of `in/previous.json`. */
-export type Previous = z.infer<typeof previousSchema>;
+export type PreviousFileContent = z.infer<typeof previousSchema>;
 /** The content of `in/results.json`. */
-export type EarlierResults = z.infer<typeof resultsSchema>;
+export type ResultsFileContent = z.infer<typeof resultsSchema>;
 
 /** The schemas of all files that agents and the portal exchange, by file name. */
 export const AGENT_FILES = {

@@ -7,19 +7,19 @@ import { canonicalJson } from '../digest';
 import { isRecord } from '../run/nodeShape';
 
 /** Finds a changed parameter that the form for approvers does not show. */
-export function hiddenChange(
+export function findHiddenChange(
   schema: FormSchema,
   before: unknown,
   after: unknown,
 ): string | undefined {
   if (schema.type !== 'object' || schema.additionalProperties) return undefined;
-  const [old, now] = [recordIn(before), recordIn(after)];
+  const [old, now] = [toFieldMap(before), toFieldMap(after)];
   const fields = new Map(Object.entries(schema.properties ?? {}));
   for (const name of new Set([...old.keys(), ...now.keys()])) {
     const field = fields.get(name);
     const [was, is] = [old.get(name), now.get(name)];
     if (field) {
-      const inner = hiddenChange(field, was, is);
+      const inner = findHiddenChange(field, was, is);
       if (inner !== undefined) return `${name}.${inner}`;
     } else if (canonicalJson({ was }) !== canonicalJson({ was: is }))
       return name;
@@ -27,12 +27,12 @@ export function hiddenChange(
   return undefined;
 }
 
-function recordIn(value: unknown): Map<string, unknown> {
+function toFieldMap(value: unknown): Map<string, unknown> {
   return new Map(isRecord(value) ? Object.entries(value) : []);
 }
 
 /** Says which parameter does not fit the schema. Undefined if all do. */
-export function parametersProblem(
+export function findParametersProblem(
   schema: FormSchema,
   parameters: unknown,
 ): string | undefined {

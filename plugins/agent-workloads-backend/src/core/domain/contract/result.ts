@@ -3,18 +3,18 @@ import {
   withoutNulls,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import { fit, messageOf } from '../text';
+import { truncate, getErrorMessage } from '../text';
 import { isRecord } from '../run/nodeShape';
 
 /** The output artifact with what a step did. */
-export const RESULT = 'result';
+export const RESULT_ARTIFACT = 'result';
 
-const MAX_MESSAGE = 1024;
-const MAX_TITLE = 200;
-const MAX_TEXT = 2000;
+const MAX_MESSAGE_LENGTH = 1024;
+const MAX_TITLE_LENGTH = 200;
+const MAX_TEXT_LENGTH = 2000;
 
 /** What became of one action. */
-export const doneSchema = z.object({
+export const resultEntrySchema = z.object({
   id: z.string().min(1).max(128),
   ok: z.boolean(),
   recorded: z
@@ -23,12 +23,12 @@ export const doneSchema = z.object({
     .describe(
       'The step has only written the action down, e.g. in a report or a dry run.',
     ),
-  message: z.string().max(MAX_MESSAGE).optional(),
+  message: z.string().max(MAX_MESSAGE_LENGTH).optional(),
 });
 
 const notificationSchema = z.strictObject({
-  title: z.string().min(1).max(MAX_TITLE),
-  text: z.string().max(MAX_TEXT).optional(),
+  title: z.string().min(1).max(MAX_TITLE_LENGTH),
+  text: z.string().max(MAX_TEXT_LENGTH).optional(),
 });
 
 /** Reads a notification leniently: long texts are cut, and unknown fields are ignored. */
@@ -38,17 +38,17 @@ const lenientNotificationSchema = z.object({
       .string()
       .trim()
       .min(1, 'it is empty')
-      .transform(title => fit(title, MAX_TITLE)),
+      .transform(title => truncate(title, MAX_TITLE_LENGTH)),
     text: z
       .string()
       .nullish()
-      .transform(text => (text ? fit(text, MAX_TEXT) : undefined)),
+      .transform(text => (text ? truncate(text, MAX_TEXT_LENGTH) : undefined)),
   }),
 });
 
 /** The content of `out/result.json`. */
 export const resultSchema = z.strictObject({
-  done: z.array(doneSchema.strict()).max(1000),
+  done: z.array(resultEntrySchema.strict()).max(1000),
   notification: notificationSchema
     .optional()
     .describe(
@@ -57,7 +57,7 @@ export const resultSchema = z.strictObject({
 });
 
 /** What a step has done. `problem` says why the file, or a part of it, is not readable. */
-export type ResultReading = z.infer<typeof resultSchema> & {
+export type ParsedStepResult = z.infer<typeof resultSchema> & {
   problem?: string;
   /** Why `notification` is invalid. It is no `problem`, because it leaves no doubt about what the step did. */
   notificationProblem?: string;
@@ -67,35 +67,35 @@ export type ResultReading = z.infer<typeof resultSchema> & {
  * Reads the file `out/result.json` of a step. The step has acted already, so one wrong entry must not hide the others. A
  * message that is too long, e.g. a traceback, keeps its end, because the cause stands there.
  */
-export function parseResult(text: string): ResultReading {
+export function parseResult(text: string): ParsedStepResult {
   let value: unknown;
   try {
     value = withoutNulls(JSON.parse(text));
   } catch (error) {
     return {
       done: [],
-      problem: `it is not valid JSON: ${messageOf(error)}`,
+      problem: `it is not valid JSON: ${getErrorMessage(error)}`,
     };
   }
   if (!isRecord(value) || value.notification === undefined)
-    return readDone(value);
+    return parseResultEntries(value);
   const { notification, ...rest } = value;
   const parsed = lenientNotificationSchema.safeParse({ notification });
   return {
-    ...readDone(rest),
+    ...parseResultEntries(rest),
     ...(parsed.success
       ? parsed.data
       : { notificationProblem: problemOf(parsed.error) }),
   };
 }
 
-function readDone(value: unknown): ResultReading {
+function parseResultEntries(value: unknown): ParsedStepResult {
   const whole = resultSchema.safeParse(value);
   if (whole.success) return whole.data;
   const list = isRecord(value) && Array.isArray(value.done) ? value.done : [];
   const read = list
     .slice(0, 1000)
-    .map(entry => doneSchema.safeParse(withShortMessage(entry)));
+    .map(entry => resultEntrySchema.safeParse(truncateEntryMessage(entry)));
   const isWhole =
     read.length > 0 &&
     read.length === list.length &&
@@ -106,10 +106,10 @@ function readDone(value: unknown): ResultReading {
   };
 }
 
-function withShortMessage(entry: unknown): unknown {
+function truncateEntryMessage(entry: unknown): unknown {
   return isRecord(entry) &&
     typeof entry.message === 'string' &&
-    entry.message.length > MAX_MESSAGE
-    ? { ...entry, message: `…${entry.message.slice(1 - MAX_MESSAGE)}` }
+    entry.message.length > MAX_MESSAGE_LENGTH
+    ? { ...entry, message: `…${entry.message.slice(1 - MAX_MESSAGE_LENGTH)}` }
     : entry;
 }

@@ -5,11 +5,18 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RecordedResolution } from '../gate/resolution';
 import { readSelection } from '../gate/selection';
-import { portalPart, type WorkItem } from '../portalActions/work';
+import {
+  buildActionResultsField,
+  type ActionRecord,
+} from '../actions/actionRecords';
 import type { ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
-import { fit } from '../text';
-import type { StepReport } from '../workload/resultProblems';
-import type { AgentRequest, EarlierResults, Previous } from './agentFiles';
+import { truncate } from '../text';
+import type { StepReport } from '../workload/findResultProblems';
+import type {
+  AgentRequest,
+  ResultsFileContent,
+  PreviousFileContent,
+} from './agentFiles';
 import type { Proposal } from './proposal';
 
 /** A file for the steps of a run. It is the only one in its ConfigMap, so that nobody has to change a ConfigMap. */
@@ -21,22 +28,22 @@ export interface RunFile {
   legacyText?: string;
 }
 
-const REQUEST = 'request';
-export const APPROVED = 'approved';
-const PREVIOUS = 'previous';
+const REQUEST_MOUNT = 'request';
+export const APPROVED_MOUNT = 'approved';
+const PREVIOUS_MOUNT = 'previous';
 /** For the ConfigMap with the results of earlier attempts. */
-export const RESULTS = 'results';
+export const RESULTS_MOUNT = 'results';
 /** A ConfigMap has at most 1 MiB. */
 const MAX_FILE_BYTES = 900 * 1024;
-const MAX_EARLIER = 1000;
-const MAX_EARLIER_MESSAGE = 256;
-const MOUNTED = /"\{\{ *workflow\.name *\}\}-([-a-z0-9]+)"/g;
+const MAX_PREVIOUS_RESULTS = 1000;
+const MAX_RESULT_MESSAGE_LENGTH = 256;
+const MOUNT_PATTERN = /"\{\{ *workflow\.name *\}\}-([-a-z0-9]+)"/g;
 
 /**
  * The files that the steps of a pipeline read, e.g. `approved` for the ConfigMap `{{workflow.name}}-approved`. `others`
  * are templates of other WorkflowTemplates that it runs. Argo ignores the volumes beside those.
  */
-export function mountedFiles(
+export function listMountedFiles(
   spec: ArgoWorkflowSpec | undefined,
   others: Iterable<Pick<ArgoTemplate, 'volumes'>> = [],
 ): ReadonlySet<string> {
@@ -45,29 +52,31 @@ export function mountedFiles(
     spec?.templateDefaults?.volumes,
     [...(spec?.templates ?? []), ...others].map(template => template.volumes),
   ]);
-  return new Set([...volumes.matchAll(MOUNTED)].map(match => match[1] ?? ''));
+  return new Set(
+    [...volumes.matchAll(MOUNT_PATTERN)].map(match => match[1] ?? ''),
+  );
 }
 
 /** True if steps can read what is approved. */
 export function readsApprovals(mounted: ReadonlySet<string>): boolean {
-  return [...mounted].some(name => name.startsWith(APPROVED));
+  return [...mounted].some(name => name.startsWith(APPROVED_MOUNT));
 }
 
 /** Why no step gets an approval in a pipeline with several gates: its steps must say which one they read. */
-export function wrongApprovalMount(
+export function findApprovalMountProblem(
   mounted: ReadonlySet<string>,
   gates: readonly string[],
 ): string | undefined {
-  const named = gates.map(gate => `${APPROVED}-${gate}`);
-  if (named.length < 2 || !mounted.has(APPROVED)) return undefined;
+  const named = gates.map(gate => `${APPROVED_MOUNT}-${gate}`);
+  if (named.length < 2 || !mounted.has(APPROVED_MOUNT)) return undefined;
   if (named.some(name => mounted.has(name))) return undefined;
-  return `This pipeline has several gates, so no step gets the ConfigMap {{workflow.name}}-${APPROVED}. Mount the one of the gate before the step: ${named
+  return `This pipeline has several gates, so no step gets the ConfigMap {{workflow.name}}-${APPROVED_MOUNT}. Mount the one of the gate before the step: ${named
     .map(name => `{{workflow.name}}-${name}`)
     .join(' or ')}`;
 }
 
 /** `request.json`: what the workload asks for. Nothing if no step reads it. */
-export function requestFile(options: {
+export function buildRequestFile(options: {
   workflowName: string;
   workload: Pick<AgentWorkload, 'metadata' | 'spec'>;
   pipeline: ArgoWorkflowSpec;
@@ -77,7 +86,7 @@ export function requestFile(options: {
   feedback?: string;
 }): RunFile[] {
   const { workflowName, workload, pipeline, attempt, feedback } = options;
-  if (!options.mounted.has(REQUEST)) return [];
+  if (!options.mounted.has(REQUEST_MOUNT)) return [];
   const { spec, metadata } = workload;
   const filled = new Set<string>(BUILT_IN_USER_PARAMETERS);
   const declared = (pipeline.arguments?.parameters ?? []).flatMap(
@@ -101,7 +110,7 @@ export function requestFile(options: {
   };
   return [
     {
-      configMap: `${workflowName}-${REQUEST}`,
+      configMap: `${workflowName}-${REQUEST_MOUNT}`,
       name: 'request.json',
       text: JSON.stringify({ ...request, series: options.series }),
       legacyText: JSON.stringify(request),
@@ -110,24 +119,24 @@ export function requestFile(options: {
 }
 
 /** `previous.json`: what approvers sent back, for the next attempt. Nothing if no step reads it. */
-export function previousFile(options: {
+export function buildPreviousFile(options: {
   workflowName: string;
   mounted: ReadonlySet<string>;
   resolution: Pick<RecordedResolution, 'by' | 'comment' | 'selection'>;
   proposal: Proposal | undefined;
-  work?: readonly WorkItem[];
+  work?: readonly ActionRecord[];
   /** At all gates of the attempt. */
   decisions: readonly GateDecision[];
 }): RunFile[] {
   const { workflowName, mounted, resolution, proposal } = options;
-  if (!mounted.has(PREVIOUS)) return [];
+  if (!mounted.has(PREVIOUS_MOUNT)) return [];
   const { by, comment = '' } = resolution;
-  const previous: Previous = {
+  const previous: PreviousFileContent = {
     by,
     comment,
     ...(proposal && { proposal }),
     ...(resolution.selection && { changes: readSelection(resolution) }),
-    ...portalPart(options.work),
+    ...buildActionResultsField(options.work),
   };
   const comments = options.decisions.flatMap(decision =>
     decision.comment ? { by: decision.by, text: decision.comment } : [],
@@ -137,19 +146,19 @@ export function previousFile(options: {
     comments.length > 1
       ? JSON.stringify({ ...previous, comments })
       : legacyText;
-  const configMap = `${workflowName}-${PREVIOUS}`;
+  const configMap = `${workflowName}-${PREVIOUS_MOUNT}`;
   return [{ configMap, name: 'previous.json', text, legacyText }];
 }
 
 /** `results.json`: what the steps of earlier attempts reported, newest first. Nothing if no step reads it. */
-export function resultsFile(options: {
+export function buildResultsFile(options: {
   workflowName: string;
   mounted: ReadonlySet<string>;
   earlier: ReadonlyArray<{ attempt: number; reports: readonly StepReport[] }>;
 }): RunFile[] {
   const { workflowName, mounted, earlier } = options;
-  if (!mounted.has(RESULTS) || earlier.length === 0) return [];
-  const byId = new Map<string, EarlierResults['done'][number]>();
+  if (!mounted.has(RESULTS_MOUNT) || earlier.length === 0) return [];
+  const byId = new Map<string, ResultsFileContent['done'][number]>();
   // Done stays done, also if somebody let it run again and that failed.
   for (const { attempt, reports } of earlier)
     for (const { id, ok, message } of reports.flatMap(one => one.result.done))
@@ -157,15 +166,17 @@ export function resultsFile(options: {
         byId.set(id, {
           id,
           ok,
-          ...(message && { message: fit(message, MAX_EARLIER_MESSAGE) }),
+          ...(message && {
+            message: truncate(message, MAX_RESULT_MESSAGE_LENGTH),
+          }),
           attempt,
         });
-  const done = [...byId.values()].slice(0, MAX_EARLIER);
-  const whole = JSON.stringify({ done } satisfies EarlierResults);
+  const done = [...byId.values()].slice(0, MAX_PREVIOUS_RESULTS);
+  const whole = JSON.stringify({ done } satisfies ResultsFileContent);
   const text =
     Buffer.byteLength(whole) <= MAX_FILE_BYTES
       ? whole
       : JSON.stringify({ done: done.map(({ message: _, ...one }) => one) });
-  const configMap = `${workflowName}-${RESULTS}`;
+  const configMap = `${workflowName}-${RESULTS_MOUNT}`;
   return [{ configMap, name: 'results.json', text }];
 }

@@ -1,4 +1,4 @@
-import { deniedOnce, reportOn } from './actionVerdicts';
+import { mergeDenials, buildVerdictReport } from './actionVerdicts';
 
 const because = (code: string) => ({ code, message: `It is ${code}.` });
 const ids = (count: number) =>
@@ -6,7 +6,7 @@ const ids = (count: number) =>
 
 describe('reportOn', () => {
   it('lets people decide if the policy does not allow every action', () => {
-    const report = reportOn(ids(4), {
+    const report = buildVerdictReport(ids(4), {
       verdict: 'allow',
       reasons: [because('sure')],
       actions: [
@@ -24,7 +24,7 @@ describe('reportOn', () => {
 
   it('gives actions that the policy does not name the verdict of the run', () => {
     const said = { verdict: 'review' as const, reasons: [because('unsure')] };
-    expect(reportOn(ids(2), said)).toMatchObject({
+    expect(buildVerdictReport(ids(2), said)).toMatchObject({
       verdict: 'review',
       reasons: [because('unsure')],
       actionVerdicts: 'rr',
@@ -42,7 +42,9 @@ describe('reportOn', () => {
       [allow, deny],
       [deny, allow],
     ].map(list => list.flatMap(one => one ?? [])))
-      expect(reportOn(ids(2), { ...said, actions }).actionVerdicts).toBe('da');
+      expect(
+        buildVerdictReport(ids(2), { ...said, actions }).actionVerdicts,
+      ).toBe('da');
   });
 
   it('denies a run of which it denies every action', () => {
@@ -52,7 +54,7 @@ describe('reportOn', () => {
       reasons: [because('illegal')],
     }));
     expect(
-      reportOn(ids(2), { verdict: 'allow', reasons: [], actions }),
+      buildVerdictReport(ids(2), { verdict: 'allow', reasons: [], actions }),
     ).toMatchObject({ verdict: 'deny', reasons: [because('illegal')] });
   });
 
@@ -62,7 +64,7 @@ describe('reportOn', () => {
       verdict: 'review' as const,
       reasons: [because(id)],
     }));
-    const report = reportOn(ids(1000), {
+    const report = buildVerdictReport(ids(1000), {
       verdict: 'allow',
       reasons: [],
       actions,
@@ -77,5 +79,5 @@ it.each([
   [['ada'], 'ada'],
   [['aaa', 'rdr', 'daa'], 'ddr'],
 ])('joins the verdicts %j to %j', (verdicts, joined) => {
-  expect(deniedOnce(verdicts)).toBe(joined);
+  expect(mergeDenials(verdicts)).toBe(joined);
 });

@@ -10,10 +10,10 @@ type Verdict = PolicyVerdict['verdict'];
 export const MAX_REASONS = 8;
 
 /** From lenient to strict. The resource has one letter for each action, so that 1,000 actions fit. */
-const LETTERS = { allow: 'a', review: 'r', deny: 'd' } as const;
+const VERDICT_CODES = { allow: 'a', review: 'r', deny: 'd' } as const;
 const STRICTNESS: readonly Verdict[] = ['allow', 'review', 'deny'];
 
-type Report = Pick<
+type VerdictReport = Pick<
   GatePolicyReport,
   'verdict' | 'actionVerdicts' | 'actionReasons'
 > & { reasons: PolicyReason[] };
@@ -22,10 +22,10 @@ type Report = Pick<
  * Joins the verdicts on a run and on its actions. People decide if the policy does not allow every action. If it denies
  * every action, nothing is left to decide.
  */
-export function reportOn(
+export function buildVerdictReport(
   actions: ReadonlyArray<{ id: string }>,
   said: Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions'>,
-): Report {
+): VerdictReport {
   const own = new Map<string, { verdict: Verdict; reasons: PolicyReason[] }>();
   for (const one of said.actions ?? []) {
     const known = own.get(one.id);
@@ -37,14 +37,14 @@ export function reportOn(
   const judged = actions.map(
     ({ id }) => own.get(id) ?? { verdict: said.verdict, reasons: [] },
   );
-  const verdict = joined(
+  const verdict = computeRunVerdict(
     said.verdict,
     judged.map(one => one.verdict),
   );
   // What speaks for an approval does not explain why people must decide.
   const general = verdict === said.verdict ? said.reasons : [];
   const isAllowed = (one: { verdict: Verdict }) => one.verdict === 'allow';
-  const reasons = distinct([
+  const reasons = dedupeReasons([
     ...general,
     ...[
       ...judged.filter(one => !isAllowed(one)),
@@ -60,14 +60,14 @@ export function reportOn(
     verdict,
     reasons,
     ...(judged.length > 0 && {
-      actionVerdicts: judged.map(one => LETTERS[one.verdict]).join(''),
+      actionVerdicts: judged.map(one => VERDICT_CODES[one.verdict]).join(''),
       actionReasons: judged.map(one => placeOf(one.reasons)).join(''),
     }),
   };
 }
 
 /** The reasons of a verdict on a run and on its actions, one for each code. */
-export function reasonsIn({
+export function listVerdictReasons({
   reasons,
   actions = [],
 }: Pick<PolicyVerdict, 'reasons' | 'actions'>): PolicyReason[] {
@@ -76,34 +76,34 @@ export function reasonsIn({
 }
 
 /** The verdict on the action at this place of the proposal. */
-export function verdictAt(
+export function getActionVerdict(
   verdicts: string | undefined,
   place: number,
 ): Verdict | undefined {
-  return STRICTNESS.find(one => LETTERS[one] === verdicts?.[place]);
+  return STRICTNESS.find(one => VERDICT_CODES[one] === verdicts?.[place]);
 }
 
 /** True if the action at this place of the proposal must not run. */
 export function isDenied(verdicts: string | undefined, place: number): boolean {
-  return verdicts?.[place] === LETTERS.deny;
+  return verdicts?.[place] === VERDICT_CODES.deny;
 }
 
 /**
  * Joins the verdicts of several times: an action that was denied once stays denied. Otherwise an action could run that
  * nobody expected. Undefined if nothing was denied.
  */
-export function deniedOnce(
+export function mergeDenials(
   verdicts: ReadonlyArray<string | undefined>,
 ): string | undefined {
   const [first, ...others] = verdicts.filter(text =>
-    text?.includes(LETTERS.deny),
+    text?.includes(VERDICT_CODES.deny),
   );
   return first?.replace(/./g, (letter, place: number) =>
-    others.some(text => isDenied(text, place)) ? LETTERS.deny : letter,
+    others.some(text => isDenied(text, place)) ? VERDICT_CODES.deny : letter,
   );
 }
 
-function joined(run: Verdict, actions: readonly Verdict[]): Verdict {
+function computeRunVerdict(run: Verdict, actions: readonly Verdict[]): Verdict {
   if (actions.length > 0 && actions.every(verdict => verdict === 'deny'))
     return 'deny';
   return run === 'allow' && actions.some(verdict => verdict !== 'allow')
@@ -112,7 +112,7 @@ function joined(run: Verdict, actions: readonly Verdict[]): Verdict {
 }
 
 /** The strictest of these verdicts. */
-export function strictest(verdicts: readonly Verdict[]): Verdict {
+export function getStrictestVerdict(verdicts: readonly Verdict[]): Verdict {
   return (
     [...STRICTNESS].reverse().find(one => verdicts.includes(one)) ?? 'review'
   );
@@ -122,7 +122,7 @@ function isStricter(one: Verdict, other: Verdict): boolean {
   return STRICTNESS.indexOf(one) > STRICTNESS.indexOf(other);
 }
 
-function distinct(reasons: readonly PolicyReason[]): PolicyReason[] {
+function dedupeReasons(reasons: readonly PolicyReason[]): PolicyReason[] {
   const byText = new Map(
     reasons.map(reason => [JSON.stringify(reason), reason]),
   );

@@ -1,28 +1,31 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Observed } from '../workload/observed';
-import { closesAt, escalationAt } from './deadlines';
+import type { ObservedWorkload } from '../workload/observed';
+import { getClosingTime, findDueEscalation } from './deadlines';
 import {
-  deadlineOf,
+  computeGateDeadline,
   isWaiting,
-  openRecord,
+  createGateRecord,
   type ObservedGate,
 } from './observedGates';
-import { toSeconds } from '../time';
-import { judgeGate } from './judgeGate';
+import { toKubeTimestamp } from '../time';
+import { evaluateGate } from './evaluateGate';
 
 /**
  * Opens, escalates and judges a gate, once the pass has read everything. The status, its words and the next actions all
  * use this one judgement.
  */
-export function assessGate(o: Observed, gate: ObservedGate): ObservedGate {
-  const opened = gate.record ? undefined : openedNow(o, gate);
+export function assessGate(
+  o: ObservedWorkload,
+  gate: ObservedGate,
+): ObservedGate {
+  const opened = gate.record ? undefined : openGateIfReady(o, gate);
   const record = gate.record ?? opened;
   const isForged = gate.record !== undefined && !gate.trusted;
   // Without a node, the gate may still wait: the nodes can be out of reach.
   const isOver = gate.node !== undefined && !isWaiting(gate);
   if (!record || isForged || isOver) return { ...gate, opened };
-  const escalation = gate.record && escalatedNow(o, gate.record);
-  const judgement = judgeGate(
+  const escalation = gate.record && escalateIfDue(o, gate.record);
+  const judgement = evaluateGate(
     {
       ...record,
       ...(escalation && { escalation }),
@@ -37,17 +40,17 @@ export function assessGate(o: Observed, gate: ObservedGate): ObservedGate {
 }
 
 /** Creates the record when the evidence is readable. If the gate is already over, uses what is known. */
-function openedNow(
-  { now, run, attempt, terms, seals, spec }: Observed,
+function openGateIfReady(
+  { now, run, attempt, terms, seals, spec }: ObservedWorkload,
   gate: ObservedGate,
 ): WorkloadGate | undefined {
   const { node, opening } = gate;
   if (!run || !node || !opening) return undefined;
-  const deadline = deadlineOf(node, spec.timeouts.suspendGate);
-  const end = closesAt({ terms, deadline });
+  const deadline = computeGateDeadline(node, spec.timeouts.suspendGate);
+  const end = getClosingTime({ terms, deadline });
   const isOver = !isWaiting(gate) || (end !== undefined && now >= end);
   if ('problem' in opening && !isOver) return undefined;
-  return openRecord({
+  return createGateRecord({
     run,
     node,
     attempt,
@@ -65,16 +68,16 @@ function openedNow(
 }
 
 /** Lets more people decide if the first deadline has passed. */
-function escalatedNow(
-  { now, seals }: Observed,
+function escalateIfDue(
+  { now, seals }: ObservedWorkload,
   record: WorkloadGate,
 ): WorkloadGate['escalation'] {
-  const next = escalationAt(record, now);
+  const next = findDueEscalation(record, now);
   return (
     next &&
     seals.sealEscalation(record, {
-      at: toSeconds(next.at),
-      deadline: toSeconds(next.deadline),
+      at: toKubeTimestamp(next.at),
+      deadline: toKubeTimestamp(next.deadline),
     })
   );
 }

@@ -6,10 +6,10 @@ import type { NewCondition } from '../workload/conditions';
 import type { EvidenceCheck } from './evidence';
 import type { ObservedGate } from './observedGates';
 
-const TYPE = 'EvidenceChanged';
+const CONDITION_TYPE = 'EvidenceChanged';
 
 /** Builds the condition `EvidenceChanged`. It turns False when the evidence matches again. */
-export function evidenceChanged(
+export function buildEvidenceChangedCondition(
   observed: readonly ObservedGate[],
   {
     gates,
@@ -22,23 +22,23 @@ export function evidenceChanged(
   if (changed.length > 0)
     return [
       {
-        type: TYPE,
+        type: CONDITION_TYPE,
         status: 'True',
         reason: 'EvidenceChanged',
         message: changed
           .map(gate => {
             const seen = observed.find(({ nodeId }) => nodeId === gate.nodeId);
-            return changedWords(gate, seen?.check);
+            return describeEvidenceChange(gate, seen?.check);
           })
           .join('; '),
       },
     ];
-  const before = status.conditions?.find(({ type }) => type === TYPE);
+  const before = status.conditions?.find(({ type }) => type === CONDITION_TYPE);
   const back = observed.some(({ check }) => check?.kind === 'same');
   if (before?.status !== 'True' || !back) return [];
   return [
     {
-      type: TYPE,
+      type: CONDITION_TYPE,
       status: 'False',
       reason: 'EvidenceUnchanged',
       message: 'The evidence has not changed since the gate opened',
@@ -47,7 +47,7 @@ export function evidenceChanged(
 }
 
 /** What people read at a gate whose evidence changed. */
-export function changedWords(
+export function describeEvidenceChange(
   { name }: Pick<WorkloadGate, 'name'>,
   check: EvidenceCheck | undefined,
 ): string {

@@ -1,7 +1,7 @@
 import type { GateDecision } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** The last word about who should decide. Undefined if nobody in particular should. */
-export function lastClaim(
+export function findActiveClaim(
   decisions: readonly GateDecision[],
 ): GateDecision | undefined {
   const last = decisions.findLast(({ decision }) =>

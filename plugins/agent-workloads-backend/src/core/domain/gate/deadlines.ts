@@ -3,15 +3,15 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-type Times = Pick<WorkloadGate, 'terms' | 'deadline' | 'openedAt'> & {
+type GateTiming = Pick<WorkloadGate, 'terms' | 'deadline' | 'openedAt'> & {
   escalation?: Pick<NonNullable<WorkloadGate['escalation']>, 'at' | 'deadline'>;
 };
 
 /** The deadline that counts now. */
-export function deadlineNow({
+export function getCurrentDeadline({
   deadline,
   escalation,
-}: Pick<Times, 'deadline' | 'escalation'>): Date {
+}: Pick<GateTiming, 'deadline' | 'escalation'>): Date {
   return new Date(escalation?.deadline ?? deadline);
 }
 
@@ -20,26 +20,26 @@ export function deadlineNow({
  * draw conclusions from the deadline.
  */
 export function isOverdue(
-  gate: Pick<Times, 'terms' | 'deadline' | 'escalation'>,
+  gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation'>,
   now: Date,
 ): boolean {
-  return gate.terms.onTimeout !== 'Hold' && now >= deadlineNow(gate);
+  return gate.terms.onTimeout !== 'Hold' && now >= getCurrentDeadline(gate);
 }
 
 /** When a gate closes to decisions. Undefined if it waits for people however late it is. */
-export function closesAt(
-  gate: Pick<Times, 'terms' | 'deadline' | 'escalation'>,
+export function getClosingTime(
+  gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation'>,
 ): Date | undefined {
   const { onTimeout } = gate.terms;
   // If the portal was down at the deadline, the gate stays open until the portal escalates it.
   const stays =
     onTimeout === 'Hold' || (onTimeout === 'Escalate' && !gate.escalation);
-  return stays ? undefined : deadlineNow(gate);
+  return stays ? undefined : getCurrentDeadline(gate);
 }
 
 /** The second deadline, if the gate must escalate now. More people then have as much time as the first ones had. */
-export function escalationAt(
-  { terms, deadline, openedAt, escalation }: Times,
+export function findDueEscalation(
+  { terms, deadline, openedAt, escalation }: GateTiming,
   now: Date,
 ): { at: Date; deadline: Date } | undefined {
   const first = Date.parse(deadline);
@@ -50,7 +50,7 @@ export function escalationAt(
 }
 
 /** Who can decide now. */
-export function approversNow({
+export function getCurrentApprovers({
   terms,
   escalation,
 }: {

@@ -1,9 +1,9 @@
 import {
-  beforeOf,
-  contentDigest,
-  doneBeforeOf,
-  doubtsAbout,
-  type DoneAction,
+  getPriorMatch,
+  computeActionDigest,
+  encodeDoneBefore,
+  listRepeatReviewReasons,
+  type PriorAction,
 } from './doneBefore';
 
 const refund = (id: string, amount = 20) => ({
@@ -15,19 +15,19 @@ const did = (
   attempt: number,
   action: ReturnType<typeof refund>,
   isUnclear = false,
-): DoneAction => ({
+): PriorAction => ({
   attempt,
   id: action.id,
-  contents: new Set([contentDigest(action)]),
+  contents: new Set([computeActionDigest(action)]),
   isUnclear,
 });
 
 it.each<
   [
     string,
-    DoneAction[],
+    PriorAction[],
     ReturnType<typeof refund>[],
-    ReturnType<typeof beforeOf>[],
+    ReturnType<typeof getPriorMatch>[],
   ]
 >([
   ['nothing', [], [refund('a')], [undefined]],
@@ -83,17 +83,17 @@ it.each<
     ],
   ],
 ])('earlier attempts did %s', (_, done, actions, expected) => {
-  const doneBefore = doneBeforeOf(actions, done, 3);
+  const doneBefore = encodeDoneBefore(actions, done, 3);
   const found = actions.map((_action, place) =>
-    beforeOf({ doneBefore, attempt: 3 }, place),
+    getPriorMatch({ doneBefore, attempt: 3 }, place),
   );
   expect(found).toEqual(expected);
 });
 
 it('tells a gate that knows of nothing done from one that never looked', () => {
-  expect(doubtsAbout({ attempt: 1 })).toEqual([]);
-  expect(doubtsAbout({ attempt: 2, doneBefore: '-' })).toEqual([]);
-  expect(doubtsAbout({ attempt: 2 })).toMatchObject([
+  expect(listRepeatReviewReasons({ attempt: 1 })).toEqual([]);
+  expect(listRepeatReviewReasons({ attempt: 2, doneBefore: '-' })).toEqual([]);
+  expect(listRepeatReviewReasons({ attempt: 2 })).toMatchObject([
     { code: 'earlier-unknown' },
   ]);
 });

@@ -1,14 +1,14 @@
-import { digestOf } from '../digest';
+import { computeDigest } from '../digest';
 
 /** What makes an action the same in another attempt. */
-export interface SameAction {
+export interface ActionIdentity {
   id: string;
   title?: string;
   parameters?: Record<string, unknown>;
 }
 
 /** An action that an earlier attempt did, or may have done. */
-export interface DoneAction {
+export interface PriorAction {
   attempt: number;
   /** True if people approved the action, and nobody can read whether it ran. */
   isUnclear: boolean;
@@ -19,10 +19,10 @@ export interface DoneAction {
 }
 
 /** One character says a number up to this one. */
-export const MAX_AGO = 17;
+export const MAX_ATTEMPTS_AGO = 17;
 
 /** What an earlier attempt has to do with an action. */
-export type Before = {
+export type PriorActionMatch = {
   attempt: number;
   kind:
     | 'done'
@@ -35,14 +35,19 @@ export type Before = {
 };
 
 /** The first letter of these kinds, and how many letters each has. */
-const CAPITALS = [
+const UPPERCASE_CODE_RANGES = [
   ['same', 'A', 17],
   ['changed', 'R', 9],
 ] as const;
 
 /** Without parameters, only the title says what an action does. */
-export function contentDigest({ title, parameters = {} }: SameAction): string {
-  return digestOf(Object.keys(parameters).length > 0 ? parameters : { title });
+export function computeActionDigest({
+  title,
+  parameters = {},
+}: ActionIdentity): string {
+  return computeDigest(
+    Object.keys(parameters).length > 0 ? parameters : { title },
+  );
 }
 
 /**
@@ -52,20 +57,20 @@ export function contentDigest({ title, parameters = {} }: SameAction): string {
  *
  * Each done action counts once. So if one of two equal refunds is paid, the other one is new.
  */
-export function doneBeforeOf(
-  actions: readonly SameAction[],
-  done: readonly DoneAction[],
+export function encodeDoneBefore(
+  actions: readonly ActionIdentity[],
+  done: readonly PriorAction[],
   attempt: number,
 ): string {
   const left = new Set(done);
-  const take = (isIt: (one: DoneAction) => boolean) => {
+  const take = (isIt: (one: PriorAction) => boolean) => {
     const found = [...left].find(isIt);
     // What nobody can read may have been any action.
     if (found?.id !== undefined) left.delete(found);
     return found;
   };
   const exact = actions.map(action => {
-    const content = contentDigest(action);
+    const content = computeActionDigest(action);
     return take(
       ({ id, contents }) =>
         id === action.id && (contents.size === 0 || contents.has(content)),
@@ -74,42 +79,42 @@ export function doneBeforeOf(
   const places = actions.map((action, place) => {
     const before = exact[place];
     if (before)
-      return letterOf(
+      return encodePriorMatch(
         attempt - before.attempt,
         before.isUnclear || before.contents.size === 0 ? 'unclear' : 'done',
       );
-    const content = contentDigest(action);
+    const content = computeActionDigest(action);
     const same = take(({ contents }) => contents.has(content));
-    if (same) return letterOf(attempt - same.attempt, 'same');
+    if (same) return encodePriorMatch(attempt - same.attempt, 'same');
     const changed = take(({ id }) => id === action.id);
-    if (changed) return letterOf(attempt - changed.attempt, 'changed');
+    if (changed) return encodePriorMatch(attempt - changed.attempt, 'changed');
     const any = take(({ id }) => id === undefined);
-    return any ? letterOf(attempt - any.attempt, 'unclear') : '-';
+    return any ? encodePriorMatch(attempt - any.attempt, 'unclear') : '-';
   });
   return places.some(place => place !== '-') ? places.join('') : '-';
 }
 
-function letterOf(ago: number, kind: Before['kind']): string {
-  for (const [capital, first, most] of CAPITALS)
+function encodePriorMatch(ago: number, kind: PriorActionMatch['kind']): string {
+  for (const [capital, first, most] of UPPERCASE_CODE_RANGES)
     if (kind === capital)
       return String.fromCharCode(first.charCodeAt(0) + Math.min(ago, most) - 1);
-  return (kind === 'unclear' ? ago + MAX_AGO : ago).toString(36);
+  return (kind === 'unclear' ? ago + MAX_ATTEMPTS_AGO : ago).toString(36);
 }
 
 /** What an earlier attempt has to do with the action at this place of the proposal. Undefined if it is new. */
-export function beforeOf(
+export function getPriorMatch(
   { doneBefore = '', attempt }: { doneBefore?: string; attempt: number },
   place: number,
-): Before | undefined {
+): PriorActionMatch | undefined {
   const letter = doneBefore.charAt(place);
   if (letter === '' || letter === '-') return undefined;
-  for (const [kind, first, most] of CAPITALS) {
+  for (const [kind, first, most] of UPPERCASE_CODE_RANGES) {
     const ago = letter.charCodeAt(0) - first.charCodeAt(0) + 1;
     if (ago >= 1 && ago <= most) return { attempt: attempt - ago, kind };
   }
   const ago = parseInt(letter, 36);
-  return ago > MAX_AGO
-    ? { attempt: attempt - ago + MAX_AGO, kind: 'unclear' }
+  return ago > MAX_ATTEMPTS_AGO
+    ? { attempt: attempt - ago + MAX_ATTEMPTS_AGO, kind: 'unclear' }
     : { attempt: attempt - ago, kind: 'done' };
 }
 
@@ -118,12 +123,14 @@ export function isDoneBefore(
   doneBefore: string | undefined,
   place: number,
 ): boolean {
-  const before = beforeOf({ doneBefore, attempt: 0 }, place);
+  const before = getPriorMatch({ doneBefore, attempt: 0 }, place);
   return before !== undefined && before.kind !== 'changed';
 }
 
 /** Why only a person can say which actions are new. */
-const DOUBTS: ReadonlyArray<[Before['kind'], code: string, message: string]> = [
+const REPEAT_REVIEW_REASONS: ReadonlyArray<
+  [PriorActionMatch['kind'], code: string, message: string]
+> = [
   [
     'unclear',
     'perhaps-done',
@@ -142,21 +149,24 @@ const DOUBTS: ReadonlyArray<[Before['kind'], code: string, message: string]> = [
 ];
 
 /** Older versions of the portal kept nothing if nothing was done, and the first one did not look. */
-const UNKNOWN = {
+const UNKNOWN_HISTORY_REASON = {
   code: 'earlier-unknown',
   message:
     'The portal does not know what all earlier attempts did. Compare the actions with their results.',
 };
 
 /** Why a policy alone can't approve what an attempt proposes after others. */
-export function doubtsAbout(gate: {
+export function listRepeatReviewReasons(gate: {
   doneBefore?: string;
   attempt: number;
 }): Array<{ code: string; message: string }> {
   const { doneBefore, attempt } = gate;
-  if (doneBefore === undefined) return attempt > 1 ? [UNKNOWN] : [];
-  const kinds = [...doneBefore].map((_, place) => beforeOf(gate, place)?.kind);
-  return DOUBTS.filter(([kind]) => kinds.includes(kind)).map(
+  if (doneBefore === undefined)
+    return attempt > 1 ? [UNKNOWN_HISTORY_REASON] : [];
+  const kinds = [...doneBefore].map(
+    (_, place) => getPriorMatch(gate, place)?.kind,
+  );
+  return REPEAT_REVIEW_REASONS.filter(([kind]) => kinds.includes(kind)).map(
     ([, code, message]) => ({ code, message }),
   );
 }

@@ -1,12 +1,15 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Proposal, ProposedAction } from '../contract/proposal';
-import type { Uses } from '../portalActions/uses';
-import { begunEarly, type WorkItem } from '../portalActions/work';
-import { isDenied, verdictAt } from './actionVerdicts';
-import { beforeOf, type Before } from './doneBefore';
-import { standingVotes } from './judgeGate';
-import { readSelection, selectedActions } from './selection';
+import type { ActionDescriptors } from '../actions/actionDescriptors';
+import {
+  listStartedEarlyActions,
+  type ActionRecord,
+} from '../actions/actionRecords';
+import { isDenied, getActionVerdict } from './actionVerdicts';
+import { getPriorMatch, type PriorActionMatch } from './doneBefore';
+import { getEffectiveVotes } from './evaluateGate';
+import { readSelection, applySelection } from './selection';
 import type { OtherGate } from './sharedActions';
 
 /** An action at a gate, with what the portal knows about it. */
@@ -16,7 +19,7 @@ export interface DossierAction {
   verdict?: 'allow' | 'review' | 'deny';
   reason?: PolicyReason;
   /** What an earlier attempt has to do with it. */
-  before?: Before;
+  before?: PriorActionMatch;
   /** As it runs after an approval, with the changes of approvers. Undefined if it does not run. An early action runs as proposed. */
   runs?: ProposedAction;
 }
@@ -32,51 +35,53 @@ export interface Dossier {
   proposal?: Proposal;
   actions: readonly DossierAction[];
   /** Set if the portal runs actions of the proposal. */
-  uses?: Uses;
-  work?: readonly WorkItem[];
+  uses?: ActionDescriptors;
+  work?: readonly ActionRecord[];
   /** The part of `work` that has no record, because the database was lost or restored. */
-  lost?: readonly WorkItem[];
+  lost?: readonly ActionRecord[];
   otherGates?: readonly OtherGate[];
   /** About the templates and their values, from when the gate opened. */
   warnings?: readonly string[];
 }
 
 /** Joins a gate with its proposal. Before an outcome, the last approval says what would run. */
-export function dossierOf(
+export function buildDossier(
   gate: WorkloadGate,
   proposal: Proposal | undefined,
-  work?: readonly WorkItem[],
+  work?: readonly ActionRecord[],
 ): Dossier {
   const { policy, resolution, doneBefore } = gate;
   const { actions = [] } = proposal ?? {};
   const votes = { ...gate, decisions: gate.decisions ?? [] };
   const selection = readSelection(
-    resolution ?? standingVotes(votes).approvals.at(-1) ?? {},
+    resolution ?? getEffectiveVotes(votes).approvals.at(-1) ?? {},
   );
   const denied = (resolution ?? policy)?.actionVerdicts;
   const running = new Map(
-    selectedActions(actions, selection, doneBefore)
+    applySelection(actions, selection, doneBefore)
       .filter(({ place }) => !isDenied(denied, place))
       .map(({ action, place }) => [place, action]),
   );
-  const early = new Set(begunEarly(work).map(({ place }) => place));
+  const early = new Set(
+    listStartedEarlyActions(work).map(({ place }) => place),
+  );
   return {
     gate,
     ...(work && { work }),
     ...(proposal && { proposal }),
     actions: actions.map((proposed, place) => ({
       proposed,
-      verdict: verdictAt(policy?.actionVerdicts, place),
+      verdict: getActionVerdict(policy?.actionVerdicts, place),
       reason:
         policy?.reasons?.[Number(policy.actionReasons?.charAt(place) || '-')],
-      before: beforeOf(gate, place),
+      before: getPriorMatch(gate, place),
       runs: early.has(place) ? proposed : running.get(place),
     })),
   };
 }
 
 /** The actions that run after an approval, as approvers changed them. */
-export function runsIn({
+export function listActionsToRun({
   actions,
 }: Pick<Dossier, 'actions'>): ProposedAction[] {
   return actions.flatMap(({ runs }) => runs ?? []);

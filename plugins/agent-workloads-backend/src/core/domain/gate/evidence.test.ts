@@ -1,7 +1,7 @@
 import { aWorkflow, NODE_IDS } from '../../../testUtils';
 import type { ArgoNode } from '../run/argo';
 import { readWorkflow, type Run } from '../run/readWorkflow';
-import { modelReadsInternet } from './evidence';
+import { canModelReadInternet } from './evidence';
 
 /** A run in which `scraper` reaches the internet, and `dom` reaches a model. */
 function runWithModelStep(phase: ArgoNode['phase']): Run {
@@ -23,7 +23,7 @@ it.each([
 ] as const)(
   'with a model step that is %s, modelReadsInternet is %s',
   (phase, expected) => {
-    expect(modelReadsInternet(runWithModelStep(phase), NODE_IDS.gate)).toBe(
+    expect(canModelReadInternet(runWithModelStep(phase), NODE_IDS.gate)).toBe(
       expected,
     );
   },

@@ -1,18 +1,18 @@
 import type { Proposal, ProposalReading } from '../contract/proposal';
-import { digestOf } from '../digest';
-import type { Uses } from '../portalActions/uses';
-import type { WorkItem } from '../portalActions/work';
+import { computeDigest } from '../digest';
+import type { ActionDescriptors } from '../actions/actionDescriptors';
+import type { ActionRecord } from '../actions/actionRecords';
 import type { RequestContent } from '../request/requestContent';
-import { reached } from '../reached';
+import { findReachable } from '../findReachable';
 import type { ArgoNode } from '../run/argo';
 import type { RunArtifact } from '../run/RunArtifact';
 import type { Run } from '../run/readWorkflow';
-import { isLog } from '../run/stepLog';
+import { isLogArtifact } from '../run/stepLog';
 
 /** The output artifact with an agent's proposal. */
-export const PROPOSAL = 'proposal';
+export const PROPOSAL_ARTIFACT = 'proposal';
 /** The output artifact with files for the people at the gate. */
-export const EVIDENCE = 'evidence';
+export const EVIDENCE_ARTIFACT = 'evidence';
 
 /** A file that a step stored, as its step described it or as the object store lists it. */
 export interface StoredFile extends RunArtifact {
@@ -60,7 +60,7 @@ export interface EvidenceSource
  * when the gate opens. Each decision names the digest that the person saw, and each pass compares it again before the gate
  * ends. If it differs, nobody can approve. If the object store does not answer, the gate waits.
  *
- * `evidenceOf` builds it. `runFiles/RunFiles.ts` reads the files, and `reconciler/gateEvidence.ts` compares.
+ * `buildEvidence` builds it. `runFiles/RunFiles.ts` reads the files, and `reconciler/gateEvidence.ts` compares.
  */
 export interface Evidence {
   workflowUid: string;
@@ -85,9 +85,9 @@ export type EvidenceCheck =
       evidence: Evidence;
       files: readonly StoredFile[];
       /** Set if the portal runs actions of the proposal. */
-      uses?: Uses;
+      uses?: ActionDescriptors;
       /** How far the portal is with those actions. */
-      work?: readonly WorkItem[];
+      work?: readonly ActionRecord[];
       /** Set for a request. */
       asked?: RequestContent['outputs'];
     }
@@ -98,7 +98,7 @@ export type EvidenceCheck =
   | { kind: 'unreadable'; problem: string };
 
 /** The proposal of unchanged evidence. */
-export function proposalOf(
+export function getVerifiedProposal(
   check: EvidenceCheck | undefined,
 ): Proposal | undefined {
   const reading = check?.kind === 'same' ? check.evidence.proposal : undefined;
@@ -106,13 +106,13 @@ export function proposalOf(
 }
 
 /** The evidence of a gate that is about to open. */
-export type EvidenceReading =
+export type EvidenceReadResult =
   | { digest: string; proposalDigest?: string; doneBefore?: string }
   /** The artifact store did not answer. `fallback` is the digest without the file lists. */
   | { problem: string; fallback: string };
 
 /** Ids of all nodes before a gate, not only the direct parents. */
-export function nodesBefore(
+export function listUpstreamNodes(
   run: Pick<EvidenceSource, 'nodes'>,
   nodeId: string,
 ): Set<string> {
@@ -121,22 +121,24 @@ export function nodesBefore(
     for (const child of node.children ?? [])
       parents.set(child, [...(parents.get(child) ?? []), node.id]);
   const parentsOf = (id: string) => parents.get(id) ?? [];
-  return reached(parentsOf(nodeId), parentsOf);
+  return findReachable(parentsOf(nodeId), parentsOf);
 }
 
 /** Artifacts of the steps before a gate, sorted by key. */
-export function artifactsBefore(
+export function listUpstreamArtifacts(
   run: EvidenceSource,
   nodeId: string,
 ): RunArtifact[] {
-  const before = nodesBefore(run, nodeId);
+  const before = listUpstreamNodes(run, nodeId);
   return run.artifacts
-    .filter(one => one.inPortal || (before.has(one.nodeId) && !isLog(one)))
+    .filter(
+      one => one.inPortal || (before.has(one.nodeId) && !isLogArtifact(one)),
+    )
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
 /** The run as gates with this version of the rules see it. */
-export function runInVersion<T extends EvidenceSource>(
+export function applyDigestVersion<T extends EvidenceSource>(
   run: T,
   version: DigestVersion,
 ): T {
@@ -148,8 +150,11 @@ export function runInVersion<T extends EvidenceSource>(
   return { ...run, artifacts };
 }
 
-function outputsBefore(run: EvidenceSource, nodeId: string): Run['outputs'] {
-  const before = nodesBefore(run, nodeId);
+function getUpstreamOutputs(
+  run: EvidenceSource,
+  nodeId: string,
+): Run['outputs'] {
+  const before = listUpstreamNodes(run, nodeId);
   const steps = new Set(
     run.graph.filter(view => before.has(view.id)).map(view => view.displayName),
   );
@@ -159,8 +164,8 @@ function outputsBefore(run: EvidenceSource, nodeId: string): Run['outputs'] {
 }
 
 /** True if a page from the internet can have told a model before the gate what to propose. */
-export function modelReadsInternet(run: Run, nodeId: string): boolean {
-  const before = [...nodesBefore(run, nodeId)].flatMap(id => {
+export function canModelReadInternet(run: Run, nodeId: string): boolean {
+  const before = [...listUpstreamNodes(run, nodeId)].flatMap(id => {
     const { templateName, templateRef, phase } = run.nodes[id] ?? {};
     if (phase === 'Skipped' || phase === 'Omitted') return [];
     return templateName ?? templateRef?.template ?? '';
@@ -173,26 +178,26 @@ export function modelReadsInternet(run: Run, nodeId: string): boolean {
 }
 
 /** The files `proposal.json` that belong to a gate. An earlier gate decided about those before it. */
-export function proposalsBefore(
+export function listGateProposals(
   run: EvidenceSource,
   nodeId: string,
 ): RunArtifact[] {
-  const before = nodesBefore(run, nodeId);
+  const before = listUpstreamNodes(run, nodeId);
   const decided = new Set(
     run.gates
       .filter(({ id }) => before.has(id))
-      .flatMap(({ id }) => [...nodesBefore(run, id)]),
+      .flatMap(({ id }) => [...listUpstreamNodes(run, id)]),
   );
   return run.artifacts.filter(
     artifact =>
-      artifact.artifact === PROPOSAL &&
+      artifact.artifact === PROPOSAL_ARTIFACT &&
       (artifact.inPortal || before.has(artifact.nodeId)) &&
       !decided.has(artifact.nodeId),
   );
 }
 
 /** Builds the evidence of a gate. Parallel steps that finish later don't change it. */
-export function evidenceOf(
+export function buildEvidence(
   run: EvidenceSource,
   nodeId: string,
   files: readonly StoredFile[],
@@ -202,8 +207,8 @@ export function evidenceOf(
     workflowUid: run.uid,
     nodeId,
     attempt: run.attempt,
-    outputs: outputsBefore(run, nodeId),
-    artifacts: artifactsBefore(run, nodeId).map(
+    outputs: getUpstreamOutputs(run, nodeId),
+    artifacts: listUpstreamArtifacts(run, nodeId).map(
       ({ key, nodeId: step, artifact }) => ({
         key,
         files: files
@@ -222,6 +227,6 @@ export function evidenceOf(
 }
 
 /** Digest of the evidence, `sha256:<hex>`. Every decision must name it. */
-export function evidenceDigest(evidence: Evidence): string {
-  return digestOf(evidence);
+export function computeEvidenceDigest(evidence: Evidence): string {
+  return computeDigest(evidence);
 }

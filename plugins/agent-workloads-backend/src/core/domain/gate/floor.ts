@@ -21,7 +21,7 @@ export interface ApprovalFloor {
   opaPolicy?: GateTerms['opaPolicy'];
 }
 
-const REF =
+const ENTITY_REF_PATTERN =
   /^(user|group):[a-zA-Z0-9][-a-zA-Z0-9_.]*\/[a-zA-Z0-9][-a-zA-Z0-9_.]*$/;
 const oneOf =
   (...choices: string[]) =>
@@ -30,24 +30,27 @@ const oneOf =
       ? undefined
       : `must be one of ${choices.join(', ')}`;
 
-function refs(most: number, kind: RegExp) {
+function refListValidator(most: number, kind: RegExp) {
   return (value: unknown) =>
     Array.isArray(value) &&
     value.length <= most &&
     value.every(
-      ref => typeof ref === 'string' && REF.test(ref) && kind.test(ref),
+      ref =>
+        typeof ref === 'string' &&
+        ENTITY_REF_PATTERN.test(ref) &&
+        kind.test(ref),
     )
       ? undefined
       : `must be a list of at most ${most} entity refs such as group:default/risk`;
 }
 
-const CHECKS: Record<
+const FLOOR_VALIDATORS: Record<
   keyof ApprovalFloor,
   (value: unknown) => string | undefined
 > = {
   mode: oneOf('Policy', 'PolicyThenManual', 'Manual'),
-  approvers: refs(16, REF),
-  mustInclude: refs(2, /^group:/),
+  approvers: refListValidator(16, ENTITY_REF_PATTERN),
+  mustInclude: refListValidator(2, /^group:/),
   requiredApprovals: value =>
     Number.isInteger(value) && Number(value) >= 1 && Number(value) <= 10
       ? undefined
@@ -55,7 +58,7 @@ const CHECKS: Record<
   allowSelfApproval: value =>
     typeof value === 'boolean' ? undefined : 'must be true or false',
   onTimeout: oneOf('Reject', 'Escalate', 'Hold'),
-  escalateTo: refs(16, REF),
+  escalateTo: refListValidator(16, ENTITY_REF_PATTERN),
   threshold: value =>
     typeof value === 'string' && /^(0\.[0-9]{2}|1\.00)$/.test(value)
       ? undefined
@@ -64,7 +67,7 @@ const CHECKS: Record<
 };
 
 const isFloorKey = (key: string): key is keyof ApprovalFloor =>
-  Object.hasOwn(CHECKS, key);
+  Object.hasOwn(FLOOR_VALIDATORS, key);
 
 export interface FloorProblem {
   /** Key in the floor. Empty if the whole floor is wrong. */
@@ -78,8 +81,10 @@ export function checkFloor(value: unknown): FloorProblem[] {
     return [{ key: '', message: 'must be an object' }];
   return Object.entries(value).flatMap(([key, entry]) => {
     const message = isFloorKey(key)
-      ? CHECKS[key](entry)
-      : `is not a known key. Use one of ${Object.keys(CHECKS).join(', ')}`;
+      ? FLOOR_VALIDATORS[key](entry)
+      : `is not a known key. Use one of ${Object.keys(FLOOR_VALIDATORS).join(
+          ', ',
+        )}`;
     return message === undefined ? [] : [{ key, message }];
   });
 }
@@ -95,12 +100,15 @@ export interface PipelineApproval {
   unreadable: Array<{ what: 'floor' | 'defaults'; message: string }>;
 }
 
-export function pipelineApproval(
+export function readPipelineApproval(
   template: Pick<WorkflowTemplate, 'metadata'> | undefined,
 ): PipelineApproval {
   const annotations = template?.metadata.annotations ?? {};
-  const floor = read(annotations[ANNOTATIONS.approvalFloor], checkFloor);
-  const defaults = read(
+  const floor = parseFloorAnnotation(
+    annotations[ANNOTATIONS.approvalFloor],
+    checkFloor,
+  );
+  const defaults = parseFloorAnnotation(
     annotations[ANNOTATIONS.approvalDefaults],
     checkDefaults,
   );
@@ -124,7 +132,7 @@ function checkDefaults(value: unknown): FloorProblem[] {
     : problems;
 }
 
-function read(
+function parseFloorAnnotation(
   text: string | undefined,
   check: (value: unknown) => FloorProblem[],
 ): { value: ApprovalFloor; problems: string[] } {

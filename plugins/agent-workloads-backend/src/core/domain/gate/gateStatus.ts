@@ -5,24 +5,28 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { canonicalJson } from '../digest';
 import type { EvidenceCheck } from './evidence';
-import { isAtWork, notBefore, type ObservedGate } from './observedGates';
-import { toSeconds } from '../time';
-import type { Judgement, VerdictOutcome } from './judgeGate';
-import { nothingFoundIn } from '../workload/nothingFound';
-import type { Observed } from '../workload/observed';
+import {
+  isExecutingActions,
+  getNextRecordTime,
+  type ObservedGate,
+} from './observedGates';
+import { toKubeTimestamp } from '../time';
+import type { GateOutcome, PolicyEvaluationResult } from './evaluateGate';
+import { getEmptyProposalSummary } from '../workload/nothingFound';
+import type { ObservedWorkload } from '../workload/observed';
 import { MAX_GATES } from '../pipeline/walkPipeline';
 import {
-  resolutionText,
-  withoutState,
+  formatResolution,
+  stripTimedOutPrefix,
   type RecordedResolution,
 } from './resolution';
-import { fit } from '../text';
+import { truncate } from '../text';
 
 /** Limit of the CRD's schema for the people in an outcome, and for the approvals that a gate can require. */
-const MAX_NAMED = 10;
+const MAX_RECORDED_APPROVERS = 10;
 
-const STATES: Record<
-  Exclude<Judgement['kind'], 'waiting'>,
+const STATE_BY_OUTCOME: Record<
+  Exclude<GateOutcome['kind'], 'waiting'>,
   RecordedResolution['state']
 > = {
   approved: 'Approved',
@@ -31,22 +35,22 @@ const STATES: Record<
 };
 
 /** Builds the records of the attempt's gates from what this pass observed. */
-export function gateRecords(o: Observed): WorkloadGate[] {
+export function buildGateRecords(o: ObservedWorkload): WorkloadGate[] {
   return o.gates
     .flatMap(gate => {
       const record = gate.record ?? gate.opened;
-      return record ? [updated(o, gate, record)] : [];
+      return record ? [updateGateRecord(o, gate, record)] : [];
     })
     .slice(0, MAX_GATES);
 }
 
 /** Derives state and reason from the run in every pass, so a forged value does not last. */
-function updated(
-  o: Observed,
+function updateGateRecord(
+  o: ObservedWorkload,
   gate: ObservedGate,
   record: WorkloadGate,
 ): WorkloadGate {
-  const end = endOf(o, gate);
+  const end = findTerminalState(o, gate);
   if (end) {
     const { resolution, ...before } = record;
     return {
@@ -54,14 +58,14 @@ function updated(
       // A run can be stopped between the outcome and its effect.
       ...(resolution && end.state !== 'Cancelled' && { resolution }),
       state: end.state,
-      reason: fit(withoutState(end.reason), 512),
-      ...(isAtWork(gate) &&
+      reason: truncate(stripTimedOutPrefix(end.reason), 512),
+      ...(isExecutingActions(gate) &&
         gate.check?.kind === 'changed' && { evidenceChanged: true }),
       resolvedAt:
         (record.state === 'Approved' ? record.resolvedAt : undefined) ??
         gate.node?.finishedAt ??
         record.resolvedAt ??
-        toSeconds(o.now),
+        toKubeTimestamp(o.now),
     };
   }
   const {
@@ -73,18 +77,19 @@ function updated(
     ...rest
   } = record;
   const { check, verdict, escalation } = gate;
-  const changed = check?.kind === 'changed' || (before && !isSame(check));
-  const problem = problemOf(check, known);
-  const policy = reported(record.policy, verdict);
-  const resolution = resolutionOf(o, gate);
-  const nothingFound = nothingFoundIn(check);
+  const changed =
+    check?.kind === 'changed' || (before && !isEvidenceUnchanged(check));
+  const problem = getEvidenceProblem(check, known);
+  const policy = mergePolicyReport(record.policy, verdict);
+  const resolution = computeResolution(o, gate);
+  const nothingFound = getEmptyProposalSummary(check);
   return {
     ...rest,
     state: 'Waiting',
     ...(escalation && !resolution && { escalation }),
     ...(policy && { policy }),
     ...(changed && { evidenceChanged: true }),
-    ...(problem !== undefined && { problem: fit(problem, 512) }),
+    ...(problem !== undefined && { problem: truncate(problem, 512) }),
     ...(resolution && { resolution }),
     ...(nothingFound && {
       nothingFound: o.seals.sealNothingFound(record, nothingFound),
@@ -93,8 +98,8 @@ function updated(
 }
 
 /** Returns the outcome, if there is one. Withdraws an approval if the evidence changes or the run is stopped before the node ends. */
-function resolutionOf(
-  o: Observed,
+function computeResolution(
+  o: ObservedWorkload,
   { record, decisions, resolution, check, judgement }: ObservedGate,
 ): RecordedResolution | undefined {
   if (o.stop && resolution?.state === 'Approved') return undefined;
@@ -106,30 +111,30 @@ function resolutionOf(
   if (!record || !check || !judgement || judgement.kind === 'waiting')
     return undefined;
   return o.seals.sealResolution(record, {
-    state: STATES[judgement.kind],
-    by: 'by' in judgement ? judgement.by.slice(0, MAX_NAMED) : [],
-    ...(judgement.comment && { comment: fit(judgement.comment, 1024) }),
+    state: STATE_BY_OUTCOME[judgement.kind],
+    by: 'by' in judgement ? judgement.by.slice(0, MAX_RECORDED_APPROVERS) : [],
+    ...(judgement.comment && { comment: truncate(judgement.comment, 1024) }),
     ...('sentBack' in judgement && { sentBack: true }),
     ...('selection' in judgement &&
       judgement.selection && { selection: judgement.selection }),
     ...('actionVerdicts' in judgement && {
       actionVerdicts: judgement.actionVerdicts,
     }),
-    at: toSeconds(notBefore(decisions, o.now)),
+    at: toKubeTimestamp(getNextRecordTime(decisions, o.now)),
   });
 }
 
 /** Why nobody can approve. An answer that is missing in this pass changes nothing. */
-function problemOf(
+function getEvidenceProblem(
   check: EvidenceCheck | undefined,
   known: string | undefined,
 ): string | undefined {
   if (check?.kind === 'invalid') return check.problem;
-  return isSame(check) ? undefined : known;
+  return isEvidenceUnchanged(check) ? undefined : known;
 }
 
-/** A store that does not answer does not reset `evidenceChanged`. */
-function isSame(check: EvidenceCheck | undefined): boolean {
+/** A store that does not answer does not reset `buildEvidenceChangedCondition`. */
+function isEvidenceUnchanged(check: EvidenceCheck | undefined): boolean {
   return check?.kind === 'same';
 }
 
@@ -137,22 +142,22 @@ function isSame(check: EvidenceCheck | undefined): boolean {
  * Returns how a gate ended, if it did. A sealed message proves that the portal ended it. Otherwise somebody bypassed
  * the gate, or the run ended.
  */
-function endOf(
-  o: Observed,
+function findTerminalState(
+  o: ObservedWorkload,
   gate: ObservedGate,
 ): { state: GateState; reason: string } | undefined {
   const { node, ended } = gate;
   if (node?.phase !== 'Running') {
     const known = ended
       ? { state: ended.state, reason: ended.text }
-      : recordedEnd(gate);
+      : getRecordedTerminalState(gate);
     if (known) return known;
   }
   // Before the portal runs an action, the record says for good that it is approved.
   const { resolution, check } = gate;
   const hasWork = check?.kind === 'same' && check.uses !== undefined;
-  if (resolution?.state === 'Approved' && (hasWork || isAtWork(gate)))
-    return { state: 'Approved', reason: resolutionText(resolution) };
+  if (resolution?.state === 'Approved' && (hasWork || isExecutingActions(gate)))
+    return { state: 'Approved', reason: formatResolution(resolution) };
   const cancelled = (reason: string) => ({
     state: 'Cancelled' as const,
     reason,
@@ -160,7 +165,7 @@ function endOf(
   if (o.workload.metadata.deletionTimestamp)
     return cancelled('The workload was deleted');
   if (o.stage === 'lost') return cancelled('The run’s Workflow is gone');
-  if (!node) return unseenEnd(o);
+  if (!node) return getMissingNodeState(o);
   if (node.phase === 'Running')
     return o.run?.ended ? cancelled('The run has ended') : undefined;
   if (node.phase === 'Succeeded' || !wasStopped(o, gate))
@@ -174,20 +179,22 @@ function endOf(
 }
 
 /** Returns an end that an earlier pass recorded. Only a seal proves that the portal decided it. */
-function recordedEnd({
+function getRecordedTerminalState({
   record,
   resolution,
-}: ObservedGate): ReturnType<typeof endOf> {
+}: ObservedGate): ReturnType<typeof findTerminalState> {
   if (record === undefined || record.state === 'Waiting') return undefined;
   const { state, reason = state } = record;
   if (state === 'Bypassed' || state === 'Cancelled') return { state, reason };
   return resolution?.state === state
-    ? { state, reason: resolutionText(resolution) }
+    ? { state, reason: formatResolution(resolution) }
     : undefined;
 }
 
 /** A gate with an unreadable node has not ended. The portal judges it again when the node is readable. */
-function unseenEnd({ run }: Observed): ReturnType<typeof endOf> {
+function getMissingNodeState({
+  run,
+}: ObservedWorkload): ReturnType<typeof findTerminalState> {
   const state = 'Cancelled';
   if (!run?.nodesProblem)
     return { state, reason: 'The run no longer has this gate' };
@@ -197,7 +204,7 @@ function unseenEnd({ run }: Observed): ReturnType<typeof endOf> {
 }
 
 /** Argo fails waiting gates when a run is stopped or reaches its deadline. */
-function wasStopped(o: Observed, { node }: ObservedGate): boolean {
+function wasStopped(o: ObservedWorkload, { node }: ObservedGate): boolean {
   return (
     o.run?.shutdown !== undefined ||
     o.run?.ended === true ||
@@ -206,19 +213,21 @@ function wasStopped(o: Observed, { node }: ObservedGate): boolean {
 }
 
 /** Keeps the old report if the new one says the same. */
-function reported(
+function mergePolicyReport(
   before: GatePolicyReport | undefined,
-  outcome: VerdictOutcome | undefined,
+  outcome: PolicyEvaluationResult | undefined,
 ): GatePolicyReport | undefined {
   if (!outcome) return before;
   const { report } = outcome;
   const isUnchanged =
-    before && canonicalJson(saidIn(before)) === canonicalJson(saidIn(report));
+    before &&
+    canonicalJson(omitVolatileFields(before)) ===
+      canonicalJson(omitVolatileFields(report));
   return isUnchanged ? before : report;
 }
 
 /** A report without what differs each time. */
-function saidIn({
+function omitVolatileFields({
   evaluatedAt: _evaluatedAt,
   inputDigest: _inputDigest,
   decisionId: _decisionId,

@@ -1,5 +1,5 @@
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { reportOn } from './actionVerdicts';
+import { buildVerdictReport } from './actionVerdicts';
 import { joinVerdicts } from './joinVerdicts';
 
 const ACTIONS = [{ id: 'small' }, { id: 'large' }];
@@ -32,7 +32,10 @@ it.each<[PolicyVerdict, PolicyVerdict, Verdict, string]>([
   [says('review'), says('allow', 'allow'), 'review', 'rr'],
   [says('allow', 'allow'), says('review'), 'review', 'rr'],
 ])('the stricter verdict wins: %j and %j', (platform, own, run, actions) => {
-  const report = reportOn(ACTIONS, joinVerdicts(ACTIONS, [platform, own]));
+  const report = buildVerdictReport(
+    ACTIONS,
+    joinVerdicts(ACTIONS, [platform, own]),
+  );
   expect([report.verdict, report.actionVerdicts]).toEqual([run, actions]);
 });
 
@@ -41,7 +44,7 @@ it('keeps the reason for an action if the other policy gives none', () => {
     says('review'),
     says('allow', 'review'),
   ]);
-  expect(reportOn(ACTIONS, joined).actionReasons).toBe('-0');
+  expect(buildVerdictReport(ACTIONS, joined).actionReasons).toBe('-0');
 });
 
 it('names both policies, and only the reasons of the stricter one', () => {

@@ -2,15 +2,15 @@ import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { strictest } from './actionVerdicts';
-import { unclearAmounts } from './unclearAmounts';
+import { getStrictestVerdict } from './actionVerdicts';
+import { flagUnclearAmounts } from './flagUnclearAmounts';
 
 /** What the platform's policy and the pipeline's say together. People decide about amounts that no policy can compare. */
-export function jointVerdict(
+export function combinePolicyVerdicts(
   { actions }: Pick<PolicyInput, 'actions'>,
   { platform, own }: { platform: PolicyVerdict; own?: PolicyVerdict },
 ): PolicyVerdict {
-  const unclear = unclearAmounts(actions);
+  const unclear = flagUnclearAmounts(actions);
   const except = { verdict: 'allow' as const, reasons: [], actions: unclear };
   return joinVerdicts(actions, [
     platform,
@@ -29,19 +29,20 @@ export function joinVerdicts(
   const revisions = all.flatMap(({ revision }) => revision ?? []);
   return {
     ...first,
-    verdict: strictest(all.map(({ verdict }) => verdict)),
+    verdict: getStrictestVerdict(all.map(({ verdict }) => verdict)),
     reasons: all
       .filter(
-        ({ verdict }) => verdict === strictest(all.map(one => one.verdict)),
+        ({ verdict }) =>
+          verdict === getStrictestVerdict(all.map(one => one.verdict)),
       )
       .flatMap(({ reasons }) => reasons),
-    actions: all.flatMap(said => withEveryAction(actions, said)),
+    actions: all.flatMap(said => expandActionVerdicts(actions, said)),
     ...(revisions.length > 0 && { revision: revisions.join(' ') }),
   };
 }
 
 /** Names each action, because its verdict must not depend on the other policies. */
-function withEveryAction(
+function expandActionVerdicts(
   actions: ReadonlyArray<{ id: string }>,
   { verdict, actions: named = [] }: PolicyVerdict,
 ): NonNullable<PolicyVerdict['actions']> {

@@ -7,18 +7,18 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { ProposedAction } from '../contract/proposal';
-import { digestOf } from '../digest';
-import { templateRefOf } from '../portalActions/templateRef';
+import { computeDigest } from '../digest';
+import { normalizeTemplateRef } from '../actions/templateRef';
 import { readSelection } from './selection';
 
 export const OBJECTION_DAYS = 30;
 
-export const OBJECTED: PolicyReason = {
+export const OBJECTED_REASON: PolicyReason = {
   code: 'objected',
   message: `Needs approval: a person objected to the same action within the last ${OBJECTION_DAYS} days.`,
 };
 
-export const OBJECTIONS_UNREADABLE: PolicyReason = {
+export const OBJECTIONS_UNREADABLE_REASON: PolicyReason = {
   code: 'objections-unreadable',
   message:
     'Needs approval: earlier objections could not be read from the database.',
@@ -33,21 +33,25 @@ export interface ObjectedActions {
 }
 
 /** Identifies an action across runs. Ids don't count, because agents make up new ones. Expects filled-in defaults. */
-export function objectionKey({ title, use, parameters = {} }: Action): string {
+export function computeObjectionKey({
+  title,
+  use,
+  parameters = {},
+}: Action): string {
   if (use === undefined)
-    return digestOf(
+    return computeDigest(
       Object.keys(parameters).length > 0 ? { parameters } : { title },
     );
   // `database` and `template:default/database` are the same template.
   const templateRef =
-    templateRefOf(parameters.templateRef) ?? parameters.templateRef;
-  return digestOf({ use, parameters: { ...parameters, templateRef } });
+    normalizeTemplateRef(parameters.templateRef) ?? parameters.templateRef;
+  return computeDigest({ use, parameters: { ...parameters, templateRef } });
 }
 
 /** True if a decision objects to at least one action. */
-export function isObjecting(decision: GateDecision): boolean {
+export function hasObjection(decision: GateDecision): boolean {
   const { excluded, edited } = readSelection(decision);
-  return vetoKind(decision) !== undefined || !!excluded || !!edited;
+  return getVetoKind(decision) !== undefined || !!excluded || !!edited;
 }
 
 /** The latest objection to each action of a gate, by its key. */
@@ -61,13 +65,13 @@ export function findObjections(
     const { excluded = [], edited = {} } = readSelection(decision);
     const left = new Set(excluded);
     for (const action of actions) {
-      const key = objectionKey(action);
+      const key = computeObjectionKey(action);
       const parameters = Object.hasOwn(edited, action.id)
         ? edited[action.id]
         : undefined;
       const base = { by, at, ...(comment && { comment }) };
-      const kind = left.has(action.id) ? 'excluded' : vetoKind(decision);
-      if (parameters && objectionKey({ ...action, parameters }) !== key)
+      const kind = left.has(action.id) ? 'excluded' : getVetoKind(decision);
+      if (parameters && computeObjectionKey({ ...action, parameters }) !== key)
         objections.set(key, { ...base, kind: 'edited', parameters });
       else if (kind) objections.set(key, { ...base, kind });
     }
@@ -76,7 +80,7 @@ export function findObjections(
 }
 
 /** A verdict that leaves these actions to people, to be joined with those of the policies. */
-export function objectionVerdict({
+export function buildObjectionVerdict({
   ids,
   reason,
 }: ObjectedActions): PolicyVerdict {
@@ -87,7 +91,9 @@ export function objectionVerdict({
   };
 }
 
-function vetoKind({ decision }: GateDecision): Objection['kind'] | undefined {
+function getVetoKind({
+  decision,
+}: GateDecision): Objection['kind'] | undefined {
   if (decision === 'reject') return 'rejected';
   return decision === 'sendBack' ? 'sentBack' : undefined;
 }

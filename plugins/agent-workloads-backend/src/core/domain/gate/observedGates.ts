@@ -3,15 +3,15 @@ import type {
   GateTerms,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkItem } from '../portalActions/work';
+import type { ActionRecord } from '../actions/actionRecords';
 import type { ArgoNode } from '../run/argo';
-import { toSeconds } from '../time';
+import { toKubeTimestamp } from '../time';
 import type { Run } from '../run/readWorkflow';
-import { type EvidenceCheck, type EvidenceReading } from './evidence';
-import type { Judgement, VerdictOutcome } from './judgeGate';
+import { type EvidenceCheck, type EvidenceReadResult } from './evidence';
+import type { GateOutcome, PolicyEvaluationResult } from './evaluateGate';
 import type { NodeResolution, RecordedResolution } from './resolution';
 import type { OtherGate } from './sharedActions';
-import type { ReadGate, WorkloadSeals } from '../seals/WorkloadSeals';
+import type { VerifiedGate, WorkloadSeals } from '../seals/WorkloadSeals';
 
 /** A gate of the current attempt: Argo's node, and the portal's records with their seals checked. */
 export interface ObservedGate {
@@ -33,21 +33,21 @@ export interface ObservedGate {
   /** Messages about invalid seals. */
   tampered: string[];
   /** The evidence of a gate that is about to open. */
-  opening?: EvidenceReading;
+  opening?: EvidenceReadResult;
   /** The record that this pass makes for a gate without one. */
   opened?: WorkloadGate;
   /** Whether the evidence is still the same, if this pass may resolve the gate. */
   check?: EvidenceCheck;
   /** The actions that the portal runs, early or after the approval. The node waits for them. Empty before it has begun. */
-  work?: readonly WorkItem[];
+  work?: readonly ActionRecord[];
   /** Other gates that show some of the same actions. `work` includes what they recorded for those. */
   otherGates?: readonly OtherGate[];
   /** What the policy answered in this pass. */
-  verdict?: VerdictOutcome;
+  verdict?: PolicyEvaluationResult;
   /** Set if more people can decide from this pass on. */
   escalation?: WorkloadGate['escalation'];
   /** How this pass judges a waiting gate. Absent if its record is forged. */
-  judgement?: Judgement;
+  judgement?: GateOutcome;
 }
 
 export interface ReadGatesOptions {
@@ -87,7 +87,7 @@ function observeGate(
   node: ArgoNode | undefined,
   found: WorkloadGate | undefined,
 ): ObservedGate {
-  const read: Partial<ReadGate> = found ? seals.readGate(found) : {};
+  const read: Partial<VerifiedGate> = found ? seals.readGate(found) : {};
   const { record, trusted = false, decisions = [], resolution } = read;
   const nodeId = node?.id ?? record?.nodeId ?? '';
   const forged = (record?.decisions ?? []).filter(
@@ -130,7 +130,7 @@ export function isWaiting(gate: ObservedGate): boolean {
 }
 
 /** True if the approval is final, and Argo waits only until the portal has run its actions. */
-export function isAtWork(gate: ObservedGate): boolean {
+export function isExecutingActions(gate: ObservedGate): boolean {
   return (
     isWaiting(gate) &&
     gate.record?.state === 'Approved' &&
@@ -139,7 +139,7 @@ export function isAtWork(gate: ObservedGate): boolean {
 }
 
 /** Approved gates of a run whose steps changed after the gate opened. */
-export function replacedAfterApproval({
+export function listGatesWithChangedSteps({
   gates,
 }: {
   gates: readonly ObservedGate[];
@@ -150,13 +150,13 @@ export function replacedAfterApproval({
 }
 
 /** Deadline of a gate, counted from when Argo opened it. */
-export function deadlineOf(node: ArgoNode, seconds: number): string {
+export function computeGateDeadline(node: ArgoNode, seconds: number): string {
   const start = Date.parse(node.startedAt ?? '') || 0;
-  return toSeconds(new Date(start + seconds * 1000));
+  return toKubeTimestamp(new Date(start + seconds * 1000));
 }
 
 /** The time for the next record of a gate. The clocks of replicas differ, but the order of the records counts. */
-export function notBefore(
+export function getNextRecordTime(
   decisions: readonly Pick<GateDecision, 'at'>[],
   now: Date,
 ): Date {
@@ -165,7 +165,7 @@ export function notBefore(
 }
 
 /** Creates the record of a gate that opens. Its terms, times and digests never change afterwards. */
-export function openRecord(options: {
+export function createGateRecord(options: {
   run: Run;
   node: ArgoNode;
   attempt: number;

@@ -1,18 +1,22 @@
 import { canonicalJson } from '../digest';
-import type { PlacedAction } from '../portalActions/work';
+import type { IndexedAction } from '../actions/actionRecords';
 import type { Run } from '../run/readWorkflow';
-import { dossierOf } from './dossier';
-import { isAtWork, isWaiting, type ObservedGate } from './observedGates';
+import { buildDossier } from './dossier';
+import {
+  isExecutingActions,
+  isWaiting,
+  type ObservedGate,
+} from './observedGates';
 import type { OtherGate } from './sharedActions';
 import { findUnreachedGate } from './unopenedGates';
 
 /** An approved action that must not run, because another gate did not approve it. */
-export type RefusedAction = PlacedAction & { message: string };
+export type RefusedAction = IndexedAction & { message: string };
 
 /** What an approved gate does with its actions: nothing yet, or it starts some and records why the others never run. */
-export type SharedPlan =
+export type SharedActionsPlan =
   | { waitsFor: string }
-  | { actions: PlacedAction[]; refused: RefusedAction[] };
+  | { actions: IndexedAction[]; refused: RefusedAction[] };
 
 /**
  * Gives each action one outcome per run. It runs after the last gate that shows it, and only if all of them approved it
@@ -21,8 +25,8 @@ export type SharedPlan =
 export function planSharedActions(
   { run, gates }: { run: Run; gates: readonly ObservedGate[] },
   gate: ObservedGate,
-  approved: readonly PlacedAction[],
-): SharedPlan {
+  approved: readonly IndexedAction[],
+): SharedActionsPlan {
   const unreached = findUnreachedGate(run, gate.nodeId);
   const others = (gate.otherGates ?? []).map(other =>
     readOtherGate(
@@ -31,7 +35,7 @@ export function planSharedActions(
       gate,
     ),
   );
-  const actions: PlacedAction[] = [];
+  const actions: IndexedAction[] = [];
   const refused: RefusedAction[] = [];
   for (const action of approved) {
     const showing = others.filter(({ indexes }) => indexes.has(action.place));
@@ -59,13 +63,16 @@ function readOtherGate(
     (isWaiting(observed) &&
       !isApproved &&
       (resolution?.state ?? 'Approved') === 'Approved');
-  const dossier = isApproved && dossierOf({ ...record, resolution }, proposal);
+  const dossier =
+    isApproved && buildDossier({ ...record, resolution }, proposal);
   return {
     name,
     indexes,
     comesLater:
-      isUndecided || (isAtWork(observed) && orderOf(observed) > orderOf(own)),
-    refusalOf({ place, action }: PlacedAction): string | undefined {
+      isUndecided ||
+      (isExecutingActions(observed) &&
+        getResolutionSortKey(observed) > getResolutionSortKey(own)),
+    refusalOf({ place, action }: IndexedAction): string | undefined {
       if (isUndecided) return undefined;
       if (!dossier) return `The gate ${name} did not approve it`;
       const { runs } = dossier.actions[indexes.get(place) ?? -1] ?? {};
@@ -80,6 +87,6 @@ function readOtherGate(
 }
 
 /** A total order, so that exactly one gate is the last. */
-function orderOf({ resolution, nodeId }: ObservedGate): string {
+function getResolutionSortKey({ resolution, nodeId }: ObservedGate): string {
   return `${resolution?.at} ${nodeId}`;
 }

@@ -1,6 +1,6 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { digestOf } from '../digest';
-import { fit } from '../text';
+import { computeDigest } from '../digest';
+import { truncate } from '../text';
 
 /** The outcome of a gate, as the portal recorded it. */
 export type RecordedResolution = NonNullable<WorkloadGate['resolution']>;
@@ -15,14 +15,18 @@ export interface NodeResolution {
   text: string;
 }
 
-const RESOLVED: readonly ResolvedState[] = ['Approved', 'Rejected', 'TimedOut'];
+const RESOLVED_STATES: readonly ResolvedState[] = [
+  'Approved',
+  'Rejected',
+  'TimedOut',
+];
 
-const MESSAGE =
+const NODE_MESSAGE_PATTERN =
   /^((Approved|Rejected|TimedOut)\b[\s\S]*) \[resolution ([0-9a-f]{16}) ([0-9a-f]{64})\]$/;
-const MAX_TEXT = 400;
+const MAX_TEXT_LENGTH = 400;
 
 /** Says who decided what, and why. */
-export function resolutionText({
+export function formatResolution({
   state,
   by,
   comment,
@@ -31,11 +35,11 @@ export function resolutionText({
   const what = sentBack ? ' and sent back' : '';
   const who = by.length > 0 ? `${what} by ${by.join(', ')}` : '';
   const text = comment ? `${state}${who}: ${comment}` : `${state}${who}`;
-  return fit(text.replace(/\s+/g, ' ').trim(), MAX_TEXT);
+  return truncate(text.replace(/\s+/g, ' ').trim(), MAX_TEXT_LENGTH);
 }
 
 /** How a gate ended, as a sentence. Its reason begins with its state, except in newer records of a timeout. */
-export function endWords({
+export function describeGateEnd({
   name,
   state,
   reason = '',
@@ -45,23 +49,26 @@ export function endWords({
       state.length,
     )}`;
   const how = state === 'TimedOut' ? 'expired' : `was ${state.toLowerCase()}`;
-  return [`The gate ${name} ${how}`, withoutState(reason)]
+  return [`The gate ${name} ${how}`, stripTimedOutPrefix(reason)]
     .filter(Boolean)
     .join('. ');
 }
 
 /** Argo's node says "TimedOut: …". People read the state beside the reason. */
-export function withoutState(reason: string): string {
+export function stripTimedOutPrefix(reason: string): string {
   return reason.replace(/^TimedOut(: |$)/, '');
 }
 
 /** The message of a node, with a short id of the outcome and its seal. */
-export function nodeMessage(
+export function formatNodeMessage(
   text: string,
   content: object,
   mac: string,
 ): string {
-  const id = digestOf(content).slice('sha256:'.length, 'sha256:'.length + 16);
+  const id = computeDigest(content).slice(
+    'sha256:'.length,
+    'sha256:'.length + 16,
+  );
   return `${text} [resolution ${id} ${mac}]`;
 }
 
@@ -69,8 +76,8 @@ export function nodeMessage(
 export function parseNodeMessage(
   message = '',
 ): (NodeResolution & { mac?: string }) | undefined {
-  const [, text, word, , mac] = MESSAGE.exec(message) ?? [];
-  const state = RESOLVED.find(known => known === word);
+  const [, text, word, , mac] = NODE_MESSAGE_PATTERN.exec(message) ?? [];
+  const state = RESOLVED_STATES.find(known => known === word);
   return text === undefined || state === undefined
     ? undefined
     : { state, text, mac };

@@ -24,9 +24,11 @@ export function restoreDecisions(
   const restored: string[] = [];
   const all = [...gates];
   for (const before of archived) {
-    const index = all.findIndex(gate => isSame(gate, before));
+    const index = all.findIndex(gate => isSameGate(gate, before));
     const found = all[index];
-    const missing = lacking(found, before).filter(one => isOurs(before, one));
+    const missing = listMissingDecisions(found, before).filter(one =>
+      isOurs(before, one),
+    );
     if (missing.length === 0) continue;
     const people = missing.map(({ by }) => by).join(', ');
     restored.push(
@@ -37,11 +39,11 @@ export function restoreDecisions(
         ...found,
         decisions: [...(found.decisions ?? []), ...missing],
       };
-    else all.push({ ...reopened(before), decisions: missing });
+    else all.push({ ...resetToWaiting(before), decisions: missing });
   }
   const archiveIsBehind = all.some(gate =>
-    lacking(
-      archived.find(before => isSame(gate, before)),
+    listMissingDecisions(
+      archived.find(before => isSameGate(gate, before)),
       gate,
     ).some(decision => isOurs(gate, decision)),
   );
@@ -49,28 +51,31 @@ export function restoreDecisions(
 }
 
 /** Adds all decisions in the status to the archived gates, even forged ones: the API server refuses to remove any. */
-export function keepDecisions(
+export function mergeStatusDecisions(
   archived: readonly WorkloadGate[],
   gates: readonly WorkloadGate[],
 ): WorkloadGate[] {
   return archived.map(before => {
-    const decisions = gates.find(gate => isSame(gate, before))?.decisions;
+    const decisions = gates.find(gate => isSameGate(gate, before))?.decisions;
     return decisions ? { ...before, decisions } : before;
   });
 }
 
-function isSame(a: WorkloadGate, b: WorkloadGate): boolean {
+function isSameGate(a: WorkloadGate, b: WorkloadGate): boolean {
   return a.workflowUid === b.workflowUid && a.nodeId === b.nodeId;
 }
 
 /** Decisions of `other` that `gate` does not have. */
-function lacking(gate: WorkloadGate | undefined, other: WorkloadGate) {
+function listMissingDecisions(
+  gate: WorkloadGate | undefined,
+  other: WorkloadGate,
+) {
   const ids = new Set(gate?.decisions?.map(({ id }) => id));
   return (other.decisions ?? []).filter(({ id }) => !ids.has(id));
 }
 
 /** Returns the record as it was when the gate opened. The run shows what happened to the gate since. */
-function reopened({
+function resetToWaiting({
   resolution: _resolution,
   reason: _reason,
   resolvedAt: _resolvedAt,

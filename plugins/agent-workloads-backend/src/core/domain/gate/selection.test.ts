@@ -1,5 +1,5 @@
 import type { Proposal } from '../contract/proposal';
-import { selectionProblem, selectionText } from './selection';
+import { findSelectionProblem, serializeSelection } from './selection';
 
 const PROPOSAL: Proposal = {
   actions: [
@@ -25,8 +25,8 @@ const answers = { why: 'late' };
 it('has the same text for equal selections', () => {
   const one = { excluded: ['b', 'a'], edited: {}, answers: { x: 1, y: 2 } };
   const other = { answers: { y: 2, x: 1 }, excluded: ['a', 'b', 'a'] };
-  expect(selectionText(one)).toBe(selectionText(other));
-  expect(selectionText({ excluded: [] })).toBeUndefined();
+  expect(serializeSelection(one)).toBe(serializeSelection(other));
+  expect(serializeSelection({ excluded: [] })).toBeUndefined();
 });
 
 it.each([
@@ -68,7 +68,7 @@ it.each([
     'The form of the action T-1 does not show to',
   ],
 ])('says so if %s', (_what, selection, problem) => {
-  expect(selectionProblem(PROPOSAL, 'ar', selection)).toContain(problem);
+  expect(findSelectionProblem(PROPOSAL, 'ar', selection)).toContain(problem);
 });
 
 it.each([
@@ -87,7 +87,7 @@ it.each([
     schema: { type: 'object' as const, properties: { amount, to } },
   };
   const edited = { 'T-1': parameters };
-  expect(selectionProblem({ actions: [action] }, 'a', { edited })).toBe(
+  expect(findSelectionProblem({ actions: [action] }, 'a', { edited })).toBe(
     name &&
       `The form of the action T-1 does not show ${name}, so nobody can edit it`,
   );
@@ -114,7 +114,7 @@ it.each([
     schema: { type: 'object', properties, required: Object.keys(properties) },
   };
   const edited = { 'T-1': { ...parameters, days: 30, ...change } };
-  const found = selectionProblem({ actions: [action] }, 'a', { edited });
+  const found = findSelectionProblem({ actions: [action] }, 'a', { edited });
   expect(found ?? 'fits').toContain(problem ?? 'fits');
 });
 
@@ -125,7 +125,7 @@ it.each([
 ])('compares the answer %j with the choices of a number', (days, problem) => {
   const question = { id: 'days', text: 'How long?', type: 'number' as const };
   const questions = [{ ...question, enum: ['7', '30'] }];
-  const found = selectionProblem({ actions: [], questions }, '', {
+  const found = findSelectionProblem({ actions: [], questions }, '', {
     answers: { days },
   });
   expect(found ?? 'fits').toContain(problem);
@@ -137,19 +137,21 @@ it.each([
 ] as const)('accepts the answer to a %s question that is %s', (type, no) => {
   const questions = [{ id: 'sure', text: 'Sure?', type }];
   const selection = { answers: { sure: no } };
-  expect(selectionProblem({ ...PROPOSAL, questions }, 'r', selection)).toBe(
+  expect(findSelectionProblem({ ...PROPOSAL, questions }, 'r', selection)).toBe(
     undefined,
   );
 });
 
 it('accepts what fits', () => {
   const edited = { 'T-1': { amount: 15 } };
-  expect(selectionProblem(PROPOSAL, 'ar', { answers, edited })).toBe(undefined);
+  expect(findSelectionProblem(PROPOSAL, 'ar', { answers, edited })).toBe(
+    undefined,
+  );
 });
 
 it('keeps denied actions as they are', () => {
   const edited = { 'T-1': { amount: 15 } };
-  expect(selectionProblem(PROPOSAL, 'da', { answers, edited })).toBe(
+  expect(findSelectionProblem(PROPOSAL, 'da', { answers, edited })).toBe(
     'The policy denies the action T-1, so nobody can edit it',
   );
 });

@@ -3,7 +3,10 @@ import {
   type GateDecision,
   type Selection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { hiddenChange, parametersProblem } from '../contract/parametersSchema';
+import {
+  findHiddenChange,
+  findParametersProblem,
+} from '../contract/parametersSchema';
 import type { Proposal } from '../contract/proposal';
 import { canonicalJson } from '../digest';
 import { isDenied } from './actionVerdicts';
@@ -13,7 +16,7 @@ import { isDoneBefore } from './doneBefore';
  * The text of a selection for the resource. Equal selections have equal texts. Undefined if the approver changes
  * nothing.
  */
-export function selectionText({
+export function serializeSelection({
   excluded = [],
   included = [],
   edited = {},
@@ -39,7 +42,7 @@ export function readSelection({
  * The actions as approvers changed them, with their places in the proposal. What an earlier attempt did only runs again
  * if an approver includes it.
  */
-export function selectedActions<
+export function applySelection<
   T extends { id: string; parameters?: Record<string, unknown> },
 >(
   actions: readonly T[],
@@ -59,7 +62,7 @@ export function selectedActions<
 }
 
 /** Says why a selection does not fit the proposal. Undefined if it does. */
-export function selectionProblem(
+export function findSelectionProblem(
   { actions, questions = [] }: Proposal,
   verdicts: string | undefined,
   { excluded = [], included = [], edited = {}, answers = {} }: Selection,
@@ -81,18 +84,22 @@ export function selectionProblem(
       return `The action ${id} is excluded, so don't edit it`;
     if (isDenied(verdicts, place))
       return `The policy denies the action ${id}, so nobody can edit it`;
-    const problem = parametersProblem(schema, parameters);
+    const problem = findParametersProblem(schema, parameters);
     if (problem) return `The action ${id} can't run like this: ${problem}`;
-    const hidden = hiddenChange(schema, actions[place]?.parameters, parameters);
+    const hidden = findHiddenChange(
+      schema,
+      actions[place]?.parameters,
+      parameters,
+    );
     if (hidden !== undefined)
       return `The form of the action ${id} does not show ${hidden}, so nobody can edit it`;
   }
   return questions
-    .map(question => answerProblem(question, answers))
+    .map(question => findAnswerProblem(question, answers))
     .find(Boolean);
 }
 
-function answerProblem(
+function findAnswerProblem(
   { id, text, type, ...question }: NonNullable<Proposal['questions']>[number],
   answers: NonNullable<Selection['answers']>,
 ): string | undefined {

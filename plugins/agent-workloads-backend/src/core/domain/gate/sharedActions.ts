@@ -1,6 +1,6 @@
 import type { Proposal, ProposedAction } from '../contract/proposal';
-import { digestOf } from '../digest';
-import type { WorkItem } from '../portalActions/work';
+import { computeDigest } from '../digest';
+import type { ActionRecord } from '../actions/actionRecords';
 
 /** Another gate of the run that shows some of a gate's actions with `use`, or that will show them when it opens. */
 export interface OtherGate {
@@ -10,16 +10,16 @@ export interface OtherGate {
   proposal: Proposal;
   /** Maps the index of a shared action in this gate's proposal to its index in the other one. */
   indexes: ReadonlyMap<number, number>;
-  items: readonly WorkItem[];
+  items: readonly ActionRecord[];
 }
 
 /** Finds the actions with `use` that both proposals contain. Compares what the agent wrote, because defaults can change between gates. */
-export function sharedIndexes(
+export function mapSharedActionIndexes(
   own: Proposal,
   other: Proposal,
 ): Map<number, number> {
   const identityOf = ({ id, use, parameters = {} }: ProposedAction) =>
-    digestOf([id, use, parameters]);
+    computeDigest([id, use, parameters]);
   const otherIndexes = new Map(
     other.actions.flatMap((action, index) =>
       action.use === undefined ? [] : [[identityOf(action), index]],
@@ -34,15 +34,15 @@ export function sharedIndexes(
 }
 
 /** Adds what other gates have recorded for the same actions, so that every gate shows the one result. */
-export function withSharedItems(
-  own: readonly WorkItem[],
+export function mergeSharedActionRecords(
+  own: readonly ActionRecord[],
   others: readonly OtherGate[],
-): WorkItem[] {
+): ActionRecord[] {
   // An early action that was given up says nothing about the action: people can still approve it.
-  const isOutcome = ({ isEarly, state }: WorkItem) =>
+  const isOutcome = ({ isEarly, state }: ActionRecord) =>
     !isEarly || state !== 'notDone';
   const known = new Set(own.filter(isOutcome).map(({ place }) => place));
-  const shared: WorkItem[] = [];
+  const shared: ActionRecord[] = [];
   for (const { name, indexes, items } of others) {
     const byIndex = new Map(
       items.filter(isOutcome).map(item => [item.place, item]),

@@ -5,7 +5,7 @@ import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-work
  * The shipped policy changes with an update of the portal, and nobody decided that for the gates that wait. So each gate
  * keeps the revision that judged it first. Older gates have only that of the last verdict, which includes the settings.
  */
-export function firstShipped(
+export function getInitialPolicyRevision(
   before: Pick<GatePolicyReport, 'shipped' | 'revision'> = {},
   { shipped, revision }: Pick<PolicyVerdict, 'shipped' | 'revision'> = {},
 ): string | undefined {

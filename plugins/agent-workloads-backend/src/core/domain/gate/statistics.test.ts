@@ -1,4 +1,8 @@
-import { statisticsBy, statisticsOf, type EndedGate } from './statistics';
+import {
+  groupGateStatistics,
+  computeGateStatistics,
+  type EndedGate,
+} from './statistics';
 
 const ended = (
   minutes: number,
@@ -21,7 +25,7 @@ it('counts how gates ended, and measures only decisions of people', () => {
     ended(60, 'Rejected'),
     ended(600, 'TimedOut'),
   ];
-  expect(statisticsOf('all', gates)).toEqual({
+  expect(computeGateStatistics('all', gates)).toEqual({
     name: 'all',
     gates: 5,
     byPolicy: 1,
@@ -34,14 +38,14 @@ it('counts how gates ended, and measures only decisions of people', () => {
 });
 
 it('has no times if nobody decided', () => {
-  expect(statisticsOf('none', [ended(600, 'TimedOut')])).toEqual(
+  expect(computeGateStatistics('none', [ended(600, 'TimedOut')])).toEqual(
     expect.not.objectContaining({ medianSeconds: expect.anything() }),
   );
 });
 
 it('compares groups, the largest first', () => {
   const gates = [ended(1), ended(2, 'Rejected'), ended(3, 'Rejected')];
-  const names = statisticsBy(gates, ({ outcome }) => outcome).map(
+  const names = groupGateStatistics(gates, ({ outcome }) => outcome).map(
     ({ name, gates: count }) => [name, count],
   );
   expect(names).toEqual([

@@ -9,7 +9,7 @@ export interface EndedGate {
 }
 
 /** How gates ended, and how long people needed for their decisions. */
-export function statisticsOf(
+export function computeGateStatistics(
   name: string,
   gates: readonly EndedGate[],
 ): GateStatistics {
@@ -37,7 +37,7 @@ export function statisticsOf(
 }
 
 /** The same for each value of a field, the largest group first. */
-export function statisticsBy<G extends EndedGate>(
+export function groupGateStatistics<G extends EndedGate>(
   gates: readonly G[],
   nameOf: (gate: G) => string,
 ): GateStatistics[] {
@@ -47,6 +47,6 @@ export function statisticsBy<G extends EndedGate>(
     groups.set(name, [...(groups.get(name) ?? []), gate]);
   }
   return [...groups]
-    .map(([name, group]) => statisticsOf(name, group))
+    .map(([name, group]) => computeGateStatistics(name, group))
     .sort((a, b) => b.gates - a.gates || a.name.localeCompare(b.name));
 }

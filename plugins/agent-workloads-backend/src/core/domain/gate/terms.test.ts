@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { aTemplate } from '../../../testUtils';
-import { checkFloor, pipelineApproval, type ApprovalFloor } from './floor';
-import { defaultedSpec } from '../workload/spec';
-import { effectiveTerms } from './terms';
+import { checkFloor, readPipelineApproval, type ApprovalFloor } from './floor';
+import { applySpecDefaults } from '../workload/spec';
+import { computeEffectiveTerms } from './terms';
 import { aWorkload } from '../../../testUtils';
 import type { AgentWorkloadSpec } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
@@ -18,8 +18,8 @@ const termsFor = (
     pipeline = {},
   }: { portal?: ApprovalFloor; pipeline?: ApprovalFloor } = {},
 ) =>
-  effectiveTerms({
-    spec: defaultedSpec(aWorkload({ spec }).spec),
+  computeEffectiveTerms({
+    spec: applySpecDefaults(aWorkload({ spec }).spec),
     pipelineFloor: pipeline,
     settings: { ...SETTINGS, approvalFloor: portal },
     requester: 'user:default/ada',
@@ -153,8 +153,8 @@ describe('the stricter of wish and floor', () => {
   });
 
   it('asks for a second approver where the requester is unknown', () => {
-    const { terms } = effectiveTerms({
-      spec: defaultedSpec(aWorkload().spec),
+    const { terms } = computeEffectiveTerms({
+      spec: applySpecDefaults(aWorkload().spec),
       pipelineFloor: {},
       settings: { ...SETTINGS, approvalFloor: {} },
       requester: undefined,
@@ -164,8 +164,8 @@ describe('the stricter of wish and floor', () => {
   });
 
   it('does not lower the approvals of a workload whose requester is unknown', () => {
-    const { terms } = effectiveTerms({
-      spec: defaultedSpec({
+    const { terms } = computeEffectiveTerms({
+      spec: applySpecDefaults({
         ...aWorkload().spec,
         approval: { requiredApprovals: 3 },
       }),
@@ -177,8 +177,8 @@ describe('the stricter of wish and floor', () => {
   });
 
   it('leaves it at one where the config allows unknown requesters', () => {
-    const { terms } = effectiveTerms({
-      spec: defaultedSpec(aWorkload().spec),
+    const { terms } = computeEffectiveTerms({
+      spec: applySpecDefaults(aWorkload().spec),
       pipelineFloor: {},
       settings: {
         ...SETTINGS,
@@ -328,6 +328,6 @@ describe('a floor', () => {
       text === undefined ? {} : { 'agent-workloads.io/approval-floor': text };
     const template = aTemplate({ metadata: { annotations } });
     const nothing = { floor: {}, defaults: {}, unreadable: [] };
-    expect(pipelineApproval(template)).toEqual({ ...nothing, ...want });
+    expect(readPipelineApproval(template)).toEqual({ ...nothing, ...want });
   });
 });

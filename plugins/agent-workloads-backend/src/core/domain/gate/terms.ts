@@ -5,7 +5,7 @@ import type { DefaultedSpec } from '../workload/spec';
 
 /** From loosest to strictest. In Policy mode only the policy decides. */
 const MODES = ['Policy', 'PolicyThenManual', 'Manual'] as const;
-const TIMEOUTS = ['Hold', 'Escalate', 'Reject'] as const;
+const TIMEOUT_BEHAVIORS = ['Hold', 'Escalate', 'Reject'] as const;
 const STRICTNESS = ['permissive', 'strict'] as const;
 
 export interface EffectiveTerms {
@@ -21,7 +21,7 @@ export type TermsSettings = Pick<
 >;
 
 /** The terms of an attempt's gates: the strictest of the workload's terms and the floors of portal and pipeline. */
-export function effectiveTerms(options: {
+export function computeEffectiveTerms(options: {
   spec: DefaultedSpec;
   pipelineFloor: ApprovalFloor;
   settings: TermsSettings;
@@ -39,8 +39,11 @@ export function effectiveTerms(options: {
     threshold: spec.autoApproveThreshold,
     opaPolicy: spec.opaPolicy,
   };
-  const ofPortal = stricter(wished, settings.approvalFloor);
-  let terms = stricter(ofPortal, within(settings.approvalFloor, pipelineFloor));
+  const ofPortal = applyApprovalFloor(wished, settings.approvalFloor);
+  let terms = applyApprovalFloor(
+    ofPortal,
+    restrictPipelineFloor(settings.approvalFloor, pipelineFloor),
+  );
   // The requester may also have written the pipeline, so only the portal's config can allow self-approval.
   if (!settings.approvalFloor.allowSelfApproval)
     terms = { ...terms, allowSelfApproval: false };
@@ -59,7 +62,7 @@ export function effectiveTerms(options: {
       ...terms,
       requiredApprovals: Math.max(terms.requiredApprovals, 2),
     };
-  const tightened = differences(wished, terms);
+  const tightened = describeTightenedTerms(wished, terms);
   const { mustInclude, escalateTo, ...rest } = terms;
   return {
     terms: {
@@ -73,11 +76,14 @@ export function effectiveTerms(options: {
 }
 
 /** A pipeline may only narrow the portal's approvers. It can't name others: group membership is unknown here. */
-function within(portal: ApprovalFloor, pipeline: ApprovalFloor): ApprovalFloor {
+function restrictPipelineFloor(
+  portal: ApprovalFloor,
+  pipeline: ApprovalFloor,
+): ApprovalFloor {
   return {
     ...pipeline,
-    approvers: narrowed(pipeline.approvers ?? [], portal.approvers),
-    escalateTo: escalationWithin(pipeline.escalateTo ?? [], portal),
+    approvers: restrictApprovers(pipeline.approvers ?? [], portal.approvers),
+    escalateTo: restrictEscalation(pipeline.escalateTo ?? [], portal),
   };
 }
 
@@ -85,10 +91,13 @@ function within(portal: ApprovalFloor, pipeline: ApprovalFloor): ApprovalFloor {
  * Returns the stricter value of each field. A workload can only narrow the floor's approvers. If it names none of them,
  * the floor's approvers replace its own.
  */
-export function stricter(terms: GateTerms, floor: ApprovalFloor): GateTerms {
+export function applyApprovalFloor(
+  terms: GateTerms,
+  floor: ApprovalFloor,
+): GateTerms {
   return {
-    mode: higher(MODES, terms.mode, floor.mode),
-    approvers: narrowed(terms.approvers ?? [], floor.approvers),
+    mode: pickStricter(MODES, terms.mode, floor.mode),
+    approvers: restrictApprovers(terms.approvers ?? [], floor.approvers),
     requiredApprovals: Math.max(
       terms.requiredApprovals,
       floor.requiredApprovals ?? 1,
@@ -96,35 +105,39 @@ export function stricter(terms: GateTerms, floor: ApprovalFloor): GateTerms {
     mustInclude: union(terms.mustInclude, floor.mustInclude),
     allowSelfApproval:
       terms.allowSelfApproval && (floor.allowSelfApproval ?? true),
-    onTimeout: higher(TIMEOUTS, terms.onTimeout, floor.onTimeout),
-    escalateTo: escalationWithin(terms.escalateTo ?? [], floor),
+    onTimeout: pickStricter(
+      TIMEOUT_BEHAVIORS,
+      terms.onTimeout,
+      floor.onTimeout,
+    ),
+    escalateTo: restrictEscalation(terms.escalateTo ?? [], floor),
     threshold:
       Number(floor.threshold ?? 0) > Number(terms.threshold)
         ? floor.threshold ?? terms.threshold
         : terms.threshold,
-    opaPolicy: higher(STRICTNESS, terms.opaPolicy, floor.opaPolicy),
+    opaPolicy: pickStricter(STRICTNESS, terms.opaPolicy, floor.opaPolicy),
   };
 }
 
 /** A floor that names approvers also limits who decides later, unless it names others for that. */
-function escalationWithin(wished: string[], floor: ApprovalFloor): string[] {
+function restrictEscalation(wished: string[], floor: ApprovalFloor): string[] {
   const { approvers = [], escalateTo = [] } = floor;
   const allowed = [...approvers, ...escalateTo];
   if (allowed.length === 0) return wished;
-  const shared = wished.filter(ref => names(allowed, ref));
+  const shared = wished.filter(ref => includesRef(allowed, ref));
   return shared.length > 0 ? shared : [...escalateTo];
 }
 
 function union(one: readonly string[] = [], other: readonly string[] = []) {
-  return [...one, ...other.filter(ref => !names(one, ref))];
+  return [...one, ...other.filter(ref => !includesRef(one, ref))];
 }
 
 /** Entity refs are the same in every letter case. */
-function names(refs: readonly string[], ref: string): boolean {
+function includesRef(refs: readonly string[], ref: string): boolean {
   return refs.some(one => one.toLowerCase() === ref.toLowerCase());
 }
 
-function higher<T extends string>(
+function pickStricter<T extends string>(
   order: readonly T[],
   wished: T,
   floor: T | undefined,
@@ -133,13 +146,16 @@ function higher<T extends string>(
   return order.indexOf(floor) > order.indexOf(wished) ? floor : wished;
 }
 
-function narrowed(wished: string[], floor: string[] | undefined): string[] {
+function restrictApprovers(
+  wished: string[],
+  floor: string[] | undefined,
+): string[] {
   if (!floor?.length) return wished;
-  const shared = wished.filter(ref => names(floor, ref));
+  const shared = wished.filter(ref => includesRef(floor, ref));
   return shared.length > 0 ? shared : [...floor];
 }
 
-const LABELS: ReadonlyArray<[keyof GateTerms, string]> = [
+const TERM_FIELD_PATHS: ReadonlyArray<[keyof GateTerms, string]> = [
   ['mode', 'approval.mode'],
   ['approvers', 'approval.approvers'],
   ['requiredApprovals', 'approval.requiredApprovals'],
@@ -150,15 +166,15 @@ const LABELS: ReadonlyArray<[keyof GateTerms, string]> = [
   ['opaPolicy', 'opaPolicy'],
 ];
 
-function differences(wished: GateTerms, terms: GateTerms): string[] {
-  return LABELS.flatMap(([key, label]) => {
-    const [before, after] = [wished[key], terms[key]].map(shown);
+function describeTightenedTerms(wished: GateTerms, terms: GateTerms): string[] {
+  return TERM_FIELD_PATHS.flatMap(([key, label]) => {
+    const [before, after] = [wished[key], terms[key]].map(formatTermValue);
     // Adding approvers is not stricter if the workload names none.
     if (before === after || before === '') return [];
     return [`${label} is ${after} instead of ${before}`];
   });
 }
 
-function shown(value: unknown) {
+function formatTermValue(value: unknown) {
   return Array.isArray(value) ? value.join(', ') : String(value);
 }

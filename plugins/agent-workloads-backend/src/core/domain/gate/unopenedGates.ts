@@ -1,6 +1,10 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Run } from '../run/readWorkflow';
-import { nodesBefore, proposalsBefore, type EvidenceSource } from './evidence';
+import {
+  listUpstreamNodes,
+  listGateProposals,
+  type EvidenceSource,
+} from './evidence';
 
 type GraphSource = Omit<EvidenceSource, 'graph'> & {
   graph: readonly NodeView[];
@@ -10,7 +14,9 @@ const hasFailed = (phase: string | undefined) =>
   phase === 'Failed' || phase === 'Error';
 
 /** The gates of a run that have opened or still may. */
-export function gateViews({ graph }: Pick<GraphSource, 'graph'>): NodeView[] {
+export function listGateNodes({
+  graph,
+}: Pick<GraphSource, 'graph'>): NodeView[] {
   return graph.filter(
     ({ type, phase }) =>
       type === 'Suspend' && phase !== 'Skipped' && phase !== 'Omitted',
@@ -18,14 +24,18 @@ export function gateViews({ graph }: Pick<GraphSource, 'graph'>): NodeView[] {
 }
 
 /** True if two gates show the same proposal file. Uses the planned graph, so it also works before one of them opens. */
-export function showSameProposal(
+export function haveSameProposal(
   run: GraphSource,
   nodeId: string,
   otherId: string,
 ): boolean {
-  const planned = { ...run, nodes: plannedNodes(run), gates: gateViews(run) };
-  const [own] = proposalsBefore(planned, nodeId);
-  return own !== undefined && proposalsBefore(planned, otherId).includes(own);
+  const planned = {
+    ...run,
+    nodes: indexPlannedNodes(run),
+    gates: listGateNodes(run),
+  };
+  const [own] = listGateProposals(planned, nodeId);
+  return own !== undefined && listGateProposals(planned, otherId).includes(own);
 }
 
 /**
@@ -41,19 +51,19 @@ export function findUnreachedGate(
       kind === 'gate' ? `${run.name}${path}` : [],
     ),
   );
-  const nodes = plannedNodes(run);
+  const nodes = indexPlannedNodes(run);
   const isUnreached = ({ id, name, phase }: NodeView) =>
     phase === 'NotStarted'
       ? isInFailedGroup(run, name)
       : phase === 'Omitted' &&
-        [...nodesBefore({ nodes }, id)].some(before =>
+        [...listUpstreamNodes({ nodes }, id)].some(before =>
           hasFailed(nodes[before]?.phase),
         );
   return run.graph.find(
     view =>
       names.has(view.name) &&
       isUnreached(view) &&
-      showSameProposal(run, nodeId, view.id),
+      haveSameProposal(run, nodeId, view.id),
   );
 }
 
@@ -66,6 +76,6 @@ function isInFailedGroup({ nodes }: Run, name: string): boolean {
   );
 }
 
-function plannedNodes({ graph }: GraphSource): Record<string, NodeView> {
+function indexPlannedNodes({ graph }: GraphSource): Record<string, NodeView> {
   return Object.fromEntries(graph.map(view => [view.id, view]));
 }

@@ -1,7 +1,7 @@
 import type { ArgoTask } from '../run/argo';
 
 /** A task in a `depends` expression, and the result that it must have. */
-export interface Wait {
+export interface TaskDependency {
   name: string;
   result?: string;
   /** True if the expression can't be true without this result. False if that is not certain. */
@@ -9,24 +9,24 @@ export interface Wait {
 }
 
 const TOKEN = /&&|\|\||[!()]|[A-Za-z0-9_-]+(?:\.[A-Za-z]+)?|[^\s]/g;
-const TASK = /^[A-Za-z0-9_-]/;
+const TASK_NAME_PATTERN = /^[A-Za-z0-9_-]/;
 
 /**
  * Reads a `depends` expression: tasks joined by `&&`, `||`, `!` and parentheses. `problem` is the first reason why Argo
  * can't read it. `waits` has all tasks even then, so that nobody can hide a dependency behind a mistake.
  */
-export function readDepends(text: string): {
-  waits: Wait[];
+export function parseDepends(text: string): {
+  waits: TaskDependency[];
   problem?: string;
 } {
-  const waits: Wait[] = [];
+  const waits: TaskDependency[] = [];
   let problem: string | undefined;
   let depth = 0;
   let wantsTask = true;
   let isNegated = false;
   let hasChoice = false;
   for (const [token] of text.matchAll(TOKEN)) {
-    const isTask = TASK.test(token);
+    const isTask = TASK_NAME_PATTERN.test(token);
     const opens = token === '!' || token === '(';
     const joins = token === '&&' || token === '||' || token === ')';
     if (token === '(') depth += 1;
@@ -58,12 +58,12 @@ export function readDepends(text: string): {
 }
 
 /** Names of the tasks that a task waits for. */
-export function dependenciesOf(
+export function listTaskDependencies(
   task: Pick<ArgoTask, 'depends' | 'dependencies'>,
   known: ReadonlySet<string>,
 ): string[] {
   const names = task.dependencies?.length
     ? task.dependencies
-    : readDepends(task.depends ?? '').waits.map(({ name }) => name);
+    : parseDepends(task.depends ?? '').waits.map(({ name }) => name);
   return [...new Set(names)].filter(name => known.has(name));
 }

@@ -6,7 +6,7 @@ export const MIN_GATE_SECONDS = 30;
 export const MAX_GATE_SECONDS = 604_800;
 
 /** How long people have at each gate of a pipeline by default. Undefined if its annotation has no valid number. */
-export function gateSecondsOf({
+export function readGateSeconds({
   metadata,
 }: Pick<WorkflowTemplate, 'metadata'>): number | undefined {
   const seconds = Number(metadata.annotations?.[ANNOTATIONS.gateSeconds]);

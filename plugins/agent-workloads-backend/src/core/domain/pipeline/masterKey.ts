@@ -5,7 +5,7 @@ import type { PipelineProblem } from './problem';
 export const MASTER_KEY_SECRET = 'agent-workloads-litellm-master';
 
 /** Does not match longer names, such as `agent-workloads-litellm-master-2`. */
-const MENTION = new RegExp(`${MASTER_KEY_SECRET}(?![-.a-z0-9])`);
+const SECRET_NAME_PATTERN = new RegExp(`${MASTER_KEY_SECRET}(?![-.a-z0-9])`);
 
 /**
  * Refuses a pipeline that names the master key's Secret, before or after a gate. It searches the whole spec, because a
@@ -15,7 +15,7 @@ export function checkMasterKey(
   templates: Iterable<WorkflowTemplate>,
 ): PipelineProblem[] {
   return [...templates]
-    .filter(({ spec }) => MENTION.test(JSON.stringify(spec)))
+    .filter(({ spec }) => SECRET_NAME_PATTERN.test(JSON.stringify(spec)))
     .map(({ metadata }) => ({
       code: 'SecretNotAllowed',
       rule: 'secret-not-allowed',

@@ -1,6 +1,6 @@
 import type { Workflow } from '../run/argo';
-import { digestOf } from '../digest';
-import { hasSameSteps, pipelineDigest } from './pipelineDigest';
+import { computeDigest } from '../digest';
+import { hasSameSteps, computePipelineDigest } from './pipelineDigest';
 
 /** A run as Argo 4.0 writes it, or as Argo 4.1 does. */
 const aRun = (metadata: object, image = 'agent:1'): Workflow =>
@@ -33,14 +33,16 @@ const before = aRun({ creationTimestamp: null });
 const after = aRun({});
 
 it('does not change with an upgrade of Argo', () => {
-  expect(pipelineDigest(after)).toBe(pipelineDigest(before));
-  expect(pipelineDigest(aRun({}, 'agent:2'))).not.toBe(pipelineDigest(after));
+  expect(computePipelineDigest(after)).toBe(computePipelineDigest(before));
+  expect(computePipelineDigest(aRun({}, 'agent:2'))).not.toBe(
+    computePipelineDigest(after),
+  );
 });
 
 it('knows the steps of a gate from before the upgrades of the portal and of Argo', () => {
   const { spec, status } = before;
   const gate = {
-    pipelineDigest: digestOf({
+    pipelineDigest: computeDigest({
       spec,
       stored: status?.storedWorkflowTemplateSpec,
       templates: {},

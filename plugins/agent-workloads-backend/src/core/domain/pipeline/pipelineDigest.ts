@@ -1,21 +1,21 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoWorkflowSpec, Workflow } from '../run/argo';
-import { digestOf } from '../digest';
+import { computeDigest } from '../digest';
 import { isRecord } from '../run/nodeShape';
 
 /** A digest takes milliseconds for a large pipeline. Objects in the caches never change. */
-const known = new WeakMap<object, string>();
+const digestCache = new WeakMap<object, string>();
 
 /**
  * Digest of everything that decides which steps a run executes: the pipeline that Argo stored at the start, and the
  * run's own spec with its arguments, which Argo may merge into it again.
  */
-export function pipelineDigest(workflow: Workflow): string {
-  const before = known.get(workflow);
+export function computePipelineDigest(workflow: Workflow): string {
+  const before = digestCache.get(workflow);
   if (before !== undefined) return before;
   // Argo writes the whole Workflow at each change, and its versions differ in the fields that they write as `null`.
-  const digest = digestOf(withoutNulls(stepsOf(workflow)));
-  known.set(workflow, digest);
+  const digest = computeDigest(withoutNulls(getDigestInput(workflow)));
+  digestCache.set(workflow, digest);
   return digest;
 }
 
@@ -24,24 +24,24 @@ export function hasSameSteps(
   workflow: Workflow,
   gate: Pick<WorkloadGate, 'pipelineDigest'>,
 ): boolean {
-  if (gate.pipelineDigest === pipelineDigest(workflow)) return true;
+  if (gate.pipelineDigest === computePipelineDigest(workflow)) return true;
   // Gates of older versions counted each `null`. Argo 4.0 wrote one into each claim, and Argo 4.1 does not.
-  const steps = stepsOf(workflow);
-  return [steps, withTimes(withoutNulls(steps))].some(
-    each => digestOf(each) === gate.pipelineDigest,
+  const steps = getDigestInput(workflow);
+  return [steps, addLegacyClaimTimestamps(withoutNulls(steps))].some(
+    each => computeDigest(each) === gate.pipelineDigest,
   );
 }
 
-function stepsOf({ spec, status }: Workflow): object {
+function getDigestInput({ spec, status }: Workflow): object {
   return {
-    spec: withoutSwitches(spec),
-    stored: withoutSwitches(status?.storedWorkflowTemplateSpec ?? {}),
+    spec: omitControlFields(spec),
+    stored: omitControlFields(status?.storedWorkflowTemplateSpec ?? {}),
     templates: status?.storedTemplates ?? {},
   };
 }
 
 /** Removes the fields that pause and stop runs. Argo copies them, but they change no step. */
-function withoutSwitches({
+function omitControlFields({
   suspend: _suspend,
   shutdown: _shutdown,
   ...rest
@@ -65,20 +65,25 @@ function withoutNulls(object: unknown): unknown {
 }
 
 /** Writes the time of creation into each claim, as Argo 4.0 did. */
-function withTimes(object: unknown): unknown {
-  if (Array.isArray(object)) return object.map(withTimes);
+function addLegacyClaimTimestamps(object: unknown): unknown {
+  if (Array.isArray(object)) return object.map(addLegacyClaimTimestamps);
   if (!isRecord(object)) return object;
   return Object.fromEntries(
     Object.entries(object).map(([name, field]) => {
-      const claims = withTimes(field);
+      const claims = addLegacyClaimTimestamps(field);
       if (name === 'volumeClaimTemplates' && Array.isArray(claims))
-        return [name, claims.map(withTime)];
-      return [name, name === 'volumeClaimTemplate' ? withTime(claims) : claims];
+        return [name, claims.map(addNullCreationTimestamp)];
+      return [
+        name,
+        name === 'volumeClaimTemplate'
+          ? addNullCreationTimestamp(claims)
+          : claims,
+      ];
     }),
   );
 }
 
-function withTime(claim: unknown): unknown {
+function addNullCreationTimestamp(claim: unknown): unknown {
   if (!isRecord(claim)) return claim;
   const metadata = { ...Object(claim.metadata), creationTimestamp: null };
   return { ...claim, metadata };

@@ -1,5 +1,5 @@
 import type { ArgoTask, ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
-import { dependenciesOf } from './depends';
+import { listTaskDependencies } from './depends';
 
 /** A step or gate that a pipeline will run. It may have no node yet. */
 export interface PlannedStep {
@@ -17,18 +17,18 @@ export interface PlannedStep {
 }
 
 /** Finds the template of a task. Undefined if there is none. */
-export type TaskTemplate = (task: ArgoTask) => ArgoTemplate | undefined;
+export type TaskTemplateResolver = (task: ArgoTask) => ArgoTemplate | undefined;
 
 /** The plan of a recursive pipeline would have no end. */
 const MAX_DEPTH = 16;
 /** A small pipeline can have endless tasks, as groups can repeat groups. Larger pipelines can't be launched. */
 export const MAX_TASKS = 2000;
 /** Argo refuses tasks with a longer name. */
-export const MAX_NAME = 128;
+export const MAX_TASK_NAME_LENGTH = 128;
 
 /** True if Argo refuses the task's name. Objects in a cluster may have tasks without a name. */
 export const hasLongName = ({ name }: ArgoTask): boolean =>
-  String(name).length > MAX_NAME;
+  String(name).length > MAX_TASK_NAME_LENGTH;
 
 interface Expansion {
   steps: PlannedStep[];
@@ -37,17 +37,17 @@ interface Expansion {
   exits: string[];
 }
 
-interface Place {
+interface StepLocation {
   path: string;
   groups: string[];
 }
 
-const NOTHING: Expansion = { steps: [], entries: [], exits: [] };
+const EMPTY_EXPANSION: Expansion = { steps: [], entries: [], exits: [] };
 
 /** Finds templates in the pipeline itself. */
-export function localTemplates(
+export function createLocalResolver(
   spec: ArgoWorkflowSpec | undefined,
-): TaskTemplate {
+): TaskTemplateResolver {
   const byName = new Map((spec?.templates ?? []).map(t => [t.name, t]));
   return task => (task.template ? byName.get(task.template) : undefined);
 }
@@ -59,36 +59,36 @@ export const isLoop = (task: ArgoTask): boolean =>
 
 class Planner {
   #count = 0;
-  readonly #templateOf: TaskTemplate;
+  readonly #templateOf: TaskTemplateResolver;
   /** What the tasks of each DAG wait for. Computed only once, even if a DAG is repeated. */
   readonly #waits = new Map<readonly ArgoTask[], Map<ArgoTask, string[]>>();
 
-  constructor(templateOf: TaskTemplate) {
+  constructor(templateOf: TaskTemplateResolver) {
     this.#templateOf = templateOf;
   }
 
-  expand(task: ArgoTask, place: Place): Expansion {
-    if (!this.#takesMore() || hasLongName(task)) return NOTHING;
+  expand(task: ArgoTask, place: StepLocation): Expansion {
+    if (!this.#consumeTaskBudget() || hasLongName(task)) return EMPTY_EXPANSION;
     const template = this.#templateOf(task);
     const group = template?.dag ?? template?.steps;
     const loop = isLoop(task);
-    if (!group || loop) return this.#leaf(task, template, place, loop);
-    if (place.groups.length >= MAX_DEPTH) return NOTHING;
+    if (!group || loop) return this.#expandLeaf(task, template, place, loop);
+    if (place.groups.length >= MAX_DEPTH) return EMPTY_EXPANSION;
     const inside = { ...place, groups: [...place.groups, place.path] };
     return template?.dag
-      ? this.#dag(template.dag.tasks, inside)
-      : this.#steps(template?.steps ?? [], inside);
+      ? this.#expandDag(template.dag.tasks, inside)
+      : this.#expandSteps(template?.steps ?? [], inside);
   }
 
-  #takesMore(): boolean {
+  #consumeTaskBudget(): boolean {
     this.#count += 1;
     return this.#count <= MAX_TASKS;
   }
 
-  #leaf(
+  #expandLeaf(
     task: ArgoTask,
     template: ArgoTemplate | undefined,
-    { path, groups }: Place,
+    { path, groups }: StepLocation,
     loop: boolean,
   ): Expansion {
     const step: PlannedStep = {
@@ -103,20 +103,23 @@ class Planner {
     return { steps: [step], entries: [path], exits: [path] };
   }
 
-  #waitsOf(tasks: readonly ArgoTask[]): Map<ArgoTask, string[]> {
+  #getDependencies(tasks: readonly ArgoTask[]): Map<ArgoTask, string[]> {
     const read = this.#waits.get(tasks);
     if (read) return read;
     const byName = new Map(tasks.map(task => [task.name, task]));
     const names = new Set(byName.keys());
     const waits = new Map(
-      [...byName.values()].map(task => [task, dependenciesOf(task, names)]),
+      [...byName.values()].map(task => [
+        task,
+        listTaskDependencies(task, names),
+      ]),
     );
     this.#waits.set(tasks, waits);
     return waits;
   }
 
-  #dag(tasks: readonly ArgoTask[], inside: Place): Expansion {
-    const waits = this.#waitsOf(tasks);
+  #expandDag(tasks: readonly ArgoTask[], inside: StepLocation): Expansion {
+    const waits = this.#getDependencies(tasks);
     const parts = new Map(
       [...waits.keys()].map(task => [
         task.name,
@@ -127,7 +130,7 @@ class Planner {
     const waitedFor = new Set<string>();
     const entries: string[] = [];
     for (const [{ name }, before] of waits) {
-      const part = parts.get(name) ?? NOTHING;
+      const part = parts.get(name) ?? EMPTY_EXPANSION;
       before.forEach(other => waitedFor.add(other));
       connect(before.flatMap(exitsOf), part);
       if (before.length === 0) entries.push(...part.entries);
@@ -141,10 +144,10 @@ class Planner {
     };
   }
 
-  #steps(rows: readonly ArgoTask[][], inside: Place): Expansion {
-    let whole: Expansion = NOTHING;
+  #expandSteps(rows: readonly ArgoTask[][], inside: StepLocation): Expansion {
+    let whole: Expansion = EMPTY_EXPANSION;
     for (const [index, row] of rows.entries()) {
-      if (row.length === 0 && !this.#takesMore()) break;
+      if (row.length === 0 && !this.#consumeTaskBudget()) break;
       const parts = row.map(task =>
         this.expand(task, {
           ...inside,
@@ -166,7 +169,7 @@ class Planner {
 /** Lists every step and gate of a pipeline with what comes before it. Leaves out groups. */
 export function planSteps(
   spec: ArgoWorkflowSpec | undefined,
-  templateOf: TaskTemplate = localTemplates(spec),
+  templateOf: TaskTemplateResolver = createLocalResolver(spec),
 ): PlannedStep[] {
   const entry = templateOf({ name: '', template: spec?.entrypoint });
   if (!entry) return [];

@@ -12,7 +12,7 @@ import type {
 } from '../run/argo';
 import { preflight } from './preflight';
 import type { PreflightOptions } from './PreflightOptions';
-import { gatesOf } from './preflightPipeline';
+import { listPipelineGates } from './preflightPipeline';
 
 function check(
   options: {
@@ -426,7 +426,7 @@ it('finds gates in templates that a pipeline refers to', () => {
     },
   });
   expect(
-    gatesOf(pipeline, name => (name === 'lib' ? library : undefined)),
+    listPipelineGates(pipeline, name => (name === 'lib' ? library : undefined)),
   ).toEqual(['suspend-gate']);
   expect(check({ template: pipeline, lookup: () => library })).toEqual([]);
 });

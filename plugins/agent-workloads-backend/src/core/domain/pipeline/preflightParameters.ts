@@ -4,11 +4,11 @@ import {
   ENVIRONMENT_CONFIGMAP,
   PLATFORM_PARAMETERS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mountedFiles } from '../contract/runFiles';
+import { listMountedFiles } from '../contract/runFiles';
 import type { ArgoParameter, WorkflowTemplate } from '../run/argo';
-import { isBraced, usesParameter } from '../run/bracedText';
-import { resourceParameters } from '../run/buildWorkflow';
-import { listed } from '../text';
+import { hasTemplateSyntax, usesParameter } from '../run/templateSyntax';
+import { toResourceParameters } from '../run/buildWorkflow';
+import { splitCommaList } from '../text';
 import type { PreflightOptions } from './PreflightOptions';
 import type { Problem } from './problem';
 
@@ -30,18 +30,19 @@ const BUILT_IN_FIELDS: Record<
 };
 
 /** True if the environment's ConfigMap supplies the parameter. */
-export const isPlatform = (name: string) =>
+export const isPlatformParameter = (name: string) =>
   PLATFORM_PARAMETERS.some(known => known === name);
 /** True if the portal fills the parameter from the workload's own fields. */
-export const isBuiltIn = (name: string): name is keyof typeof BUILT_IN_FIELDS =>
-  Object.hasOwn(BUILT_IN_FIELDS, name);
+export const isBuiltInParameter = (
+  name: string,
+): name is keyof typeof BUILT_IN_FIELDS => Object.hasOwn(BUILT_IN_FIELDS, name);
 
 /** Parameters that people may set, besides the built-in ones. */
-export function openParameters(template: WorkflowTemplate): string[] {
+export function listUserParameters(template: WorkflowTemplate): string[] {
   const annotation =
     template.metadata.annotations?.[ANNOTATIONS.userParameters];
-  return listed(annotation).filter(
-    name => !isPlatform(name) && !isBuiltIn(name),
+  return splitCommaList(annotation).filter(
+    name => !isPlatformParameter(name) && !isBuiltInParameter(name),
   );
 }
 
@@ -52,7 +53,7 @@ export function checkParameters(options: ParameterOptions): Problem[] {
   const given = workload.spec.orchestration.parameters ?? {};
   return [
     ...Object.entries(given).flatMap(([name, value]) =>
-      checkGiven({ name, value }, template),
+      checkSuppliedParameter({ name, value }, template),
     ),
     ...checkBuiltIns(workload, declared),
     ...checkResources(workload, declared),
@@ -61,20 +62,20 @@ export function checkParameters(options: ParameterOptions): Problem[] {
   ];
 }
 
-function checkGiven(
+function checkSuppliedParameter(
   { name, value }: { name: string; value: string },
   template: WorkflowTemplate,
 ): Problem[] {
-  const open = openParameters(template);
+  const open = listUserParameters(template);
   const problem = (code: string, message: string): Problem[] => [
     { code, field: `spec.orchestration.parameters.${name}`, message },
   ];
-  if (isPlatform(name))
+  if (isPlatformParameter(name))
     return problem(
       'PlatformParameter',
       `${name} comes from the environment's ConfigMap ${ENVIRONMENT_CONFIGMAP}. Remove it from the workload`,
     );
-  if (isBuiltIn(name))
+  if (isBuiltInParameter(name))
     return problem(
       'BuiltInParameter',
       `${name} comes from ${BUILT_IN_FIELDS[name]}. Set it there`,
@@ -99,7 +100,7 @@ function checkGiven(
         .toUpperCase()
         .padStart(4, '0')}. Remove it`,
     );
-  if (isBraced(value) && !readsRequest(template, name))
+  if (hasTemplateSyntax(value) && !isReadFromRequestFile(template, name))
     return problem(
       'ParameterIllegal',
       `${name} contains "{{", or "{" at its end. Remove it, because Argo would read the value as a template. Or the owner of the pipeline lets the steps read ${name} in request.json, and removes {{workflow.parameters.${name}}}`,
@@ -113,8 +114,11 @@ function checkGiven(
 }
 
 /** Whether the steps get the parameter only in the file `request.json`. */
-function readsRequest({ spec }: WorkflowTemplate, name: string): boolean {
-  return mountedFiles(spec).has('request') && !usesParameter(spec, name);
+function isReadFromRequestFile(
+  { spec }: WorkflowTemplate,
+  name: string,
+): boolean {
+  return listMountedFiles(spec).has('request') && !usesParameter(spec, name);
 }
 
 /** Without this check, the portal would silently ignore fields that the pipeline does not take. */
@@ -153,7 +157,7 @@ function checkResources(
   { spec }: ParameterOptions['workload'],
   declared: readonly ArgoParameter[],
 ): Problem[] {
-  const missing = Object.keys(resourceParameters(spec.resources)).filter(
+  const missing = Object.keys(toResourceParameters(spec.resources)).filter(
     name => !declared.some(other => other.name === name),
   );
   if (missing.length === 0) return [];
@@ -180,7 +184,7 @@ export function hasDefault({
 }
 
 /** True if the parameter takes a part of `spec.resources`. */
-export function isResource(name: string): boolean {
+export function isResourceParameter(name: string): boolean {
   return /^(cpu|memory)_(request|limit)$/.test(name);
 }
 
@@ -192,12 +196,12 @@ function checkRequired(
     .filter(
       parameter =>
         !hasDefault(parameter) &&
-        !isBuiltIn(parameter.name) &&
+        !isBuiltInParameter(parameter.name) &&
         !Object.hasOwn(given, parameter.name) &&
-        !isResource(parameter.name),
+        !isResourceParameter(parameter.name),
     )
     .map(({ name }) =>
-      isPlatform(name)
+      isPlatformParameter(name)
         ? {
             code: 'PlatformParameterUnset',
             field: 'spec.orchestration.workflowTemplateRef',

@@ -3,15 +3,15 @@ import {
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../run/argo';
-import { pipelineApproval } from '../gate/floor';
+import { readPipelineApproval } from '../gate/floor';
 import type { PipelineProblem, Problem } from './problem';
 import { walkPipeline, type TemplateLookup } from './walkPipeline';
-import { fit } from '../text';
+import { truncate } from '../text';
 
-const FIELD = 'spec.orchestration.workflowTemplateRef';
+const TEMPLATE_REF_FIELD = 'spec.orchestration.workflowTemplateRef';
 /** A longer list would help nobody. */
 const MAX_PROBLEMS = 50;
-const MAX_MESSAGE = 1024;
+const MAX_MESSAGE_LENGTH = 1024;
 
 /** Checks if a pipeline may be launched: its label, approval annotations, entrypoint, gates and all references. */
 export function checkPipeline(
@@ -19,24 +19,24 @@ export function checkPipeline(
   lookup: TemplateLookup,
 ): Problem[] {
   const walk = walkPipeline(template, lookup);
-  return [...checkHead(template), ...walk.problems]
+  return [...checkPipelineMetadata(template), ...walk.problems]
     .slice(0, MAX_PROBLEMS)
     .map(({ code, message }) => ({
       code,
-      field: FIELD,
-      message: fit(message, MAX_MESSAGE),
+      field: TEMPLATE_REF_FIELD,
+      message: truncate(message, MAX_MESSAGE_LENGTH),
     }));
 }
 
 /** Names of a pipeline's gates. Gates in groups come after those outside. */
-export function gatesOf(
+export function listPipelineGates(
   template: WorkflowTemplate,
   lookup: TemplateLookup,
 ): string[] {
   return walkPipeline(template, lookup).gates;
 }
 
-const UNREADABLE = {
+const UNREADABLE_ANNOTATION_PROBLEMS = {
   floor: {
     code: 'FloorUnreadable',
     rule: 'approval-floor',
@@ -50,7 +50,9 @@ const UNREADABLE = {
 };
 
 /** Checks a pipeline's label and its approval annotations. */
-export function checkHead(template: WorkflowTemplate): PipelineProblem[] {
+export function checkPipelineMetadata(
+  template: WorkflowTemplate,
+): PipelineProblem[] {
   const { name, labels } = template.metadata;
   const problems: PipelineProblem[] = [];
   if (labels?.[LABELS.pipeline] !== 'true')
@@ -60,9 +62,9 @@ export function checkHead(template: WorkflowTemplate): PipelineProblem[] {
       path: 'metadata.labels',
       message: `${template.kind} ${name} does not have the label ${LABELS.pipeline}: "true", so you can't launch it`,
     });
-  for (const { what, message } of pipelineApproval(template).unreadable)
+  for (const { what, message } of readPipelineApproval(template).unreadable)
     problems.push({
-      ...UNREADABLE[what],
+      ...UNREADABLE_ANNOTATION_PROBLEMS[what],
       message: `The approval ${what} of ${name} can't be used: ${message}. The owner of the pipeline must correct the annotation`,
     });
   return problems;

@@ -1,5 +1,5 @@
 import type { ArgoTask, ArgoTemplate } from '../run/argo';
-import { dependenciesOf, readDepends } from './depends';
+import { listTaskDependencies, parseDepends } from './depends';
 
 /** A problem in the order of a DAG's tasks that Argo refuses. */
 export interface OrderProblem {
@@ -22,7 +22,7 @@ const TASK_RESULTS = [
 ];
 
 /** Finds all problems in the order of a DAG's tasks that keep Argo from running them. */
-export function checkOrder(template: ArgoTemplate): OrderProblem[] {
+export function checkTaskOrder(template: ArgoTemplate): OrderProblem[] {
   const tasks = template.dag?.tasks ?? [];
   const names = new Set(tasks.map(task => task.name));
   const problems = tasks.flatMap((task, index) =>
@@ -38,7 +38,7 @@ export function checkOrder(template: ArgoTemplate): OrderProblem[] {
       });
     seen.add(name);
   });
-  const circle = findCircle(tasks, names);
+  const circle = findCycle(tasks, names);
   if (circle)
     problems.push({
       rule: 'cycle',
@@ -79,7 +79,7 @@ function checkTask(
       'depends',
       `Task ${task.name} of ${owner} has both depends and dependencies. Argo uses only one of them. Remove the other`,
     );
-  const { waits, problem } = readDepends(task.depends);
+  const { waits, problem } = parseDepends(task.depends);
   if (problem)
     add(
       'depends-syntax',
@@ -103,13 +103,13 @@ function checkTask(
 }
 
 /** Finds tasks that wait for each other in a circle. Undefined if there are none. */
-function findCircle(
+function findCycle(
   tasks: readonly ArgoTask[],
   names: ReadonlySet<string>,
 ): string[] | undefined {
   // One iterator per task, so that no dependency is followed twice.
   const before = new Map(
-    tasks.map(task => [task.name, dependenciesOf(task, names).values()]),
+    tasks.map(task => [task.name, listTaskDependencies(task, names).values()]),
   );
   const ended = new Set<string>();
   for (const start of before.keys()) {

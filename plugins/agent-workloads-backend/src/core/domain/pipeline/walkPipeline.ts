@@ -1,10 +1,15 @@
 import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../run/argo';
-import { fit } from '../text';
-import { gateProblems, type PlacedGate } from './gateProblems';
+import { truncate } from '../text';
+import { findGateProblems, type GateInPipeline } from './findGateProblems';
 import { checkMasterKey } from './masterKey';
-import { hasLongName, isLoop, MAX_NAME, MAX_TASKS } from './plannedSteps';
+import {
+  hasLongName,
+  isLoop,
+  MAX_TASK_NAME_LENGTH,
+  MAX_TASKS,
+} from './plannedSteps';
 import type { PipelineProblem } from './problem';
-import { checkOrder } from './taskOrder';
+import { checkTaskOrder } from './taskOrder';
 
 /** Finds another WorkflowTemplate that a task refers to. */
 export type TemplateLookup = (
@@ -16,7 +21,7 @@ export type TemplateLookup = (
 export const MAX_GATES = 8;
 
 /** Everything that a run of a pipeline may reach. */
-export interface Walk {
+export interface PipelineWalkResult {
   problems: PipelineProblem[];
   gates: string[];
   /** Paths of the pipeline's own templates that a run may reach. */
@@ -26,19 +31,19 @@ export interface Walk {
 }
 
 /** A template and its field in its WorkflowTemplate. */
-interface Found {
+interface FoundTemplate {
   template: ArgoTemplate;
   path: string;
 }
 
 /** An unfinished walk. It reads each template only once, even if the pipeline repeats it. */
-interface Progress extends Walk {
+interface WalkState extends PipelineWalkResult {
   lookup: TemplateLookup;
   open: Step[];
   /** Number of tasks so far. */
   count: number;
   calls: Map<ArgoTemplate, Call[]>;
-  byName: Map<WorkflowTemplate, Map<string, Found>>;
+  byName: Map<WorkflowTemplate, Map<string, FoundTemplate>>;
   /** Hooks whose templates Argo reads only when they run. */
   lateHooks: PipelineProblem[];
 }
@@ -50,7 +55,7 @@ interface Call {
   isHook?: boolean;
 }
 
-interface Step extends PlacedGate {
+interface Step extends GateInPipeline {
   owner: WorkflowTemplate;
   /** True if the template belongs to another WorkflowTemplate. */
   foreign: boolean;
@@ -62,8 +67,8 @@ interface Step extends PlacedGate {
 export function walkPipeline(
   pipeline: WorkflowTemplate,
   lookup: TemplateLookup,
-): Walk {
-  const walk: Progress = {
+): PipelineWalkResult {
+  const walk: WalkState = {
     problems: [],
     gates: [],
     reached: new Set(),
@@ -90,7 +95,7 @@ export function walkPipeline(
     looped: false,
   };
   for (const { name, from } of roots) {
-    const found = find(walk, pipeline, name);
+    const found = findTemplate(walk, pipeline, name);
     if (found)
       walk.open.push({
         owner: pipeline,
@@ -103,7 +108,7 @@ export function walkPipeline(
       });
     else
       walk.problems.push(
-        broken(
+        buildTemplateProblem(
           'entrypoint',
           from,
           name === ''
@@ -123,14 +128,14 @@ export function walkPipeline(
     path: [],
     ...inherited,
   };
-  for (const call of hooksOf(pipeline.spec, '', 'spec.'))
-    follow(call, self, walk);
+  for (const call of listHookCalls(pipeline.spec, '', 'spec.'))
+    enqueueCall(call, self, walk);
   for (let step = walk.open.shift(); step; step = walk.open.shift())
     visit(step, walk);
   walk.problems.push(...checkMasterKey(walk.byName.keys()));
   if (walk.count > MAX_TASKS)
     walk.problems.push(
-      broken(
+      buildTemplateProblem(
         'too-large',
         'spec.templates',
         `${pipeline.metadata.name} runs more than ${MAX_TASKS} tasks, so the portal can't find all its gates. Make the pipeline smaller`,
@@ -155,11 +160,11 @@ export function walkPipeline(
   return walk;
 }
 
-function find(
-  { byName: known }: Progress,
+function findTemplate(
+  { byName: known }: WalkState,
   owner: WorkflowTemplate,
   name: string | undefined,
-): Found | undefined {
+): FoundTemplate | undefined {
   let byName = known.get(owner);
   if (!byName) {
     byName = new Map();
@@ -174,11 +179,15 @@ function find(
   return byName.get(name ?? '');
 }
 
-function broken(rule: string, path: string, message: string): PipelineProblem {
+function buildTemplateProblem(
+  rule: string,
+  path: string,
+  message: string,
+): PipelineProblem {
   return { code: 'TemplateBroken', rule, path, message };
 }
 
-function visit(step: Step, walk: Progress): void {
+function visit(step: Step, walk: WalkState): void {
   const { owner, template, at } = step;
   const key = `${owner.kind}/${owner.metadata.name}/${template.name}`;
   if (step.path.includes(key)) return;
@@ -192,16 +201,16 @@ function visit(step: Step, walk: Progress): void {
   };
   if (template.suspend) {
     walk.gates.push(step.task);
-    walk.problems.push(...gateProblems({ ...step, ...around }));
+    walk.problems.push(...findGateProblems({ ...step, ...around }));
   }
   // Report the problems of a template only once, even if several tasks lead to it.
   const known = walk.calls.get(template);
-  const calls = known ?? callsOf(template);
+  const calls = known ?? listCalls(template);
   if (!known) {
     walk.calls.set(template, calls);
     walk.problems.push(
-      ...checkOrder(template).map(({ rule, field, message }) =>
-        broken(rule, inside(field), message),
+      ...checkTaskOrder(template).map(({ rule, field, message }) =>
+        buildTemplateProblem(rule, inside(field), message),
       ),
     );
   }
@@ -212,23 +221,23 @@ function visit(step: Step, walk: Progress): void {
       return;
     }
     const field = inside(call.field);
-    follow({ ...call, field }, { ...step, ...around, path }, walk, !known);
+    enqueueCall({ ...call, field }, { ...step, ...around, path }, walk, !known);
   }
 }
 
 /** Adds the template that a task or a hook runs to the walk. */
-function follow(
+function enqueueCall(
   { task, field, isHook }: Call,
   step: Step,
-  walk: Progress,
+  walk: WalkState,
   isNew = true,
 ): void {
   walk.count += 1;
   if (isHook && (task.templateRef || step.foreign)) {
-    if (isNew) walk.lateHooks.push(lateHook(task.name, field));
+    if (isNew) walk.lateHooks.push(buildExternalHookProblem(task.name, field));
     return;
   }
-  const next = resolve(task, step, field, walk);
+  const next = resolveTaskTemplate(task, step, field, walk);
   if ('rule' in next) {
     if (isNew) walk.problems.push(next);
   } else if (walk.count <= MAX_TASKS)
@@ -240,7 +249,7 @@ function follow(
     });
 }
 
-function lateHook(name: string, path: string): PipelineProblem {
+function buildExternalHookProblem(name: string, path: string): PipelineProblem {
   return {
     code: 'HookElsewhere',
     rule: 'hook-elsewhere',
@@ -249,15 +258,15 @@ function lateHook(name: string, path: string): PipelineProblem {
   };
 }
 
-function callsOf(template: ArgoTemplate): Call[] {
-  return tasksOf(template).flatMap(({ task, field }) => [
+function listCalls(template: ArgoTemplate): Call[] {
+  return listTemplateTasks(template).flatMap(({ task, field }) => [
     { task, field },
-    ...hooksOf(task, `${task.name}.`, `${field}.`),
+    ...listHookCalls(task, `${task.name}.`, `${field}.`),
   ]);
 }
 
 /** `onExit` of a task is a hook too. That of a pipeline is the exit handler. */
-function hooksOf(
+function listHookCalls(
   { hooks, onExit }: Pick<ArgoTask, 'hooks' | 'onExit'>,
   owner: string,
   field: string,
@@ -281,7 +290,7 @@ function hooksOf(
 }
 
 /** The tasks of a template with their fields. */
-export function tasksOf<T>(template: {
+export function listTemplateTasks<T>(template: {
   dag?: { tasks: T[] };
   steps?: T[][];
 }): Array<{ task: T; field: string }> {
@@ -296,46 +305,46 @@ export function tasksOf<T>(template: {
   ];
 }
 
-function resolve(
+function resolveTaskTemplate(
   task: ArgoTask,
   { owner, foreign }: Step,
   field: string,
-  walk: Progress,
+  walk: WalkState,
 ): Pick<Step, 'owner' | 'template' | 'at' | 'foreign'> | PipelineProblem {
   if (hasLongName(task))
-    return broken(
+    return buildTemplateProblem(
       'long-name',
       field,
-      `Task ${fit(
+      `Task ${truncate(
         task.name,
         20,
-      )} has a name with more than ${MAX_NAME} characters. Argo refuses it. Use a shorter name`,
+      )} has a name with more than ${MAX_TASK_NAME_LENGTH} characters. Argo refuses it. Use a shorter name`,
     );
   const ref = task.templateRef;
   if (ref) {
     const other = walk.lookup(ref.name, ref.clusterScope === true);
     if (!other)
-      return broken(
+      return buildTemplateProblem(
         'unknown-reference',
         field,
         `Task ${task.name} refers to template ${ref.name}, but it does not exist. Correct the name, or create it`,
       );
-    const found = find(walk, other, ref.template);
+    const found = findTemplate(walk, other, ref.template);
     return found
       ? { owner: other, template: found.template, at: field, foreign: true }
-      : broken(
+      : buildTemplateProblem(
           'unknown-reference',
           field,
           `Task ${task.name} refers to the template ${ref.template}, but ${ref.name} does not have it. Correct the name`,
         );
   }
   if (task.template === undefined && task.inline !== undefined)
-    return broken(
+    return buildTemplateProblem(
       'inline-template',
       field,
       `Task ${task.name} has an inline template, and the portal can't check it. Move it to spec.templates`,
     );
-  const found = find(walk, owner, task.template);
+  const found = findTemplate(walk, owner, task.template);
   if (found)
     return {
       owner,
@@ -343,7 +352,7 @@ function resolve(
       at: foreign ? field : found.path,
       foreign,
     };
-  return broken(
+  return buildTemplateProblem(
     'unknown-template',
     field,
     `Task ${task.name} refers to the template ${

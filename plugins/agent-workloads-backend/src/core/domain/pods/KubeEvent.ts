@@ -17,7 +17,7 @@ export interface KubeEvent {
 }
 
 /** When it happened last. */
-export function lastTimeOf(event: KubeEvent): Date {
+export function getLastEventTime(event: KubeEvent): Date {
   const { series, lastTimestamp, eventTime, firstTimestamp, metadata } = event;
   const time =
     series?.lastObservedTime ??
@@ -29,12 +29,12 @@ export function lastTimeOf(event: KubeEvent): Date {
 }
 
 /** Orders events, also those of the same second: Kubernetes counts versions up. */
-export function versionOf({ metadata }: KubeEvent): number {
+export function getEventVersion({ metadata }: KubeEvent): number {
   return Number(metadata.resourceVersion) || 0;
 }
 
 /** Reason and message, as Kubernetes reported them. */
-export function textOf({
+export function formatRawEvent({
   reason,
   message,
 }: Pick<KubeEvent, 'reason' | 'message'>): string {

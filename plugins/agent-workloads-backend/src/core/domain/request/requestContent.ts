@@ -21,13 +21,13 @@ export interface RequestContent {
 }
 
 type Origin = { template?: unknown; task?: unknown; parameters?: unknown };
-type GivenFile = NonNullable<ApprovalRequest['files']>[number];
+type RequestFileInput = NonNullable<ApprovalRequest['files']>[number];
 
 const MAX_BYTES = 512 * 1024;
 const ORIGIN_FILE = 'request.md';
 
 /** Throws what the gate would say, before anybody is asked. */
-export function contentOfRequest(request: ApprovalRequest): {
+export function buildRequestContent(request: ApprovalRequest): {
   content: RequestContent;
   proposal: Proposal;
 } {
@@ -35,7 +35,11 @@ export function contentOfRequest(request: ApprovalRequest): {
   const text = JSON.stringify({ summary, confidence, actions, questions });
   const bytes = Buffer.byteLength(text);
   if (bytes > MAX_PROPOSAL_BYTES)
-    throw tooLarge('The actions and questions', bytes, MAX_PROPOSAL_BYTES);
+    throw buildTooLargeError(
+      'The actions and questions',
+      bytes,
+      MAX_PROPOSAL_BYTES,
+    );
   const reading = parseProposal(text);
   if ('problem' in reading)
     throw new InputError(`Nobody could approve this: ${reading.problem}`);
@@ -46,31 +50,36 @@ export function contentOfRequest(request: ApprovalRequest): {
     );
   const { origin } = request;
   const files = [
-    ...(origin ? [originFile(origin)] : []),
-    ...(request.files ?? []).map(readFile),
+    ...(origin ? [buildOriginFile(origin)] : []),
+    ...(request.files ?? []).map(decodeRequestFile),
   ];
   const twice = files.find(
     ([name], at) => files.findIndex(([other]) => other === name) < at,
   );
   if (twice) throw new InputError(`Two files have the name ${twice[0]}`);
   const total = files.reduce((sum, [, file]) => sum + file.length, bytes);
-  if (total > MAX_BYTES) throw tooLarge('Proposal and files', total, MAX_BYTES);
-  return { proposal, content: contentOf(text, files, origin ?? {}) };
+  if (total > MAX_BYTES)
+    throw buildTooLargeError('Proposal and files', total, MAX_BYTES);
+  return { proposal, content: toRequestContent(text, files, origin ?? {}) };
 }
 
 /** Reads what a program has cut into parameters. If that is no JSON, the gate says why. */
-export function contentOfParts(text: string): RequestContent {
+export function parseChunkedRequest(text: string): RequestContent {
   let request: unknown;
   try {
     request = exactNumbers(text);
   } catch {
-    return contentOf(text, [], {});
+    return toRequestContent(text, [], {});
   }
   const { proposal = null, ...origin } = isRecord(request) ? request : {};
-  return contentOf(JSON.stringify(proposal), [originFile(origin)], origin);
+  return toRequestContent(
+    JSON.stringify(proposal),
+    [buildOriginFile(origin)],
+    origin,
+  );
 }
 
-function contentOf(
+function toRequestContent(
   proposal: string,
   files: ReadonlyArray<[string, Buffer]>,
   { template = '', parameters = {} }: Origin,
@@ -85,7 +94,11 @@ function contentOf(
   };
 }
 
-function readFile({ name, text, base64 }: GivenFile): [string, Buffer] {
+function decodeRequestFile({
+  name,
+  text,
+  base64,
+}: RequestFileInput): [string, Buffer] {
   if (name.includes('/') || !isSafeKey(`files/${name}`, 'files'))
     throw new InputError(
       `The portal can't show a file with the name ${JSON.stringify(
@@ -105,30 +118,35 @@ function readFile({ name, text, base64 }: GivenFile): [string, Buffer] {
 }
 
 /** People see the answers of a template's form as they are: Markdown in them has no effect. */
-function originFile({
+function buildOriginFile({
   template = '',
   task,
   parameters,
 }: Origin): [string, Buffer] {
   const answers = Object.entries(isRecord(parameters) ? parameters : {}).map(
-    ([name, value]) => `- **${plain(name)}**: ${plain(value)}`,
+    ([name, value]) =>
+      `- **${escapeMarkdown(name)}**: ${escapeMarkdown(value)}`,
   );
   const link =
     typeof task === 'string' && /^[-\w]+$/.test(task)
       ? `[Open the task of the template](${taskPath(task)})`
       : '';
-  const lines = [plain(template), '', ...answers, '', link];
+  const lines = [escapeMarkdown(template), '', ...answers, '', link];
   return [ORIGIN_FILE, Buffer.from(lines.join('\n'))];
 }
 
-function plain(value: unknown): string {
+function escapeMarkdown(value: unknown): string {
   return (typeof value === 'string' ? value : JSON.stringify(value))
     .trim()
     .replace(/[!-/:-@[-`{-~]/g, '\\$&')
     .replace(/\r?\n/g, '\\\n  ');
 }
 
-function tooLarge(what: string, bytes: number, most: number): InputError {
+function buildTooLargeError(
+  what: string,
+  bytes: number,
+  most: number,
+): InputError {
   return new InputError(
     `${what} have ${Math.ceil(bytes / 1024)} KiB, and ${
       most / 1024

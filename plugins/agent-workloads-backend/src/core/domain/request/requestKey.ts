@@ -11,7 +11,7 @@ export type RequestKey =
   | { text: string };
 
 /** What people see as the step that stored the files of a request. */
-export const ASK = 'ask';
+export const REQUEST_STEP_NAME = 'ask';
 
 /** True for the ids that `POST /approvals` gives to requests and their workloads. */
 export function isRequestId(name: string): boolean {
@@ -19,7 +19,7 @@ export function isRequestId(name: string): boolean {
 }
 
 /** Undefined if the workload is no request. */
-export function requestKeyOf({
+export function getRequestKey({
   name,
   workloadUid,
   spec,
@@ -36,18 +36,18 @@ export function requestKeyOf({
 }
 
 /** The request of an archived attempt, if the portal holds its files. */
-export function archivedRequestOf(
-  record: Parameters<typeof requestKeyOf>[0] & {
+export function getArchivedRequestKey(
+  record: Parameters<typeof getRequestKey>[0] & {
     artifacts: readonly RunArtifact[];
   },
 ): RequestKey | undefined {
   return record.artifacts.some(({ inPortal }) => inPortal)
-    ? requestKeyOf(record)
+    ? getRequestKey(record)
     : undefined;
 }
 
 /** The files of a request count as artifacts of its gate. So digests, pages and signed records treat them like those of a step. */
-export function requestArtifacts(
+export function buildRequestArtifacts(
   nodeId: string,
   prefix: string,
 ): RunArtifact[] {
@@ -56,9 +56,9 @@ export function requestArtifacts(
     evidence: 'evidence',
   }).map(([artifact, path]) => ({
     nodeId,
-    step: ASK,
+    step: REQUEST_STEP_NAME,
     artifact,
-    key: `${prefix}${ASK}/${path}`,
+    key: `${prefix}${REQUEST_STEP_NAME}/${path}`,
     inPortal: true,
   }));
 }

@@ -1,5 +1,5 @@
 /** A version of the database. It changes in the database first, and is then copied to the cluster. */
-export interface Marker {
+export interface RestoreMarker {
   sequence: number;
   /** Random, because a restored database counts through the same numbers again. */
   token: string;
@@ -10,8 +10,8 @@ export function compareMarkers({
   cluster,
   database,
 }: {
-  cluster: Marker | undefined;
-  database: Marker | undefined;
+  cluster: RestoreMarker | undefined;
+  database: RestoreMarker | undefined;
 }): 'new' | 'inSync' | 'clusterBehind' | 'restored' {
   if (!database) return cluster ? 'restored' : 'new';
   // A crash between the two writes, or a cluster that was rebuilt or restored itself.

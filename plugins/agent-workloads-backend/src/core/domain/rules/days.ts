@@ -1,26 +1,26 @@
 const DAY_MS = 86_400_000;
 
 /** By time zone, because each one takes long to make. */
-const calendars = new Map<string, Intl.DateTimeFormat>();
+const dateFormatters = new Map<string, Intl.DateTimeFormat>();
 
 /** The day in a time zone, e.g. 2026-12-24. */
-export function dayIn(time: Date | string, timeZone: string): string {
+export function toLocalDay(time: Date | string, timeZone: string): string {
   const calendar =
-    calendars.get(timeZone) ??
+    dateFormatters.get(timeZone) ??
     new Intl.DateTimeFormat('en-US', {
       timeZone,
       year: 'numeric',
       month: '2-digit',
       day: '2-digit',
     });
-  calendars.set(timeZone, calendar);
+  dateFormatters.set(timeZone, calendar);
   const parts = calendar.formatToParts(new Date(time));
   return ['year', 'month', 'day']
     .map(type => parts.find(part => part.type === type)?.value)
     .join('-');
 }
 
-export function daysAfter(day: string, days: number): string {
+export function addDays(day: string, days: number): string {
   return new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
 }
 
@@ -29,6 +29,6 @@ export function daysBetween(first: string, last: string): number {
 }
 
 /** The Monday on or before a day. */
-export function mondayOf(day: string): string {
-  return daysAfter(day, -((new Date(day).getUTCDay() + 6) % 7));
+export function getWeekStart(day: string): string {
+  return addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
 }

@@ -1,17 +1,17 @@
 import type { RuleOrigin } from './teamRule';
 
 /** By the name of the rule. A rule that is gone stays, because somebody can load its text again. */
-export type Origins = Readonly<Record<string, RuleOrigin>>;
+export type RuleOrigins = Readonly<Record<string, RuleOrigin>>;
 
 /** The last change of a policy in the portal. */
-export interface LastChange {
+export interface LastPolicyChange {
   policy: string;
-  origins: Origins;
+  origins: RuleOrigins;
 }
 
 /** Undefined if the portal does not know who wrote the rule as it stands in this text. */
-export function originOf(
-  last: LastChange | undefined,
+export function findRuleOrigin(
+  last: LastPolicyChange | undefined,
   text: string,
   name: string,
 ): RuleOrigin | undefined {
@@ -22,7 +22,7 @@ export function originOf(
 }
 
 /** A change of the text of a policy. */
-export interface Edit {
+export interface PolicyEdit {
   before: string;
   after: string;
   /** The rules of the new text. */
@@ -35,7 +35,10 @@ export interface Edit {
 }
 
 /** Who is behind each rule after a change. */
-export function nextOrigins(last: LastChange | undefined, edit: Edit): Origins {
+export function updateRuleOrigins(
+  last: LastPolicyChange | undefined,
+  edit: PolicyEdit,
+): RuleOrigins {
   const { before, after, names, only, at } = edit;
   const old = new Map(Object.entries(last?.origins ?? {}));
   // A new name can be an old rule.
@@ -44,7 +47,7 @@ export function nextOrigins(last: LastChange | undefined, edit: Edit): Origins {
     .flatMap(([, { people }]) => people);
   const next = (name: string): RuleOrigin => {
     const { people = [], gates } = old.get(name) ?? {};
-    const known = originOf(last, before, name);
+    const known = findRuleOrigin(last, before, name);
     const isTouched = only ? only.name === name : before !== after || !known;
     if (!names.includes(name)) return { people };
     if (!isTouched) return known ?? { people };

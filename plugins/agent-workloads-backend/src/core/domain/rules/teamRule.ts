@@ -4,10 +4,10 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** The Rego rule that has the team rules of a pipeline, by name. */
-export const TEAM_RULES = 'pass_alone';
+export const TEAM_RULES_ENTRYPOINT = 'pass_alone';
 
 /** The reason of a pass has this code, followed by the name of the rule. */
-export const PASSED_BY = 'rule:';
+export const RULE_REASON_PREFIX = 'rule:';
 
 /** A rule in the policy of a pipeline that lets actions pass alone, as it answered for one input. */
 export interface TeamRule {
@@ -35,7 +35,7 @@ export interface RuleOrigin {
 }
 
 /** An action that only a team rule allows. */
-export interface Pass {
+export interface AutoApproval {
   /** In the proposal. */
   place: number;
   rule: string;

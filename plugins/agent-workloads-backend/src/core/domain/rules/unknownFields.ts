@@ -19,17 +19,19 @@ export interface UnknownField {
 /** Finds the unknown fields at every level of a decision. */
 export function findUnknownFields(decision: unknown): UnknownField[] {
   if (!isObject(decision)) return [];
-  const actions = objectsIn(decision.actions);
-  const reasons = [decision, ...actions].flatMap(one => objectsIn(one.reasons));
+  const actions = filterObjects(decision.actions);
+  const reasons = [decision, ...actions].flatMap(one =>
+    filterObjects(one.reasons),
+  );
   return [
-    ...unknownFieldsOf(decision, 'decision'),
-    ...actions.flatMap(action => unknownFieldsOf(action, 'action')),
-    ...reasons.flatMap(reason => unknownFieldsOf(reason, 'reason')),
+    ...listUnknownObjectFields(decision, 'decision'),
+    ...actions.flatMap(action => listUnknownObjectFields(action, 'action')),
+    ...reasons.flatMap(reason => listUnknownObjectFields(reason, 'reason')),
   ];
 }
 
 /** Finds the unknown fields of one object. */
-export function unknownFieldsOf(
+export function listUnknownObjectFields(
   object: Fields,
   level: keyof typeof KNOWN_FIELDS,
 ): UnknownField[] {
@@ -38,11 +40,11 @@ export function unknownFieldsOf(
   return Object.entries(object)
     .filter(([name]) => !known.includes(name))
     .map(([name, value]) => {
-      const meant = missing.find(field => resembles(name, value, field));
+      const meant = missing.find(field => resemblesField(name, value, field));
       const isUnsafe =
         (meant === 'actions' &&
           object.verdict !== 'deny' &&
-          holdsVerdicts(value)) ||
+          containsVerdicts(value)) ||
         // Without its verdict, a denied action would be open to approval.
         (meant === 'verdict' && value === 'deny');
       return { name, meant, isUnsafe };
@@ -50,15 +52,15 @@ export function unknownFieldsOf(
 }
 
 /** Splits `amount_cents` and `amountCents` into the same words. */
-export function wordsIn(name: string): string[] {
+export function splitIdentifier(name: string): string[] {
   return name
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase()
     .split(/[^a-z]+/);
 }
 
-function resembles(name: string, value: unknown, field: string): boolean {
-  const words = wordsIn(name);
+function resemblesField(name: string, value: unknown, field: string): boolean {
+  const words = splitIdentifier(name);
   const isLike = (other: string) => isOneEditAway(words.join(''), other);
   if (field !== 'actions') return isLike(field.toLowerCase());
   return (
@@ -70,7 +72,7 @@ function resembles(name: string, value: unknown, field: string): boolean {
 }
 
 /** Tells a list of verdicts from a label such as `"action": "log"`. */
-function holdsVerdicts(value: unknown): boolean {
+function containsVerdicts(value: unknown): boolean {
   return (
     (Array.isArray(value) && value.every(isObject)) ||
     /"(deny|review)"/.test(JSON.stringify(value))
@@ -95,6 +97,6 @@ function isObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function objectsIn(value: unknown): Fields[] {
+function filterObjects(value: unknown): Fields[] {
   return Array.isArray(value) ? value.filter(isObject) : [];
 }

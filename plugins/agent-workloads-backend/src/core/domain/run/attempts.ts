@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Name of an attempt's Workflow. It is deterministic: creating it twice is a conflict and not a second run. */
-export function workflowName(
+export function getWorkflowName(
   workload: { metadata: { name: string } },
   attempt: number,
 ): string {
@@ -15,7 +15,7 @@ export function workflowName(
  * Returns the attempt that a pass handles. A new attempt starts only after the previous run has ended.
  * `requested`: attempts from run requests with a valid seal.
  */
-export function currentAttempt(
+export function getCurrentAttempt(
   workload: Pick<AgentWorkload, 'spec' | 'status'>,
   requested: readonly number[] = [],
 ): number {

@@ -1,5 +1,9 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { blockedText, STEP_BLOCKED, withBlockedStep } from './blockedStep';
+import {
+  describeBlockedStep,
+  STEP_BLOCKED,
+  withBlockedStep,
+} from './blockedStep';
 
 const step = (
   displayName: string,
@@ -46,7 +50,7 @@ describe('blockedText', () => {
     ],
     ['nothing if all can start', [step('b', 'Pending')], undefined],
   ])('tells of %s', (_, steps, text) => {
-    expect(blockedText(steps)).toBe(text);
+    expect(describeBlockedStep(steps)).toBe(text);
   });
 });
 

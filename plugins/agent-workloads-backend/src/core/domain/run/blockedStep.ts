@@ -2,22 +2,32 @@ import type {
   AgentWorkloadStatus,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { inOneText } from '../pods/startProblem';
+import { formatBlockedStep } from '../pods/findPodStartProblem';
 
 /** Reason of the condition `Succeeded` while a step of the run can't start. */
 export const STEP_BLOCKED = 'StepBlocked';
 
 /** What the status says about the first step that can't start. Undefined if all can. */
-export function blockedText(steps: readonly NodeView[]): string | undefined {
+export function describeBlockedStep(
+  steps: readonly NodeView[],
+): string | undefined {
   const step = steps.find(one => one.blocked && isPending(one));
-  return step?.blocked && `${startOf(step)}${inOneText(step.blocked)}`;
+  return (
+    step?.blocked &&
+    `${formatBlockedPrefix(step)}${formatBlockedStep(step.blocked)}`
+  );
 }
 
 /** Reasons of conditions that are False before the run starts, although nothing is wrong. */
-const NO_PROBLEM = ['Creating', 'NotAccepted', 'Stopped', 'ShutdownRequested'];
+const BENIGN_REASONS = [
+  'Creating',
+  'NotAccepted',
+  'Stopped',
+  'ShutdownRequested',
+];
 
 /** Why the run, or a step of it, can't start. */
-export function blockedIn({
+export function findBlockedMessage({
   conditions = [],
 }: Pick<AgentWorkloadStatus, 'conditions'>): string | undefined {
   return conditions.find(
@@ -25,7 +35,7 @@ export function blockedIn({
       reason === STEP_BLOCKED ||
       (status === 'False' &&
         (type === 'Accepted' || type === 'WorkflowCreated') &&
-        !NO_PROBLEM.includes(reason)),
+        !BENIGN_REASONS.includes(reason)),
   )?.message;
 }
 
@@ -34,12 +44,12 @@ export function withBlockedStep(
   steps: NodeView[],
   status: Pick<AgentWorkloadStatus, 'conditions'>,
 ): NodeView[] {
-  const text = blockedIn(status);
+  const text = findBlockedMessage(status);
   const step = steps.find(
-    one => isPending(one) && text?.startsWith(startOf(one)),
+    one => isPending(one) && text?.startsWith(formatBlockedPrefix(one)),
   );
   if (text === undefined || !step || step.blocked) return steps;
-  const blocked = { message: text.slice(startOf(step).length) };
+  const blocked = { message: text.slice(formatBlockedPrefix(step).length) };
   return steps.map(one => (one === step ? { ...one, blocked } : one));
 }
 
@@ -48,6 +58,6 @@ function isPending({ phase, tries }: NodeView): boolean {
   return (tries?.at(-1)?.phase ?? phase) === 'Pending';
 }
 
-function startOf({ displayName }: NodeView): string {
+function formatBlockedPrefix({ displayName }: NodeView): string {
   return `Step ${displayName} can’t start: `;
 }

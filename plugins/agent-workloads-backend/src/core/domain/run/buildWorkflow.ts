@@ -12,14 +12,14 @@ import {
   type GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoParameter, WorkflowTemplate } from './argo';
-import { IN_REQUEST, isBraced } from './bracedText';
-import { workflowName } from './attempts';
+import { REQUEST_FILE_PLACEHOLDER, hasTemplateSyntax } from './templateSyntax';
+import { getWorkflowName } from './attempts';
 import type { WorkloadSeals } from '../seals/WorkloadSeals';
 import type { DomainSettings } from '../workload/settings';
-import { defaultedSpec, type DefaultedSpec } from '../workload/spec';
+import { applySpecDefaults, type DefaultedSpec } from '../workload/spec';
 
 /** Argo's controllers with an `instanceID` take only what has it. Authors set it on the pipeline. */
-const CONTROLLER = 'workflows.argoproj.io/controller-instanceid';
+const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
 
 export interface BuildWorkflowOptions {
   workload: AgentWorkload;
@@ -34,7 +34,7 @@ export interface BuildWorkflowOptions {
 }
 
 /** Parameters that the portal fills from the workload's own fields. */
-export function builtInParameters(
+export function getBuiltInParameters(
   workload: AgentWorkload,
   feedback = '',
   continues: readonly string[] = [],
@@ -62,7 +62,7 @@ export const RESOURCE_PARAMETERS = {
 } as const;
 
 /** Maps `spec.resources` to the template's parameters. */
-export function resourceParameters(
+export function toResourceParameters(
   resources: DefaultedSpec['resources'],
 ): Record<string, string> {
   const entries = (['requests', 'limits'] as const).flatMap(kind =>
@@ -77,16 +77,21 @@ export function resourceParameters(
 }
 
 /** Arguments of the run. Includes only parameters that the template declares. */
-function argumentsOf(options: BuildWorkflowOptions): ArgoParameter[] {
+function buildWorkflowArguments(
+  options: BuildWorkflowOptions,
+): ArgoParameter[] {
   const { workload, template, feedback, continues } = options;
   const values: Record<string, string> = {
-    ...resourceParameters(workload.spec.resources),
+    ...toResourceParameters(workload.spec.resources),
     ...Object.fromEntries(
       Object.entries(workload.spec.orchestration.parameters ?? {}).map(
-        ([name, value]) => [name, isBraced(value) ? IN_REQUEST : value],
+        ([name, value]) => [
+          name,
+          hasTemplateSyntax(value) ? REQUEST_FILE_PLACEHOLDER : value,
+        ],
       ),
     ),
-    ...builtInParameters(workload, feedback, continues),
+    ...getBuiltInParameters(workload, feedback, continues),
   };
   const declared = template.spec.arguments?.parameters ?? [];
   return declared.flatMap(parameter => {
@@ -107,15 +112,15 @@ function argumentsOf(options: BuildWorkflowOptions): ArgoParameter[] {
  */
 export function buildWorkflow(options: BuildWorkflowOptions): object {
   const { workload, template, attempt, settings, terms } = options;
-  const spec = defaultedSpec(workload.spec);
+  const spec = applySpecDefaults(workload.spec);
   const { attempt: _attempt, shutdown: _shutdown, ...runSpec } = workload.spec;
   const { name, namespace, uid } = workload.metadata;
-  const controller = template.metadata.labels?.[CONTROLLER];
+  const controller = template.metadata.labels?.[INSTANCE_ID_LABEL];
   return {
     apiVersion: ARGO_API_VERSION,
     kind: 'Workflow',
     metadata: {
-      name: workflowName(workload, attempt),
+      name: getWorkflowName(workload, attempt),
       namespace,
       labels: {
         [LABELS.workload]: name,
@@ -123,7 +128,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
         [LABELS.attempt]: String(attempt),
         [LABELS.job]: spec.jobId ?? name,
         [LABELS.instance]: settings.instance,
-        ...(controller !== undefined && { [CONTROLLER]: controller }),
+        ...(controller !== undefined && { [INSTANCE_ID_LABEL]: controller }),
       },
       annotations: {
         [ANNOTATIONS.terms]: options.seals.sealStart(attempt, {
@@ -151,7 +156,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
           clusterScope: true,
         }),
       },
-      arguments: { parameters: argumentsOf(options) },
+      arguments: { parameters: buildWorkflowArguments(options) },
       // Argo's deadline includes the time at gates and can't change later. The reconciler limits the rest.
       activeDeadlineSeconds:
         spec.timeouts.execution + settings.longestHoldSeconds,

@@ -30,7 +30,7 @@ function isNode(node: unknown): boolean {
  * Drops invalid nodes. Many clients write Workflows, and one invalid entry must not hide the others. The result has no
  * prototype, so no id finds a built-in property such as `constructor`.
  */
-export function wellFormed(nodes: unknown): Record<string, ArgoNode> {
+export function filterValidNodes(nodes: unknown): Record<string, ArgoNode> {
   const valid = Object.entries(nodes ?? {}).filter(([, node]) => isNode(node));
   return Object.assign(Object.create(null), Object.fromEntries(valid));
 }

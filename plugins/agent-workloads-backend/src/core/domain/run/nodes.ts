@@ -1,11 +1,11 @@
 import zlib from 'node:zlib';
 import type { ArgoNode, ArgoWorkflowStatus } from './argo';
-import { isRecord, wellFormed } from './nodeShape';
+import { isRecord, filterValidNodes } from './nodeShape';
 
 /** How Argo packed a run's nodes. No field names the algorithm, so the first bytes tell it. */
 export type NodeCompression = 'gzip' | 'zstd' | 'brotli';
 
-export type NodesReading =
+export type NodesReadResult =
   | { nodes: Record<string, ArgoNode>; compression?: NodeCompression }
   | { problem: string; offloaded: boolean };
 
@@ -36,23 +36,23 @@ function zstd(): Pick<typeof zlib, 'zstdDecompressSync' | 'zstdCompressSync'> {
 /** Reads a run's nodes from where Argo keeps them. Prefers the same place as Argo's own reader (workflow/hydrator). */
 export function readNodes(
   status: ArgoWorkflowStatus | undefined,
-): NodesReading {
+): NodesReadResult {
   if (status?.offloadNodeStatusVersion)
     return {
       offloaded: true,
       problem:
         'Argo keeps this run’s nodes in its own database (offloadNodeStatusVersion), so its steps and gates can only be read through an Argo server: name one in agentWorkloads.clusters[].argoServer; where one is named, the portal’s log says why it does not answer',
     };
-  const plain = wellFormed(status?.nodes);
+  const plain = filterValidNodes(status?.nodes);
   const packed = status?.compressedNodes;
   if (!packed || Object.keys(plain).length > 0) return { nodes: plain };
   try {
     const { nodes, compression } = unpackNodes(packed);
-    return { nodes: wellFormed(nodes), compression };
+    return { nodes: filterValidNodes(nodes), compression };
   } catch (error) {
     return {
       offloaded: false,
-      problem: `status.compressedNodes of the run can't be read: ${reasonOf(
+      problem: `status.compressedNodes of the run can't be read: ${describeUnpackError(
         error,
       )}`,
     };
@@ -76,20 +76,20 @@ export function packNodes(
 
 function unpackNodes(packed: string) {
   const bytes = Buffer.from(packed, 'base64');
-  const compression = compressionOf(bytes);
+  const compression = detectCompression(bytes);
   const text = decompress[compression](bytes).toString('utf8');
   const nodes: unknown = JSON.parse(text);
   if (!isRecord(nodes)) throw new Error('they are no map of nodes');
   return { nodes, compression };
 }
 
-function compressionOf(bytes: Buffer): NodeCompression {
+function detectCompression(bytes: Buffer): NodeCompression {
   if (bytes.readUInt16BE(0) === 0x1f8b) return 'gzip';
   // Brotli has no magic number.
   return bytes.readUInt32LE(0) === 0xfd2fb528 ? 'zstd' : 'brotli';
 }
 
-function reasonOf(error: unknown): string {
+function describeUnpackError(error: unknown): string {
   const { code, message } = isRecord(error) ? error : {};
   return code === 'ERR_BUFFER_TOO_LARGE'
     ? `unpacked they are larger than ${MAX_BYTES / 1024 / 1024} MiB`

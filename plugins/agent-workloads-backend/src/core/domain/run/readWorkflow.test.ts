@@ -10,10 +10,14 @@ import large from '../__fixtures__/large-compressed-suspended.json';
 import loops from '../__fixtures__/loops-dag.json';
 import type { Workflow } from './argo';
 import { packNodes, readNodes, type NodeCompression } from './nodes';
-import { nodesBefore, evidenceDigest, evidenceOf } from '../gate/evidence';
-import { pipelineDigest } from '../pipeline/pipelineDigest';
+import {
+  listUpstreamNodes,
+  computeEvidenceDigest,
+  buildEvidence,
+} from '../gate/evidence';
+import { computePipelineDigest } from '../pipeline/pipelineDigest';
 import { readWorkflow } from './readWorkflow';
-import { retriedText } from './retriedStep';
+import { describeRetriedStep } from './retriedStep';
 
 const PREFIX = 'runs/demo/workload-uid-1/competitors/workflow-uid-1/';
 /** Argo's JSON, with the type that the reader expects. */
@@ -53,10 +57,12 @@ describe('runs recorded from Argo', () => {
 
   it('say why a step is tried again', () => {
     const { graph } = read(recorded(retriedRunning));
-    expect(retriedText(graph)).toBe(
+    expect(describeRetriedStep(graph)).toBe(
       'Step s failed once and is tried again: main: Error (exit code 3)',
     );
-    expect(retriedText(read(recorded(succeeded)).graph)).toBeUndefined();
+    expect(
+      describeRetriedStep(read(recorded(succeeded)).graph),
+    ).toBeUndefined();
   });
 
   it('at their end are done', () => {
@@ -276,7 +282,7 @@ describe('evidence', () => {
 
   it('is what ran before the gate', () => {
     const run = read(aWorkflow('succeeded'));
-    expect(nodesBefore(run, NODE_IDS.gate)).toEqual(
+    expect(listUpstreamNodes(run, NODE_IDS.gate)).toEqual(
       new Set([
         'competitors-1',
         NODE_IDS.scraper,
@@ -285,7 +291,7 @@ describe('evidence', () => {
         NODE_IDS.dom,
       ]),
     );
-    const evidence = evidenceOf(run, NODE_IDS.gate, files);
+    const evidence = buildEvidence(run, NODE_IDS.gate, files);
     expect(Object.keys(evidence.outputs).sort()).toEqual([
       'dom',
       'scraper',
@@ -295,21 +301,27 @@ describe('evidence', () => {
   });
 
   it('does not change with what runs afterwards, and does with a file', () => {
-    const before = evidenceOf(read(aWorkflow('waiting')), NODE_IDS.gate, files);
-    const after = evidenceOf(
+    const before = buildEvidence(
+      read(aWorkflow('waiting')),
+      NODE_IDS.gate,
+      files,
+    );
+    const after = buildEvidence(
       read(aWorkflow('succeeded')),
       NODE_IDS.gate,
       files,
     );
-    expect(evidenceDigest(after)).toBe(evidenceDigest(before));
-    const other = evidenceOf(read(aWorkflow('waiting')), NODE_IDS.gate, []);
-    expect(evidenceDigest(other)).not.toBe(evidenceDigest(before));
+    expect(computeEvidenceDigest(after)).toBe(computeEvidenceDigest(before));
+    const other = buildEvidence(read(aWorkflow('waiting')), NODE_IDS.gate, []);
+    expect(computeEvidenceDigest(other)).not.toBe(
+      computeEvidenceDigest(before),
+    );
   });
 });
 
 describe('the digest of a pipeline', () => {
   const digestOfRun = (workflow: object) =>
-    pipelineDigest(workflow as Workflow);
+    computePipelineDigest(workflow as Workflow);
 
   it('stays the same from a waiting gate to the end of a real run', () => {
     expect(digestOfRun(succeeded)).toBe(digestOfRun(suspended));

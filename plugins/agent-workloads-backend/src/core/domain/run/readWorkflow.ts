@@ -4,21 +4,24 @@ import {
   type NodeView,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mountedFiles } from '../contract/runFiles';
+import { listMountedFiles } from '../contract/runFiles';
 import type { ArgoNode, ArgoTask, ArgoWorkflowSpec, Workflow } from './argo';
 import { readNodes } from './nodes';
-import { hasSameSteps, pipelineDigest } from '../pipeline/pipelineDigest';
 import {
-  localTemplates,
+  hasSameSteps,
+  computePipelineDigest,
+} from '../pipeline/pipelineDigest';
+import {
+  createLocalResolver,
   planSteps,
   type PlannedStep,
-  type TaskTemplate,
+  type TaskTemplateResolver,
 } from '../pipeline/plannedSteps';
-import { requestArtifacts, type RequestKey } from '../request/requestKey';
-import { reachOf, type Reach } from './reach';
-import { progressOf, stepGraph } from './stepGraph';
+import { buildRequestArtifacts, type RequestKey } from '../request/requestKey';
+import { readNetworkAccess, type NetworkAccess } from './networkAccess';
+import { computeProgress, buildStepGraph } from './buildStepGraph';
 import type { RunArtifact } from './RunArtifact';
-import { isLog } from './stepLog';
+import { isLogArtifact } from './stepLog';
 
 /** An Argo Workflow, translated into the portal's own model. */
 export interface Run {
@@ -27,7 +30,7 @@ export interface Run {
   uid: string;
   /** Version of the Workflow that was read. */
   resourceVersion: string;
-  /** Digest of the steps that the run executes, see {@link pipelineDigest}. */
+  /** Digest of the steps that the run executes, see {@link computePipelineDigest}. */
   pipelineDigest: string;
   /** True if the steps are those that a gate opened with. */
   hasSameSteps(gate: Pick<WorkloadGate, 'pipelineDigest'>): boolean;
@@ -50,9 +53,9 @@ export interface Run {
   gates: ArgoNode[];
   /** True if Argo tries all templates again, as the pipeline or Argo's own config says. */
   repeats: boolean;
-  /** Names of the files that the steps read, see {@link mountedFiles}. */
+  /** Names of the files that the steps read, see {@link listMountedFiles}. */
   mountedFiles: ReadonlySet<string>;
-  reach: Reach;
+  reach: NetworkAccess;
   plan: PlannedStep[];
   graph: NodeView[];
   progress: { done: number; total: number };
@@ -80,11 +83,14 @@ export function readWorkflow(
   const { metadata, spec, status } = workflow;
   const reading = readNodes(status);
   const nodes = 'nodes' in reading ? reading.nodes : {};
-  const plan = planOf(workflow, context.template);
-  const graph = stepGraph({ workflowName: metadata.name, nodes, plan });
-  const leaves = leavesOf(graph, nodes);
+  const plan = planWorkflowSteps(workflow, context.template);
+  const graph = buildStepGraph({ workflowName: metadata.name, nodes, plan });
+  const leaves = listLeafNodes(graph, nodes);
   const phase = status?.phase || 'Pending';
-  const place = { prefix: context.prefix, logs: logNames(workflow) };
+  const place = {
+    prefix: context.prefix,
+    logs: listLogArtifactNames(workflow),
+  };
   const gates = Object.values(nodes)
     .filter(node => node.type === 'Suspend')
     .sort((a, b) => (a.startedAt ?? '').localeCompare(b.startedAt ?? ''));
@@ -95,7 +101,7 @@ export function readWorkflow(
     namespace: metadata.namespace,
     uid: metadata.uid,
     resourceVersion: metadata.resourceVersion,
-    pipelineDigest: pipelineDigest(workflow),
+    pipelineDigest: computePipelineDigest(workflow),
     hasSameSteps: gate => hasSameSteps(workflow, gate),
     attempt: Number(metadata.labels?.[LABELS.attempt]) || 1,
     createdAt: metadata.creationTimestamp,
@@ -115,36 +121,36 @@ export function readWorkflow(
       (status?.storedWorkflowTemplateSpec?.retryStrategy ??
         status?.storedWorkflowTemplateSpec?.templateDefaults?.retryStrategy) !==
       undefined,
-    mountedFiles: mountedFiles(
+    mountedFiles: listMountedFiles(
       status?.storedWorkflowTemplateSpec,
       Object.values(status?.storedTemplates ?? {}),
     ),
-    reach: reachOf(workflow),
+    reach: readNetworkAccess(workflow),
     plan,
     graph,
-    progress: progressOf(graph, plan),
+    progress: computeProgress(graph, plan),
     counts: countPhases(nodes),
-    outputs: outputsOf(leaves),
+    outputs: collectOutputs(leaves),
     artifacts: request
-      ? gates.flatMap(({ id }) => requestArtifacts(id, place.prefix))
+      ? gates.flatMap(({ id }) => buildRequestArtifacts(id, place.prefix))
       : [
-          ...leaves.flatMap(node => artifactsOf(node, place)),
-          ...logsOfTries(graph, nodes, place),
+          ...leaves.flatMap(node => listNodeArtifacts(node, place)),
+          ...listRetryLogs(graph, nodes, place),
         ],
     ...(request && { request }),
   };
 }
 
 /** Uses the spec that Argo stored with the run, because later changes of the template don't change the run. */
-function planOf(
+function planWorkflowSteps(
   { spec, status }: Workflow,
   template: ArgoWorkflowSpec | undefined,
 ): PlannedStep[] {
   const own = spec.templates?.length ? spec : undefined;
   const pipeline = status?.storedWorkflowTemplateSpec ?? own ?? template;
-  const local = localTemplates(pipeline);
+  const local = createLocalResolver(pipeline);
   const stored = status?.storedTemplates ?? {};
-  const templateOf: TaskTemplate = (task: ArgoTask) => {
+  const templateOf: TaskTemplateResolver = (task: ArgoTask) => {
     const ref = task.templateRef;
     if (!ref) return local(task);
     const scope = ref.clusterScope ? 'cluster' : 'namespaced';
@@ -153,7 +159,7 @@ function planOf(
   return planSteps(pipeline, templateOf);
 }
 
-function leavesOf(
+function listLeafNodes(
   graph: readonly NodeView[],
   nodes: Readonly<Record<string, ArgoNode>>,
 ): ArgoNode[] {
@@ -169,7 +175,7 @@ function countPhases(
   return Object.fromEntries(counts);
 }
 
-function outputsOf(leaves: readonly ArgoNode[]): Run['outputs'] {
+function collectOutputs(leaves: readonly ArgoNode[]): Run['outputs'] {
   return Object.fromEntries(
     leaves.map(node => [
       node.displayName,
@@ -185,13 +191,13 @@ function outputsOf(leaves: readonly ArgoNode[]): Run['outputs'] {
 }
 
 /** Where a run's artifacts are, and which of them are logs. */
-interface ArtifactPlace {
+interface ArtifactScope {
   prefix: string;
   logs: ReadonlySet<string>;
 }
 
 /** Names of the artifacts in which Argo stores logs. Only templates with several containers name their own. */
-function logNames({ spec, status }: Workflow): ReadonlySet<string> {
+function listLogArtifactNames({ spec, status }: Workflow): ReadonlySet<string> {
   const templates = [
     ...(spec.templates ?? []),
     ...(status?.storedWorkflowTemplateSpec?.templates ?? []),
@@ -200,16 +206,18 @@ function logNames({ spec, status }: Workflow): ReadonlySet<string> {
   const containers = templates.flatMap(
     ({ containerSet }) => containerSet?.containers ?? [],
   );
-  return new Set(['main', ...containers.map(({ name }) => name)].map(logOf));
+  return new Set(
+    ['main', ...containers.map(({ name }) => name)].map(toLogArtifactName),
+  );
 }
 
-function logOf(container: string): string {
+function toLogArtifactName(container: string): string {
   return `${container}-logs`;
 }
 
-function artifactsOf(
+function listNodeArtifacts(
   node: ArgoNode,
-  { prefix, logs }: ArtifactPlace,
+  { prefix, logs }: ArtifactScope,
 ): RunArtifact[] {
   return (node.outputs?.artifacts ?? []).flatMap(({ name, s3 }) =>
     s3?.key !== undefined && isSafeKey(s3.key, prefix)
@@ -227,13 +235,13 @@ function artifactsOf(
 }
 
 /** Argo copies only the outputs of the last try to the step. */
-function logsOfTries(
+function listRetryLogs(
   graph: readonly NodeView[],
   nodes: Readonly<Record<string, ArgoNode>>,
-  place: ArtifactPlace,
+  place: ArtifactScope,
 ): RunArtifact[] {
   return graph
     .flatMap(({ tries = [] }) => tries.flatMap(({ id }) => nodes[id] ?? []))
-    .flatMap(node => artifactsOf(node, place))
-    .filter(isLog);
+    .flatMap(node => listNodeArtifacts(node, place))
+    .filter(isLogArtifact);
 }

@@ -7,7 +7,9 @@ import {
 export const STEP_RETRIED = 'StepRetried';
 
 /** What the status says about the first step that failed and is tried again. Undefined if there is none. */
-export function retriedText(steps: readonly NodeView[]): string | undefined {
+export function describeRetriedStep(
+  steps: readonly NodeView[],
+): string | undefined {
   for (const step of steps) {
     const failed = failedTries(step);
     const last = failed.at(-1);

@@ -1,14 +1,14 @@
 import type { Run } from './readWorkflow';
 
 /** How long a run has worked, in milliseconds, without the time at its gates. */
-export function workedMs(run: Run, now: Date): number {
+export function computeExecutionMs(run: Run, now: Date): number {
   const start = Date.parse(run.startedAt ?? '');
   if (Number.isNaN(start)) return 0;
-  const end = timeOr(run.finishedAt, now.getTime());
+  const end = parseTimeOrDefault(run.finishedAt, now.getTime());
   const waits = run.gates
     .map(node => ({
-      from: Math.max(start, timeOr(node.startedAt, end)),
-      to: Math.min(end, timeOr(node.finishedAt, end)),
+      from: Math.max(start, parseTimeOrDefault(node.startedAt, end)),
+      to: Math.min(end, parseTimeOrDefault(node.finishedAt, end)),
     }))
     .sort((a, b) => a.from - b.from);
   let waited = 0;
@@ -21,31 +21,38 @@ export function workedMs(run: Run, now: Date): number {
 }
 
 /** True if the run worked longer than it may. */
-export function isOvertime(run: Run, seconds: number, now: Date): boolean {
-  return workedMs(run, now) >= seconds * 1000;
+export function hasExceededTimeout(
+  run: Run,
+  seconds: number,
+  now: Date,
+): boolean {
+  return computeExecutionMs(run, now) >= seconds * 1000;
 }
 
-function timeOr(text: string | undefined, otherwise: number): number {
+function parseTimeOrDefault(
+  text: string | undefined,
+  otherwise: number,
+): number {
   const time = Date.parse(text ?? '');
   return Number.isNaN(time) ? otherwise : time;
 }
 
 /** Argo starts runs within seconds. */
-const START_MS = 3 * 60_000;
+const START_TIMEOUT_MS = 3 * 60_000;
 
 /** From when on it is odd that Argo has not started a run. */
-export function ignoredAt({ createdAt }: Pick<Run, 'createdAt'>): Date {
-  return new Date(Date.parse(createdAt) + START_MS);
+export function getStartDeadline({ createdAt }: Pick<Run, 'createdAt'>): Date {
+  return new Date(Date.parse(createdAt) + START_TIMEOUT_MS);
 }
 
 /** True if no controller of Argo seems to take the run. */
-export function isIgnored(
+export function isStartOverdue(
   run: Pick<Run, 'createdAt' | 'startedAt' | 'message'>,
   now: Date,
 ): boolean {
   // A controller that only waits, e.g. for other runs, says so.
   const isSilent = run.startedAt === undefined && run.message === undefined;
-  return isSilent && now >= ignoredAt(run);
+  return isSilent && now >= getStartDeadline(run);
 }
 
 /**

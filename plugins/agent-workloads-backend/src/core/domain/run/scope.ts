@@ -5,7 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Where a workload's artifacts are stored. */
-export function scopeOf(
+export function getRunScope(
   workload: Pick<AgentWorkload, 'metadata' | 'spec'>,
 ): RunScope {
   return {

@@ -6,14 +6,14 @@ import type {
 import type { RunArtifact } from './RunArtifact';
 
 /** Longest name of an object in Kubernetes, less the hash and the hyphens around it. */
-const MAX_PREFIX = 242;
+const MAX_POD_PREFIX_LENGTH = 242;
 
 /**
  * True for the log of a container, which Argo stores as the artifact `<container>-logs` with a key that ends with
  * `/<container>.log`. Agents can use such names for their own files. So the run says which containers it has, and only in
  * older records the key decides.
  */
-export function isLog({
+export function isLogArtifact({
   artifact,
   key,
   isOwn,
@@ -47,7 +47,7 @@ export function findTry(
   return {
     nodeId: own.id,
     ended: own.phase !== 'Pending' && own.phase !== 'Running',
-    podName: podNameOf(workflowName, own.id, step.templateName),
+    podName: getPodName(workflowName, own.id, step.templateName),
   };
 }
 
@@ -60,7 +60,7 @@ export interface StepPod {
 }
 
 /** The pods of a run, also those that Argo could not create. */
-export function podsOf({
+export function listRunPods({
   nodes,
   workflowName,
 }: Pick<AttemptView, 'nodes' | 'workflowName'>): StepPod[] {
@@ -69,7 +69,7 @@ export function podsOf({
     (step.tries ?? [step]).map(node => ({
       step,
       node,
-      podName: podNameOf(workflowName, node.id, step.templateName),
+      podName: getPodName(workflowName, node.id, step.templateName),
     })),
   );
 }
@@ -79,8 +79,8 @@ function hasPod({ type, phase }: NodeView): boolean {
 }
 
 /** Argo's name format v2 (workflow/util/pod_name.go). The id of a node ends with the same hash. */
-function podNameOf(workflow: string, nodeId: string, template = ''): string {
+function getPodName(workflow: string, nodeId: string, template = ''): string {
   if (nodeId === workflow) return workflow;
   const hash = nodeId.slice(workflow.length + 1);
-  return `${`${workflow}-${template}`.slice(0, MAX_PREFIX)}-${hash}`;
+  return `${`${workflow}-${template}`.slice(0, MAX_POD_PREFIX_LENGTH)}-${hash}`;
 }

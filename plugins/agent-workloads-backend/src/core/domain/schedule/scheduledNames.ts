@@ -6,30 +6,30 @@ import {
 const MINUTE_MS = 60_000;
 
 /** The name of the workload for one time of a schedule. So no time is launched twice. */
-export function workloadName(schedule: string, time: Date): string {
+export function getScheduledWorkloadName(schedule: string, time: Date): string {
   return `${schedule}-${Math.floor(time.getTime() / MINUTE_MS)}`;
 }
 
 /** When the next minute starts. Until then, a schedule that has launched a run launches no other one. */
-export function nextMinute(time: Date): Date {
+export function getNextMinute(time: Date): Date {
   return new Date((Math.floor(time.getTime() / MINUTE_MS) + 1) * MINUTE_MS);
 }
 
 /** Dates such as 20261222 are smaller, so a workload of a person that ends with one is no run of a schedule. */
-export const FIRST_MINUTE = 29_000_000;
+export const MIN_EPOCH_MINUTE = 29_000_000;
 
 /** Whether a schedule gave a workload this name. The archive has no labels. */
-export function isRunName(schedule: string, name: string): boolean {
+export function isScheduledRunName(schedule: string, name: string): boolean {
   const minutes = name.slice(schedule.length + 1);
   return (
     name.startsWith(`${schedule}-`) &&
     /^\d{8}$/.test(minutes) &&
-    Number(minutes) >= FIRST_MINUTE
+    Number(minutes) >= MIN_EPOCH_MINUTE
   );
 }
 
 /** The time for which a schedule launched this workload, in ms. Undefined if it did not. */
-export function timeOf(
+export function getScheduledTime(
   schedule: string,
   { metadata }: Pick<AgentWorkload, 'metadata'>,
 ): number | undefined {

@@ -1,5 +1,5 @@
 /** The object that a seal belongs to. The seal is not valid for any other object. */
-export interface SealPlace {
+export interface SealScope {
   clusterUid: string;
   namespace: string;
   workloadUid: string;
@@ -23,11 +23,11 @@ export type SealKind =
 /** Seals records with an HMAC over their content and place. The config sets the key. */
 export interface Sealer {
   /** Returns the HMAC-SHA-256, in hex, of kind, place and content as canonical JSON (RFC 8785). */
-  seal(kind: SealKind, place: SealPlace, content: unknown): string;
+  seal(kind: SealKind, place: SealScope, content: unknown): string;
   /** Checks a seal in constant time. */
-  holds(
+  verify(
     kind: SealKind,
-    place: SealPlace,
+    place: SealScope,
     content: unknown,
     mac: string | undefined,
   ): boolean;

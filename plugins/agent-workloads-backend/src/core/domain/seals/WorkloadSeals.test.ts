@@ -6,7 +6,7 @@ import {
   aWorkflow,
   aWorkload,
 } from '../../../testUtils';
-import { resolutionText } from '../gate/resolution';
+import { formatResolution } from '../gate/resolution';
 
 const KEY = { workflowUid: 'workflow-uid-1', nodeId: 'n', attempt: 1 };
 
@@ -26,7 +26,7 @@ describe('a resolution', () => {
 
   it('says who decided and why, in one line', () => {
     expect(
-      resolutionText({
+      formatResolution({
         state: 'Rejected',
         by: ['user:default/grace', 'user:default/linus'],
         comment: ' too\n  risky ',

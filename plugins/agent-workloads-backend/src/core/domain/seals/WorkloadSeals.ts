@@ -9,25 +9,34 @@ import {
   type StopRequest,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { SealKind, SealPlace, Sealer } from './Sealer';
+import type { SealKind, SealScope, Sealer } from './Sealer';
 import {
-  nodeMessage,
+  formatNodeMessage,
   parseNodeMessage,
-  resolutionText,
+  formatResolution,
   type NodeResolution,
   type RecordedResolution,
 } from '../gate/resolution';
 import type { Workflow } from '../run/argo';
 import type { RunSpec } from '../workload/spec';
-import { atGate, gateContent, type GateKey, type SealedGate } from './contents';
-import { launcherOf, requesterAmong, type Requester } from './launch';
+import {
+  bindToGate,
+  toSealedGateContent,
+  type GateKey,
+  type SealedGate,
+} from './contents';
+import {
+  verifyLaunchRequester,
+  findAttemptRequester,
+  type Requester,
+} from './launch';
 import { verifyScheduledBy } from './scheduledBy';
 
 type Escalation = NonNullable<WorkloadGate['escalation']>;
 type NothingFound = NonNullable<WorkloadGate['nothingFound']>;
 
 /** The record of a gate, and what the portal wrote of it. */
-export interface ReadGate {
+export interface VerifiedGate {
   /** As it is stored, but without additions that the portal did not record. */
   record: WorkloadGate;
   /** False if somebody changed what is fixed since the gate opened. Then nothing in the record counts. */
@@ -42,7 +51,7 @@ export interface ReadGate {
 }
 
 /** What people asked for in the portal. */
-export interface ReadRequests {
+export interface VerifiedRequests {
   requests: RunRequest[];
   stopRequest?: StopRequest;
   /** Messages about requests that somebody else wrote. */
@@ -72,17 +81,17 @@ export interface AttemptStart {
 export class WorkloadSeals {
   readonly #sealer: Sealer;
 
-  constructor(sealer: Sealer, readonly place: SealPlace) {
+  constructor(sealer: Sealer, readonly place: SealScope) {
     this.#sealer = sealer;
   }
 
-  readGate(stored: WorkloadGate): ReadGate {
+  readGate(stored: WorkloadGate): VerifiedGate {
     const { escalation, nothingFound, ...rest } = stored;
     const isEscalated =
-      escalation && this.#holds('escalation', atGate(stored, escalation));
+      escalation && this.#verify('escalation', bindToGate(stored, escalation));
     const isEmpty =
       nothingFound &&
-      this.#holds('nothing-found', atGate(stored, nothingFound));
+      this.#verify('nothing-found', bindToGate(stored, nothingFound));
     const decisions = (stored.decisions ?? [])
       .filter(decision => this.hasRecorded(stored, decision))
       .sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
@@ -92,14 +101,17 @@ export class WorkloadSeals {
         ...(isEscalated && { escalation }),
         ...(isEmpty && { nothingFound }),
       },
-      trusted: this.#holds('gate', { ...gateContent(stored), mac: stored.mac }),
+      trusted: this.#verify('gate', {
+        ...toSealedGateContent(stored),
+        mac: stored.mac,
+      }),
       decisions,
-      resolution: this.#resolutionOf(stored, decisions.at(-1)),
+      resolution: this.#verifyResolution(stored, decisions.at(-1)),
     };
   }
 
   /** The gate with only what the portal recorded. Undefined if somebody changed the gate itself. */
-  provenGate(stored: WorkloadGate): WorkloadGate | undefined {
+  getTrustedGate(stored: WorkloadGate): WorkloadGate | undefined {
     const { record, trusted, decisions, resolution } = this.readGate(stored);
     const { resolution: _resolution, ...rest } = record;
     return trusted
@@ -109,15 +121,17 @@ export class WorkloadSeals {
 
   /** True if the portal recorded this decision for this gate. */
   hasRecorded(gate: GateKey, decision: GateDecision): boolean {
-    return this.#holds('decision', atGate(gate, decision));
+    return this.#verify('decision', bindToGate(gate, decision));
   }
 
   readRequests({
     runRequests = [],
     stopRequest,
-  }: AgentWorkloadStatus = {}): ReadRequests {
-    const requests = runRequests.filter(one => this.#holds('run-request', one));
-    const isStopped = stopRequest && this.#holds('stop-request', stopRequest);
+  }: AgentWorkloadStatus = {}): VerifiedRequests {
+    const requests = runRequests.filter(one =>
+      this.#verify('run-request', one),
+    );
+    const isStopped = stopRequest && this.#verify('stop-request', stopRequest);
     return {
       requests,
       ...(isStopped && { stopRequest }),
@@ -133,18 +147,18 @@ export class WorkloadSeals {
   }
 
   /** The requester of an attempt. Anybody may raise `spec.attempt`, so each further attempt needs its own request. */
-  requesterOf(
+  getRequester(
     workload: AgentWorkload,
     attempt: number,
     { requests } = this.readRequests(workload.status),
   ): Requester {
     return attempt === 1
-      ? launcherOf(this.#sealer, this.place.clusterUid, workload)
-      : requesterAmong(requests, workload, attempt);
+      ? verifyLaunchRequester(this.#sealer, this.place.clusterUid, workload)
+      : findAttemptRequester(requests, workload, attempt);
   }
 
   /** The `series` of `request.json`. It is built from uids, so a re-created schedule or workload starts a new one. */
-  seriesIdOf(workload: AgentWorkload): string {
+  getSeriesId(workload: AgentWorkload): string {
     const { clusterUid, workloadUid } = this.place;
     const scheduleUid = verifyScheduledBy(this.#sealer, clusterUid, workload);
     return scheduleUid ? `schedule-${scheduleUid}` : `workload-${workloadUid}`;
@@ -159,7 +173,7 @@ export class WorkloadSeals {
     if (text === undefined) return undefined;
     try {
       const { terms, spec, mac } = JSON.parse(text);
-      return this.#holds('attempt', { attempt, terms, spec, mac })
+      return this.#verify('attempt', { attempt, terms, spec, mac })
         ? { terms, spec }
         : undefined;
     } catch {
@@ -175,14 +189,17 @@ export class WorkloadSeals {
     const said = parseNodeMessage(message);
     if (!said) return undefined;
     const { mac, ...resolution } = said;
-    return this.#holds('node-message', { ...atGate(gate, resolution), mac })
+    return this.#verify('node-message', {
+      ...bindToGate(gate, resolution),
+      mac,
+    })
       ? resolution
       : undefined;
   }
 
   /** Creates the record of a gate that opens. What it has now never changes. */
   sealGate(gate: SealedGate): WorkloadGate {
-    const mac = this.#seal('gate', gateContent(gate));
+    const mac = this.#seal('gate', toSealedGateContent(gate));
     return { ...gate, state: 'Waiting', mac };
   }
 
@@ -190,7 +207,7 @@ export class WorkloadSeals {
     gate: GateKey,
     decision: Omit<GateDecision, 'mac'>,
   ): GateDecision {
-    return this.#sealAt('decision', gate, decision);
+    return this.#sealForGate('decision', gate, decision);
   }
 
   /** Seals that a gate escalated, and its second deadline. */
@@ -198,7 +215,7 @@ export class WorkloadSeals {
     gate: GateKey,
     escalation: Omit<Escalation, 'mac'>,
   ): Escalation {
-    return this.#sealAt('escalation', gate, escalation);
+    return this.#sealForGate('escalation', gate, escalation);
   }
 
   /** Seals the outcome of a gate, before the node ends. */
@@ -206,12 +223,12 @@ export class WorkloadSeals {
     gate: GateKey,
     resolution: Omit<RecordedResolution, 'mac'>,
   ): RecordedResolution {
-    return this.#sealAt('resolution', gate, resolution);
+    return this.#sealForGate('resolution', gate, resolution);
   }
 
   /** Seals why the agent proposed nothing. It has its own seal, because a cluster with older definitions drops it. */
   sealNothingFound(gate: GateKey, found: { summary: string }): NothingFound {
-    return this.#sealAt('nothing-found', gate, found);
+    return this.#sealForGate('nothing-found', gate, found);
   }
 
   /** Seals a request for another attempt. */
@@ -242,13 +259,17 @@ export class WorkloadSeals {
     >,
   ): string {
     const { state } = resolution;
-    const text = resolutionText(resolution);
-    const content = atGate(gate, { state, text });
-    return nodeMessage(text, content, this.#seal('node-message', content));
+    const text = formatResolution(resolution);
+    const content = bindToGate(gate, { state, text });
+    return formatNodeMessage(
+      text,
+      content,
+      this.#seal('node-message', content),
+    );
   }
 
   /** The portal records no decision after an outcome that counts. So if there is one, it took the outcome back. */
-  #resolutionOf(
+  #verifyResolution(
     { resolution, ...gate }: WorkloadGate,
     last: GateDecision | undefined,
   ): RecordedResolution | undefined {
@@ -256,33 +277,33 @@ export class WorkloadSeals {
     // Outcomes have no milliseconds.
     const isLast =
       !last || Date.parse(last.at) < Date.parse(resolution.at) + 1000;
-    return isLast && this.#holds('resolution', atGate(gate, resolution))
+    return isLast && this.#verify('resolution', bindToGate(gate, resolution))
       ? resolution
       : undefined;
   }
 
-  #sealAt<T extends object>(
+  #sealForGate<T extends object>(
     kind: SealKind,
     gate: GateKey,
     record: T,
   ): T & { mac: string } {
-    return { ...record, mac: this.#seal(kind, atGate(gate, record)) };
+    return { ...record, mac: this.#seal(kind, bindToGate(gate, record)) };
   }
 
   #seal(kind: SealKind, content: object): string {
     return this.#sealer.seal(kind, this.place, content);
   }
 
-  #holds<T extends { mac?: string }>(
+  #verify<T extends { mac?: string }>(
     kind: SealKind,
     { mac, ...content }: T,
   ): boolean {
-    return this.#sealer.holds(kind, this.place, content, mac);
+    return this.#sealer.verify(kind, this.place, content, mac);
   }
 }
 
 /** The seals of a workload's records. */
-export function sealsOf(
+export function createWorkloadSeals(
   sealer: Sealer,
   clusterUid: string,
   { metadata }: { metadata: Pick<ObjectMeta, 'namespace' | 'uid'> },

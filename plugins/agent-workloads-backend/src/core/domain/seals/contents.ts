@@ -38,23 +38,23 @@ type FixedField = {
 /** Everything that is fixed when the gate opens. */
 export type SealedGate = Pick<WorkloadGate, FixedField>;
 
-const FIXED = new Set(
+const FIXED_FIELDS = new Set(
   Object.entries(IS_FIXED).flatMap(([field, isFixed]) =>
     isFixed ? field : [],
   ),
 );
 
 /** What the seal of a gate covers. */
-export const gateContent = (gate: SealedGate): object =>
+export const toSealedGateContent = (gate: SealedGate): object =>
   Object.fromEntries(
-    Object.entries(gate).filter(([field]) => FIXED.has(field)),
+    Object.entries(gate).filter(([field]) => FIXED_FIELDS.has(field)),
   );
 
 /** Identifies a gate. A seal for one gate is not valid for another. */
 export type GateKey = Pick<WorkloadGate, 'workflowUid' | 'nodeId' | 'attempt'>;
 
 /** What the seal of a record at a gate covers: all its fields, and the gate. */
-export const atGate = <T extends object>(
+export const bindToGate = <T extends object>(
   { workflowUid, nodeId, attempt }: GateKey,
   record: T,
 ) => ({ ...record, gate: { workflowUid, nodeId, attempt } });

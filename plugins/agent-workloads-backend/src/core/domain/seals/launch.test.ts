@@ -11,10 +11,10 @@ import {
 import { sealLaunch } from './launch';
 import {
   SPEC_DEFAULTS,
-  askedFields,
-  defaultedSpec,
-  specDigest,
-  withChanges,
+  getNonDefaultFields,
+  applySpecDefaults,
+  computeSpecDigest,
+  applyRunChanges,
 } from '../workload/spec';
 
 const CLUSTER = 'cluster-uid-1';
@@ -67,7 +67,7 @@ describe('the requester of a further attempt', () => {
     id: 'r',
     attempt: 2,
     changes,
-    specDigest: specDigest(withChanges(aWorkload().spec, changes)),
+    specDigest: computeSpecDigest(applyRunChanges(aWorkload().spec, changes)),
     by: 'user:default/grace',
     at: '2026-11-23T13:00:00Z',
   });
@@ -115,9 +115,13 @@ describe('an upgrade while workloads run', () => {
     const { spec } = aWorkload();
     const defaults = { ...SPEC_DEFAULTS, maxCost: '10.00' };
     const upgraded = { ...spec, maxCost: '10.00' };
-    expect(askedFields(upgraded, defaults)).toEqual(askedFields(spec));
+    expect(getNonDefaultFields(upgraded, defaults)).toEqual(
+      getNonDefaultFields(spec),
+    );
     const dearer = { ...spec, maxCost: '99.00' };
-    expect(askedFields(dearer, defaults)).not.toEqual(askedFields(spec));
+    expect(getNonDefaultFields(dearer, defaults)).not.toEqual(
+      getNonDefaultFields(spec),
+    );
   });
 
   it('refuses a launch that a newer portal sealed', () => {
@@ -143,7 +147,7 @@ it('holds before and after the API server filled in defaults', () => {
     by: 'user:default/ada',
     at: AT,
   });
-  const stored = { ...seen(annotation), spec: defaultedSpec(bare) };
+  const stored = { ...seen(annotation), spec: applySpecDefaults(bare) };
   expect(kindOf(stored)).toBe('known');
 });
 
@@ -206,7 +210,7 @@ it('fills in the very defaults of the schema', () => {
     objective: 'x',
     orchestration: { workflowTemplateRef: { name: 't' } },
   };
-  expect(defaultedSpec(bare)).toEqual(withDefaults(specSchema(), bare));
+  expect(applySpecDefaults(bare)).toEqual(withDefaults(specSchema(), bare));
 });
 
 it('seals every field of the schema but those that start and stop runs', () => {

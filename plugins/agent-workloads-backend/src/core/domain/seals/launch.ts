@@ -5,11 +5,11 @@ import {
   type RunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Sealer } from './Sealer';
-import { askerOf } from '../workload/runAgain';
-import { specDigest, withChanges } from '../workload/spec';
+import { describeRunRequester } from '../workload/runAgain';
+import { computeSpecDigest, applyRunChanges } from '../workload/spec';
 
 /** Longest time between a launch and the creation of its object. Beyond that, the annotation is a copy. */
-export const MAX_AGE_MS = 5 * 60_000;
+export const MAX_LAUNCH_AGE_MS = 5 * 60_000;
 /** Increase this when the sealed content changes. */
 const VERSION = 1;
 
@@ -34,15 +34,17 @@ export interface LaunchIdentity {
   at: string;
 }
 
-const sealed = (launch: LaunchIdentity) => ({
+const toSealedContent = (launch: LaunchIdentity) => ({
   version: VERSION,
   name: launch.name,
   by: launch.by,
   at: launch.at,
-  spec: specDigest(launch.spec),
+  spec: computeSpecDigest(launch.spec),
 });
 
-const place = (launch: Pick<LaunchIdentity, 'clusterUid' | 'namespace'>) => ({
+const toSealScope = (
+  launch: Pick<LaunchIdentity, 'clusterUid' | 'namespace'>,
+) => ({
   clusterUid: launch.clusterUid,
   namespace: launch.namespace,
   workloadUid: '',
@@ -50,13 +52,17 @@ const place = (launch: Pick<LaunchIdentity, 'clusterUid' | 'namespace'>) => ({
 
 /** Returns the annotation `requested-by` for a launch through the portal. */
 export function sealLaunch(sealer: Sealer, launch: LaunchIdentity): string {
-  const mac = sealer.seal('requester', place(launch), sealed(launch));
+  const mac = sealer.seal(
+    'requester',
+    toSealScope(launch),
+    toSealedContent(launch),
+  );
   const { by, at } = launch;
   return JSON.stringify({ version: VERSION, by, at, mac });
 }
 
 /** Finds the requester of a further attempt among the requests that the portal recorded. */
-export function requesterAmong(
+export function findAttemptRequester(
   requests: readonly RunRequest[],
   workload: AgentWorkload,
   attempt: number,
@@ -64,10 +70,13 @@ export function requesterAmong(
   const request = requests.find(asked => asked.attempt === attempt);
   if (!request) return { kind: 'unknown' };
   const { by, changes } = request;
-  if (specDigest(withChanges(workload.spec, changes)) !== request.specDigest)
+  if (
+    computeSpecDigest(applyRunChanges(workload.spec, changes)) !==
+    request.specDigest
+  )
     return {
       kind: 'outdated',
-      message: `Somebody changed spec after ${askerOf(
+      message: `Somebody changed spec after ${describeRunRequester(
         request,
       )} asked for attempt ${attempt}. Check spec, and run the workload again`,
     };
@@ -75,7 +84,7 @@ export function requesterAmong(
 }
 
 /** Reads from its annotation who launched a workload. */
-export function launcherOf(
+export function verifyLaunchRequester(
   sealer: Sealer,
   clusterUid: string,
   workload: AgentWorkload,
@@ -84,23 +93,32 @@ export function launcherOf(
   const text = annotations?.[ANNOTATIONS.requestedBy];
   if (text === undefined) return { kind: 'unknown' };
   const said = parseAnnotation(text);
-  if (!said) return forged("the portal can't read it");
+  if (!said) return toForgedRequester("the portal can't read it");
   if (said.version !== VERSION)
-    return forged(
+    return toForgedRequester(
       `it has version ${said.version}, but this portal reads version ${VERSION}`,
     );
   const launch = { clusterUid, namespace, name, spec: workload.spec, ...said };
-  if (!sealer.holds('requester', place(launch), sealed(launch), said.mac))
-    return forged(
+  if (
+    !sealer.verify(
+      'requester',
+      toSealScope(launch),
+      toSealedContent(launch),
+      said.mac,
+    )
+  )
+    return toForgedRequester(
       'its seal is wrong. Somebody forged or copied it, or changed spec after the launch',
     );
   const age = Date.parse(creationTimestamp) - Date.parse(said.at);
-  if (!(Math.abs(age) <= MAX_AGE_MS))
-    return forged('its time does not match the creation of the workload');
+  if (!(Math.abs(age) <= MAX_LAUNCH_AGE_MS))
+    return toForgedRequester(
+      'its time does not match the creation of the workload',
+    );
   return { kind: 'known', by: said.by };
 }
 
-function forged(why: string): Requester {
+function toForgedRequester(why: string): Requester {
   return {
     kind: 'forged',
     message: `The annotation ${ANNOTATIONS.requestedBy} is not valid: ${why}`,

@@ -1,7 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aSchedule, TEST_SEALER } from '../../../testUtils';
 import {
-  scheduleRequesterOf,
+  verifyScheduleRequester,
   sealScheduleRequester,
   type ScheduleChangeIdentity,
 } from './schedule';
@@ -25,7 +25,7 @@ function sealed(change: Partial<ScheduleChangeIdentity> = {}) {
 }
 
 const requesterOf = (schedule: ReturnType<typeof sealed>) =>
-  scheduleRequesterOf(TEST_SEALER, CLUSTER, schedule);
+  verifyScheduleRequester(TEST_SEALER, CLUSTER, schedule);
 
 it('knows who changed a schedule in the portal', () =>
   expect(requesterOf(sealed())).toEqual(ADA));

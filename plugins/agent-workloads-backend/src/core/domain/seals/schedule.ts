@@ -2,10 +2,10 @@ import {
   ANNOTATIONS,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { SealPlace, Sealer } from './Sealer';
-import { digestOf } from '../digest';
+import type { SealScope, Sealer } from './Sealer';
+import { computeDigest } from '../digest';
 import { isRecord } from '../run/nodeShape';
-import { askedFields } from '../workload/spec';
+import { getNonDefaultFields } from '../workload/spec';
 
 /** The person who last changed a schedule in the portal, and when. */
 export interface ScheduleRequester {
@@ -44,22 +44,24 @@ const DEFAULTS = {
 >;
 
 /** Digest of what a schedule asks for. It is the same with and without the schema's defaults. */
-export function scheduleDigest(spec: AgentWorkloadSchedule['spec']): string {
-  return digestOf(askedFields(spec, DEFAULTS));
+export function computeScheduleDigest(
+  spec: AgentWorkloadSchedule['spec'],
+): string {
+  return computeDigest(getNonDefaultFields(spec, DEFAULTS));
 }
 
-const placeOf = (
+const toSealScope = (
   change: Pick<ScheduleChangeIdentity, 'clusterUid' | 'namespace' | 'uid'>,
-): SealPlace => ({
+): SealScope => ({
   clusterUid: change.clusterUid,
   namespace: change.namespace,
   workloadUid: change.uid,
 });
 
-const contentOf = (change: Omit<ScheduleChangeIdentity, 'uid'>) => ({
+const toSealedContent = (change: Omit<ScheduleChangeIdentity, 'uid'>) => ({
   name: change.name,
   generation: change.generation,
-  spec: scheduleDigest(change.spec),
+  spec: computeScheduleDigest(change.spec),
   by: change.by,
   at: change.at,
 });
@@ -72,8 +74,8 @@ export function sealScheduleRequester(
   const { by, at, generation } = change;
   const mac = sealer.seal(
     'schedule-requester',
-    placeOf(change),
-    contentOf(change),
+    toSealScope(change),
+    toSealedContent(change),
   );
   return JSON.stringify({ by, at, generation, mac });
 }
@@ -82,7 +84,7 @@ export function sealScheduleRequester(
  * Finds the requester of a schedule's workloads. Undefined if anybody changed the schedule outside the portal since:
  * each change raises the generation.
  */
-export function scheduleRequesterOf(
+export function verifyScheduleRequester(
   sealer: Sealer,
   clusterUid: string,
   { metadata, spec }: AgentWorkloadSchedule,
@@ -91,7 +93,7 @@ export function scheduleRequesterOf(
   if (!said || said.generation !== metadata.generation) return undefined;
   const { namespace, name, uid, creationTimestamp } = metadata;
   const { by, at, generation, mac } = said;
-  const content = contentOf({
+  const content = toSealedContent({
     clusterUid,
     namespace,
     name,
@@ -101,9 +103,9 @@ export function scheduleRequesterOf(
     at,
   });
   const holds = (sealedUid: string) =>
-    sealer.holds(
+    sealer.verify(
       'schedule-requester',
-      placeOf({ clusterUid, namespace, uid: sealedUid }),
+      toSealScope({ clusterUid, namespace, uid: sealedUid }),
       content,
       mac,
     );

@@ -4,9 +4,9 @@ import {
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import type { SealPlace, Sealer } from './Sealer';
-import { specDigest } from '../workload/spec';
-import { MAX_AGE_MS } from './launch';
+import type { SealScope, Sealer } from './Sealer';
+import { computeSpecDigest } from '../workload/spec';
+import { MAX_LAUNCH_AGE_MS } from './launch';
 
 /** A workload that a schedule launches. It has no uid yet, so its name, spec and time identify it. */
 interface ScheduledLaunch {
@@ -30,7 +30,11 @@ export function sealScheduledBy(
   sealer: Sealer,
   launch: ScheduledLaunch,
 ): string {
-  const mac = sealer.seal('scheduled-by', placeOf(launch), contentOf(launch));
+  const mac = sealer.seal(
+    'scheduled-by',
+    toSealScope(launch),
+    toSealedContent(launch),
+  );
   return JSON.stringify({ uid: launch.scheduleUid, at: launch.at, mac });
 }
 
@@ -47,18 +51,28 @@ export function verifyScheduledBy(
   const { uid: scheduleUid, at, mac } = claim;
   const launch = { ...metadata, clusterUid, spec, scheduleUid, at };
   const age = Math.abs(Date.parse(metadata.creationTimestamp) - Date.parse(at));
-  return age <= MAX_AGE_MS &&
-    sealer.holds('scheduled-by', placeOf(launch), contentOf(launch), mac)
+  return age <= MAX_LAUNCH_AGE_MS &&
+    sealer.verify(
+      'scheduled-by',
+      toSealScope(launch),
+      toSealedContent(launch),
+      mac,
+    )
     ? scheduleUid
     : undefined;
 }
 
-function placeOf({ clusterUid, namespace }: ScheduledLaunch): SealPlace {
+function toSealScope({ clusterUid, namespace }: ScheduledLaunch): SealScope {
   return { clusterUid, namespace, workloadUid: '' };
 }
 
-function contentOf({ name, spec, scheduleUid, at }: ScheduledLaunch): object {
-  return { name, spec: specDigest(spec), scheduleUid, at };
+function toSealedContent({
+  name,
+  spec,
+  scheduleUid,
+  at,
+}: ScheduledLaunch): object {
+  return { name, spec: computeSpecDigest(spec), scheduleUid, at };
 }
 
 function parseAnnotation(

@@ -1,5 +1,5 @@
 import type { WorkloadCondition } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { fit } from '../text';
+import { truncate } from '../text';
 
 type ConditionType = WorkloadCondition['type'];
 
@@ -25,7 +25,7 @@ export function withCondition<T extends string>(
     before?.status === condition.status ? before.lastTransitionTime : at.now;
   const next: Condition<T> = {
     ...condition,
-    message: fit(condition.message, 1024),
+    message: truncate(condition.message, 1024),
     lastTransitionTime,
     ...(at.generation !== undefined && { observedGeneration: at.generation }),
   };

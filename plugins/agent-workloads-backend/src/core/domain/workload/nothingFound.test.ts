@@ -7,8 +7,8 @@ import {
   workloadOf,
 } from '../../../testUtils/reconcilerHarness';
 import type { Workflow } from '../run/argo';
-import { whyNothing } from './nothingFound';
-import { standingOf } from './standing';
+import { listNothingFoundSummaries } from './nothingFound';
+import { computeStanding } from './standing';
 
 const SUMMARY = 'No complaint is open';
 const NOTHING = { summary: SUMMARY, actions: [] };
@@ -69,8 +69,8 @@ it('is what a run comes to whose agent proposed nothing, and nobody is asked', a
   });
   const archived = await cluster.history.get({ ...TEST_PLACE, attempt: 1 });
   const word = { state: 'Completed', standing: 'NothingFound' };
-  expect(standingOf(status)).toMatchObject(word);
-  expect(standingOf(archived?.status ?? {})).toMatchObject(word);
+  expect(computeStanding(status)).toMatchObject(word);
+  expect(computeStanding(archived?.status ?? {})).toMatchObject(word);
 });
 
 it('is no matter of the policy: people may have to decide on nothing', async () => {
@@ -133,15 +133,14 @@ describe('a run with several gates', () => {
   const other = 'No refund is due';
 
   it('found nothing only if no gate had anything to decide', () => {
-    expect(whyNothing([at(SUMMARY), at(other), at(other)])).toEqual([
-      SUMMARY,
-      other,
-    ]);
-    expect(whyNothing([at(SUMMARY), at('')])).toEqual([SUMMARY]);
-    expect(whyNothing([at(SUMMARY), at()])).toBeUndefined();
+    expect(
+      listNothingFoundSummaries([at(SUMMARY), at(other), at(other)]),
+    ).toEqual([SUMMARY, other]);
+    expect(listNothingFoundSummaries([at(SUMMARY), at('')])).toEqual([SUMMARY]);
+    expect(listNothingFoundSummaries([at(SUMMARY), at()])).toBeUndefined();
   });
 
   it('needs a gate: without one, nobody knows what the agents proposed', () => {
-    expect(whyNothing([])).toBeUndefined();
+    expect(listNothingFoundSummaries([])).toBeUndefined();
   });
 });

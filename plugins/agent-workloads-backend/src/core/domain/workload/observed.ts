@@ -14,13 +14,13 @@ import type { WorkloadSeals } from '../seals/WorkloadSeals';
 import type { DomainSettings } from './settings';
 import type { DefaultedSpec } from './spec';
 import type { Stage } from './stage';
-import type { Stop } from './stop';
+import type { StopIntent } from './stop';
 
 /** Reason of a condition: somebody started the ended run again in Argo. */
 export const RUN_RETRIED = 'RunRetried';
 
 /** Everything that one pass knows about a workload. The pass reads it first and then only computes. */
-export interface Observed {
+export interface ObservedWorkload {
   now: Date;
   cluster: string;
   /** Seals what this pass writes. The pass has checked everything that it read. */
@@ -40,7 +40,7 @@ export interface Observed {
   /** Uids of the Workflows that failed since the last success. Only set before the attempt starts. */
   continues?: readonly string[];
   /** Set if the attempt must end early. From then on, nobody can approve at its gates. */
-  stop?: Stop;
+  stop?: StopIntent;
   template?: WorkflowTemplate;
   /** Data of the environment's ConfigMap. */
   environment?: Readonly<Record<string, string>>;

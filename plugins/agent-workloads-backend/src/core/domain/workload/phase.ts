@@ -1,16 +1,19 @@
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isAtWork, isWaiting } from '../gate/observedGates';
-import type { Observed } from './observed';
+import { isExecutingActions, isWaiting } from '../gate/observedGates';
+import type { ObservedWorkload } from './observed';
 
 /** True if the run waits at a gate. If its nodes are not readable, the last known states count. */
-export function isSuspended({ run, gates }: Observed): boolean {
+export function isSuspended({ run, gates }: ObservedWorkload): boolean {
   return run?.nodesProblem === undefined
-    ? gates.some(gate => isWaiting(gate) && !isAtWork(gate))
+    ? gates.some(gate => isWaiting(gate) && !isExecutingActions(gate))
     : gates.some(({ record }) => record?.state === 'Waiting');
 }
 
 /** The first rule that matches wins. */
-const RULES: ReadonlyArray<{ phase: Phase; when(o: Observed): boolean }> = [
+const PHASE_RULES: ReadonlyArray<{
+  phase: Phase;
+  when(o: ObservedWorkload): boolean;
+}> = [
   // Agents act on the real world, so the portal never repeats a lost run by itself.
   { phase: 'Failed', when: o => o.stage === 'lost' },
   {
@@ -25,6 +28,6 @@ const RULES: ReadonlyArray<{ phase: Phase; when(o: Observed): boolean }> = [
 ];
 
 /** Derives the phase from what the pass observed, never from what the portal ordered. */
-export function phaseOf(o: Observed): Phase {
-  return RULES.find(rule => rule.when(o))?.phase ?? 'Running';
+export function computePhase(o: ObservedWorkload): Phase {
+  return PHASE_RULES.find(rule => rule.when(o))?.phase ?? 'Running';
 }

@@ -9,13 +9,13 @@ import {
 import { buildWorkflow } from '../run/buildWorkflow';
 import { withCondition } from './conditions';
 import { canonicalJson } from '../digest';
-import { currentAttempt } from '../run/attempts';
-import { dependenciesOf } from '../pipeline/depends';
+import { getCurrentAttempt } from '../run/attempts';
+import { listTaskDependencies } from '../pipeline/depends';
 import { planSteps } from '../pipeline/plannedSteps';
-import { localTime } from '../gate/policyInput';
+import { toLocalTime } from '../gate/buildPolicyInput';
 import { readWorkflow } from '../run/readWorkflow';
-import { workedMs } from '../run/runTime';
-import { fit } from '../text';
+import { computeExecutionMs } from '../run/runTime';
+import { truncate } from '../text';
 import type { Workflow } from '../run/argo';
 
 describe('the Workflow of an attempt', () => {
@@ -127,7 +127,7 @@ describe('an attempt', () => {
     requested: number[] = [],
   ) => {
     const workload = aWorkload({ spec });
-    return currentAttempt({ ...workload, status }, requested);
+    return getCurrentAttempt({ ...workload, status }, requested);
   };
   const run = { name: 'x', namespace: 'y', uid: 'z' };
 
@@ -189,7 +189,7 @@ describe('time outside gates', () => {
       status: { ...workflow.status, nodes },
     };
     return (
-      workedMs(
+      computeExecutionMs(
         readWorkflow(moved, { prefix: 'x' }),
         new Date('2026-11-23T12:21:00Z'),
       ) / 60_000
@@ -243,7 +243,7 @@ it.each([
   'a.Succeeded == b-c', // Argo can't read it, but it hides nothing.
 ])('reads what a task depends on: %s', depends => {
   const known = new Set(['a', 'b-c']);
-  expect(dependenciesOf({ depends }, known)).toEqual(['a', 'b-c']);
+  expect(listTaskDependencies({ depends }, known)).toEqual(['a', 'b-c']);
 });
 
 it('moves the time of a condition only when its status does', () => {
@@ -271,7 +271,9 @@ it('moves the time of a condition only when its status does', () => {
 });
 
 it('tells policies the time where they live', () => {
-  expect(localTime(new Date('2026-11-23T23:30:00Z'), 'Europe/Berlin')).toEqual({
+  expect(
+    toLocalTime(new Date('2026-11-23T23:30:00Z'), 'Europe/Berlin'),
+  ).toEqual({
     iso: '2026-11-23T23:30:00.000Z',
     weekday: 'Tuesday',
     minuteOfDay: 30,
@@ -280,7 +282,7 @@ it('tells policies the time where they live', () => {
 });
 
 it('cuts text without splitting a character', () => {
-  expect([fit('abc', 3), fit('ab😀d', 3)]).toEqual(['abc', 'ab…']);
+  expect([truncate('abc', 3), truncate('ab😀d', 3)]).toEqual(['abc', 'ab…']);
 });
 
 it('refuses to digest what is no value', () => {

@@ -3,7 +3,11 @@ import type {
   AgentWorkloadStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { TEST_SEALS, aGate, aWorkload } from '../../../testUtils';
-import { type Answer, answerRunAgain, answerStop } from './runAgain';
+import {
+  type AttemptRequestOutcome,
+  evaluateRunAgain,
+  evaluateStopRequest,
+} from './runAgain';
 
 const ENDED: AgentWorkloadStatus = {
   attempt: 1,
@@ -46,7 +50,7 @@ interface Case {
   want: string | RegExp;
 }
 
-const words = (answer: Answer) =>
+const words = (answer: AttemptRequestOutcome) =>
   Object.values({
     ...answer,
     ...('endsCurrent' in answer && {
@@ -126,7 +130,7 @@ describe('a person who runs a workload again', () => {
   ])(
     'hears $want when $when',
     ({ workload, requests = [], seen = 1, want }) => {
-      expect(words(answerRunAgain(workload, requests, seen))).toMatch(want);
+      expect(words(evaluateRunAgain(workload, requests, seen))).toMatch(want);
     },
   );
 });
@@ -175,7 +179,11 @@ describe('a person who stops an attempt', () => {
   ])(
     'hears $want when $when',
     ({ workload, requests = [], seen = 1, strategy = 'Stop', stop, want }) => {
-      const answer = answerStop(workload, requests, { seen, strategy, stop });
+      const answer = evaluateStopRequest(workload, requests, {
+        seen,
+        strategy,
+        stop,
+      });
       expect(words(answer)).toMatch(want);
     },
   );

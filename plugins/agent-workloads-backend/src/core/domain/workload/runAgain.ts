@@ -4,12 +4,12 @@ import {
   type AgentWorkload,
   type RunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { currentAttempt } from '../run/attempts';
-import { withChanges, type RunSpec } from './spec';
-import type { Stop } from './stop';
+import { getCurrentAttempt } from '../run/attempts';
+import { applyRunChanges, type RunSpec } from './spec';
+import type { StopIntent } from './stop';
 
 /** What becomes of a person's request about an attempt. */
-export type Answer =
+export type AttemptRequestOutcome =
   | {
       kind: 'record';
       attempt: number;
@@ -25,36 +25,39 @@ export type Answer =
 const MAX_ATTEMPTS = 1001;
 
 /** Who asked for an attempt, for messages. After "Send back", it was not the requester. */
-export function askerOf({ round, by }: Pick<RunRequest, 'round' | 'by'>) {
+export function describeRunRequester({
+  round,
+  by,
+}: Pick<RunRequest, 'round' | 'by'>) {
   return round ? 'approvers' : by;
 }
 
 /** What the next attempt runs if nobody changes it: the resource's spec, with the changes of the last attempt. */
-export function nextSpec(
+export function getNextAttemptSpec(
   { spec, status }: Pick<AgentWorkload, 'spec' | 'status'>,
   requests: readonly RunRequest[],
 ): RunSpec {
   const { attempt: _attempt, shutdown: _shutdown, ...rest } = spec;
   const last = requests.find(({ attempt }) => attempt === status?.attempt);
-  return withChanges(rest, last?.changes);
+  return applyRunChanges(rest, last?.changes);
 }
 
 /** Answers a person who has seen attempt `seen`, and wants the next one. */
-export function answerRunAgain(
+export function evaluateRunAgain(
   workload: AgentWorkload,
   requests: readonly RunRequest[],
   seen: number,
-): Answer {
+): AttemptRequestOutcome {
   const { metadata, spec, status = {} } = workload;
   const last = status.attempt ?? 1;
   if (metadata.deletionTimestamp)
-    return refused('The workload is being deleted');
+    return refuseRequest('The workload is being deleted');
   if (spec.shutdown)
-    return refused(
+    return refuseRequest(
       `spec.shutdown of the resource is ${spec.shutdown}, so nothing starts. Remove spec.shutdown there, with kubectl or in Git`,
     );
   if (spec.orchestration.parameters?.[REQUEST_PARAMETERS.digest])
-    return refused(
+    return refuseRequest(
       'A request has one answer, and its program waits for no other one. Let the program ask again',
     );
   const newest = Math.max(
@@ -64,14 +67,16 @@ export function answerRunAgain(
   );
   if (newest > seen) {
     const request = requests.find(({ attempt }) => attempt === newest);
-    const who = (request && askerOf(request)) ?? 'spec.attempt of the resource';
+    const who =
+      (request && describeRunRequester(request)) ??
+      'spec.attempt of the resource';
     const message = `No further attempt was started: ${who} has already asked for attempt ${newest}`;
     return { kind: 'settled', attempt: newest, message };
   }
-  if (newest < seen) return refused(`There is no attempt ${seen}`);
+  if (newest < seen) return refuseRequest(`There is no attempt ${seen}`);
   const isOver = isFinalPhase(status.phase) || isBlocked(workload);
-  if (!isOver && !isHopeless(workload))
-    return refused(
+  if (!isOver && !hasOnlyUnapprovableGates(workload))
+    return refuseRequest(
       `Attempt ${last} has not ended. Stop it first, or wait until it ends`,
     );
   return newest < MAX_ATTEMPTS
@@ -80,31 +85,35 @@ export function answerRunAgain(
         attempt: newest + 1,
         ...(!isOver && { endsCurrent: true }),
       }
-    : refused(
+    : refuseRequest(
         `A workload has at most ${MAX_ATTEMPTS} attempts. Launch a new one`,
       );
 }
 
 /** Answers a person who wants to end attempt `seen`. `stop`: what already ends the current attempt. */
-export function answerStop(
+export function evaluateStopRequest(
   workload: AgentWorkload,
   requests: readonly RunRequest[],
   {
     seen,
     strategy,
     stop,
-  }: { seen: number; strategy: Stop['strategy']; stop: Stop | undefined },
-): Answer {
-  const attempt = currentAttempt(
+  }: {
+    seen: number;
+    strategy: StopIntent['strategy'];
+    stop: StopIntent | undefined;
+  },
+): AttemptRequestOutcome {
+  const attempt = getCurrentAttempt(
     workload,
     requests.map(request => request.attempt),
   );
-  const settled = (message: string): Answer => ({
+  const settled = (message: string): AttemptRequestOutcome => ({
     kind: 'settled',
     attempt,
     message,
   });
-  if (attempt < seen) return refused(`There is no attempt ${seen}`);
+  if (attempt < seen) return refuseRequest(`There is no attempt ${seen}`);
   if (attempt > seen)
     return settled(
       `Attempt ${seen} had ended already. Attempt ${attempt} has begun, and it was not stopped`,
@@ -133,7 +142,7 @@ function isBlocked({ status = {} }: AgentWorkload): boolean {
 }
 
 /** True if the attempt only waits at gates that nobody can approve, e.g. because its proposal is not readable. */
-function isHopeless({ status = {} }: AgentWorkload): boolean {
+function hasOnlyUnapprovableGates({ status = {} }: AgentWorkload): boolean {
   const waiting = (status.gates ?? []).filter(
     ({ state }) => state === 'Waiting',
   );
@@ -143,6 +152,6 @@ function isHopeless({ status = {} }: AgentWorkload): boolean {
   );
 }
 
-function refused(message: string): Answer {
+function refuseRequest(message: string): AttemptRequestOutcome {
   return { kind: 'refused', message };
 }

@@ -3,16 +3,16 @@ import {
   type AgentWorkloadStatus,
   type RunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { digestOf } from '../digest';
-import type { Observed } from './observed';
-import { answerRunAgain } from './runAgain';
-import { specDigest } from './spec';
+import { computeDigest } from '../digest';
+import type { ObservedWorkload } from './observed';
+import { evaluateRunAgain } from './runAgain';
+import { computeSpecDigest } from './spec';
 
 /** How often approvers can send a workload back in a row. Limit of the CRD's schema. */
-export const MAX_ROUNDS = 5;
+export const MAX_SEND_BACK_ROUNDS = 5;
 
 /** The number of the round that follows if an attempt is sent back. */
-export function nextRound(
+export function getNextRound(
   requests: readonly RunRequest[],
   attempt: number | undefined,
 ): number {
@@ -22,7 +22,7 @@ export function nextRound(
 
 /** Asks for the next attempt when a run has ended that approvers sent back. The requester stays the same. */
 export function requestNextRound(
-  o: Observed,
+  o: ObservedWorkload,
   { phase, runRequests }: AgentWorkloadStatus,
 ): RunRequest[] | undefined {
   const [sentBack] = o.gates
@@ -32,10 +32,15 @@ export function requestNextRound(
   if (!sentBack?.resolution || o.stop || !isFinalPhase(phase))
     return runRequests;
   const { requests } = o;
-  const round = nextRound(requests, o.attempt);
+  const round = getNextRound(requests, o.attempt);
   const status = { ...o.workload.status, attempt: o.attempt, phase };
-  const answer = answerRunAgain({ ...o.workload, status }, requests, o.attempt);
-  if (answer.kind !== 'record' || round > MAX_ROUNDS) return runRequests;
+  const answer = evaluateRunAgain(
+    { ...o.workload, status },
+    requests,
+    o.attempt,
+  );
+  if (answer.kind !== 'record' || round > MAX_SEND_BACK_ROUNDS)
+    return runRequests;
   const { comment, at } = sentBack.resolution;
   const { requester } = o.terms;
   const last = requests.find(({ attempt }) => attempt === o.attempt);
@@ -45,11 +50,11 @@ export function requestNextRound(
     ...(comment && { feedback: comment }),
     ...(last?.changes && { changes: last.changes }),
     // Nobody asked for what other people changed in the spec since the run started.
-    specDigest: specDigest(o.spec),
+    specDigest: computeSpecDigest(o.spec),
     ...(requester && { by: requester }),
     at,
   };
-  const id = digestOf(asked).slice(-32);
+  const id = computeDigest(asked).slice(-32);
   return [
     ...requests.filter(({ attempt }) => attempt === o.attempt),
     o.seals.sealRunRequest({ id, ...asked }),

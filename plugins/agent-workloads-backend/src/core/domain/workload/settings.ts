@@ -1,5 +1,5 @@
 import type { ApprovalFloor } from '../gate/floor';
-import type { WithoutPeople } from '../portalActions/work';
+import type { WithoutPeople } from '../actions/actionRecords';
 
 /** The part of app-config that the domain needs. */
 export interface DomainSettings {

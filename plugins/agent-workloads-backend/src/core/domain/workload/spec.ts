@@ -3,7 +3,7 @@ import type {
   GateTerms,
   RunChanges,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canonicalJson, digestOf } from '../digest';
+import { canonicalJson, computeDigest } from '../digest';
 import type { ApprovalDefaults } from '../gate/floor';
 import { isRecord } from '../run/nodeShape';
 
@@ -73,7 +73,7 @@ export function withPipelineDefaults(
 }
 
 /** Adds the schema's defaults, as the API server does. */
-export function defaultedSpec(spec: AgentWorkloadSpec): DefaultedSpec {
+export function applySpecDefaults(spec: AgentWorkloadSpec): DefaultedSpec {
   const { orchestration, approval, timeouts } = SPEC_DEFAULTS;
   return {
     ...spec,
@@ -107,7 +107,7 @@ export function defaultedSpec(spec: AgentWorkloadSpec): DefaultedSpec {
 }
 
 /** The spec of an attempt that runs with other values. Applying the same changes twice changes nothing. */
-export function withChanges<S extends RunSpec>(
+export function applyRunChanges<S extends RunSpec>(
   spec: S,
   { objective, targetUrls, parameters }: RunChanges = {},
 ): S {
@@ -122,16 +122,16 @@ export function withChanges<S extends RunSpec>(
 }
 
 /** Digest of what a spec asks for. */
-export function specDigest(spec: AgentWorkloadSpec): string {
-  return digestOf(askedFields(spec));
+export function computeSpecDigest(spec: AgentWorkloadSpec): string {
+  return computeDigest(getNonDefaultFields(spec));
 }
 
 /** The fields that `after` asks for and `before` does not. Null if `after` does not set the field. */
-export function changedFields(
+export function diffSpecFields(
   before: AgentWorkloadSpec,
   after: AgentWorkloadSpec,
 ): Record<string, unknown> {
-  const [old, now] = [askedFields(before), askedFields(after)];
+  const [old, now] = [getNonDefaultFields(before), getNonDefaultFields(after)];
   const names = Object.keys({ ...old, ...now }).filter(
     name =>
       canonicalJson(old[name] ?? null) !== canonicalJson(now[name] ?? null),
@@ -140,19 +140,25 @@ export function changedFields(
 }
 
 /** True if two specs ask for the same run. */
-export function askSame(a: AgentWorkloadSpec, b: AgentWorkloadSpec): boolean {
-  return canonicalJson(askedFields(a)) === canonicalJson(askedFields(b));
+export function areSpecsEquivalent(
+  a: AgentWorkloadSpec,
+  b: AgentWorkloadSpec,
+): boolean {
+  return (
+    canonicalJson(getNonDefaultFields(a)) ===
+    canonicalJson(getNonDefaultFields(b))
+  );
 }
 
 /** Returns the fields that differ from their default. So a new field with a default breaks no seal. */
-export function askedFields(
+export function getNonDefaultFields(
   spec: object,
   defaults: Readonly<Record<string, unknown>> = SPEC_DEFAULTS,
 ): Record<string, unknown> {
-  return differing({ ...spec }, defaults);
+  return omitDefaults({ ...spec }, defaults);
 }
 
-function differing(
+function omitDefaults(
   values: Readonly<Record<string, unknown>>,
   defaults: Readonly<Record<string, unknown>>,
 ): Record<string, unknown> {
@@ -160,7 +166,7 @@ function differing(
     const value = values[name];
     if (value === undefined || value === standard) return [];
     if (!isRecord(value) || !isRecord(standard)) return [[name, value]];
-    const inner = differing(value, standard);
+    const inner = omitDefaults(value, standard);
     return Object.keys(inner).length > 0 ? [[name, inner]] : [];
   });
   return Object.fromEntries(entries);

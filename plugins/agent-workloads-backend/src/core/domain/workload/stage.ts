@@ -16,7 +16,7 @@ export type Stage =
   /** The status has the final phase. This stays true after Argo has deleted the Workflow. */
   | 'ended';
 
-export function stageOf({
+export function computeStage({
   workload: { status },
   attempt,
   run,

@@ -2,14 +2,14 @@ import type {
   Phase,
   WorkloadCondition,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { standingOf } from './standing';
+import { computeStanding } from './standing';
 
 const standing = (
   phase: Phase,
   type: WorkloadCondition['type'],
   reason: string,
 ) =>
-  standingOf({
+  computeStanding({
     phase,
     conditions: [
       {

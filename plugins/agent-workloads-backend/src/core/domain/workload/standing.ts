@@ -5,13 +5,13 @@ import type {
   Standing,
   WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { blockedIn, STEP_BLOCKED } from '../run/blockedStep';
+import { findBlockedMessage, STEP_BLOCKED } from '../run/blockedStep';
 import { STEP_RETRIED } from '../run/retriedStep';
 import { NOTHING_FOUND } from './nothingFound';
-import { ACTIONS_FAILED } from './resultProblems';
+import { ACTIONS_FAILED } from './findResultProblems';
 
 /** Reasons of the condition `Succeeded` if a gate ended the run. */
-export const REFUSED_REASONS: readonly string[] = [
+export const GATE_REJECTION_REASONS: readonly string[] = [
   'GateRejected',
   'GateTimedOut',
 ];
@@ -31,7 +31,7 @@ const STANDINGS: ReadonlyArray<[Phase, reason: string, Standing]> = [
 ];
 
 /** Returns the phase of a run, its state, and the word that people see instead of the state. */
-export function standingOf({
+export function computeStanding({
   phase = 'Pending',
   conditions = [],
 }: Pick<AgentWorkloadStatus, 'phase' | 'conditions'>): {
@@ -40,20 +40,22 @@ export function standingOf({
   standing?: Standing;
 } {
   const reasons = conditions.map(({ reason }) => reason);
-  const refused = reasons.some(reason => REFUSED_REASONS.includes(reason));
+  const refused = reasons.some(reason =>
+    GATE_REJECTION_REASONS.includes(reason),
+  );
   const state = phase === 'Failed' && refused ? 'Rejected' : phase;
   const [, , standing] =
     STANDINGS.find(
       ([when, reason]) => when === phase && reasons.includes(reason),
     ) ?? [];
   if (standing) return { phase, state, standing };
-  return phase === 'Pending' && blockedIn({ conditions })
+  return phase === 'Pending' && findBlockedMessage({ conditions })
     ? { phase, state, standing: 'Blocked' }
     : { phase, state };
 }
 
 /** True if a list should contain runs of this state. */
-export function isAsked(
+export function matchesStateFilter(
   state: WorkloadState,
   { state: states, phase: phases }: Pick<ListWorkloadsQuery, 'state' | 'phase'>,
 ): boolean {

@@ -6,26 +6,26 @@ import type {
 import type { Problem } from '../pipeline/problem';
 
 /** An attempt must end before its steps are done. */
-export interface Stop {
+export interface StopIntent {
   strategy: NonNullable<AgentWorkloadSpec['shutdown']>;
   /** Who stopped it in the portal. Undefined if `spec.shutdown` says it. */
   by?: string;
 }
 
 /** Returns the stricter of `spec.shutdown` and the request that the portal recorded for this attempt. */
-export function stopOf(
+export function getStopIntent(
   { spec: { shutdown } }: Pick<AgentWorkload, 'spec'>,
   attempt: number,
   request: StopRequest | undefined,
-): Stop | undefined {
+): StopIntent | undefined {
   return request?.attempt === attempt && shutdown !== 'Terminate'
     ? { strategy: request.strategy, by: request.by }
     : shutdown && { strategy: shutdown };
 }
 
 /** Explains why an attempt does not start that a person stopped before. `preflight` explains `spec.shutdown`. */
-export function stoppedBeforeStart(
-  stop: Stop | undefined,
+export function checkStoppedBeforeStart(
+  stop: StopIntent | undefined,
   attempt: number,
 ): Problem[] {
   if (!stop?.by) return [];

@@ -1,9 +1,9 @@
 import { aGate } from '../../../testUtils';
-import { transitionsBetween } from './transitions';
+import { listStatusTransitions } from './transitions';
 
 const at = '2026-11-23T12:00:00Z';
-const reasons = (...args: Parameters<typeof transitionsBetween>) =>
-  transitionsBetween(...args).map(({ type, reason }) => `${type} ${reason}`);
+const reasons = (...args: Parameters<typeof listStatusTransitions>) =>
+  listStatusTransitions(...args).map(({ type, reason }) => `${type} ${reason}`);
 
 it('tells nothing where nothing happened', () => {
   const status = { phase: 'Running' as const, attempt: 1, gates: [aGate()] };

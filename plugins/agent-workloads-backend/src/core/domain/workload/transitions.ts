@@ -3,7 +3,7 @@ import type {
   GateState,
   Phase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { endWords } from '../gate/resolution';
+import { describeGateEnd } from '../gate/resolution';
 
 /** A change between two statuses that people want to know about. */
 export interface Transition {
@@ -12,22 +12,22 @@ export interface Transition {
   message: string;
 }
 
-const BAD_PHASES: readonly (Phase | undefined)[] = ['Failed'];
-const GOOD_STATES: readonly GateState[] = ['Waiting', 'Approved'];
+const WARNING_PHASES: readonly (Phase | undefined)[] = ['Failed'];
+const NORMAL_GATE_STATES: readonly GateState[] = ['Waiting', 'Approved'];
 
 /** Lists the changes between two statuses, in the order of their events. */
-export function transitionsBetween(
+export function listStatusTransitions(
   before: AgentWorkloadStatus | undefined,
   after: AgentWorkloadStatus,
 ): Transition[] {
   return [
-    ...conditionTransitions(before, after),
-    ...gateTransitions(before, after),
-    ...phaseTransitions(before, after),
+    ...listConditionTransitions(before, after),
+    ...listGateTransitions(before, after),
+    ...listPhaseTransitions(before, after),
   ];
 }
 
-function conditionTransitions(
+function listConditionTransitions(
   before: AgentWorkloadStatus | undefined,
   after: AgentWorkloadStatus,
 ): Transition[] {
@@ -50,7 +50,7 @@ function conditionTransitions(
   });
 }
 
-function gateTransitions(
+function listGateTransitions(
   before: AgentWorkloadStatus | undefined,
   after: AgentWorkloadStatus,
 ): Transition[] {
@@ -63,17 +63,17 @@ function gateTransitions(
     const opened = gate.state === 'Waiting';
     return [
       {
-        type: GOOD_STATES.includes(gate.state) ? 'Normal' : 'Warning',
+        type: NORMAL_GATE_STATES.includes(gate.state) ? 'Normal' : 'Warning',
         reason: opened ? 'GateOpened' : `Gate${gate.state}`,
         message: opened
           ? `Gate ${gate.name} waits until ${gate.deadline}`
-          : endWords(gate),
+          : describeGateEnd(gate),
       },
     ];
   });
 }
 
-function phaseTransitions(
+function listPhaseTransitions(
   before: AgentWorkloadStatus | undefined,
   after: AgentWorkloadStatus,
 ): Transition[] {
@@ -82,7 +82,7 @@ function phaseTransitions(
   if (phase === undefined || same) return [];
   return [
     {
-      type: BAD_PHASES.includes(phase) ? 'Warning' : 'Normal',
+      type: WARNING_PHASES.includes(phase) ? 'Warning' : 'Normal',
       reason: phase,
       message: `Attempt ${attempt ?? 1}: ${message}`,
     },

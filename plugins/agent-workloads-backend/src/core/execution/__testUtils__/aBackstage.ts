@@ -7,7 +7,7 @@ import {
 import type { JsonObject } from '@backstage/types';
 import { FakeClock } from '../../../testUtils/FakeClock';
 import { BackstageActions } from '../BackstageActions';
-import { Templates } from '../Templates';
+import { ScaffolderTemplates } from '../ScaffolderTemplates';
 
 const anAction = (id: string, schema: object) => ({
   ...{ id, title: `Title of ${id}`, schema },
@@ -71,7 +71,7 @@ export function aBackstage(specs: Record<string, JsonObject> = {}) {
     getLogs: jest.fn(),
   };
   const clock = new FakeClock();
-  const templates = new Templates({
+  const templates = new ScaffolderTemplates({
     ...{ auth, scaffolder, clock, catalog: catalogServiceMock({ entities }) },
     permissions: mockServices.permissions.mock({
       authorize: async () => [decisions.create as typeof allow],

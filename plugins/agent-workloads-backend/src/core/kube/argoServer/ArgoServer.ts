@@ -30,7 +30,7 @@ export class ArgoServer {
   ): Promise<Workflow | undefined> {
     try {
       const workflow = await this.#call<Workflow>(`reading ${ref.name}`, {
-        path: pathOf(ref),
+        path: buildWorkflowPath(ref),
         signal,
       });
       return workflow.metadata.uid === uid ? workflow : undefined;
@@ -50,7 +50,7 @@ export class ArgoServer {
       throw new TypeError(`${nodeId} is not a valid node id`);
     return this.#call(`ending a gate of ${ref.name}`, {
       method: 'PUT',
-      path: `${pathOf(ref)}/set`,
+      path: `${buildWorkflowPath(ref)}/set`,
       body: {
         nodeFieldSelector: `id=${nodeId}`,
         phase,
@@ -64,7 +64,7 @@ export class ArgoServer {
   async stop(ref: ObjectRef, signal?: AbortSignal): Promise<void> {
     await this.#call(`stopping ${ref.name}`, {
       method: 'PUT',
-      path: `${pathOf(ref)}/stop`,
+      path: `${buildWorkflowPath(ref)}/stop`,
       body: {},
       signal,
     });
@@ -79,7 +79,7 @@ export class ArgoServer {
   }
 }
 
-function pathOf({ namespace, name }: ObjectRef): string {
+function buildWorkflowPath({ namespace, name }: ObjectRef): string {
   return `/api/v1/workflows/${[namespace, name]
     .map(encodeURIComponent)
     .join('/')}`;

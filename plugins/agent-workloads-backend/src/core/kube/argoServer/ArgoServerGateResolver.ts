@@ -6,10 +6,10 @@ import type {
 import { ConflictError } from '@backstage/errors';
 import type { ArgoNode, Workflow } from '../../domain/run/argo';
 import { readNodes } from '../../domain/run/nodes';
-import { assertJudged } from '../KubeGateResolver';
+import { assertWorkflowUnchanged } from '../KubeGateResolver';
 import type { ArgoServer } from './ArgoServer';
 
-type Resolved = Awaited<ReturnType<GateResolver['resolveGate']>>;
+type ResolveResult = Awaited<ReturnType<GateResolver['resolveGate']>>;
 
 /**
  * Resolves gates through Argo's own server, which also reaches nodes in Argo's database. The server's `set` takes only
@@ -35,16 +35,16 @@ export class ArgoServerGateResolver implements GateResolver {
     gate: GateAddress,
     resolution: GateResolution,
     { signal }: { signal: AbortSignal },
-  ): Promise<Resolved> {
+  ): Promise<ResolveResult> {
     signal.throwIfAborted();
     const current = await this.#find(gate, signal);
     if (!current) return 'gone';
     if (!isWaiting(current.node)) {
-      if (isOurs(current.node, resolution))
+      if (matchesResolution(current.node, resolution))
         await this.#stopRejected(gate, resolution, signal);
       return 'already';
     }
-    assertJudged(gate, current.workflow);
+    assertWorkflowUnchanged(gate, current.workflow);
     signal.throwIfAborted();
     const resolved = await this.#set(gate, resolution, signal);
     if (resolved !== 'resolved') return resolved;
@@ -56,19 +56,19 @@ export class ArgoServerGateResolver implements GateResolver {
     gate: GateAddress,
     resolution: GateResolution,
     signal: AbortSignal,
-  ): Promise<Resolved> {
+  ): Promise<ResolveResult> {
     const { phase, message } = resolution;
     const { nodeId } = gate;
     let written: Workflow;
     try {
       const values = { nodeId, phase, message };
-      written = await this.#server.set(refOf(gate), values, signal);
+      written = await this.#server.set(toWorkflowRef(gate), values, signal);
     } catch (error) {
       // The server answers only 500 if the node no longer waits.
       const now = await this.#find(gate, signal);
       if (!now) return 'gone';
       if (isWaiting(now.node)) throw error;
-      return isOurs(now.node, resolution) ? 'resolved' : 'already';
+      return matchesResolution(now.node, resolution) ? 'resolved' : 'already';
     }
     if (written.metadata.uid !== gate.workflowUid)
       throw new ConflictError(
@@ -87,7 +87,7 @@ export class ArgoServerGateResolver implements GateResolver {
     if (!found || found.workflow.spec.shutdown || hasEnded(found.workflow))
       return;
     try {
-      await this.#server.stop(refOf(gate), signal);
+      await this.#server.stop(toWorkflowRef(gate), signal);
     } catch (error) {
       const now = await this.#find(gate, signal);
       if (now && !hasEnded(now.workflow)) throw error;
@@ -99,7 +99,7 @@ export class ArgoServerGateResolver implements GateResolver {
     signal: AbortSignal,
   ): Promise<{ workflow: Workflow; node: ArgoNode } | undefined> {
     const workflow = await this.#server.read(
-      refOf(gate),
+      toWorkflowRef(gate),
       gate.workflowUid,
       signal,
     );
@@ -110,7 +110,7 @@ export class ArgoServerGateResolver implements GateResolver {
   }
 }
 
-function refOf({ namespace, workflowName }: GateAddress) {
+function toWorkflowRef({ namespace, workflowName }: GateAddress) {
   return { namespace, name: workflowName };
 }
 
@@ -119,7 +119,10 @@ function isWaiting({ type, phase }: ArgoNode): boolean {
 }
 
 /** The sealed message identifies the resolution. */
-function isOurs(node: ArgoNode, { phase, message }: GateResolution): boolean {
+function matchesResolution(
+  node: ArgoNode,
+  { phase, message }: GateResolution,
+): boolean {
   return node.phase === phase && node.message === message;
 }
 

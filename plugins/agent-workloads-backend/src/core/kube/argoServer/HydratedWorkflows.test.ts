@@ -127,15 +127,21 @@ it('has listed a namespace once the runs of its first list have their nodes, and
   const { below, cache, server, settle } = open();
   below.unlisted.set('other', 'forbidden');
   below.receive(offloaded(aWorkflow('waiting'), '2'), false);
-  expect([cache.listed('demo'), cache.listed('empty')]).toEqual([false, true]);
+  expect([cache.hasSynced('demo'), cache.hasSynced('empty')]).toEqual([
+    false,
+    true,
+  ]);
   await settle();
-  expect([cache.listed('demo'), cache.listed('other')]).toEqual([true, false]);
-  expect(cache.problemIn('other')).toBe('forbidden');
+  expect([cache.hasSynced('demo'), cache.hasSynced('other')]).toEqual([
+    true,
+    false,
+  ]);
+  expect(cache.getNamespaceProblem('other')).toBe('forbidden');
   server.answer = new Error('connection refused');
   below.receive(offloaded(aWorkflow('waiting'), '3'), false);
-  expect(cache.listed('demo')).toBe(true);
+  expect(cache.hasSynced('demo')).toBe(true);
   below.unlisted.set('demo', 'gone from view');
-  expect(cache.listed('demo')).toBe(false);
+  expect(cache.hasSynced('demo')).toBe(false);
   cache.stop();
 });
 

@@ -44,18 +44,18 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
   constructor(options: HydratedWorkflowsOptions) {
     this.#options = options;
     options.workflows.onChange((workflow, deleted) =>
-      this.#changed(workflow, deleted),
+      this.#handleChange(workflow, deleted),
     );
   }
 
   /** True once the nodes of the first list were read, or a read failed. */
   get synced(): boolean {
-    return this.#options.workflows.synced && this.#isFilled('');
+    return this.#options.workflows.synced && this.#isHydrated('');
   }
 
-  listed(namespace: string): boolean {
-    if (this.#options.workflows.listed(namespace))
-      return this.#isFilled(namespace);
+  hasSynced(namespace: string): boolean {
+    if (this.#options.workflows.hasSynced(namespace))
+      return this.#isHydrated(namespace);
     this.#filled.delete(namespace);
     return false;
   }
@@ -64,19 +64,19 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     return this.#options.workflows.problem;
   }
 
-  problemIn(namespace: string): string | undefined {
-    return this.#options.workflows.problemIn(namespace);
+  getNamespaceProblem(namespace: string): string | undefined {
+    return this.#options.workflows.getNamespaceProblem(namespace);
   }
 
   get(ref: ObjectRef): Workflow | undefined {
     const workflow = this.#options.workflows.get(ref);
-    return workflow && this.#hydrated(workflow);
+    return workflow && this.#hydrate(workflow);
   }
 
   list(namespace?: string): readonly Workflow[] {
     return this.#options.workflows
       .list(namespace)
-      .map(workflow => this.#hydrated(workflow));
+      .map(workflow => this.#hydrate(workflow));
   }
 
   onChange(listener: (object: Workflow, deleted: boolean) => void) {
@@ -92,7 +92,7 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
   }
 
   /** Only the first list counts: later runs without nodes are shown as they are. */
-  #isFilled(namespace: string): boolean {
+  #isHydrated(namespace: string): boolean {
     if (this.#filled.has(namespace)) return true;
     const filled = [...this.#entries].every(
       ([key, { whole, failures }]) =>
@@ -104,30 +104,30 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     return filled;
   }
 
-  #hydrated(workflow: Workflow): Workflow {
+  #hydrate(workflow: Workflow): Workflow {
     if (!isOffloaded(workflow)) return workflow;
-    const entry = this.#entries.get(keyOf(workflow.metadata));
+    const entry = this.#entries.get(toCacheKey(workflow.metadata));
     return entry?.whole && entry.uid === workflow.metadata.uid
       ? { ...workflow, ...entry.whole }
       : workflow;
   }
 
-  #changed(workflow: Workflow, deleted: boolean): void {
+  #handleChange(workflow: Workflow, deleted: boolean): void {
     const { metadata, status } = workflow;
-    const key = keyOf(metadata);
+    const key = toCacheKey(metadata);
     if (deleted) this.#entries.delete(key);
     else if (isOffloaded(workflow)) void this.#read(workflow);
     else {
       const entry = { reading: false, failures: 0, whole: { status } };
       this.#entries.set(key, { uid: metadata.uid, ...entry });
     }
-    this.#tell(workflow, deleted);
+    this.#notifyListeners(workflow, deleted);
   }
 
   /** One read at a time per run. Reads again if the run changed meanwhile. */
   async #read({ metadata }: Workflow): Promise<void> {
-    const key = keyOf(metadata);
-    const entry = this.#entryOf(metadata);
+    const key = toCacheKey(metadata);
+    const entry = this.#getOrCreateEntry(metadata);
     this.#timers.get(key)?.();
     this.#timers.delete(key);
     if (entry.reading) return;
@@ -139,19 +139,19 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
       if (read) entry.whole = { status: withoutOffload(read.status) };
     } catch (error) {
       entry.whole = undefined;
-      this.#tryLater(metadata, entry, error);
+      this.#scheduleRetry(metadata, entry, error);
       return;
     } finally {
       entry.reading = false;
     }
     const now = this.#options.workflows.get(metadata);
     if (!now || this.#entries.get(key) !== entry) return;
-    this.#tell(now, false);
+    this.#notifyListeners(now, false);
     if (now.metadata.resourceVersion !== version) await this.#read(now);
   }
 
-  #entryOf({ uid, ...metadata }: ObjectMeta): Entry {
-    const key = keyOf(metadata);
+  #getOrCreateEntry({ uid, ...metadata }: ObjectMeta): Entry {
+    const key = toCacheKey(metadata);
     const existing = this.#entries.get(key);
     if (existing?.uid === uid) return existing;
     const entry: Entry = { uid, reading: false, failures: 0 };
@@ -159,8 +159,8 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     return entry;
   }
 
-  #tryLater(metadata: ObjectMeta, entry: Entry, error: unknown): void {
-    const key = keyOf(metadata);
+  #scheduleRetry(metadata: ObjectMeta, entry: Entry, error: unknown): void {
+    const key = toCacheKey(metadata);
     if (this.#stopped || this.#entries.get(key) !== entry) return;
     const delay = Math.min(MAX_DELAY_MS, BASE_DELAY_MS * 2 ** entry.failures);
     entry.failures += 1;
@@ -171,11 +171,11 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     };
     this.#timers.set(key, this.#options.clock.schedule(again, delay));
     const now = this.#options.workflows.get(metadata);
-    if (now) this.#tell(now, false);
+    if (now) this.#notifyListeners(now, false);
   }
 
-  #tell(workflow: Workflow, deleted: boolean): void {
-    const shown = deleted ? workflow : this.#hydrated(workflow);
+  #notifyListeners(workflow: Workflow, deleted: boolean): void {
+    const shown = deleted ? workflow : this.#hydrate(workflow);
     for (const listener of this.#listeners) listener(shown, deleted);
   }
 }
@@ -190,6 +190,6 @@ function withoutOffload(status: Workflow['status']): Workflow['status'] {
   return rest;
 }
 
-function keyOf({ namespace, name }: ObjectRef): string {
+function toCacheKey({ namespace, name }: ObjectRef): string {
   return `${namespace}/${name}`;
 }

@@ -13,16 +13,18 @@ export function connectArgoServer(
   loadPortal: () => KubeConfig,
 ): ArgoServer {
   return new ArgoServer(
-    new KubeHttp(() => configOf(clusterName, argoServer, loadPortal())),
+    new KubeHttp(() =>
+      buildArgoKubeConfig(clusterName, argoServer, loadPortal()),
+    ),
   );
 }
 
-function configOf(
+function buildArgoKubeConfig(
   clusterName: string,
   argoServer: ArgoServerConfig,
   portal: KubeConfig,
 ): KubeConfig {
-  const user = userOf(argoServer, portal);
+  const user = getArgoUser(argoServer, portal);
   if (!user)
     throw new Error(
       `The portal has no bearer token for the Argo server of cluster ${clusterName}. Set token or tokenFile in agentWorkloads.clusters[].argoServer`,
@@ -45,19 +47,19 @@ function configOf(
   return config;
 }
 
-function userOf(
+function getArgoUser(
   { token }: ArgoServerConfig,
   portal: KubeConfig,
 ): User | undefined {
   const name = 'portal';
-  if (!token) return bearerOf(portal.getCurrentUser());
+  if (!token) return toBearerUser(portal.getCurrentUser());
   if ('value' in token) return { name, token: token.value };
   const config = { tokenFile: token.file };
   return { name, authProvider: { name: 'tokenFile', config } };
 }
 
 /** The account without its client certificate. Undefined if nothing else is left. */
-function bearerOf(user: User | null): User | undefined {
+function toBearerUser(user: User | null): User | undefined {
   if (!user) return undefined;
   const { name, token, authProvider, exec } = user;
   return token || authProvider || exec

@@ -4,7 +4,7 @@ import {
   type ShownState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { metrics, type Meter } from '@opentelemetry/api';
-import { standingOf } from '../../domain/workload/standing';
+import { computeStanding } from '../../domain/workload/standing';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { DatabaseMetrics } from './readDatabaseMetrics';
 
@@ -128,7 +128,7 @@ export class Metrics {
     });
 
   /** Counts what a written status says for the first time. */
-  changed(
+  recordStatusChange(
     cluster: string,
     before: AgentWorkloadStatus = {},
     after: AgentWorkloadStatus,
@@ -136,7 +136,7 @@ export class Metrics {
     const isSame =
       before.phase === after.phase && before.attempt === after.attempt;
     if (isFinalPhase(after.phase) && !isSame) {
-      const { state, standing } = standingOf(after);
+      const { state, standing } = computeStanding(after);
       this.#ended.add(1, { cluster, outcome: standing ?? state });
     }
     for (const { nodeId, state, openedAt, resolvedAt } of after.gates ?? []) {

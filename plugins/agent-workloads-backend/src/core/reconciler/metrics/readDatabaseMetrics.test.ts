@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { DatabaseHistory } from '../../storage/history';
-import { RequestTable } from '../../../features/requests/RequestTable';
+import { RequestStore } from '../../../features/requests/RequestStore';
 import { readDatabaseMetrics } from './readDatabaseMetrics';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
@@ -11,7 +11,7 @@ it.each(databases.eachSupportedId())(
   async database => {
     const db = await databases.init(database);
     await DatabaseHistory.create(mockServices.database({ knex: db }));
-    const requests = new RequestTable(db);
+    const requests = new RequestStore(db);
     const failing = async () =>
       (
         await readDatabaseMetrics(
@@ -38,9 +38,12 @@ it.each(databases.eachSupportedId())(
     expect(await failing()).toEqual([0, 0]);
     const first = { event: 'approval.decided', tries: 0 } as const;
     const retried = { ...first, tries: 1, due: NOW, problem: 'HTTP 500' };
-    await requests.deliver('r', first, retried);
+    await requests.updateDelivery('r', first, retried);
     expect(await failing()).toEqual([1, 0]);
-    await requests.deliver('r', retried, { tries: 0, problem: 'Gave up' });
+    await requests.updateDelivery('r', retried, {
+      tries: 0,
+      problem: 'Gave up',
+    });
     expect(await failing()).toEqual([0, 0]);
   },
 );

@@ -1,6 +1,6 @@
 import type { Knex } from 'knex';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import { activeGates } from '../../storage/activeGates';
+import { selectActiveGates } from '../../storage/selectActiveGates';
 
 /** What needs an operator's attention in one cluster. */
 export interface DatabaseMetrics {
@@ -28,7 +28,7 @@ export async function readDatabaseMetrics(
       db('requests')
         .where('webhook_due', '>', '')
         .whereNotNull('webhook_problem'),
-      actionsAt(activeGates(db)).where({ state: 'waiting' }),
+      actionsAt(selectActiveGates(db)).where({ state: 'waiting' }),
       actionsAt(db('portal_gates')).where('unknown_since', '>', since),
       db('restore_markers').where('restored_at', '>', since),
     ].map(countByCluster),

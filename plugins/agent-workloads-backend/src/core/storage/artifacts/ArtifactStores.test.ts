@@ -52,7 +52,8 @@ function setUp(endpoint = 'http://minio:9000') {
     shared,
     environmentEndpoint: `${s3.url}/{service}.{namespace}`,
   });
-  const read = () => stores.of(cluster, 'team-a')?.read(LOCATION, { signal });
+  const read = () =>
+    stores.forNamespace(cluster, 'team-a')?.read(LOCATION, { signal });
   return { cluster, read, setKey, shared, stores };
 }
 
@@ -68,7 +69,7 @@ it('reads from the environment’s own store, at the address that config says, a
   await read();
   expect(shared.read).not.toHaveBeenCalled();
   expect(requests).toEqual(['first /minio.team-a/team-a/runs/report.md']);
-  expect(await stores.secretsOf(cluster, 'team-a')).toEqual(['secret']);
+  expect(await stores.listSecrets(cluster, 'team-a')).toEqual(['secret']);
   stores.close();
 });
 
@@ -90,7 +91,7 @@ it.each([undefined, 'https://s3.eu-west-1.amazonaws.com'])(
       cluster.put(
         anEnvironment(namespace, { s3_endpoint: endpoint, s3_region: region }),
       );
-      return stores.of(cluster, namespace);
+      return stores.forNamespace(cluster, namespace);
     };
     expect(storeIn('a', 'eu-west-1')).toBe(shared);
     const other = storeIn('b', 'us-east-2');
@@ -104,7 +105,7 @@ it('says what to set if the portal does not know their address', async () => {
   const { cluster, shared } = setUp();
   const stores = new ArtifactStores({ shared, environmentEndpoint: undefined });
   await expect(
-    stores.of(cluster, 'team-a')?.read(LOCATION, { signal }),
+    stores.forNamespace(cluster, 'team-a')?.read(LOCATION, { signal }),
   ).rejects.toThrow('Set agentWorkloads.artifacts.environmentEndpoint');
 });
 

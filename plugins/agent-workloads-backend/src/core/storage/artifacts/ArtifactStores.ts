@@ -5,13 +5,13 @@ import {
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
-import { ownObjectStore } from '../../domain/pipeline/ownObjectStore';
-import { messageOf } from '../../domain/text';
+import { findLocalS3Service } from '../../domain/pipeline/findLocalS3Service';
+import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { S3ArtifactStore } from './S3ArtifactStore';
 
 /** The AWS SDK reads credentials again five minutes before they expire. Those of a Secret can change at any time. */
-const EXPIRY_MS = 6 * 60_000;
+const CREDENTIALS_TTL_MS = 6 * 60_000;
 /** The most clients to keep. Each has its own connections, which end when nobody uses them. */
 const MAX_CLIENTS = 100;
 
@@ -35,14 +35,18 @@ export class ArtifactStores {
   }
 
   /** Undefined if none is configured. */
-  of(cluster: ClusterStore, namespace: string): ArtifactStore | undefined {
+  forNamespace(
+    cluster: ClusterStore,
+    namespace: string,
+  ): ArtifactStore | undefined {
     const { shared, environmentEndpoint } = this.#options;
-    const { service, region } = placeOf(cluster, namespace);
+    const { service, region } = getStoreLocation(cluster, namespace);
     if (service === undefined)
       return shared instanceof S3ArtifactStore
         ? shared.inRegion(region)
         : shared;
-    if (environmentEndpoint === undefined) return unreachable(namespace);
+    if (environmentEndpoint === undefined)
+      return createUnreachableStore(namespace);
     const key = [cluster.name, namespace, service, region].join('/');
     const store =
       this.#own.get(key) ??
@@ -63,9 +67,12 @@ export class ArtifactStores {
   }
 
   /** The secrets of an environment's own object store. The portal's own store is in config. */
-  async secretsOf(cluster: ClusterStore, namespace: string): Promise<string[]> {
+  async listSecrets(
+    cluster: ClusterStore,
+    namespace: string,
+  ): Promise<string[]> {
     const { environmentEndpoint } = this.#options;
-    const { service } = placeOf(cluster, namespace);
+    const { service } = getStoreLocation(cluster, namespace);
     if (service === undefined || environmentEndpoint === undefined) return [];
     try {
       const found = await cluster.readObjectStoreCredentials(namespace);
@@ -84,26 +91,26 @@ export class ArtifactStores {
 }
 
 /** Where an environment stores its files. `service` only if it has its own object store. */
-function placeOf(cluster: ClusterStore, namespace: string) {
+function getStoreLocation(cluster: ClusterStore, namespace: string) {
   const environment = cluster.environments.get({
     namespace,
     name: ENVIRONMENT_CONFIGMAP,
   });
   const { s3_endpoint: endpoint, s3_region: region } = environment?.data ?? {};
-  return { service: ownObjectStore(endpoint, namespace), region };
+  return { service: findLocalS3Service(endpoint, namespace), region };
 }
 
 /** The credentials of the environment's steps. Without them, its files are not missing, but out of reach. */
 async function readCredentials(cluster: ClusterStore, namespace: string) {
   try {
     const found = await cluster.readObjectStoreCredentials(namespace);
-    return { ...found, expiration: new Date(Date.now() + EXPIRY_MS) };
+    return { ...found, expiration: new Date(Date.now() + CREDENTIALS_TTL_MS) };
   } catch (error) {
-    throw new ServiceUnavailableError(messageOf(error), error);
+    throw new ServiceUnavailableError(getErrorMessage(error), error);
   }
 }
 
-function unreachable(namespace: string): ArtifactStore {
+function createUnreachableStore(namespace: string): ArtifactStore {
   const refuse = async () => {
     throw new ServiceUnavailableError(
       `The environment ${namespace} has its own object store, but the portal does not know its address. Set agentWorkloads.artifacts.environmentEndpoint in the config of the portal`,

@@ -18,15 +18,15 @@ import type {
   ListedArtifact,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { S3Config } from '../../config/readConfig';
-import { certificateAdvice } from '../../domain/certificateAdvice';
-import { placeInRegion } from './awsEndpoint';
+import { describeCertificateError } from '../../domain/describeCertificateError';
+import { resolveRegionalEndpoint } from './awsEndpoint';
 
 const CONNECT_TIMEOUT_MS = 3_000;
 /** Without data for this time, the store counts as unavailable. */
 const IDLE_TIMEOUT_MS = 20_000;
 
 /** Objects in one answer. S3 allows no more. */
-const PAGE = 1000;
+const PAGE_SIZE = 1000;
 
 type S3Options = Omit<S3Config, 'credentials'> &
   Pick<S3ClientConfig, 'credentials'>;
@@ -91,11 +91,11 @@ export class S3ArtifactStore implements ArtifactStore {
         const command = new ListObjectsV2Command({
           Bucket: bucket,
           Prefix: prefix,
-          MaxKeys: Math.min(most - found.length, PAGE),
+          MaxKeys: Math.min(most - found.length, PAGE_SIZE),
           ContinuationToken: token,
         });
         const page = await this.#client.send(command, { abortSignal: signal });
-        found.push(...(page.Contents ?? []).flatMap(listedArtifact));
+        found.push(...(page.Contents ?? []).flatMap(toListedArtifacts));
         token = page.NextContinuationToken;
       } while (token !== undefined && found.length < most);
       return found;
@@ -114,7 +114,7 @@ export class S3ArtifactStore implements ArtifactStore {
   /** The same account in another region. */
   inRegion(region = ''): S3ArtifactStore {
     const { endpoint, region: own } = this.#options;
-    const place = placeInRegion(endpoint, region);
+    const place = resolveRegionalEndpoint(endpoint, region);
     if (!place || (place.endpoint === endpoint && region === own)) return this;
     const known = this.#elsewhere.get(region);
     const store = known ?? new S3ArtifactStore({ ...this.#options, ...place });
@@ -155,7 +155,7 @@ export class S3ArtifactStore implements ArtifactStore {
     }
     return new ServiceUnavailableError(
       `The object store ${this.#where} ${
-        certificateAdvice(error) ?? 'does not answer. Try again'
+        describeCertificateError(error) ?? 'does not answer. Try again'
       }`,
       error,
     );
@@ -163,7 +163,7 @@ export class S3ArtifactStore implements ArtifactStore {
 }
 
 /** Some tools create an empty object for a folder. It is no file. */
-function listedArtifact({
+function toListedArtifacts({
   Key: key,
   Size: bytes = 0,
   ETag: tag = '',

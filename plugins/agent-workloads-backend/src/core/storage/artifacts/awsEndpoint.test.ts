@@ -1,4 +1,4 @@
-import { placeInRegion } from './awsEndpoint';
+import { resolveRegionalEndpoint } from './awsEndpoint';
 
 it.each([
   [
@@ -13,7 +13,7 @@ it.each([
   ],
   [undefined, undefined],
 ])('moves %s to the region of the bucket', (given, endpoint) => {
-  expect(placeInRegion(given, 'us-west-2')).toEqual({
+  expect(resolveRegionalEndpoint(given, 'us-west-2')).toEqual({
     endpoint,
     region: 'us-west-2',
   });
@@ -24,5 +24,5 @@ it.each([
   ['https://bucket.vpce-1a2b.s3.us-east-1.vpce.amazonaws.com', 'us-west-2'],
   ['https://s3.amazonaws.com', 'other.example/'],
 ])('keeps %s for the region %s', (endpoint, region) => {
-  expect(placeInRegion(endpoint, region)).toBeUndefined();
+  expect(resolveRegionalEndpoint(endpoint, region)).toBeUndefined();
 });

@@ -7,7 +7,7 @@ const PUBLIC_AWS = new RegExp(
  * Where the same account reads buckets of a region. AWS serves a bucket only in its own region. Undefined for other
  * stores and private endpoints, which have one address.
  */
-export function placeInRegion(
+export function resolveRegionalEndpoint(
   endpoint: string | undefined,
   region: string,
 ): { endpoint?: string; region: string } | undefined {

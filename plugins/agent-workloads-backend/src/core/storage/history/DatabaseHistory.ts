@@ -2,7 +2,7 @@ import type { DatabaseService } from '@backstage/backend-plugin-api';
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import DataLoader from 'dataloader';
 import type { Knex } from 'knex';
-import { standingOf } from '../../domain/workload/standing';
+import { computeStanding } from '../../domain/workload/standing';
 import {
   decodeCursor,
   encodeCursor,
@@ -15,7 +15,7 @@ import type {
   AttemptRecord,
   HistoryPage,
   HistoryQuery,
-  RunPlace,
+  ArchivedRunScope,
 } from './records';
 import { migrate } from './migrate';
 import { isStorable, toStorable } from './storable';
@@ -82,7 +82,7 @@ export class DatabaseHistory {
   /** Idempotent. A running attempt never replaces an ended one. */
   async upsert(record: AttemptRecord): Promise<void> {
     await this.#db.transaction(async tx => {
-      const insert = tx<AttemptRow>(TABLE).insert(rowOf(record));
+      const insert = tx<AttemptRow>(TABLE).insert(toAttemptRow(record));
       const merge = insert.onConflict(KEY).merge();
       // A pass with old data must not overwrite a stored end.
       await (record.ended ? merge : merge.where(`${TABLE}.ended`, false));
@@ -117,13 +117,13 @@ export class DatabaseHistory {
       keys.map(key => [key.clusterUid, key.workloadUid, key.attempt]),
     );
     const records = new Map(
-      rows.map(recordOf).map(record => [textOf(record), record]),
+      rows.map(parseAttemptRow).map(record => [textOf(record), record]),
     );
     return keys.map(key => records.get(textOf(key)));
   }
 
   /** Newest attempt first. */
-  async attemptsOf(
+  async listAttempts(
     workload: Pick<AttemptKey, 'clusterUid' | 'workloadUid'>,
   ): Promise<AttemptRecord[]> {
     const rows = await this.#db<AttemptRow>(TABLE)
@@ -132,7 +132,7 @@ export class DatabaseHistory {
         workload_uid: workload.workloadUid,
       })
       .orderBy('attempt', 'desc');
-    return rows.map(recordOf);
+    return rows.map(parseAttemptRow);
   }
 
   /**
@@ -161,7 +161,7 @@ export class DatabaseHistory {
       .where({ ...workload, newest: true })
       .orderBy('created_at', 'desc')
       .first();
-    return row && recordOf(row);
+    return row && parseAttemptRow(row);
   }
 
   async list(query: HistoryQuery): Promise<HistoryPage> {
@@ -171,7 +171,7 @@ export class DatabaseHistory {
     const count = await matches.clone().count({ total: '*' }).first();
     const from = decodeCursor(query.cursor, sort);
     const page = matches.clone();
-    if (from) page.whereRaw(...afterCursor(sort, from));
+    if (from) page.whereRaw(...buildCursorCondition(sort, from));
     const direction = sort.descending ? 'desc' : 'asc';
     const rows: AttemptRow[] = await page
       .orderByRaw(`${sortKey(sort.column)} ${direction}`)
@@ -180,7 +180,7 @@ export class DatabaseHistory {
     const items = rows.slice(0, query.limit);
     const last = items.at(-1);
     return {
-      items: items.map(recordOf),
+      items: items.map(parseAttemptRow),
       total: Number(count?.total ?? 0),
       ...(last &&
         rows.length > items.length && {
@@ -193,10 +193,10 @@ export class DatabaseHistory {
   }
 
   /** Distinct places of everything that `list` would find, at most `limit`. */
-  async places({
+  async listRunScopes({
     filter,
     limit,
-  }: Pick<HistoryQuery, 'filter' | 'limit'>): Promise<RunPlace[]> {
+  }: Pick<HistoryQuery, 'filter' | 'limit'>): Promise<ArchivedRunScope[]> {
     const matches = this.#db<AttemptRow>(TABLE).where({ newest: true });
     if (filter) applyFilter(matches, filter);
     const rows = await matches
@@ -209,18 +209,18 @@ export class DatabaseHistory {
   }
 
   /** Attempts without a stored end of the workloads with this name. */
-  async unended(of: {
+  async listUnfinished(of: {
     cluster: string;
     workload: { namespace: string; name: string };
   }): Promise<AttemptRecord[]> {
     const rows = await this.#db<AttemptRow>(TABLE)
       .where({ cluster: of.cluster, ...of.workload, ended: false })
       .orderBy(['workload_uid', 'attempt']);
-    return rows.map(recordOf);
+    return rows.map(parseAttemptRow);
   }
 
   /** The names of all workloads in a cluster that have such attempts. */
-  async unendedNames(
+  async listUnfinishedNames(
     cluster: string,
   ): Promise<Array<Pick<AttemptRecord, 'namespace' | 'name'>>> {
     return this.#db<AttemptRow>(TABLE)
@@ -238,7 +238,7 @@ export class DatabaseHistory {
 }
 
 /** SQL condition for all rows after the last row of the previous page. */
-function afterCursor(
+function buildCursorCondition(
   { column, descending }: SortOrder,
   from: { value: string; key: string },
 ): [string, string[]] {
@@ -249,8 +249,8 @@ function afterCursor(
   ];
 }
 
-function rowOf(record: AttemptRecord): AttemptRow {
-  const { state, standing = null } = standingOf({
+function toAttemptRow(record: AttemptRecord): AttemptRow {
+  const { state, standing = null } = computeStanding({
     ...record.status,
     phase: record.phase,
   });
@@ -278,6 +278,6 @@ function rowOf(record: AttemptRecord): AttemptRow {
   };
 }
 
-function recordOf(row: AttemptRow): AttemptRecord {
+function parseAttemptRow(row: AttemptRow): AttemptRecord {
   return JSON.parse(row.record);
 }

@@ -69,7 +69,7 @@ function describeHistory(open: () => Promise<History>) {
       (await history.list({ limit: 5 })).items.map(({ attempt }) => attempt),
     ).toEqual([2]);
     expect(
-      (await history.attemptsOf(key)).map(({ attempt }) => attempt),
+      (await history.listAttempts(key)).map(({ attempt }) => attempt),
     ).toEqual([2, 1]);
   });
 
@@ -342,7 +342,7 @@ function describeHistory(open: () => Promise<History>) {
       cluster: 'embedded',
       pipeline: 'visual-analysis-template',
     };
-    const places = await history.places({ limit: 10 });
+    const places = await history.listRunScopes({ limit: 10 });
     expect(places).toHaveLength(2);
     expect(places).toEqual(
       expect.arrayContaining([
@@ -350,7 +350,7 @@ function describeHistory(open: () => Promise<History>) {
         { ...place, namespace: 'other' },
       ]),
     );
-    expect(await history.places({ limit: 1 })).toHaveLength(1);
+    expect(await history.listRunScopes({ limit: 1 })).toHaveLength(1);
   });
 
   it('keeps an objective with a NUL, and finds the rest of its text', async () => {
@@ -394,12 +394,12 @@ function describeHistory(open: () => Promise<History>) {
     await history.upsert(
       aRecord({ workloadUid: 'w3', cluster: 'elsewhere', ...running }),
     );
-    const found = async (of: Parameters<History['unended']>[0]) =>
-      (await history.unended(of)).map(
+    const found = async (of: Parameters<History['listUnfinished']>[0]) =>
+      (await history.listUnfinished(of)).map(
         ({ workloadUid, attempt }) => `${workloadUid}/${attempt}`,
       );
     const workload = { namespace: 'demo', name: 'competitors' };
-    expect(await history.unendedNames('embedded')).toEqual([
+    expect(await history.listUnfinishedNames('embedded')).toEqual([
       workload,
       { ...workload, name: 'other' },
     ]);

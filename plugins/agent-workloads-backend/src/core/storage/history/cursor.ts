@@ -34,11 +34,11 @@ export function parseSort(sort: HistorySort = '-created'): SortOrder {
 const isText = (part: unknown): part is string =>
   typeof part === 'string' && isStorable(part);
 
-const signOf = (sort: SortOrder) =>
+const formatSort = (sort: SortOrder) =>
   `${sort.descending ? '-' : ''}${sort.column}`;
 
 export function encodeCursor(sort: SortOrder, at: CursorPosition): string {
-  const text = JSON.stringify([signOf(sort), at.value, at.key]);
+  const text = JSON.stringify([formatSort(sort), at.value, at.key]);
   return Buffer.from(text, 'utf8').toString('base64url');
 }
 
@@ -53,7 +53,7 @@ export function decodeCursor(
     );
     if (Array.isArray(parts) && parts.every(isText)) {
       const [sign, value = '', key = ''] = parts;
-      if (sign === signOf(sort)) return { value, key };
+      if (sign === formatSort(sort)) return { value, key };
     }
   } catch {
     // continue to the error below

@@ -1,11 +1,11 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import type { HistoryColumn, HistoryFilter } from './records';
-import { FIRST_MINUTE } from '../../domain/schedule/scheduledNames';
+import { MIN_EPOCH_MINUTE } from '../../domain/schedule/scheduledNames';
 import { isStorable } from './storable';
 
 /** Database column for each column of a filter. */
-const COLUMN_OF: Record<HistoryColumn, string> = {
+const SQL_COLUMNS: Record<HistoryColumn, string> = {
   cluster: 'cluster',
   namespace: 'namespace',
   name: 'name',
@@ -45,39 +45,40 @@ export function applyFilter(
     query.where('created_at', '<=', filter.createdUntil);
   else if ('finishedSince' in filter)
     query.whereRaw("coalesce(finished_at, '') >= ?", [filter.finishedSince]);
-  else if ('schedule' in filter && !isStorable(filter.schedule)) nothing(query);
+  else if ('schedule' in filter && !isStorable(filter.schedule))
+    whereFalse(query);
   else if ('schedule' in filter)
-    // The condition of `isRunName`, in words that all databases know.
+    // The condition of `isScheduledRunName`, in words that all databases know.
     query.whereRaw(
       "rtrim(name, '0123456789') = ? and length(name) = ? and substr(name, ?) >= ?",
       [
         `${filter.schedule}-`,
         filter.schedule.length + 9,
         filter.schedule.length + 2,
-        String(FIRST_MINUTE),
+        String(MIN_EPOCH_MINUTE),
       ],
     );
-  else if ('text' in filter && !isStorable(filter.text)) nothing(query);
-  else if ('text' in filter) hasText(query, filter.text);
-  else isOneOf(query, filter.column, filter.values.filter(isStorable));
+  else if ('text' in filter && !isStorable(filter.text)) whereFalse(query);
+  else if ('text' in filter) whereContainsText(query, filter.text);
+  else whereOneOf(query, filter.column, filter.values.filter(isStorable));
 }
 
-function isOneOf(
+function whereOneOf(
   query: Knex.QueryBuilder,
   column: HistoryColumn,
   values: readonly string[],
 ): void {
-  if (values.length === 0) nothing(query);
+  if (values.length === 0) whereFalse(query);
   else
     query.whereRaw(
-      `coalesce(${COLUMN_OF[column]}, '') in (${values
+      `coalesce(${SQL_COLUMNS[column]}, '') in (${values
         .map(() => '?')
         .join(', ')})`,
       [...values],
     );
 }
 
-function hasText(query: Knex.QueryBuilder, text: string): void {
+function whereContainsText(query: Knex.QueryBuilder, text: string): void {
   const escaped = text.toLowerCase().replace(/[\\%_]/g, '\\$&');
   // Older versions stored accents and line ends as people wrote them. `_` stands for one sign.
   const older = escaped.replace(/\s+/g, '_');
@@ -92,6 +93,6 @@ function hasText(query: Knex.QueryBuilder, text: string): void {
   });
 }
 
-function nothing(query: Knex.QueryBuilder): void {
+function whereFalse(query: Knex.QueryBuilder): void {
   query.whereRaw('1 = 0');
 }

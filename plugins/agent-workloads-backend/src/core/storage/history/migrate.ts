@@ -4,13 +4,13 @@ import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import type { Knex } from 'knex';
 
 /** Longer than a migration takes. A replica that ended in the middle leaves the lock behind. */
-const PATIENCE_MS = 60_000;
+const LOCK_TIMEOUT_MS = 60_000;
 
 /** Brings the tables up to date. If another replica does it now, it waits for that. */
 export async function migrate(
   db: Knex,
   {
-    patienceMs = PATIENCE_MS,
+    patienceMs = LOCK_TIMEOUT_MS,
     pause = () => wait(500),
   }: { patienceMs?: number; pause?: () => Promise<unknown> } = {},
 ): Promise<void> {

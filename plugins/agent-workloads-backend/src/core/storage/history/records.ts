@@ -99,7 +99,7 @@ export interface HistoryQuery {
 }
 
 /** Where runs were, and for whom. */
-export interface RunPlace {
+export interface ArchivedRunScope {
   cluster: string;
   namespace: string;
   owner?: string;

@@ -11,7 +11,7 @@ export function toStorable(text: string): string {
 }
 
 /** The same for all texts of a row, also for those that other plugins store. */
-export function storableTexts<T extends object>(row: T): T {
+export function toStorableRow<T extends object>(row: T): T {
   return Object.fromEntries(
     Object.entries(row).map(([name, value]) => [
       name,

@@ -4,15 +4,18 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import type { Clock } from '../../runtime/Clock';
 import { repeat } from '../../runtime/repeat';
-import { compareMarkers, type Marker } from '../../domain/restore/marker';
-import { messageOf } from '../../domain/text';
+import {
+  compareMarkers,
+  type RestoreMarker,
+} from '../../domain/restore/marker';
+import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import type { MarkerStore } from '../../kube/KubeMarker';
-import { markWorkUnknown } from './markWorkUnknown';
+import type { RestoreMarkerStore } from '../../kube/KubeRestoreMarker';
+import { markActionOutcomesUnknown } from './markActionOutcomesUnknown';
 
 interface GuardedCluster {
   store: Pick<ClusterStore, 'name' | 'clusterUid'>;
-  marker: MarkerStore;
+  marker: RestoreMarkerStore;
 }
 
 interface Options {
@@ -60,7 +63,7 @@ export class RestoreGuard {
         this.record(cluster, async () => true).catch(error =>
           logger.warn('Failed to advance the restore marker', {
             cluster,
-            error: messageOf(error),
+            error: getErrorMessage(error),
           }),
         ),
       ),
@@ -82,7 +85,7 @@ export class RestoreGuard {
   async check(name: string): Promise<void> {
     const cluster = this.#find(name);
     // Nothing starts in a cluster that was removed from the config.
-    if (cluster) await this.#sync(cluster).catch(explain);
+    if (cluster) await this.#sync(cluster).catch(throwCheckFailed);
   }
 
   /** When a restore was last detected. Call `check` first. */
@@ -101,7 +104,7 @@ export class RestoreGuard {
     name: string,
     write: (transaction: Knex) => Promise<boolean>,
   ): Promise<boolean> {
-    const advance = () => this.#advance(name, write).catch(explain);
+    const advance = () => this.#advance(name, write).catch(throwCheckFailed);
     const last = this.#lastWrite.get(name) ?? Promise.resolve();
     const result = last.then(advance, advance);
     this.#lastWrite.set(name, result);
@@ -117,7 +120,7 @@ export class RestoreGuard {
     const { clusterUid } = cluster.store;
     for (let tries = 0; tries < MAX_TRIES; tries += 1) {
       const { marker, version } = await this.#sync(cluster);
-      const next = markerAfter(marker);
+      const next = createNextMarker(marker);
       const isWritten = await this.#options.db.transaction(
         async transaction => {
           const changed = await this.#row(clusterUid, transaction)
@@ -140,7 +143,7 @@ export class RestoreGuard {
   /** Returns the marker as soon as the cluster and the database have the same one. */
   async #sync(
     cluster: GuardedCluster,
-  ): Promise<{ marker: Marker; version?: string }> {
+  ): Promise<{ marker: RestoreMarker; version?: string }> {
     const { clusterUid } = cluster.store;
     for (let tries = 0; tries < MAX_TRIES; tries += 1) {
       const { marker, version } = await cluster.marker.read(clusterUid);
@@ -152,7 +155,8 @@ export class RestoreGuard {
       const state = compareMarkers({ cluster: marker, database: stored });
       if (row?.restored_at) this.#announce(cluster.store.name, row.restored_at);
       if (state === 'restored') await this.#recover(cluster, marker, stored);
-      else if (!stored) await this.#insert(clusterUid, markerAfter(undefined));
+      else if (!stored)
+        await this.#insert(clusterUid, createNextMarker(undefined));
       else if (state === 'inSync') return { marker: stored, version };
       else await cluster.marker.write(clusterUid, stored, version);
     }
@@ -161,24 +165,24 @@ export class RestoreGuard {
 
   async #recover(
     { store: { name, clusterUid } }: GuardedCluster,
-    marker: Marker | undefined,
-    stored: Marker | undefined,
+    marker: RestoreMarker | undefined,
+    stored: RestoreMarker | undefined,
   ): Promise<void> {
     const { db, clock, logger } = this.#options;
     const restoredAt = clock.now().toISOString();
-    const expected = stored ?? markerAfter(undefined);
+    const expected = stored ?? createNextMarker(undefined);
     const unknownActions = await db.transaction(async transaction => {
       if (!stored) await this.#insert(clusterUid, expected, transaction);
       const changed = await this.#row(clusterUid, transaction)
         .where({ token: expected.token })
         .update({
-          ...markerAfter(marker),
+          ...createNextMarker(marker),
           cluster: name,
           restored_at: restoredAt,
         });
       // Otherwise another replica was first.
       return changed > 0
-        ? markWorkUnknown(transaction, name, restoredAt)
+        ? markActionOutcomesUnknown(transaction, name, restoredAt)
         : undefined;
     });
     if (unknownActions !== undefined)
@@ -194,7 +198,11 @@ export class RestoreGuard {
     this.#listeners.forEach(listener => listener(cluster));
   }
 
-  async #insert(clusterUid: string, marker: Marker, db = this.#options.db) {
+  async #insert(
+    clusterUid: string,
+    marker: RestoreMarker,
+    db = this.#options.db,
+  ) {
     await db<Row>('restore_markers')
       .insert({ cluster_uid: clusterUid, ...marker })
       .onConflict('cluster_uid')
@@ -210,12 +218,12 @@ export class RestoreGuard {
   }
 }
 
-function markerAfter(marker: Marker | undefined): Marker {
+function createNextMarker(marker: RestoreMarker | undefined): RestoreMarker {
   return { sequence: (marker?.sequence ?? 0) + 1, token: randomUUID() };
 }
 
-function explain(error: unknown): never {
+function throwCheckFailed(error: unknown): never {
   throw new ServiceUnavailableError(
-    `Can't check whether the database was restored: ${messageOf(error)}`,
+    `Can't check whether the database was restored: ${getErrorMessage(error)}`,
   );
 }

@@ -8,15 +8,18 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { NotFoundError } from '@backstage/errors';
 import {
-  contentOfParts,
+  parseChunkedRequest,
   type RequestContent,
 } from '../../domain/request/requestContent';
-import { ASK, type RequestKey } from '../../domain/request/requestKey';
+import {
+  REQUEST_STEP_NAME,
+  type RequestKey,
+} from '../../domain/request/requestKey';
 
 /** Holds the content of requests, which no step has written. */
 export interface RequestSource {
   /** Undefined if this workload has no such request. Rejects if somebody changed it. */
-  contentOf(
+  getContent(
     key: Exclude<RequestKey, { text: string }>,
   ): Promise<RequestContent | undefined>;
   /** Notes that a person deleted the request's workload, as opposed to a clean-up. */
@@ -27,7 +30,7 @@ export interface RequestSource {
 export const REQUEST_BUCKET = 'portal';
 
 const PATH = new RegExp(
-  `^(.*/${ASK}/)(proposal\\.json|evidence(?:/[^/]+)?)$`,
+  `^(.*/${REQUEST_STEP_NAME}/)(proposal\\.json|evidence(?:/[^/]+)?)$`,
   's',
 );
 
@@ -46,13 +49,15 @@ export class RequestFiles implements ArtifactStore {
   content(): Promise<RequestContent | undefined> {
     const key = this.#key;
     this.#content ??= Promise.resolve(
-      'text' in key ? contentOfParts(key.text) : this.#table?.contentOf(key),
+      'text' in key
+        ? parseChunkedRequest(key.text)
+        : this.#table?.getContent(key),
     );
     return this.#content;
   }
 
   async list({ key }: ArtifactLocation): Promise<ListedArtifact[]> {
-    return [...(await this.#filesAt(key))].map(([found, bytes]) => ({
+    return [...(await this.#getFilesUnder(key))].map(([found, bytes]) => ({
       key: found,
       bytes: bytes.length,
       version: createHash('sha256').update(bytes).digest('hex'),
@@ -60,7 +65,7 @@ export class RequestFiles implements ArtifactStore {
   }
 
   async read({ key }: ArtifactLocation): Promise<ArtifactObject> {
-    const bytes = (await this.#filesAt(key)).get(key);
+    const bytes = (await this.#getFilesUnder(key)).get(key);
     if (!bytes) throw new NotFoundError('The request has no such file');
     const { length } = bytes;
     const body = Readable.from([bytes]);
@@ -68,7 +73,7 @@ export class RequestFiles implements ArtifactStore {
   }
 
   /** The file with this key, or the files below it. */
-  async #filesAt(key: string): Promise<Map<string, Buffer>> {
+  async #getFilesUnder(key: string): Promise<Map<string, Buffer>> {
     const [, folder] = PATH.exec(key) ?? [];
     const content = await this.content();
     if (folder === undefined || !content) return new Map();

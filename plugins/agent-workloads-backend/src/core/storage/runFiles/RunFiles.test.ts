@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { NotFoundError } from '@backstage/errors';
 import type { ArgoTemplate, Workflow } from '../../domain/run/argo';
-import { evidenceDigest } from '../../domain/gate/evidence';
+import { computeEvidenceDigest } from '../../domain/gate/evidence';
 import { readWorkflow } from '../../domain/run/readWorkflow';
 import { aWorkflow, NODE_IDS } from '../../../testUtils';
 import { RunFiles } from './RunFiles';
@@ -58,15 +58,15 @@ function stored(
 }
 
 const namesIn = async (files: Record<string, string>) => {
-  const found = await stored(files).reader.evidenceAt(GATE);
+  const found = await stored(files).reader.readEvidence(GATE);
   return found.files.map(({ artifact }) => artifact).sort();
 };
 const digestAt = async (
   files: Record<string, string>,
   version?: 1 | 2,
 ): Promise<string> => {
-  const { evidence } = await stored(files).reader.evidenceAt(GATE, version);
-  return evidenceDigest(evidence);
+  const { evidence } = await stored(files).reader.readEvidence(GATE, version);
+  return computeEvidenceDigest(evidence);
 };
 
 const entry = (artifact: string) => ({
@@ -108,7 +108,7 @@ describe('the files of a step', () => {
   it('leave out the logs of all containers', async () => {
     const containers = { containers: [{ name: 'audit' }] };
     const { reader } = stored({ 'audit-logs/audit.log': 'x' }, containers);
-    expect((await reader.evidenceAt(GATE)).files).toEqual([]);
+    expect((await reader.readEvidence(GATE)).files).toEqual([]);
   });
 });
 
@@ -156,7 +156,7 @@ describe('the file lists of a long loop', () => {
       list: async () => [],
     };
     const files = new RunFiles(store, { ...run, bucket: 'a' }, OPTIONS);
-    await files.evidenceAt(GATE);
+    await files.readEvidence(GATE);
   }
 
   it('are read several at a time', async () => {

@@ -9,54 +9,57 @@ import {
   type Proposal,
   type ProposalReading,
 } from '../../domain/contract/proposal';
-import { parseResult, RESULT } from '../../domain/contract/result';
-import { digestOf } from '../../domain/digest';
-import { dossierOf, type Dossier } from '../../domain/gate/dossier';
+import { parseResult, RESULT_ARTIFACT } from '../../domain/contract/result';
+import { computeDigest } from '../../domain/digest';
+import { buildDossier, type Dossier } from '../../domain/gate/dossier';
 import {
-  artifactsBefore,
+  listUpstreamArtifacts,
   DIGEST_VERSION,
   DIGEST_VERSIONS,
-  evidenceDigest,
-  evidenceOf,
-  proposalsBefore,
-  runInVersion,
+  computeEvidenceDigest,
+  buildEvidence,
+  listGateProposals,
+  applyDigestVersion,
   type DigestVersion,
   type Evidence,
   type EvidenceSource,
   type StoredFile,
 } from '../../domain/gate/evidence';
-import { withSharedItems } from '../../domain/gate/sharedActions';
-import { describedProposal, hasUses } from '../../domain/portalActions/uses';
+import { mergeSharedActionRecords } from '../../domain/gate/sharedActions';
 import {
-  reportOf,
-  type GateWork,
+  applyActionDescriptors,
+  hasBackendActions,
+} from '../../domain/actions/actionDescriptors';
+import {
+  toStepReports,
+  type GateActions,
   type WithoutPeople,
-  type WorkItem,
-} from '../../domain/portalActions/work';
+  type ActionRecord,
+} from '../../domain/actions/actionRecords';
 import type { RequestContent } from '../../domain/request/requestContent';
 import type { RequestKey } from '../../domain/request/requestKey';
 import {
-  findLostWork,
-  placeholderUses,
-  withLostWork,
-} from '../../domain/restore/lostWork';
+  findLostActions,
+  buildPlaceholderDescriptors,
+  mergeLostActions,
+} from '../../domain/restore/lostActions';
 import {
   REQUEST_BUCKET,
   RequestFiles,
   type RequestSource,
 } from './RequestFiles';
-import type { StepReport } from '../../domain/workload/resultProblems';
+import type { StepReport } from '../../domain/workload/findResultProblems';
 import { mapLimited } from './mapLimited';
-import { readFile, type NoText } from './readFile';
+import { readFile, type FileReadFailure } from './readFile';
 import { readOtherGates } from './readOtherGates';
 import { readStepFiles } from './readStepFiles';
-import type { WorkTable } from '../WorkTable';
+import type { ActionStore } from '../ActionStore';
 
 /** If a run has more files before a gate, nobody could look at them. */
-const MAX_BEFORE_GATE = 5000;
+const MAX_FILES_BEFORE_GATE = 5000;
 /** A run has at most 8 gates. More steps have nothing to report. */
 const MAX_REPORTS = 16;
-const PARALLEL = 8;
+const READ_CONCURRENCY = 8;
 const END_OF_TIME = '9999-12-31T00:00:00Z';
 
 /** What the portal knows of a run's files: from the live Workflow, or from the archive. */
@@ -71,9 +74,9 @@ export interface StoredRun extends EvidenceSource {
 interface RunFilesOptions {
   signal: AbortSignal;
   timeoutMs: number;
-  portal?: {
+  execution?: {
     requests: RequestSource;
-    work: Pick<WorkTable, 'ofRun'>;
+    work: Pick<ActionStore, 'listByRun'>;
     withoutPeople?: WithoutPeople;
   };
   /** Answers with an earlier read of the same file, if a page asks again. */
@@ -98,15 +101,15 @@ export class RunFiles {
   ) {
     const { request } = run;
     this.store = request
-      ? new RequestFiles(request, options.portal?.requests)
+      ? new RequestFiles(request, options.execution?.requests)
       : store;
     this.run = request ? { ...run, bucket: REQUEST_BUCKET } : run;
     this.#options = options;
   }
 
   /** What the agent proposes at a gate, or why nobody can read it. Undefined if no step before the gate has a proposal. */
-  async proposalAt(nodeId: string): Promise<ProposalReading | undefined> {
-    const [first, second] = proposalsBefore(this.run, nodeId);
+  async readProposal(nodeId: string): Promise<ProposalReading | undefined> {
+    const [first, second] = listGateProposals(this.run, nodeId);
     if (!first) return undefined;
     if (second)
       return {
@@ -128,59 +131,69 @@ export class RunFiles {
             'it is packed',
             'Add "archive: { none: {} }" to the output artifact',
           )
-        : unusable(whyNoText(text), correct);
+        : unusable(describeReadFailure(text), correct);
     const reading = parseProposal(text);
     return 'problem' in reading ? unusable(reading.problem, correct) : reading;
   }
 
   /** A gate with its proposal. */
-  async dossierOf(gate: WorkloadGate): Promise<Dossier> {
-    const proposal = await this.proposalOf(gate);
-    if (!proposal || !hasUses(proposal)) return dossierOf(gate, proposal);
-    const { portal } = this.#options;
+  async loadDossier(gate: WorkloadGate): Promise<Dossier> {
+    const proposal = await this.readVerifiedProposal(gate);
+    if (!proposal || !hasBackendActions(proposal))
+      return buildDossier(gate, proposal);
+    const { execution } = this.#options;
     const checkRestore = gate.resolution !== undefined;
     const stored = (
-      await portal?.work.ofRun(this.run.uid, { checkRestore })
+      await execution?.work.listByRun(this.run.uid, { checkRestore })
     )?.find(({ nodeId }) => nodeId === gate.nodeId);
-    const dossier = await this.#withWork(gate, proposal, stored);
+    const dossier = await this.#buildDossierWithActions(gate, proposal, stored);
     // Every such gate gets a row when it opens. So without one, the database has lost it.
     const restoredAt = stored ? stored.restoredAt : END_OF_TIME;
-    if (!portal || !restoredAt) return dossier;
-    const { withoutPeople } = portal;
-    const lost = findLostWork(dossier, { restoredAt, withoutPeople });
-    const work = withLostWork(dossier.work, lost);
-    const { actions } = dossierOf(gate, dossier.proposal, work);
+    if (!execution || !restoredAt) return dossier;
+    const { withoutPeople } = execution;
+    const lost = findLostActions(dossier, { restoredAt, withoutPeople });
+    const work = mergeLostActions(dossier.work, lost);
+    const { actions } = buildDossier(gate, dossier.proposal, work);
     // A waiting gate reads its uses again, because approvers need the real ones.
     const isEndedWithoutRow = !stored && gate.state !== 'Waiting';
-    const uses = isEndedWithoutRow ? placeholderUses(proposal) : dossier.uses;
+    const uses = isEndedWithoutRow
+      ? buildPlaceholderDescriptors(proposal)
+      : dossier.uses;
     return { ...dossier, actions, uses, work, lost };
   }
 
-  async #withWork(
+  async #buildDossierWithActions(
     gate: WorkloadGate,
     proposal: Proposal,
-    stored: GateWork | undefined,
+    stored: GateActions | undefined,
   ): Promise<Dossier> {
     if (!stored || 'problem' in stored.reading)
-      return dossierOf(gate, proposal);
+      return buildDossier(gate, proposal);
     const { items: work } = stored;
     const { uses, warnings } = stored.reading;
-    const described = describedProposal(proposal, uses);
+    const described = applyActionDescriptors(proposal, uses);
     const otherGates = await readOtherGates(this, { ...gate, proposal, uses });
-    const items = withSharedItems(work, otherGates);
-    return { ...dossierOf(gate, described, items), uses, otherGates, warnings };
+    const items = mergeSharedActionRecords(work, otherGates);
+    return {
+      ...buildDossier(gate, described, items),
+      uses,
+      otherGates,
+      warnings,
+    };
   }
 
   /** What the portal does after the gates of the run. */
-  async work(): Promise<GateWork[]> {
-    return (await this.#options.portal?.work.ofRun(this.run.uid)) ?? [];
+  async listGateActions(): Promise<GateActions[]> {
+    return (await this.#options.execution?.work.listByRun(this.run.uid)) ?? [];
   }
 
   /** The same for one gate whose proposal has actions with `use`. */
-  async workAt(nodeId: string): Promise<GateWork> {
+  async getGateActions(nodeId: string): Promise<GateActions> {
     const problem =
       'The database of the portal has lost what it knew about these actions. Run the workload again';
-    const found = (await this.work()).find(one => one.nodeId === nodeId);
+    const found = (await this.listGateActions()).find(
+      one => one.nodeId === nodeId,
+    );
     return found ?? { nodeId, reading: { problem }, items: [] };
   }
 
@@ -190,14 +203,14 @@ export class RunFiles {
   }
 
   /** What a request says about the template that asks. Undefined for other runs. */
-  async asked(): Promise<RequestContent['outputs'] | undefined> {
+  async getRequestOutputs(): Promise<RequestContent['outputs'] | undefined> {
     return this.store instanceof RequestFiles
       ? (await this.store.content())?.outputs
       : undefined;
   }
 
   /** The proposal that people and the policy judged at a gate. Undefined if nobody can read it any more. */
-  async proposalOf({
+  async readVerifiedProposal({
     nodeId,
     proposalDigest,
   }: {
@@ -205,54 +218,59 @@ export class RunFiles {
     proposalDigest?: string;
   }): Promise<Proposal | undefined> {
     if (proposalDigest === undefined) return undefined;
-    const reading = await this.proposalAt(nodeId);
+    const reading = await this.readProposal(nodeId);
     return reading &&
       'proposal' in reading &&
-      digestOf(reading.proposal) === proposalDigest
+      computeDigest(reading.proposal) === proposalDigest
       ? reading.proposal
       : undefined;
   }
 
   /** What the portal and the steps say that they have done. For `gates`, it also has the actions whose records were lost. */
-  async results(gates: readonly WorkloadGate[] = []): Promise<StepReport[]> {
+  async readResults(
+    gates: readonly WorkloadGate[] = [],
+  ): Promise<StepReport[]> {
     const files = this.run.artifacts.filter(
-      ({ artifact }) => artifact === RESULT,
+      ({ artifact }) => artifact === RESULT_ARTIFACT,
     );
     const ofSteps = await mapLimited(
       files.slice(0, MAX_REPORTS),
-      PARALLEL,
+      READ_CONCURRENCY,
       async ({ nodeId, step, key }) => {
         const text = (await this.#read(key)) ?? { missing: true };
         const result =
           typeof text === 'string'
             ? parseResult(text)
-            : { done: [], problem: whyNoText(text) };
+            : { done: [], problem: describeReadFailure(text) };
         return { nodeId, step, result };
       },
     );
-    const lost = new Map<string, readonly WorkItem[]>();
+    const lost = new Map<string, readonly ActionRecord[]>();
     for (const gate of gates)
-      lost.set(gate.nodeId, (await this.dossierOf(gate)).lost ?? []);
+      lost.set(gate.nodeId, (await this.loadDossier(gate)).lost ?? []);
     const stored = new Map(
-      (await this.work()).map(({ nodeId, items }) => [nodeId, items]),
+      (await this.listGateActions()).map(({ nodeId, items }) => [
+        nodeId,
+        items,
+      ]),
     );
     const ofPortal = [...new Set([...stored.keys(), ...lost.keys()])].flatMap(
       nodeId =>
-        reportOf({
+        toStepReports({
           nodeId,
-          items: withLostWork(stored.get(nodeId), lost.get(nodeId) ?? []),
+          items: mergeLostActions(stored.get(nodeId), lost.get(nodeId) ?? []),
         }),
     );
     return [...ofPortal, ...ofSteps];
   }
 
   /** What people and the policy see at a gate. A gate of an older version has its own rules. */
-  async evidenceAt(
+  async readEvidence(
     { nodeId, pipelineDigest }: { nodeId: string; pipelineDigest?: string },
     version: DigestVersion = DIGEST_VERSION,
   ): Promise<{ evidence: Evidence; files: StoredFile[] }> {
     const { bucket } = this.run;
-    const run = runInVersion(
+    const run = applyDigestVersion(
       { ...this.run, ...(pipelineDigest && { pipelineDigest }) },
       version,
     );
@@ -261,37 +279,37 @@ export class RunFiles {
         ? await readStepFiles(this.store, {
             ...this.#options,
             bucket,
-            artifacts: artifactsBefore(run, nodeId),
-            limit: MAX_BEFORE_GATE,
+            artifacts: listUpstreamArtifacts(run, nodeId),
+            limit: MAX_FILES_BEFORE_GATE,
             version,
           })
         : [];
-    if (files.length > MAX_BEFORE_GATE)
+    if (files.length > MAX_FILES_BEFORE_GATE)
       throw new Error(
-        `its steps stored more than ${MAX_BEFORE_GATE} files. Pack those that nobody reads at the gate`,
+        `its steps stored more than ${MAX_FILES_BEFORE_GATE} files. Pack those that nobody reads at the gate`,
       );
-    const proposal = await this.proposalAt(nodeId);
-    return { evidence: evidenceOf(run, nodeId, files, proposal), files };
+    const proposal = await this.readProposal(nodeId);
+    return { evidence: buildEvidence(run, nodeId, files, proposal), files };
   }
 
   /** What people saw at a gate. `seen` is missing if somebody changed it since. */
-  async seenAt(gate: WorkloadGate): Promise<{
-    seen?: Awaited<ReturnType<RunFiles['evidenceAt']>>;
+  async readVerifiedEvidence(gate: WorkloadGate): Promise<{
+    seen?: Awaited<ReturnType<RunFiles['readEvidence']>>;
     /** True if there is a proposal, also if nobody can read it. */
     hasProposal: boolean;
   }> {
     let hasProposal = false;
     for (const version of DIGEST_VERSIONS) {
-      const seen = await this.evidenceAt(gate, version);
+      const seen = await this.readEvidence(gate, version);
       hasProposal ||= seen.evidence.proposal !== undefined;
-      if (evidenceDigest(seen.evidence) === gate.evidenceDigest)
+      if (computeEvidenceDigest(seen.evidence) === gate.evidenceDigest)
         return { seen, hasProposal };
     }
     return { hasProposal };
   }
 
   /** Undefined without an object store. */
-  async #read(key: string): Promise<string | NoText | undefined> {
+  async #read(key: string): Promise<string | FileReadFailure | undefined> {
     const store = this.store;
     const { bucket, uid } = this.run;
     if (!store || bucket === undefined) return undefined;
@@ -306,7 +324,7 @@ export class RunFiles {
   }
 }
 
-function whyNoText(file: NoText): string {
+function describeReadFailure(file: FileReadFailure): string {
   if ('problem' in file) return file.problem;
   if ('tooLarge' in file)
     return `it has more than ${MAX_PROPOSAL_BYTES / 1024} KiB`;

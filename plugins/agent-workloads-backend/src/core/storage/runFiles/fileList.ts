@@ -2,7 +2,7 @@ import type { ManifestEntry } from '@agent-workloads/backstage-plugin-agent-work
 import { z } from 'zod';
 
 /** The output artifact in which a step can describe its files. Agents use the name for other files, too. */
-export const FILE_LIST = 'manifest';
+export const FILE_LIST_ARTIFACT = 'manifest';
 
 const listSchema = z.object({
   version: z.literal(1),
@@ -30,7 +30,7 @@ export function parseFileList(text: string): ManifestEntry[] | undefined {
  * Reads the text as older versions of the portal did, for the digests of their gates: each entry that looks like one
  * counts, and any other text is an empty list.
  */
-export function parseFileListOfOldGate(text: string): ManifestEntry[] {
+export function parseLegacyFileList(text: string): ManifestEntry[] {
   const entries: unknown = Object(parseJson(text)).artifacts;
   return Array.isArray(entries) ? entries.filter(isEntry) : [];
 }

@@ -2,7 +2,7 @@ import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-work
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import { mapLimited } from './mapLimited';
 
-const PARALLEL = 8;
+const LIST_CONCURRENCY = 8;
 
 /** A stored file of an artifact. */
 export interface ListedFile extends RunArtifact {
@@ -25,16 +25,23 @@ export async function listFiles(
 ): Promise<ListedFile[]> {
   const { bucket, artifacts, limit, signal } = options;
   let left = limit;
-  const found = await mapLimited(artifacts, PARALLEL, async artifact => {
-    const key = artifact.key.replace(/\/$/, '');
-    if (left <= 0) return [];
-    const objects = await store.list({ bucket, key }, { signal, limit: left });
-    left -= objects.length;
-    return objects.map(object => ({
-      ...artifact,
-      ...object,
-      ...(object.key !== key && { file: object.key.slice(key.length + 1) }),
-    }));
-  });
+  const found = await mapLimited(
+    artifacts,
+    LIST_CONCURRENCY,
+    async artifact => {
+      const key = artifact.key.replace(/\/$/, '');
+      if (left <= 0) return [];
+      const objects = await store.list(
+        { bucket, key },
+        { signal, limit: left },
+      );
+      left -= objects.length;
+      return objects.map(object => ({
+        ...artifact,
+        ...object,
+        ...(object.key !== key && { file: object.key.slice(key.length + 1) }),
+      }));
+    },
+  );
   return found.flat();
 }

@@ -6,21 +6,21 @@ import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads
 import { NotFoundError } from '@backstage/errors';
 
 /** Why there is no text. */
-export type NoText =
+export type FileReadFailure =
   | { missing: true }
   | { tooLarge: true }
   | { packed: true }
   | { problem: string };
 
 /** How a file packed with gzip begins. */
-const GZIP = [0x1f, 0x8b];
+const GZIP_MAGIC_BYTES = [0x1f, 0x8b];
 
 /** Reads a small text file of a step. Rejects if the store does not answer. */
 export async function readFile(
   store: ArtifactStore,
   location: ArtifactLocation,
   options: { maxBytes: number; timeoutMs?: number; signal: AbortSignal },
-): Promise<string | NoText> {
+): Promise<string | FileReadFailure> {
   const { maxBytes, timeoutMs } = options;
   const signal =
     timeoutMs === undefined
@@ -41,7 +41,8 @@ export async function readFile(
       chunks.push(Buffer.from(chunk));
     }
     const bytes = Buffer.concat(chunks);
-    if (GZIP.every((byte, at) => bytes[at] === byte)) return { packed: true };
+    if (GZIP_MAGIC_BYTES.every((byte, at) => bytes[at] === byte))
+      return { packed: true };
     const read = readExactText(bytes);
     return 'text' in read ? read.text : read;
   } catch (error) {

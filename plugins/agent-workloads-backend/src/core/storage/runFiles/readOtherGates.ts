@@ -1,35 +1,45 @@
 import type { Proposal, ProposalReading } from '../../domain/contract/proposal';
-import { sharedIndexes, type OtherGate } from '../../domain/gate/sharedActions';
-import { gateViews, showSameProposal } from '../../domain/gate/unopenedGates';
-import { describedProposal, type Uses } from '../../domain/portalActions/uses';
-import type { GateWork } from '../../domain/portalActions/work';
+import {
+  mapSharedActionIndexes,
+  type OtherGate,
+} from '../../domain/gate/sharedActions';
+import {
+  listGateNodes,
+  haveSameProposal,
+} from '../../domain/gate/unopenedGates';
+import {
+  applyActionDescriptors,
+  type ActionDescriptors,
+} from '../../domain/actions/actionDescriptors';
+import type { GateActions } from '../../domain/actions/actionRecords';
 
 /** The part of `RunFiles` that this needs. That class imports this file. */
 interface GateFiles {
-  run: Parameters<typeof gateViews>[0] & Parameters<typeof showSameProposal>[0];
-  proposalAt(nodeId: string): Promise<ProposalReading | undefined>;
-  work(): Promise<GateWork[]>;
+  run: Parameters<typeof listGateNodes>[0] &
+    Parameters<typeof haveSameProposal>[0];
+  readProposal(nodeId: string): Promise<ProposalReading | undefined>;
+  listGateActions(): Promise<GateActions[]>;
 }
 
 /** Reads the other gates of a run that show some of the same actions with `use`. Rejects if the object store does not answer. */
 export async function readOtherGates(
   files: GateFiles,
-  gate: { nodeId: string; proposal: Proposal; uses: Uses },
+  gate: { nodeId: string; proposal: Proposal; uses: ActionDescriptors },
 ): Promise<OtherGate[]> {
-  const views = gateViews(files.run).filter(({ id }) => id !== gate.nodeId);
+  const views = listGateNodes(files.run).filter(({ id }) => id !== gate.nodeId);
   if (views.length === 0) return [];
-  const work = await files.work();
+  const work = await files.listGateActions();
   const others: OtherGate[] = [];
   for (const { id: nodeId, displayName: name, phase } of views) {
     const stored = work.find(other => other.nodeId === nodeId);
-    const reading = showSameProposal(files.run, gate.nodeId, nodeId)
+    const reading = haveSameProposal(files.run, gate.nodeId, nodeId)
       ? gate
-      : phase !== 'NotStarted' && (await files.proposalAt(nodeId));
+      : phase !== 'NotStarted' && (await files.readProposal(nodeId));
     if (!reading || 'problem' in reading) continue;
-    const indexes = sharedIndexes(gate.proposal, reading.proposal);
+    const indexes = mapSharedActionIndexes(gate.proposal, reading.proposal);
     if (indexes.size === 0) continue;
     const { uses } = stored && 'uses' in stored.reading ? stored.reading : gate;
-    const proposal = describedProposal(reading.proposal, uses);
+    const proposal = applyActionDescriptors(reading.proposal, uses);
     others.push({
       nodeId,
       name,

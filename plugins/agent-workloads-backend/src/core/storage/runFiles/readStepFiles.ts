@@ -2,7 +2,11 @@ import type { ManifestEntry } from '@agent-workloads/backstage-plugin-agent-work
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { DigestVersion, StoredFile } from '../../domain/gate/evidence';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
-import { FILE_LIST, parseFileList, parseFileListOfOldGate } from './fileList';
+import {
+  FILE_LIST_ARTIFACT,
+  parseFileList,
+  parseLegacyFileList,
+} from './fileList';
 import { listFiles } from './listFiles';
 import { mapLimited } from './mapLimited';
 import { readFile } from './readFile';
@@ -10,9 +14,9 @@ import { readFile } from './readFile';
 /** No step writes a larger file list. */
 const MAX_BYTES = 1024 * 1024;
 /** A loop has thousands of steps. Their lists must not fill the portal's memory. */
-const MAX_TOTAL = 32 * 1024 * 1024;
+const MAX_TOTAL_LENGTH = 32 * 1024 * 1024;
 /** One after the other, the lists of a long loop would take longer than a pass may. */
-const PARALLEL = 8;
+const READ_CONCURRENCY = 8;
 
 /**
  * Finds what steps stored: the files that their lists describe, and the objects of all other artifacts. Returns a little
@@ -30,10 +34,12 @@ export async function readStepFiles(
   },
 ): Promise<StoredFile[]> {
   const { bucket, artifacts, limit, version, signal, timeoutMs } = options;
-  const parse = version === 3 ? parseFileList : parseFileListOfOldGate;
-  const lists = artifacts.filter(({ artifact }) => artifact === FILE_LIST);
+  const parse = version === 3 ? parseFileList : parseLegacyFileList;
+  const lists = artifacts.filter(
+    ({ artifact }) => artifact === FILE_LIST_ARTIFACT,
+  );
   let total = 0;
-  const described = await mapLimited(lists, PARALLEL, async list => {
+  const described = await mapLimited(lists, READ_CONCURRENCY, async list => {
     const file = await readFile(
       store,
       { bucket, key: list.key },
@@ -41,9 +47,9 @@ export async function readStepFiles(
     );
     const text = typeof file === 'string' ? file : '';
     total += text.length;
-    if (total > MAX_TOTAL)
+    if (total > MAX_TOTAL_LENGTH)
       throw new Error(
-        `the file lists of its ${lists.length} steps are larger than ${MAX_TOTAL} characters together`,
+        `the file lists of its ${lists.length} steps are larger than ${MAX_TOTAL_LENGTH} characters together`,
       );
     return [list.nodeId, parse(text)] as const;
   });
@@ -56,7 +62,7 @@ export async function readStepFiles(
     // Older gates know only what the lists describe.
     return (
       version < 3 ||
-      artifact === FILE_LIST ||
+      artifact === FILE_LIST_ARTIFACT ||
       list.some(entry => entry.artifact === artifact)
     );
   };
@@ -71,14 +77,14 @@ export async function readStepFiles(
   });
   return [
     ...[...entries].flatMap(([nodeId, list]) =>
-      list.flatMap(entry => fileOf(nodeId, entry, artifacts)),
+      list.flatMap(entry => toStoredFiles(nodeId, entry, artifacts)),
     ),
     ...listed,
   ];
 }
 
 /** Nothing if the step has no such artifact. */
-function fileOf(
+function toStoredFiles(
   nodeId: string,
   { artifact: name, ...entry }: ManifestEntry,
   artifacts: readonly RunArtifact[],

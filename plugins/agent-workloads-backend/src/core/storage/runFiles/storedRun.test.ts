@@ -3,23 +3,23 @@ import nested from '../../domain/__fixtures__/dag-nested.json';
 import suspended from '../../domain/__fixtures__/gate-2-suspended.json';
 import succeeded from '../../domain/__fixtures__/gate-4-succeeded.json';
 import loops from '../../domain/__fixtures__/loops-dag.json';
-import { evidenceOf } from '../../domain/gate/evidence';
+import { buildEvidence } from '../../domain/gate/evidence';
 import type { Workflow } from '../../domain/run/argo';
 import { readWorkflow } from '../../domain/run/readWorkflow';
-import { storedRunOf } from './storedRun';
+import { toStoredRun } from './storedRun';
 
 it.each(Object.entries({ retried, nested, suspended, succeeded, loops }))(
   'what the archive keeps of the run %s gives the same evidence',
   (_, json) => {
     const run = readWorkflow(json as unknown as Workflow, { prefix: '' });
     const stored = {
-      ...storedRunOf({ ...run, workflowUid: run.uid, nodes: run.graph }),
+      ...toStoredRun({ ...run, workflowUid: run.uid, nodes: run.graph }),
       pipelineDigest: run.pipelineDigest,
     };
     // A gate can be anywhere in a run.
     const places = run.graph.filter(({ id }) => id in run.nodes).slice(0, 20);
     expect(places.length).toBeGreaterThan(0);
     for (const { id } of places)
-      expect(evidenceOf(stored, id, [])).toEqual(evidenceOf(run, id, []));
+      expect(buildEvidence(stored, id, [])).toEqual(buildEvidence(run, id, []));
   },
 );

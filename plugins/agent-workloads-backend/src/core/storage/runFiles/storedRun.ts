@@ -1,14 +1,14 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import {
-  archivedRequestOf,
+  getArchivedRequestKey,
   type RequestKey,
 } from '../../domain/request/requestKey';
 import type { AttemptRecord } from '../history/History';
 import type { StoredRun } from './RunFiles';
 
 /** A run as the archive and the pages know it. That is enough to read what people saw at its gates. */
-export function storedRunOf({
+export function toStoredRun({
   workflowUid,
   attempt,
   nodes,
@@ -52,10 +52,10 @@ export function storedRunOf({
 }
 
 /** The same, of an attempt in the archive. */
-export function archivedRunOf(
+export function toArchivedRun(
   record: AttemptRecord,
   workflowUid: string,
 ): StoredRun {
-  const request = archivedRequestOf(record);
-  return storedRunOf({ ...record, workflowUid, request });
+  const request = getArchivedRequestKey(record);
+  return toStoredRun({ ...record, workflowUid, request });
 }

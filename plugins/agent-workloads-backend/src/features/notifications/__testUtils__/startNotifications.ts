@@ -21,15 +21,15 @@ import {
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import type { JsonObject } from '@backstage/types';
 import request from 'supertest';
-import { Members } from '../../../core/api/gates/Members';
+import { GroupMembership } from '../../../core/api/gates/GroupMembership';
 import { DatabaseHistory } from '../../../core/storage/history';
 import type { ClusterStore } from '../../../core/kube';
 import { TEST_SEALER } from '../../../testUtils';
-import { NoticeLog } from '../NoticeLog';
+import { NotificationStore } from '../NotificationStore';
 import { Notifier, type NotifierOptions } from '../Notifier';
 
 type Services = Pick<NotifierOptions, 'notifications' | 'log'> &
-  Pick<ConstructorParameters<typeof Members>[0], 'auth' | 'catalog'>;
+  Pick<ConstructorParameters<typeof GroupMembership>[0], 'auth' | 'catalog'>;
 
 interface SeenNotification {
   id: string;
@@ -57,7 +57,7 @@ export async function startNotifications(options: {
         },
         async init({ database, ...deps }) {
           await DatabaseHistory.create(database);
-          const log = new NoticeLog(await database.getClient());
+          const log = new NotificationStore(await database.getClient());
           services = { ...deps, log };
         },
       }),
@@ -100,12 +100,12 @@ export async function startNotifications(options: {
     ) =>
       new Notifier(store, {
         ...ready,
-        members: new Members({ ...ready, clock: rest.clock }),
+        members: new GroupMembership({ ...ready, clock: rest.clock }),
         sealer: TEST_SEALER,
         logger: mockServices.logger.mock(),
         timeZone: 'UTC',
         artifactTimeoutMs: 1_000,
-        artifactStores: { of: () => undefined },
+        artifactStores: { forNamespace: () => undefined },
         ...rest,
       }),
     /** What a person sees on the page of the notifications. */

@@ -3,10 +3,10 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
-  localTime,
-  policyActions,
-} from '../../../core/domain/gate/policyInput';
-import type { GateCase } from '../../../core/policy/GateCases';
+  toLocalTime,
+  toPolicyActions,
+} from '../../../core/domain/gate/buildPolicyInput';
+import type { GateEvaluation } from '../../../core/policy/GateEvaluationStore';
 
 /** The example of the guide. */
 export const FRAME = {
@@ -25,7 +25,7 @@ export function aPastGate(gate: {
   actions: PolicyInput['actions'];
   isRejected?: boolean;
   objected?: string[];
-}): GateCase {
+}): GateEvaluation {
   const { name, at, by, actions, isRejected, objected } = gate;
   const platform: PolicyVerdict = {
     verdict: 'review',
@@ -41,10 +41,10 @@ export function aPastGate(gate: {
   const input = {
     workload: { namespace: 'demo', name },
     gate: { name: 'gate', attempt: 1, terms: { mode: 'PolicyThenManual' } },
-    actions: policyActions(actions),
+    actions: toPolicyActions(actions),
     requester: 'user:default/rita',
     modelReadsInternet: false,
-    now: localTime(new Date(at), 'UTC'),
+    now: toLocalTime(new Date(at), 'UTC'),
   } as PolicyInput;
   return {
     ...{ workflowUid: name, nodeId: 'gate', openedAt: at, at, by: [by] },

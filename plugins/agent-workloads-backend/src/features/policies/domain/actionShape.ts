@@ -3,7 +3,7 @@ import { canonicalJson } from '../../../core/domain/digest';
 import { isRecord } from '../../../core/domain/run/nodeShape';
 
 /** A value in the parameters, or the first word of the title. */
-export interface Feature {
+export interface ActionFeature {
   /** As Rego reads it from `action`. */
   path: string;
   /** For people. */
@@ -11,25 +11,29 @@ export interface Feature {
   value: unknown;
 }
 
-export const FIRST_WORD = 'split(action.title, " ")[0]';
+export const FIRST_WORD_EXPRESSION = 'split(action.title, " ")[0]';
 
 /** What a rule can ask about an action. */
-export interface Shape {
+export interface ActionShape {
   /** Lines of Rego that hold for exactly the actions with the same fields. */
   fixed: string[];
   /** In the same order for all actions with the same fixed lines. */
-  features: Feature[];
+  features: ActionFeature[];
 }
 
 const json = (value: unknown) => canonicalJson(value ?? null);
 
-export function shapeOf(action: PolicyAction): Shape {
-  const shape: Shape = {
+export function getActionShape(action: PolicyAction): ActionShape {
+  const shape: ActionShape = {
     fixed: (['use', 'template', 'group', 'destructive'] as const).map(
       name => `object.get(action, "${name}", null) == ${json(action[name])}`,
     ),
     features: [
-      { path: FIRST_WORD, name: 'title', value: action.title.split(' ')[0] },
+      {
+        path: FIRST_WORD_EXPRESSION,
+        name: 'title',
+        value: action.title.split(' ')[0],
+      },
     ],
   };
   const { amount, parameters = {} } = action;
@@ -38,37 +42,43 @@ export function shapeOf(action: PolicyAction): Shape {
   // The amount has its own lines.
   const skipped = amount ? ['amount', 'currency', 'currency_code'] : [];
   const names = Object.keys(parameters).sort();
-  shape.fixed.push(hasKeys('object.get(action, "parameters", {})', names));
+  shape.fixed.push(
+    formatKeysCondition('object.get(action, "parameters", {})', names),
+  );
   for (const name of names.filter(one => !skipped.includes(one)))
-    add(shape, {
-      path: pathOf('action.parameters', name),
+    addFeature(shape, {
+      path: formatRegoPath('action.parameters', name),
       name,
       value: parameters[name],
     });
   return shape;
 }
 
-function add(shape: Shape, feature: Feature): void {
+function addFeature(shape: ActionShape, feature: ActionFeature): void {
   const { path, value } = feature;
   if (!isRecord(value)) {
     shape.features.push(feature);
     return;
   }
   const names = Object.keys(value).sort();
-  shape.fixed.push(hasKeys(path, names));
+  shape.fixed.push(formatKeysCondition(path, names));
   for (const name of names)
-    add(shape, { path: pathOf(path, name), name, value: value[name] });
+    addFeature(shape, {
+      path: formatRegoPath(path, name),
+      name,
+      value: value[name],
+    });
 }
 
-function hasKeys(path: string, names: readonly string[]): string {
-  return `object.keys(${path}) == ${setOf(names.map(json))}`;
+function formatKeysCondition(path: string, names: readonly string[]): string {
+  return `object.keys(${path}) == ${formatRegoSet(names.map(json))}`;
 }
 
 /** In brackets, because a name can be a word of Rego. */
-function pathOf(parent: string, name: string): string {
+function formatRegoPath(parent: string, name: string): string {
   return `${parent}[${json(name)}]`;
 }
 
-export function setOf(values: readonly string[]): string {
+export function formatRegoSet(values: readonly string[]): string {
   return values.length > 0 ? `{${values.join(', ')}}` : 'set()';
 }

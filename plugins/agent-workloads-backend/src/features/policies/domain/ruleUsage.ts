@@ -1,12 +1,12 @@
 import {
-  regoRules,
-  TOKENS,
+  parseRegoRules,
+  COMMENT_OR_STRING_PATTERN,
   type RegoRule,
-} from '../../../core/domain/rules/regoRules';
-import { TEAM_RULES } from '../../../core/domain/rules/teamRule';
+} from '../../../core/domain/rules/parseRegoRules';
+import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
 
 /** The rules that the backend evaluates. */
-const ENTRY_POINTS = ['decision', TEAM_RULES];
+const ENTRY_POINTS = ['decision', TEAM_RULES_ENTRYPOINT];
 
 /** A name with its fields. The lookbehind skips fields of other values, as in `input.actions[0].deny`. */
 const REFERENCE = /(?<![\w.])[A-Za-z_][\w.]*/g;
@@ -25,11 +25,11 @@ export function splitByUsage(text: string): {
   used: RegoRule[];
   unused: RegoRule[];
 } {
-  const resolve = referenceResolver(withoutTexts(text));
-  const rules = regoRules(text);
+  const resolve = createReferenceResolver(stripCommentsAndStrings(text));
+  const rules = parseRegoRules(text);
   const pending = new Map<string, Array<{ rule: RegoRule; path: string }>>();
   for (const rule of rules) {
-    const [path = ''] = withoutTexts(rule.body)
+    const [path = ''] = stripCommentsAndStrings(rule.body)
       .replace(/^\s*default\s/, '')
       .match(REFERENCE) ?? [rule.name];
     if (!pending.has(rule.name)) pending.set(rule.name, []);
@@ -43,9 +43,9 @@ export function splitByUsage(text: string): {
     const candidates =
       name === '' ? [...pending.values()].flat() : pending.get(name) ?? [];
     for (const { rule, path } of candidates) {
-      if (used.has(rule) || !overlap(reference, path)) continue;
+      if (used.has(rule) || !pathsOverlap(reference, path)) continue;
       used.add(rule);
-      for (const next of referencesIn(rule).flatMap(resolve))
+      for (const next of listRuleReferences(rule).flatMap(resolve))
         references.add(next);
     }
   }
@@ -56,9 +56,9 @@ export function splitByUsage(text: string): {
 }
 
 /** Removes comments and strings, and writes `a["b"]` as `a.b`. */
-function withoutTexts(code: string): string {
+function stripCommentsAndStrings(code: string): string {
   return code
-    .replace(TOKENS, token => {
+    .replace(COMMENT_OR_STRING_PATTERN, token => {
       if (token.startsWith('#')) return '';
       return /^"\w+"$/.test(token) ? token : '""';
     })
@@ -66,8 +66,8 @@ function withoutTexts(code: string): string {
     .replace(/"\w*"/g, '""');
 }
 
-function referencesIn({ body }: RegoRule): string[] {
-  const code = withoutTexts(body);
+function listRuleReferences({ body }: RegoRule): string[] {
+  const code = stripCommentsAndStrings(body);
   const variables = new Set(
     [
       ARGUMENTS.exec(code)?.[1],
@@ -80,7 +80,9 @@ function referencesIn({ body }: RegoRule): string[] {
 }
 
 /** Makes references relative to the package. The empty one stands for the whole package. */
-function referenceResolver(code: string): (reference: string) => string[] {
+function createReferenceResolver(
+  code: string,
+): (reference: string) => string[] {
   const home = `data.${PACKAGE.exec(code)?.[1]}`;
   const imports = new Map(
     [...code.matchAll(IMPORT)].map(([, path = '', alias]) => [
@@ -90,12 +92,12 @@ function referenceResolver(code: string): (reference: string) => string[] {
   );
   return reference => {
     const path = reference.replace(/^\w+/, name => imports.get(name) ?? name);
-    if (!overlap(path, 'data')) return [path];
-    return overlap(path, home) ? [path.slice(home.length + 1)] : [];
+    if (!pathsOverlap(path, 'data')) return [path];
+    return pathsOverlap(path, home) ? [path.slice(home.length + 1)] : [];
   };
 }
 
 /** True if one path contains the other. */
-function overlap(a: string, b: string): boolean {
+function pathsOverlap(a: string, b: string): boolean {
   return a === '' || `${a}.`.startsWith(`${b}.`) || b.startsWith(`${a}.`);
 }

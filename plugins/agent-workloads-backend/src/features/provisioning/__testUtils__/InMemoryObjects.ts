@@ -59,7 +59,13 @@ export class InMemoryObjects implements ClusterObjects {
     return this.stored.get(idOf(kind, { name, namespace }));
   }
 
-  async kindOf({ apiVersion, kind }: { apiVersion: string; kind: string }) {
+  async discoverKind({
+    apiVersion,
+    kind,
+  }: {
+    apiVersion: string;
+    kind: string;
+  }) {
     return {
       apiVersion,
       kind,
@@ -139,7 +145,7 @@ export class InMemoryObjects implements ClusterObjects {
     } else this.stored.delete(idOf(kind, at));
   }
 
-  async may({ namespace }: { namespace: string }) {
+  async checkAccess({ namespace }: { namespace: string }) {
     this.#judge('may', '', namespace, false);
     return this.allowed(namespace);
   }

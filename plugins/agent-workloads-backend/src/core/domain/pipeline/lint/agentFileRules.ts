@@ -1,23 +1,27 @@
 import {
-  mountedFiles,
+  listMountedFiles,
   readsApprovals,
-  wrongApprovalMount,
+  findApprovalMountProblem,
 } from '../../contract/runFiles';
-import { RESULT } from '../../contract/result';
-import { EVIDENCE, PROPOSAL } from '../../gate/evidence';
-import { tasksOf, type Walk } from '../walkPipeline';
+import { RESULT_ARTIFACT } from '../../contract/result';
+import { EVIDENCE_ARTIFACT, PROPOSAL_ARTIFACT } from '../../gate/evidence';
+import { listTemplateTasks, type PipelineWalkResult } from '../walkPipeline';
 import { error, warning, type LintFinding } from './finding';
-import { endsAtGate, templatesOf } from './parts';
-import type { CallTarget } from './references';
+import { endsAtGate, listIndexedTemplates } from './parts';
+import type { TemplateResolver } from './references';
 import { asWorkflowTemplate, type Pipeline } from './shape';
 
 /** Names of output artifacts that the portal reads itself. */
-const MEANINGFUL = [PROPOSAL, EVIDENCE, RESULT];
-const stemOf = (name: string) =>
+const RESERVED_ARTIFACT_NAMES = [
+  PROPOSAL_ARTIFACT,
+  EVIDENCE_ARTIFACT,
+  RESULT_ARTIFACT,
+];
+const normalizeArtifactName = (name: string) =>
   name.toLowerCase().replace(/(\.json|-file|s)$/, '');
 
 /** Shown as it is, so that people can copy it. */
-const VOLUME = `spec.volumes:
+const VOLUME_EXAMPLE = `spec.volumes:
   - name: in
     projected:
       sources:
@@ -27,20 +31,22 @@ const VOLUME = `spec.volumes:
 /** Finds proposals and evidence that the portal can't show, and approvals that no step can read. */
 export function checkAgentFiles(
   pipeline: Pipeline,
-  { templates, gates }: Pick<Walk, 'templates' | 'gates'>,
-  targetOf: CallTarget,
+  { templates, gates }: Pick<PipelineWalkResult, 'templates' | 'gates'>,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
   const { spec } = asWorkflowTemplate(pipeline);
-  const mounted = mountedFiles(spec, templates);
+  const mounted = listMountedFiles(spec, templates);
   const isRead = readsApprovals(mounted) || endsAtGate(pipeline);
-  const wrongMount = wrongApprovalMount(mounted, gates);
+  const wrongMount = findApprovalMountProblem(mounted, gates);
   const hasAlternative = hasConditionalProposal(pipeline, targetOf);
-  return templatesOf(pipeline).flatMap(({ template, path }) =>
+  return listIndexedTemplates(pipeline).flatMap(({ template, path }) =>
     (template.outputs?.artifacts ?? []).flatMap((artifact, index) => {
       const at = `${path}.outputs.artifacts[${index}]`;
       const { archive } = artifact as { archive?: { none?: unknown } };
-      const meant = MEANINGFUL.find(
-        name => name !== artifact.name && stemOf(artifact.name) === name,
+      const meant = RESERVED_ARTIFACT_NAMES.find(
+        name =>
+          name !== artifact.name &&
+          normalizeArtifactName(artifact.name) === name,
       );
       if (meant)
         return [
@@ -50,7 +56,7 @@ export function checkAgentFiles(
             `The portal shows the artifact "${artifact.name}" as a file. Only "proposal", "evidence" and "result" have a meaning. Do you mean "${meant}"?`,
           ),
         ];
-      if (artifact.name === EVIDENCE && archive?.none === undefined)
+      if (artifact.name === EVIDENCE_ARTIFACT && archive?.none === undefined)
         return [
           warning(
             'evidence-packed',
@@ -58,7 +64,7 @@ export function checkAgentFiles(
             'Argo packs the evidence, and the gate page only offers to download it. Add archive: { none: {} }',
           ),
         ];
-      if (artifact.name !== PROPOSAL) return [];
+      if (artifact.name !== PROPOSAL_ARTIFACT) return [];
       return [
         ...(artifact.optional && !hasAlternative
           ? [
@@ -85,7 +91,7 @@ export function checkAgentFiles(
               error(
                 'approval-not-read',
                 at,
-                `Template ${template.name} proposes actions, but no step can read what is approved. Mount this volume at /agent/in in the steps after the gate. ${VOLUME}`,
+                `Template ${template.name} proposes actions, but no step can read what is approved. Mount this volume at /agent/in in the steps after the gate. ${VOLUME_EXAMPLE}`,
               ),
             ]),
       ];
@@ -96,16 +102,16 @@ export function checkAgentFiles(
 /** True if a task with a condition writes the proposal whenever it runs. The step that it replaces must then be able to write none. */
 function hasConditionalProposal(
   pipeline: Pipeline,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): boolean {
-  return templatesOf(pipeline)
-    .flatMap(({ template }) => tasksOf(template))
+  return listIndexedTemplates(pipeline)
+    .flatMap(({ template }) => listTemplateTasks(template))
     .some(({ task }) => {
       const target = task.when === undefined ? undefined : targetOf(task);
       return (
         typeof target === 'object' &&
         target.outputs?.artifacts?.some(
-          ({ name, optional }) => name === PROPOSAL && !optional,
+          ({ name, optional }) => name === PROPOSAL_ARTIFACT && !optional,
         )
       );
     });

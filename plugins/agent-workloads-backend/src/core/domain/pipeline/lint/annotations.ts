@@ -1,17 +1,28 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { pipelineApproval } from '../../gate/floor';
-import { listed } from '../../text';
-import { isBuiltIn, isPlatform, openParameters } from '../preflightParameters';
+import { readPipelineApproval } from '../../gate/floor';
+import { splitCommaList } from '../../text';
+import {
+  isBuiltInParameter,
+  isPlatformParameter,
+  listUserParameters,
+} from '../preflightParameters';
 import { error, warning, type LintFinding } from './finding';
 import { asWorkflowTemplate, type Pipeline } from './shape';
 
-const TYPES: unknown[] = ['string', 'text', 'integer', 'number', 'boolean'];
+const PARAMETER_TYPES: unknown[] = [
+  'string',
+  'text',
+  'integer',
+  'number',
+  'boolean',
+];
 /** An entity ref. As in the catalog, kind and namespace are optional. */
-const REF = /^([a-z][a-z0-9]*:)?([\w.-]+\/)?[\w.-]+$/i;
+const ENTITY_REF_PATTERN = /^([a-z][a-z0-9]*:)?([\w.-]+\/)?[\w.-]+$/i;
 
-const at = (annotation: string) => `metadata.annotations["${annotation}"]`;
+const toAnnotationPath = (annotation: string) =>
+  `metadata.annotations["${annotation}"]`;
 
-/** Finds annotations that are wrong or not readable. `checkHead` checks if the approval floor is readable. */
+/** Finds annotations that are wrong or not readable. `checkPipelineMetadata` checks if the approval floor is readable. */
 export function checkAnnotations(pipeline: Pipeline): LintFinding[] {
   const annotations = pipeline.metadata.annotations ?? {};
   return [
@@ -23,31 +34,31 @@ export function checkAnnotations(pipeline: Pipeline): LintFinding[] {
 }
 
 function checkFloor(pipeline: Pipeline): LintFinding[] {
-  const { floor } = pipelineApproval(asWorkflowTemplate(pipeline));
+  const { floor } = readPipelineApproval(asWorkflowTemplate(pipeline));
   return floor.allowSelfApproval
     ? [
         warning(
           'approval-floor',
-          at(ANNOTATIONS.approvalFloor),
+          toAnnotationPath(ANNOTATIONS.approvalFloor),
           "allowSelfApproval: true has no effect here, because only the portal's config can allow it. Remove it",
         ),
       ]
     : [];
 }
 
-function declaredNames(pipeline: Pipeline): string[] {
+function listDeclaredParameters(pipeline: Pipeline): string[] {
   return (pipeline.spec.arguments?.parameters ?? []).map(({ name }) => name);
 }
 
 function checkUserParameters(pipeline: Pipeline): LintFinding[] {
-  const declared = declaredNames(pipeline);
+  const declared = listDeclaredParameters(pipeline);
   const template = asWorkflowTemplate(pipeline);
-  const path = at(ANNOTATIONS.userParameters);
-  const ignored = listed(
+  const path = toAnnotationPath(ANNOTATIONS.userParameters);
+  const ignored = splitCommaList(
     template.metadata.annotations?.[ANNOTATIONS.userParameters],
-  ).filter(name => isPlatform(name) || isBuiltIn(name));
+  ).filter(name => isPlatformParameter(name) || isBuiltInParameter(name));
   return [
-    ...openParameters(template)
+    ...listUserParameters(template)
       .filter(name => !declared.includes(name))
       .map(name =>
         error(
@@ -61,7 +72,7 @@ function checkUserParameters(pipeline: Pipeline): LintFinding[] {
         'user-parameters',
         path,
         `People can't set ${name}, because ${
-          isPlatform(name)
+          isPlatformParameter(name)
             ? "the environment's ConfigMap supplies it"
             : 'the portal sets it from the fields of the workload'
         }. Remove the name`,
@@ -75,7 +86,7 @@ function checkTypes(
   text: string | undefined,
 ): LintFinding[] {
   if (text === undefined) return [];
-  const path = at(ANNOTATIONS.parameterTypes);
+  const path = toAnnotationPath(ANNOTATIONS.parameterTypes);
   let types: unknown;
   try {
     types = JSON.parse(text);
@@ -90,7 +101,7 @@ function checkTypes(
         'The annotation must be a JSON object such as {"max_pages":"integer"}',
       ),
     ];
-  const declared = declaredNames(pipeline);
+  const declared = listDeclaredParameters(pipeline);
   return Object.entries(types).flatMap(([name, type]) => [
     ...(declared.includes(name)
       ? []
@@ -101,13 +112,13 @@ function checkTypes(
             `There is no parameter ${name}. Remove it from the annotation`,
           ),
         ]),
-    ...(TYPES.includes(type)
+    ...(PARAMETER_TYPES.includes(type)
       ? []
       : [
           error(
             'parameter-types',
             path,
-            `The type of ${name} must be one of ${TYPES.join(', ')}`,
+            `The type of ${name} must be one of ${PARAMETER_TYPES.join(', ')}`,
           ),
         ]),
   ]);
@@ -116,12 +127,12 @@ function checkTypes(
 function checkRefs(annotations: Record<string, string>): LintFinding[] {
   const { owner, system, dependencyOf } = ANNOTATIONS;
   return [owner, system, dependencyOf].flatMap(annotation =>
-    listed(annotations[annotation])
-      .filter(ref => !REF.test(ref))
+    splitCommaList(annotations[annotation])
+      .filter(ref => !ENTITY_REF_PATTERN.test(ref))
       .map(ref =>
         warning(
           'entity-ref',
-          at(annotation),
+          toAnnotationPath(annotation),
           `"${ref}" is not an entity ref. Write e.g. group:default/market-research`,
         ),
       ),

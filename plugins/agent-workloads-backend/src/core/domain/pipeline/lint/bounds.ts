@@ -1,10 +1,10 @@
 /** Real pipelines are much smaller, and the API server refuses objects above 1.5 MiB anyway. */
 export const MAX_VALUES = 20_000;
 const MAX_DEPTH = 48;
-const MAX_TEXT = 1_500_000;
+const MAX_TOTAL_CHARACTERS = 1_500_000;
 
 /** Returns why a value is too large or too deep to check. Undefined if it is not. Never reads beyond these limits. */
-export function tooLarge(value: unknown): string | undefined {
+export function findExceededLimit(value: unknown): string | undefined {
   const open: Array<{ value: unknown; depth: number }> = [{ value, depth: 0 }];
   let values = 0;
   let text = 0;
@@ -12,7 +12,8 @@ export function tooLarge(value: unknown): string | undefined {
     values += 1;
     if (typeof next.value === 'string') text += next.value.length;
     if (values > MAX_VALUES) return `has more than ${MAX_VALUES} values`;
-    if (text > MAX_TEXT) return `has more than ${MAX_TEXT} characters`;
+    if (text > MAX_TOTAL_CHARACTERS)
+      return `has more than ${MAX_TOTAL_CHARACTERS} characters`;
     if (typeof next.value !== 'object' || next.value === null) continue;
     if (next.depth >= MAX_DEPTH) return `is nested deeper than ${MAX_DEPTH}`;
     const inner: unknown[] = Object.values(next.value);

@@ -1,5 +1,9 @@
 import { error, warning, type LintFinding } from './finding';
-import { containersOf, templatesOf, type Placed } from './parts';
+import {
+  listContainers,
+  listIndexedTemplates,
+  type IndexedTemplate,
+} from './parts';
 import type { Pipeline, PipelineContainer, PipelineTemplate } from './shape';
 
 type Fields = Record<string, unknown>;
@@ -10,7 +14,7 @@ export function checkContainers(pipeline: Pipeline): LintFinding[] {
   return [
     ...checkVolumes(spec.volumes, 'spec.volumes'),
     ...checkPod(spec, 'spec'),
-    ...templatesOf(pipeline)
+    ...listIndexedTemplates(pipeline)
       .map(placed => withDefaults(placed, spec.templateDefaults))
       .flatMap(placed => checkTemplate(placed, pipeline)),
   ];
@@ -18,24 +22,24 @@ export function checkContainers(pipeline: Pipeline): LintFinding[] {
 
 /** Merges as Argo does: a template's own fields override the defaults. */
 function withDefaults(
-  { template, path }: Placed,
+  { template, path }: IndexedTemplate,
   defaults: Pipeline['spec']['templateDefaults'],
-): Placed {
+): IndexedTemplate {
   if (!defaults) return { template, path };
   const { container, script, containerSet: _, ...shared } = defaults;
   const merged: PipelineTemplate = { ...shared, ...template };
   if (container && template.container)
-    merged.container = deepDefaults(template.container, container);
+    merged.container = mergeDefaults(template.container, container);
   if (script && template.script)
-    merged.script = deepDefaults(template.script, script);
+    merged.script = mergeDefaults(template.script, script);
   return { template: merged, path };
 }
 
-function deepDefaults<T extends Fields>(own: T, defaults: Fields): T {
+function mergeDefaults<T extends Fields>(own: T, defaults: Fields): T {
   const merged: Fields = { ...defaults, ...own };
   for (const [key, value] of Object.entries(defaults))
     if (isFields(value) && isFields(own[key]))
-      merged[key] = deepDefaults(own[key], value);
+      merged[key] = mergeDefaults(own[key], value);
   return merged as T;
 }
 
@@ -43,9 +47,12 @@ function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function checkTemplate(placed: Placed, { spec }: Pipeline): LintFinding[] {
+function checkTemplate(
+  placed: IndexedTemplate,
+  { spec }: Pipeline,
+): LintFinding[] {
   const { template, path } = placed;
-  const containers = containersOf(placed);
+  const containers = listContainers(placed);
   const pod = template.securityContext ?? spec.securityContext ?? {};
   const problems = [
     ...checkVolumes(template.volumes, `${path}.volumes`),
@@ -167,7 +174,7 @@ function checkResources(
 }
 
 const ALLOWED_CAPABILITIES: unknown[] = ['NET_BIND_SERVICE'];
-const SECCOMP: unknown[] = ['RuntimeDefault', 'Localhost'];
+const ALLOWED_SECCOMP_PROFILES: unknown[] = ['RuntimeDefault', 'Localhost'];
 
 function checkSecurity(
   container: PipelineContainer,
@@ -189,7 +196,7 @@ function checkSecurity(
       ? []
       : ['allowPrivilegeEscalation: false'],
     list(capabilities.drop).includes('ALL') ? [] : ['capabilities.drop: [ALL]'],
-    SECCOMP.includes(fields(inherited('seccompProfile')).type)
+    ALLOWED_SECCOMP_PROFILES.includes(fields(inherited('seccompProfile')).type)
       ? []
       : ['seccompProfile.type: RuntimeDefault'],
   ].flat();

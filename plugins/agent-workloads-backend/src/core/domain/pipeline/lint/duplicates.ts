@@ -2,7 +2,7 @@ import { isRecord } from '../../run/nodeShape';
 import { error, type LintFinding } from './finding';
 
 /** Lists whose items are known by their names. Argo and Kubernetes take one of two with the same name, or refuse both. */
-const NAMED = new Map([
+const NAMED_LIST_KINDS = new Map([
   ['templates', 'template'],
   ['parameters', 'parameter'],
   ['artifacts', 'artifact'],
@@ -16,7 +16,7 @@ export function checkDuplicates(part: unknown, path: string): LintFinding[] {
   if (!isRecord(part)) return [];
   return Object.entries(part).flatMap(([key, value]) => {
     const below = `${path}.${key}`;
-    const kind = NAMED.get(key);
+    const kind = NAMED_LIST_KINDS.get(key);
     const items = kind && Array.isArray(value) ? value : [];
     const seen = new Set<unknown>();
     return [

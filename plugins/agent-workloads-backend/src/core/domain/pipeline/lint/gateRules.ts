@@ -1,15 +1,20 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { dependenciesOf, readDepends } from '../depends';
-import { tasksOf, type Walk } from '../walkPipeline';
+import { listTaskDependencies, parseDepends } from '../depends';
+import { listTemplateTasks, type PipelineWalkResult } from '../walkPipeline';
 import { error, warning, type LintFinding } from './finding';
-import { allHooks, endsAtGate, templatesOf, type Placed } from './parts';
-import type { CallTarget } from './references';
+import {
+  listAllHooks,
+  endsAtGate,
+  listIndexedTemplates,
+  type IndexedTemplate,
+} from './parts';
+import type { TemplateResolver } from './references';
 import type { Pipeline, PipelineTask, PipelineTemplate } from './shape';
 
 /** A `when` that is never true. */
-const NEVER = /^\s*(['"]?)(false|0)\1\s*$/i;
+const ALWAYS_FALSE_PATTERN = /^\s*(['"]?)(false|0)\1\s*$/i;
 /** Results that a gate can have without an approval. */
-export const NOT_APPROVED = [
+export const UNAPPROVED_RESULTS = [
   'Failed',
   'Errored',
   'AllFailed',
@@ -21,30 +26,30 @@ const MAX_DEPTH = 32;
 /** Finds gates that no run reaches, and gates that don't guard what comes after them. */
 export function checkGates(
   pipeline: Pipeline,
-  walk: Walk,
-  targetOf: CallTarget,
+  walk: PipelineWalkResult,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
-  const templates = templatesOf(pipeline);
-  const holds = gateHolders(targetOf);
+  const templates = listIndexedTemplates(pipeline);
+  const holds = createGatePredicate(targetOf);
   return [
-    ...checkReached(templates, walk),
+    ...checkGatesReachable(templates, walk),
     ...checkHooks(pipeline, holds),
     ...templates.flatMap(placed => [
-      ...tasksOf(placed.template).flatMap(({ task, field }) =>
+      ...listTemplateTasks(placed.template).flatMap(({ task, field }) =>
         checkTask(task, `${placed.path}.${field}`, holds(task)),
       ),
-      ...checkFollowers(placed, holds),
+      ...checkDownstreamTasks(placed, holds),
     ]),
-    ...checkGuards(pipeline, templates, holds),
+    ...checkTrailingGates(pipeline, templates, holds),
   ];
 }
 
-export type Holds = (
+export type GatePredicate = (
   call: Pick<PipelineTask, 'template' | 'templateRef'>,
 ) => boolean;
 
 /** Tells if a task is a gate, or a group with a gate inside. */
-export function gateHolders(targetOf: CallTarget): Holds {
+export function createGatePredicate(targetOf: TemplateResolver): GatePredicate {
   const known = new Map<PipelineTemplate, boolean>();
   const inside = (template: PipelineTemplate, depth: number): boolean => {
     const before = known.get(template);
@@ -52,7 +57,7 @@ export function gateHolders(targetOf: CallTarget): Holds {
     if (template.suspend) return true;
     if (depth >= MAX_DEPTH) return false;
     known.set(template, false); // stops at cycles
-    const found = tasksOf(template).some(({ task }) => {
+    const found = listTemplateTasks(template).some(({ task }) => {
       const target = targetOf(task);
       return typeof target === 'object' && inside(target, depth + 1);
     });
@@ -65,7 +70,10 @@ export function gateHolders(targetOf: CallTarget): Holds {
   };
 }
 
-function checkReached(templates: Placed[], walk: Walk): LintFinding[] {
+function checkGatesReachable(
+  templates: IndexedTemplate[],
+  walk: PipelineWalkResult,
+): LintFinding[] {
   const dead = templates.filter(
     ({ template, path }) => template.suspend && !walk.reached.has(path),
   );
@@ -89,8 +97,8 @@ function checkReached(templates: Placed[], walk: Walk): LintFinding[] {
 }
 
 /** Hooks run in parallel to the tasks. A workload does not know the gates in them. */
-function checkHooks(pipeline: Pipeline, holds: Holds): LintFinding[] {
-  return allHooks(pipeline).flatMap(({ call, path }) =>
+function checkHooks(pipeline: Pipeline, holds: GatePredicate): LintFinding[] {
+  return listAllHooks(pipeline).flatMap(({ call, path }) =>
     holds(call)
       ? [
           error(
@@ -112,7 +120,7 @@ function checkTask(
   const problems: LintFinding[] = [];
   if (task.when !== undefined)
     problems.push(
-      NEVER.test(task.when)
+      ALWAYS_FALSE_PATTERN.test(task.when)
         ? error(
             'gate-unreachable',
             `${path}.when`,
@@ -136,19 +144,19 @@ function checkTask(
 }
 
 /** Finds tasks that run even if a gate was not approved. */
-function checkFollowers(
-  { template, path }: Placed,
-  holds: Holds,
+function checkDownstreamTasks(
+  { template, path }: IndexedTemplate,
+  holds: GatePredicate,
 ): LintFinding[] {
   const tasks = template.dag?.tasks ?? [];
   const gates = new Set(tasks.filter(holds).map(({ name }) => name));
   return tasks.flatMap((task, index) =>
-    readDepends(task.depends ?? '')
+    parseDepends(task.depends ?? '')
       .waits.filter(
         ({ name, result }) =>
           gates.has(name) &&
           result !== undefined &&
-          NOT_APPROVED.includes(result),
+          UNAPPROVED_RESULTS.includes(result),
       )
       .map(({ name, result }) =>
         warning(
@@ -161,10 +169,10 @@ function checkFollowers(
 }
 
 /** Finds gates at the end of the pipeline, because they guard nothing. */
-function checkGuards(
+function checkTrailingGates(
   pipeline: Pipeline,
-  templates: Placed[],
-  holds: Holds,
+  templates: IndexedTemplate[],
+  holds: GatePredicate,
 ): LintFinding[] {
   const { spec } = pipeline;
   if (endsAtGate(pipeline)) return [];
@@ -175,7 +183,7 @@ function checkGuards(
   const { dag, steps } = entry.template;
   const names = new Set(dag?.tasks.map(({ name }) => name));
   const awaited = new Set(
-    dag?.tasks.flatMap(task => dependenciesOf(task, names)),
+    dag?.tasks.flatMap(task => listTaskDependencies(task, names)),
   );
   const last =
     dag?.tasks.filter(({ name }) => !awaited.has(name)) ?? steps?.at(-1) ?? [];

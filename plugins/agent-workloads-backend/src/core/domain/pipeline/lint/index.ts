@@ -1,3 +1,3 @@
 export * from './lintTemplate';
-export * from './runNeeds';
-export { secretsIn } from './secrets';
+export * from './listStepRequirements';
+export { findSecretReferences } from './secrets';

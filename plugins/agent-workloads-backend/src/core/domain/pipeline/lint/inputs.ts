@@ -1,24 +1,24 @@
 import {
   hasDefault,
-  isBuiltIn,
-  isPlatform,
-  isResource,
-  openParameters,
+  isBuiltInParameter,
+  isPlatformParameter,
+  isResourceParameter,
+  listUserParameters,
 } from '../preflightParameters';
-import { tasksOf } from '../walkPipeline';
+import { listTemplateTasks } from '../walkPipeline';
 import { error, warning, type LintFinding } from './finding';
-import { hooksOf, templatesOf } from './parts';
-import type { CallTarget } from './references';
+import { listHooks, listIndexedTemplates } from './parts';
+import type { TemplateResolver } from './references';
 import {
   asWorkflowTemplate,
-  type Call,
+  type TemplateCall,
   type Pipeline,
   type PipelineTemplate,
   type PipelineValues,
 } from './shape';
 
 /** Fields that say where an artifact comes from. */
-const SOURCES = [
+const ARTIFACT_SOURCE_FIELDS = [
   'from',
   'fromExpression',
   's3',
@@ -35,7 +35,7 @@ const SOURCES = [
 type Artifact = NonNullable<PipelineValues['artifacts']>[number];
 const hasSource = (artifact: Artifact) =>
   artifact.optional === true ||
-  SOURCES.some(key => artifact[key] !== undefined);
+  ARTIFACT_SOURCE_FIELDS.some(key => artifact[key] !== undefined);
 
 /** Limit for the inputs of one template that messages name. */
 const MAX_NAMES = 50;
@@ -43,7 +43,7 @@ const MAX_NAMES = 50;
 /** Finds inputs without a value, and arguments that no template takes. */
 export function checkInputs(
   pipeline: Pipeline,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
   const { entrypoint, onExit, arguments: given } = pipeline.spec;
   const roots = [
@@ -53,15 +53,15 @@ export function checkInputs(
   return [
     ...checkArguments(pipeline),
     ...roots.flatMap(({ template, path }) =>
-      checkSupplied({ template, arguments: given }, path, targetOf),
+      checkRequiredInputs({ template, arguments: given }, path, targetOf),
     ),
-    ...hooksOf({ hooks: pipeline.spec.hooks }, 'spec').flatMap(
+    ...listHooks({ hooks: pipeline.spec.hooks }, 'spec').flatMap(
       ({ call, path }) => checkCall(call, path, targetOf),
     ),
-    ...templatesOf(pipeline).flatMap(({ template, path }) =>
-      tasksOf(template).flatMap(({ task, field }) => [
+    ...listIndexedTemplates(pipeline).flatMap(({ template, path }) =>
+      listTemplateTasks(template).flatMap(({ task, field }) => [
         ...checkCall(task, `${path}.${field}`, targetOf),
-        ...hooksOf(task, `${path}.${field}`).flatMap(hook =>
+        ...listHooks(task, `${path}.${field}`).flatMap(hook =>
           checkCall(hook.call, hook.path, targetOf),
         ),
       ]),
@@ -71,12 +71,12 @@ export function checkInputs(
 
 /** Checks the pipeline's own parameters: each needs a value, or somebody who sets it. */
 function checkArguments(pipeline: Pipeline): LintFinding[] {
-  const open = openParameters(asWorkflowTemplate(pipeline));
+  const open = listUserParameters(asWorkflowTemplate(pipeline));
   const declared = pipeline.spec.arguments?.parameters ?? [];
   return declared.flatMap((parameter, index) => {
     const { name, value, default: preset } = parameter;
     const path = `spec.arguments.parameters[${index}]`;
-    if (isPlatform(name) && (value ?? preset) !== undefined)
+    if (isPlatformParameter(name) && (value ?? preset) !== undefined)
       return [
         warning(
           'platform-parameter',
@@ -86,8 +86,8 @@ function checkArguments(pipeline: Pipeline): LintFinding[] {
       ];
     if (
       hasDefault(parameter) ||
-      isBuiltIn(name) ||
-      isResource(name) ||
+      isBuiltInParameter(name) ||
+      isResourceParameter(name) ||
       open.includes(name)
     )
       return [];
@@ -95,7 +95,7 @@ function checkArguments(pipeline: Pipeline): LintFinding[] {
       error(
         'unsupplied-parameter',
         path,
-        isPlatform(name)
+        isPlatformParameter(name)
           ? `The platform parameter ${name} has no value. Use valueFrom.configMapKeyRef`
           : `The parameter ${name} has no value, and nobody can set it. Add a value, or list it in the annotation agent-workloads.io/user-parameters`,
       ),
@@ -104,9 +104,9 @@ function checkArguments(pipeline: Pipeline): LintFinding[] {
 }
 
 function checkCall(
-  call: Call,
+  call: TemplateCall,
   path: string,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
   const given = call.arguments;
   const empty = (name: string, field: string) =>
@@ -124,34 +124,36 @@ function checkCall(
     ...(given?.artifacts ?? []).flatMap((artifact, index) =>
       hasSource(artifact) ? [] : [empty(artifact.name, `artifacts[${index}]`)],
     ),
-    ...checkSupplied(call, path, targetOf),
-    ...checkUnknown(call, path, targetOf),
+    ...checkRequiredInputs(call, path, targetOf),
+    ...checkUnknownArguments(call, path, targetOf),
   ];
 }
 
-function readableTarget(
-  call: Call,
-  targetOf: CallTarget,
+function resolveKnownTemplate(
+  call: TemplateCall,
+  targetOf: TemplateResolver,
 ): PipelineTemplate | undefined {
   const target = targetOf(call);
   return target === 'unknown' ? undefined : target;
 }
 
-function checkSupplied(
-  call: Call,
+function checkRequiredInputs(
+  call: TemplateCall,
   path: string,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
-  const target = readableTarget(call, targetOf);
+  const target = resolveKnownTemplate(call, targetOf);
   if (!target) return [];
   const { parameters = [], artifacts = [] } = target.inputs ?? {};
   const given = call.arguments ?? {};
   return [
-    ...namesWithout(parameters, given.parameters, hasDefault).map(name => ({
-      kind: 'parameter',
-      name,
-    })),
-    ...namesWithout(artifacts, given.artifacts, hasSource).map(name => ({
+    ...listMissingInputs(parameters, given.parameters, hasDefault).map(
+      name => ({
+        kind: 'parameter',
+        name,
+      }),
+    ),
+    ...listMissingInputs(artifacts, given.artifacts, hasSource).map(name => ({
       kind: 'artifact',
       name,
     })),
@@ -165,7 +167,7 @@ function checkSupplied(
 }
 
 /** Names of the first inputs without a value. Limited, because hundreds of calls may lead to the same template. */
-function namesWithout<T extends { name: string }>(
+function listMissingInputs<T extends { name: string }>(
   inputs: readonly T[],
   given: ReadonlyArray<{ name: string }> = [],
   hasValue: (input: T) => boolean,
@@ -179,12 +181,12 @@ function namesWithout<T extends { name: string }>(
   return names;
 }
 
-function checkUnknown(
-  call: Call,
+function checkUnknownArguments(
+  call: TemplateCall,
   path: string,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
-  const target = readableTarget(call, targetOf);
+  const target = resolveKnownTemplate(call, targetOf);
   if (!target) return [];
   return (['parameters', 'artifacts'] as const).flatMap(kind => {
     const taken = target.inputs?.[kind] ?? [];

@@ -1,17 +1,17 @@
 import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../../run/argo';
-import { checkHead } from '../preflightPipeline';
+import { checkPipelineMetadata } from '../preflightPipeline';
 import { walkPipeline, type TemplateLookup } from '../walkPipeline';
 import { checkAgentFiles } from './agentFileRules';
 import { checkAnnotations } from './annotations';
-import { tooLarge } from './bounds';
+import { findExceededLimit } from './bounds';
 import { checkContainers } from './containers';
 import { checkSeveralGates } from './severalGates';
 import { checkDuplicates } from './duplicates';
 import { error, warning, type LintFinding } from './finding';
 import { checkGates } from './gateRules';
 import { checkInputs } from './inputs';
-import { checkReferences, type CallTarget } from './references';
+import { checkReferences, type TemplateResolver } from './references';
 import { checkSecrets } from './secrets';
 import { asWorkflowTemplate, readPipeline, type Pipeline } from './shape';
 import { checkSkippedOutputs } from './skippedOutputs';
@@ -29,7 +29,7 @@ const MAX_PROBLEMS = 200;
 const MAX_TEMPLATES = 500;
 /** The linter follows the dependencies of each task to the start. With thousands of tasks, that would take minutes. */
 const MAX_TASKS = 200;
-const RANK = { error: 0, warning: 1 };
+const SEVERITY_ORDER = { error: 0, warning: 1 };
 
 /**
  * Checks a WorkflowTemplate by the rules of the portal and of Argo. Returns each problem once, errors first. Accepts
@@ -39,10 +39,10 @@ export function lintTemplate(
   manifest: unknown,
   options: LintOptions = {},
 ): LintProblem[] {
-  const size = tooLarge(manifest);
-  if (size) return [tooLargeToRead(size)];
+  const size = findExceededLimit(manifest);
+  if (size) return [buildTooLargeFinding(size)];
   const read = readPipeline(manifest);
-  if ('problems' in read) return tidy(read.problems);
+  if ('problems' in read) return normalizeFindings(read.problems);
   const { pipeline } = read;
   const { templates = [] } = pipeline.spec;
   const tasks = templates.flatMap(({ dag, steps }) => [
@@ -50,13 +50,13 @@ export function lintTemplate(
     ...(steps ?? []).flat(),
   ]);
   if (templates.length > MAX_TEMPLATES)
-    return [tooLargeToRead(`has more than ${MAX_TEMPLATES} templates`)];
+    return [buildTooLargeFinding(`has more than ${MAX_TEMPLATES} templates`)];
   if (tasks.length > MAX_TASKS)
-    return [tooLargeToRead(`has more than ${MAX_TASKS} tasks`)];
-  return tidy(lintPipeline(pipeline, options));
+    return [buildTooLargeFinding(`has more than ${MAX_TASKS} tasks`)];
+  return normalizeFindings(lintPipeline(pipeline, options));
 }
 
-function tooLargeToRead(why: string): LintFinding {
+function buildTooLargeFinding(why: string): LintFinding {
   return error(
     'too-large',
     '',
@@ -68,11 +68,11 @@ function lintPipeline(
   pipeline: Pipeline,
   { lookup, safeSecrets }: LintOptions,
 ): LintFinding[] {
-  const others = readableOthers(lookup);
+  const others = createReferenceLoader(lookup);
   const template = asWorkflowTemplate(pipeline);
   const walk = walkPipeline(template, others.find);
-  const targetOf = targets(pipeline, others);
-  const walked = [...checkHead(template), ...walk.problems].map(
+  const targetOf = createTemplateResolver(pipeline, others);
+  const walked = [...checkPipelineMetadata(template), ...walk.problems].map(
     ({ rule, path, message }) => {
       if (rule !== 'unknown-reference' || lookup)
         return error(rule, path, message);
@@ -96,7 +96,7 @@ function lintPipeline(
     ...checkSecrets(pipeline, {
       safeSecrets,
       read: others.read,
-      targetsIn: owner => targets(owner, others),
+      targetsIn: owner => createTemplateResolver(owner, others),
     }),
     ...checkAgentFiles(pipeline, walk, targetOf),
     ...checkSeveralGates(pipeline, walk, targetOf),
@@ -117,7 +117,7 @@ function checkNamespaced({ kind, metadata }: Pipeline): LintFinding[] {
       ];
 }
 
-interface Others {
+interface ReferencedTemplates {
   find: TemplateLookup;
   /** Grows with each lookup. */
   problems: LintFinding[];
@@ -126,7 +126,9 @@ interface Others {
 }
 
 /** Reads other templates from a cluster. They may be invalid, because nobody has to lint them. */
-export function readableOthers(lookup: TemplateLookup | undefined): Others {
+export function createReferenceLoader(
+  lookup: TemplateLookup | undefined,
+): ReferencedTemplates {
   const problems: LintFinding[] = [];
   const known = new Map<
     string,
@@ -137,7 +139,9 @@ export function readableOthers(lookup: TemplateLookup | undefined): Others {
     if (known.has(key)) return known.get(key);
     const found = lookup?.(name, clusterScope);
     const read =
-      found && tooLarge(found) === undefined ? readPipeline(found) : undefined;
+      found && findExceededLimit(found) === undefined
+        ? readPipeline(found)
+        : undefined;
     const other =
       read && 'pipeline' in read
         ? {
@@ -163,7 +167,10 @@ export function readableOthers(lookup: TemplateLookup | undefined): Others {
   };
 }
 
-function targets(pipeline: Pipeline, others: Others): CallTarget {
+function createTemplateResolver(
+  pipeline: Pipeline,
+  others: ReferencedTemplates,
+): TemplateResolver {
   const own = new Map(
     (pipeline.spec.templates ?? []).map(template => [template.name, template]),
   );
@@ -183,13 +190,13 @@ function targets(pipeline: Pipeline, others: Others): CallTarget {
 }
 
 /** Removes duplicates. Sorts errors first, then by path. */
-function tidy(findings: readonly LintFinding[]): LintProblem[] {
+function normalizeFindings(findings: readonly LintFinding[]): LintProblem[] {
   const seen = new Map(
     findings.map(finding => [`${finding.path}\n${finding.message}`, finding]),
   );
   const sorted = [...seen.values()].sort(
     (a, b) =>
-      RANK[a.severity] - RANK[b.severity] ||
+      SEVERITY_ORDER[a.severity] - SEVERITY_ORDER[b.severity] ||
       a.path.localeCompare(b.path, 'en', { numeric: true }),
   );
   if (sorted.length <= MAX_PROBLEMS) return sorted;

@@ -1,9 +1,9 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { reached } from '../../reached';
-import { dependenciesOf } from '../depends';
-import { tasksOf } from '../walkPipeline';
+import { findReachable } from '../../findReachable';
+import { listTaskDependencies } from '../depends';
+import { listTemplateTasks } from '../walkPipeline';
 import type {
-  Call,
+  TemplateCall,
   Pipeline,
   PipelineContainer,
   PipelineTask,
@@ -11,12 +11,12 @@ import type {
 } from './shape';
 
 /** A template and its field. */
-export interface Placed {
+export interface IndexedTemplate {
   template: PipelineTemplate;
   path: string;
 }
 
-export function templatesOf({ spec }: Pipeline): Placed[] {
+export function listIndexedTemplates({ spec }: Pipeline): IndexedTemplate[] {
   return (spec.templates ?? []).map((template, index) => ({
     template,
     path: `spec.templates[${index}]`,
@@ -24,10 +24,10 @@ export function templatesOf({ spec }: Pipeline): Placed[] {
 }
 
 /** Containers of a template's pod, with their fields. */
-export function containersOf({
+export function listContainers({
   template,
   path,
-}: Placed): Array<{ container: PipelineContainer; path: string }> {
+}: IndexedTemplate): Array<{ container: PipelineContainer; path: string }> {
   const list = (containers: PipelineContainer[] | undefined, field: string) =>
     (containers ?? []).map((container, index) => ({
       container,
@@ -47,10 +47,10 @@ export function containersOf({
 }
 
 /** What the hooks and the exit handler of a task or pipeline run, with their fields. */
-export function hooksOf(
+export function listHooks(
   holder: Pick<PipelineTask, 'hooks' | 'onExit'>,
   path: string,
-): Array<{ call: Call; path: string }> {
+): Array<{ call: TemplateCall; path: string }> {
   return [
     ...(holder.onExit === undefined
       ? []
@@ -63,21 +63,21 @@ export function hooksOf(
 }
 
 /** All hooks and exit handlers of a pipeline and its tasks, with their fields. */
-export function allHooks(
+export function listAllHooks(
   pipeline: Pipeline,
-): Array<{ call: Call; path: string }> {
+): Array<{ call: TemplateCall; path: string }> {
   return [
-    ...hooksOf({ hooks: pipeline.spec.hooks }, 'spec'),
-    ...templatesOf(pipeline).flatMap(({ template, path }) =>
-      tasksOf(template).flatMap(({ task, field }) =>
-        hooksOf(task, `${path}.${field}`),
+    ...listHooks({ hooks: pipeline.spec.hooks }, 'spec'),
+    ...listIndexedTemplates(pipeline).flatMap(({ template, path }) =>
+      listTemplateTasks(template).flatMap(({ task, field }) =>
+        listHooks(task, `${path}.${field}`),
       ),
     ),
   ];
 }
 
 /** The steps in the rows after the first gate. */
-export function stepsAfterGate(
+export function listStepsAfterGate(
   rows: readonly PipelineTask[][],
   isGate: (step: PipelineTask) => boolean,
 ): Set<PipelineTask> {
@@ -86,16 +86,16 @@ export function stepsAfterGate(
 }
 
 /** For each task of a DAG, all tasks that end before it starts. */
-export function tasksBefore(
+export function mapUpstreamTasks(
   tasks: ReadonlyArray<Pick<PipelineTask, 'name' | 'depends' | 'dependencies'>>,
 ): Map<string, ReadonlySet<string>> {
   const names = new Set(tasks.map(({ name }) => name));
   const before = new Map(
-    tasks.map(task => [task.name, dependenciesOf(task, names)]),
+    tasks.map(task => [task.name, listTaskDependencies(task, names)]),
   );
   const waitsFor = (name: string) => before.get(name) ?? [];
   return new Map(
-    tasks.map(({ name }) => [name, reached(waitsFor(name), waitsFor)]),
+    tasks.map(({ name }) => [name, findReachable(waitsFor(name), waitsFor)]),
   );
 }
 

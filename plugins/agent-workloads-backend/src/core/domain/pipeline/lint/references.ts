@@ -1,13 +1,26 @@
 import { isLoop } from '../plannedSteps';
-import { tasksOf } from '../walkPipeline';
+import { listTemplateTasks } from '../walkPipeline';
 import { error, warning, type LintFinding } from './finding';
-import { tasksBefore, templatesOf, type Placed } from './parts';
-import type { Call, Pipeline, PipelineTask, PipelineTemplate } from './shape';
-import { namesInExpression, tagsOf, textsIn } from './tags';
+import {
+  mapUpstreamTasks,
+  listIndexedTemplates,
+  type IndexedTemplate,
+} from './parts';
+import type {
+  TemplateCall,
+  Pipeline,
+  PipelineTask,
+  PipelineTemplate,
+} from './shape';
+import {
+  listExpressionVariables,
+  parseTemplateTags,
+  collectStrings,
+} from './tags';
 
 /** Finds the template that a task runs. `unknown` if the linter can't look it up. */
-export type CallTarget = (
-  call: Call,
+export type TemplateResolver = (
+  call: TemplateCall,
 ) => PipelineTemplate | 'unknown' | undefined;
 
 /** The variables that a text may use. */
@@ -21,40 +34,42 @@ interface Scope {
   ended?: ReadonlySet<string>;
   loop: boolean;
   globals: ReadonlySet<string>;
-  targetOf: CallTarget;
+  targetOf: TemplateResolver;
 }
 
-const WORKFLOW =
+const WORKFLOW_VARIABLES =
   /^(name|namespace|uid|mainEntrypoint|serviceAccountName|parameters(\.json)?|labels\..+|annotations\..+|creationTimestamp(\..+)?|priority|duration|scheduledTime|status|failures)$/;
-const POD =
+const POD_VARIABLES =
   /^(pod\.name|node\.name|retries|lastRetry\.\w+|duration|status|exitCode|cronworkflow\..+|(tasks|steps)\.name)$/;
-const SIBLING =
+const SIBLING_VARIABLES =
   /^(id|name|ip|status|exitCode|startedAt|finishedAt|hostNodeName|outputs|outputs\.(result|exitCode|parameters|artifacts))$/;
 
 /** Finds every `{{…}}` whose value does not exist, or does not exist yet. */
 export function checkReferences(
   pipeline: Pipeline,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
   const outside: Scope = {
     pipeline,
     siblings: new Map(),
     loop: false,
-    globals: globalNames(pipeline),
+    globals: listGlobalOutputs(pipeline),
     targetOf,
   };
   const { templates: _, templateDefaults: __, ...rest } = pipeline.spec;
   return [
-    ...checkTexts(rest, 'spec', outside),
-    ...templatesOf(pipeline).flatMap(placed => checkPlaced(placed, outside)),
+    ...checkTemplateTags(rest, 'spec', outside),
+    ...listIndexedTemplates(pipeline).flatMap(placed =>
+      checkTemplateReferences(placed, outside),
+    ),
   ];
 }
 
-function checkPlaced(
-  { template, path }: Placed,
+function checkTemplateReferences(
+  { template, path }: IndexedTemplate,
   outside: Scope,
 ): LintFinding[] {
-  const tasks = tasksOf(template);
+  const tasks = listTemplateTasks(template);
   const scope: Scope = {
     ...outside,
     template,
@@ -63,25 +78,27 @@ function checkPlaced(
   const { dag, steps, ...rest } = template;
   if (dag) scope.group = 'tasks';
   else if (steps) scope.group = 'steps';
-  const ended = dag ? tasksBefore(dag.tasks) : endedInSteps(steps ?? []);
+  const ended = dag
+    ? mapUpstreamTasks(dag.tasks)
+    : mapUpstreamSteps(steps ?? []);
   return [
-    ...checkTexts(rest, path, scope),
+    ...checkTemplateTags(rest, path, scope),
     ...tasks.flatMap(({ task, field }) => {
       const { hooks, onExit, ...own } = task;
       const loop = isLoop(task);
       const after = { ...scope, loop };
       return [
-        ...checkTexts(own, `${path}.${field}`, {
+        ...checkTemplateTags(own, `${path}.${field}`, {
           ...after,
           ended: ended.get(task.name) ?? new Set(),
         }),
-        ...checkTexts(hooks, `${path}.${field}.hooks`, after),
+        ...checkTemplateTags(hooks, `${path}.${field}.hooks`, after),
       ];
     }),
   ];
 }
 
-function endedInSteps(
+function mapUpstreamSteps(
   rows: readonly PipelineTask[][],
 ): Map<string, ReadonlySet<string>> {
   const ended = new Map<string, ReadonlySet<string>>();
@@ -94,9 +111,9 @@ function endedInSteps(
 }
 
 /** Outputs of templates that have a name for the whole run. */
-function globalNames(pipeline: Pipeline): Set<string> {
+function listGlobalOutputs(pipeline: Pipeline): Set<string> {
   return new Set(
-    templatesOf(pipeline).flatMap(({ template: { outputs } }) => [
+    listIndexedTemplates(pipeline).flatMap(({ template: { outputs } }) => [
       ...(outputs?.parameters ?? []).map(
         ({ globalName }) => `parameters.${globalName}`,
       ),
@@ -107,17 +124,23 @@ function globalNames(pipeline: Pipeline): Set<string> {
   );
 }
 
-function checkTexts(value: unknown, path: string, scope: Scope): LintFinding[] {
-  return textsIn(value, path).flatMap(text =>
-    tagsOf(text.text).flatMap(tag => {
+function checkTemplateTags(
+  value: unknown,
+  path: string,
+  scope: Scope,
+): LintFinding[] {
+  return collectStrings(value, path).flatMap(text =>
+    parseTemplateTags(text.text).flatMap(tag => {
       const names =
-        tag.kind === 'variable' ? [tag.name] : namesInExpression(tag.text);
-      return names.flatMap(name => checkName(name, text.path, scope) ?? []);
+        tag.kind === 'variable'
+          ? [tag.name]
+          : listExpressionVariables(tag.text);
+      return names.flatMap(name => checkVariable(name, text.path, scope) ?? []);
     }),
   );
 }
 
-function checkName(
+function checkVariable(
   name: string,
   path: string,
   scope: Scope,
@@ -132,13 +155,13 @@ function checkName(
           path,
           `{{${name}}} has a value only in a loop. Add withItems, withParam or withSequence, or pass the value as an argument`,
         );
-  if (head === 'workflow') return checkWorkflow(rest, path, scope);
+  if (head === 'workflow') return checkWorkflowVariable(rest, path, scope);
   // Outside of templates, Argo knows more variables than these rules.
-  if (!scope.template || POD.test(name)) return undefined;
+  if (!scope.template || POD_VARIABLES.test(name)) return undefined;
   if (head === 'inputs' || head === 'outputs')
-    return checkOwn(head, tail, path, scope.template);
+    return checkInputOutputVariable(head, tail, path, scope.template);
   if (head === 'tasks' || head === 'steps')
-    return checkSibling(head, tail, path, scope);
+    return checkSiblingVariable(head, tail, path, scope);
   return warning(
     'unknown-variable',
     path,
@@ -146,12 +169,12 @@ function checkName(
   );
 }
 
-function checkWorkflow(
+function checkWorkflowVariable(
   rest: string,
   path: string,
   { pipeline, globals }: Scope,
 ): LintFinding | undefined {
-  if (WORKFLOW.test(rest)) return undefined;
+  if (WORKFLOW_VARIABLES.test(rest)) return undefined;
   const parameter = /^parameters\.(.+)$/.exec(rest)?.[1];
   if (parameter !== undefined) {
     const declared = (pipeline.spec.arguments?.parameters ?? []).map(
@@ -180,7 +203,7 @@ function checkWorkflow(
       );
 }
 
-function checkOwn(
+function checkInputOutputVariable(
   head: 'inputs' | 'outputs',
   [kind, ...tail]: string[],
   path: string,
@@ -207,7 +230,7 @@ function checkOwn(
   );
 }
 
-function checkSibling(
+function checkSiblingVariable(
   head: 'tasks' | 'steps',
   [name = '', ...tail]: string[],
   path: string,
@@ -232,7 +255,7 @@ function checkSibling(
         : `This step uses {{steps.${name}.…}}, but it does not run after ${name}. Move it to a later row`,
     );
   const rest = tail.join('.');
-  if (rest === '' || SIBLING.test(rest)) return undefined;
+  if (rest === '' || SIBLING_VARIABLES.test(rest)) return undefined;
   const [, kind, output] =
     /^outputs\.(parameters|artifacts)\.(.+)$/.exec(rest) ?? [];
   if (kind !== 'parameters' && kind !== 'artifacts')

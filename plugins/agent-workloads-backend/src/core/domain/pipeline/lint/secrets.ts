@@ -1,14 +1,28 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { readDepends } from '../depends';
-import { tasksOf } from '../walkPipeline';
+import { parseDepends } from '../depends';
+import { listTemplateTasks } from '../walkPipeline';
 import { error, warning, type LintFinding } from './finding';
-import { gateHolders, NOT_APPROVED, type Holds } from './gateRules';
-import { containersOf, hooksOf, stepsAfterGate, type Placed } from './parts';
-import type { CallTarget } from './references';
-import type { Call, Pipeline, PipelineTask, PipelineTemplate } from './shape';
+import {
+  createGatePredicate,
+  UNAPPROVED_RESULTS,
+  type GatePredicate,
+} from './gateRules';
+import {
+  listContainers,
+  listHooks,
+  listStepsAfterGate,
+  type IndexedTemplate,
+} from './parts';
+import type { TemplateResolver } from './references';
+import type {
+  TemplateCall,
+  Pipeline,
+  PipelineTask,
+  PipelineTemplate,
+} from './shape';
 
 /** Keys whose value names a Secret, e.g. `secretKeyRef`, `secretRef`, `secret` and `passwordSecret`. */
-const SECRET = /secret(key)?(ref)?$/i;
+const SECRET_FIELD_PATTERN = /secret(key)?(ref)?$/i;
 
 /** Address and user of the company's proxy. Every step may have it: the network policies decide who reaches the proxy. */
 const PROXY_SECRET = 'agent-workloads-proxy';
@@ -18,7 +32,7 @@ type Fields = Record<string, unknown>;
 interface SecretOptions {
   safeSecrets: readonly string[] | undefined;
   read(name: string, clusterScope: boolean): Pipeline | undefined;
-  targetsIn(owner: Pipeline): CallTarget;
+  targetsIn(owner: Pipeline): TemplateResolver;
 }
 
 /** Finds steps that have a Secret before a gate: there, a manipulated agent could use it. */
@@ -26,26 +40,28 @@ export function checkSecrets(
   pipeline: Pipeline,
   { safeSecrets, ...options }: SecretOptions,
 ): LintFinding[] {
-  return reachedSteps(pipeline, options).flatMap(step =>
-    secretsOf(step, pipeline)
+  return listReachableSteps(pipeline, options).flatMap(step =>
+    listStepSecrets(step, pipeline)
       .filter(
         ({ name }) => name !== PROXY_SECRET && !safeSecrets?.includes(name),
       )
-      .map(secret => tell(secret, step.template, safeSecrets !== undefined)),
+      .map(secret =>
+        buildSecretFinding(secret, step.template, safeSecrets !== undefined),
+      ),
   );
 }
 
 /** The templates that a run may reach. With `targetsIn`, only those that run although nobody has approved anything. */
-export function reachedSteps(
+export function listReachableSteps(
   pipeline: Pipeline,
   {
     read,
     targetsIn,
   }: Pick<SecretOptions, 'read'> & Partial<Pick<SecretOptions, 'targetsIn'>>,
-): Placed[] {
+): IndexedTemplate[] {
   const { entrypoint, onExit, hooks } = pipeline.spec;
-  const open: Array<Placed & { owner: Pipeline }> = [];
-  const follow = (call: Call, owner: Pipeline, at: string) => {
+  const open: Array<IndexedTemplate & { owner: Pipeline }> = [];
+  const follow = (call: TemplateCall, owner: Pipeline, at: string) => {
     const { templateRef: ref } = call;
     const next = ref ? read(ref.name, ref.clusterScope === true) : owner;
     const name = ref ? ref.template : call.template;
@@ -60,42 +76,43 @@ export function reachedSteps(
       });
   };
   follow({ template: entrypoint }, pipeline, 'spec');
-  for (const { call, path } of hooksOf({ onExit, hooks }, 'spec'))
+  for (const { call, path } of listHooks({ onExit, hooks }, 'spec'))
     follow(call, pipeline, path);
-  const holders = new Map<Pipeline, Holds>();
-  const reached = new Map<PipelineTemplate, Placed>();
+  const holders = new Map<Pipeline, GatePredicate>();
+  const reached = new Map<PipelineTemplate, IndexedTemplate>();
   for (let step = open.pop(); step; step = open.pop()) {
     const { owner, template, path } = step;
     if (reached.has(template)) continue;
     reached.set(template, step);
     const holds =
       holders.get(owner) ??
-      (targetsIn ? gateHolders(targetsIn(owner)) : () => false);
+      (targetsIn ? createGatePredicate(targetsIn(owner)) : () => false);
     holders.set(owner, holds);
-    const approved = approvedTasks(template, holds);
-    for (const { task, field } of tasksOf(template)) {
+    const approved = listGatedTasks(template, holds);
+    for (const { task, field } of listTemplateTasks(template)) {
       if (approved.has(task)) continue;
       const at = owner === pipeline ? `${path}.${field}` : path;
       follow(task, owner, at);
-      for (const hook of hooksOf(task, at)) follow(hook.call, owner, hook.path);
+      for (const hook of listHooks(task, at))
+        follow(hook.call, owner, hook.path);
     }
   }
   return [...reached.values()];
 }
 
 /** The tasks that run only after somebody approved. A gate with a condition may be skipped. */
-function approvedTasks(
+function listGatedTasks(
   { dag, steps = [] }: PipelineTemplate,
-  holds: Holds,
+  holds: GatePredicate,
 ): ReadonlySet<PipelineTask> {
   const isGate = (task: PipelineTask) => task.when === undefined && holds(task);
-  if (!dag) return stepsAfterGate(steps, isGate);
+  if (!dag) return listStepsAfterGate(steps, isGate);
   const gates = new Set(dag.tasks.filter(isGate).map(({ name }) => name));
   const open = dag.tasks.map(task => ({
     task,
     waits: task.dependencies?.length
       ? task.dependencies.map(name => ({ name, result: undefined }))
-      : readDepends(task.depends ?? '').waits.filter(wait => wait.required),
+      : parseDepends(task.depends ?? '').waits.filter(wait => wait.required),
   }));
   const approved = new Map<string, PipelineTask>();
   let before: number;
@@ -106,7 +123,7 @@ function approvedTasks(
         !approved.has(task.name) &&
         waits.some(({ name, result = '' }) =>
           gates.has(name)
-            ? !NOT_APPROVED.includes(result)
+            ? !UNAPPROVED_RESULTS.includes(result)
             : approved.has(name) && result !== 'Omitted',
         )
       )
@@ -116,7 +133,7 @@ function approvedTasks(
 }
 
 /** A field that names a Secret. */
-export interface SecretUse {
+export interface SecretReference {
   name: string;
   path: string;
   /** Empty if it uses the whole Secret. */
@@ -126,57 +143,68 @@ export interface SecretUse {
 }
 
 /** The Secrets of a step, including those that it gets from the defaults and the shared volumes of the pipeline. */
-export function secretsOf(
-  { template, path }: Placed,
+export function listStepSecrets(
+  { template, path }: IndexedTemplate,
   { spec }: Pipeline,
-): SecretUse[] {
+): SecretReference[] {
   if (template.dag || template.steps) return [];
-  const own = secretsIn(template, path);
-  const containers = containersOf({ template, path });
+  const own = findSecretReferences(template, path);
+  const containers = listContainers({ template, path });
   if (containers.length === 0) return own;
   const defaults = { name: '', ...spec.templateDefaults };
   const mounted = new Set(
-    [...containers, ...containersOf({ template: defaults, path: '' })].flatMap(
-      ({ container }) => (container.volumeMounts ?? []).map(({ name }) => name),
+    [
+      ...containers,
+      ...listContainers({ template: defaults, path: '' }),
+    ].flatMap(({ container }) =>
+      (container.volumeMounts ?? []).map(({ name }) => name),
     ),
   );
   return [
     ...own,
-    ...secretsIn(defaults, 'spec.templateDefaults'),
+    ...findSecretReferences(defaults, 'spec.templateDefaults'),
     ...(spec.volumes ?? []).flatMap((volume, index) =>
       mounted.has(volume.name)
-        ? secretsIn(volume, `spec.volumes[${index}]`)
+        ? findSecretReferences(volume, `spec.volumes[${index}]`)
         : [],
     ),
   ];
 }
 
 /** The Secrets that any part of a manifest names. */
-export function secretsIn(value: unknown, path: string): SecretUse[] {
+export function findSecretReferences(
+  value: unknown,
+  path: string,
+): SecretReference[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => {
     const at = Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`;
-    const use = SECRET.test(key) ? useOf(inner) : undefined;
-    return use ? [{ ...use, path: at }] : secretsIn(inner, at);
+    const use = SECRET_FIELD_PATTERN.test(key)
+      ? parseSecretReference(inner)
+      : undefined;
+    return use ? [{ ...use, path: at }] : findSecretReferences(inner, at);
   });
 }
 
-function useOf(secret: unknown): Omit<SecretUse, 'path'> | undefined {
+function parseSecretReference(
+  secret: unknown,
+): Omit<SecretReference, 'path'> | undefined {
   if (typeof secret !== 'object' || secret === null) return undefined;
   const { name, secretName = name, key, items, optional } = secret as Fields;
   if (typeof secretName !== 'string') return undefined;
-  const keys = [key, ...(Array.isArray(items) ? items.map(keyOf) : [])].filter(
-    each => typeof each === 'string',
-  );
+  const keys = [
+    key,
+    ...(Array.isArray(items) ? items.map(getItemKey) : []),
+  ].filter(each => typeof each === 'string');
   return { name: secretName, keys, optional: optional === true };
 }
 
-function keyOf(item: Fields | null): unknown {
+function getItemKey(item: Fields | null): unknown {
   return item?.key;
 }
 
-function tell(
-  { name, path }: SecretUse,
+function buildSecretFinding(
+  { name, path }: SecretReference,
   template: PipelineTemplate,
   isKnown: boolean,
 ): LintFinding {

@@ -1,10 +1,10 @@
-import { mountedFiles } from '../../contract/runFiles';
-import { PROPOSAL } from '../../gate/evidence';
-import { reached } from '../../reached';
+import { listMountedFiles } from '../../contract/runFiles';
+import { PROPOSAL_ARTIFACT } from '../../gate/evidence';
+import { findReachable } from '../../findReachable';
 import { planSteps, type PlannedStep } from '../plannedSteps';
-import type { Walk } from '../walkPipeline';
+import type { PipelineWalkResult } from '../walkPipeline';
 import { warning, type LintFinding } from './finding';
-import type { CallTarget } from './references';
+import type { TemplateResolver } from './references';
 import { asWorkflowTemplate, type Pipeline } from './shape';
 
 const ONE_GATE =
@@ -13,8 +13,8 @@ const ONE_GATE =
 /** Finds gates that look as if they all had to agree, but don't. */
 export function checkSeveralGates(
   pipeline: Pipeline,
-  { gates: names, templates }: Pick<Walk, 'gates' | 'templates'>,
-  targetOf: CallTarget,
+  { gates: names, templates }: Pick<PipelineWalkResult, 'gates' | 'templates'>,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
   if (names.length < 2) return [];
   const { spec } = asWorkflowTemplate(pipeline);
@@ -25,14 +25,16 @@ export function checkSeveralGates(
   });
   const byPath = new Map(plan.map(step => [step.path, step]));
   const before = ({ after }: PlannedStep) =>
-    [...reached(after, path => byPath.get(path)?.after ?? [])].flatMap(
+    [...findReachable(after, path => byPath.get(path)?.after ?? [])].flatMap(
       path => byPath.get(path) ?? [],
     );
   const isProposer = (step: PlannedStep) =>
     all.some(
       ({ name, outputs }) =>
         name === step.template &&
-        outputs?.artifacts?.some(artifact => artifact.name === PROPOSAL),
+        outputs?.artifacts?.some(
+          artifact => artifact.name === PROPOSAL_ARTIFACT,
+        ),
     );
   const gates = plan
     .filter(({ kind }) => kind === 'gate')
@@ -48,7 +50,7 @@ export function checkSeveralGates(
         isAfterProposal: proposers.length > 0,
       };
     });
-  const mounted = mountedFiles(spec, templates);
+  const mounted = listMountedFiles(spec, templates);
   return gates.flatMap((gate, index) => {
     const { name, shows } = gate;
     const warn = (rule: string, message: string) =>

@@ -1,10 +1,10 @@
 import { ARGO_API_VERSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 import type { WorkflowTemplate } from '../../run/argo';
-import { MAX_NAME } from '../plannedSteps';
+import { MAX_TASK_NAME_LENGTH } from '../plannedSteps';
 import { error, type LintFinding } from './finding';
 
-const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
+const NAME_PATTERN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 
 /** Like Argo, turns numbers and booleans into strings. */
 const text = z
@@ -14,7 +14,10 @@ const record = z.record(z.string(), z.unknown());
 /** Limits the length of names, because thousands of messages may contain them. */
 const label = z
   .string()
-  .max(MAX_NAME, `must have at most ${MAX_NAME} characters`);
+  .max(
+    MAX_TASK_NAME_LENGTH,
+    `must have at most ${MAX_TASK_NAME_LENGTH} characters`,
+  );
 const texts = z.record(z.string(), z.string());
 
 const parameter = z.looseObject({
@@ -128,7 +131,7 @@ const pipeline = z.looseObject({
     name: z
       .string()
       .max(63, 'must have at most 63 characters')
-      .regex(NAME, 'must be lower-case letters, digits and hyphens'),
+      .regex(NAME_PATTERN, 'must be lower-case letters, digits and hyphens'),
     namespace: z.string().optional(),
     labels: texts.optional(),
     annotations: texts.optional(),
@@ -158,7 +161,10 @@ export type PipelineContainer = z.output<typeof container>;
 /** Inputs, outputs or arguments. */
 export type PipelineValues = z.output<typeof values>;
 /** What a task or hook runs, and its arguments. */
-export type Call = Pick<PipelineTask, 'template' | 'templateRef' | 'arguments'>;
+export type TemplateCall = Pick<
+  PipelineTask,
+  'template' | 'templateRef' | 'arguments'
+>;
 
 /** Reads a value as a WorkflowTemplate. If it is none, returns the problems with their fields. */
 export function readPipeline(
@@ -170,14 +176,16 @@ export function readPipeline(
     problems: read.error.issues.map(issue =>
       error(
         'shape',
-        pathOf(issue.path),
-        `${sentence(issue.message)}. Correct the field to see further problems`,
+        formatFieldPath(issue.path),
+        `${formatIssueMessage(
+          issue.message,
+        )}. Correct the field to see further problems`,
       ),
     ),
   };
 }
 
-/** Converts a pipeline for the rules that launches use, too. They need only the fields that `readPipeline` checked. */
+/** Converts a pipeline for the rules that launches use, too. They need only the fields that `splitPipelineSpec` checked. */
 export function asWorkflowTemplate(read: Pipeline): WorkflowTemplate {
   const { metadata } = read;
   return {
@@ -205,7 +213,7 @@ function withoutNulls(value: unknown): unknown {
 }
 
 /** Joins the parts of a path, e.g. to `spec.templates[2].dag`. */
-export function pathOf(parts: readonly PropertyKey[]): string {
+export function formatFieldPath(parts: readonly PropertyKey[]): string {
   return parts
     .map((part, index) => {
       if (typeof part === 'number') return `[${part}]`;
@@ -214,6 +222,6 @@ export function pathOf(parts: readonly PropertyKey[]): string {
     .join('');
 }
 
-function sentence(message: string): string {
+function formatIssueMessage(message: string): string {
   return message.startsWith('must') ? `The field ${message}` : message;
 }

@@ -1,17 +1,17 @@
-import { readDepends } from '../depends';
+import { parseDepends } from '../depends';
 import { isLoop } from '../plannedSteps';
-import { tasksOf } from '../walkPipeline';
+import { listTemplateTasks } from '../walkPipeline';
 import { warning, type LintFinding } from './finding';
-import { tasksBefore, templatesOf } from './parts';
-import type { CallTarget } from './references';
+import { mapUpstreamTasks, listIndexedTemplates } from './parts';
+import type { TemplateResolver } from './references';
 import type { Pipeline, PipelineTask, PipelineTemplate } from './shape';
 
 /** An argument that is an output of another task. */
-const OUTPUT =
+const OUTPUT_REFERENCE_PATTERN =
   /^\{\{\s*(?:tasks|steps)\.([\w-]+)\.outputs\.(?:parameters|artifacts)\.([\w.-]+)\s*\}\}$/;
 
 /** Input parameters with one of these fields need no argument. For an artifact, the argument itself must be optional. */
-const OPTIONAL = ['value', 'default', 'valueFrom'];
+const DEFAULT_VALUE_FIELDS = ['value', 'default', 'valueFrom'];
 
 /**
  * Finds tasks that need an output of a task that a condition can skip. Argo then ends the run. Reports only what is
@@ -19,16 +19,17 @@ const OPTIONAL = ['value', 'default', 'valueFrom'];
  */
 export function checkSkippedOutputs(
   pipeline: Pipeline,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
-  return templatesOf(pipeline).flatMap(({ template, path }) => {
-    const tasks = tasksOf(template);
-    const canRunWithout = canRunWithoutIn(template);
+  return listIndexedTemplates(pipeline).flatMap(({ template, path }) => {
+    const tasks = listTemplateTasks(template);
+    const canRunWithout = createSkipPredicate(template);
     return tasks.flatMap(({ task, field }) =>
       (['parameters', 'artifacts'] as const).flatMap(kind =>
         (task.arguments?.[kind] ?? []).flatMap((argument, index) => {
           const text = String(argument.value ?? argument.from);
-          const [, name = '', output] = OUTPUT.exec(text) ?? [];
+          const [, name = '', output] =
+            OUTPUT_REFERENCE_PATTERN.exec(text) ?? [];
           const source = tasks.find(other => other.task.name === name)?.task;
           if (!source?.when || isLoop(source) || argument.optional) return [];
           const [made, taken] = [targetOf(source), targetOf(task)];
@@ -41,7 +42,7 @@ export function checkSkippedOutputs(
             taken.inputs?.[kind]?.some(
               input =>
                 input.name === argument.name &&
-                OPTIONAL.some(key => input[key] !== undefined),
+                DEFAULT_VALUE_FIELDS.some(key => input[key] !== undefined),
             );
           return hasValue || !canRunWithout(task, name)
             ? []
@@ -63,15 +64,15 @@ export function checkSkippedOutputs(
 }
 
 /** Tells if a task can run although an earlier one was skipped. */
-function canRunWithoutIn({ dag }: PipelineTemplate) {
-  const before = tasksBefore(dag?.tasks ?? []);
+function createSkipPredicate({ dag }: PipelineTemplate) {
+  const before = mapUpstreamTasks(dag?.tasks ?? []);
   return (task: PipelineTask, skipped: string): boolean => {
     const earlier = before.get(task.name);
     const between = (dag?.tasks ?? []).filter(
       ({ name }) => earlier?.has(name) && before.get(name)?.has(skipped),
     );
     return [task, ...between].every(({ when, depends = '' }) => {
-      const waits = readDepends(depends).waits.filter(
+      const waits = parseDepends(depends).waits.filter(
         ({ name }) => name === skipped,
       );
       const acceptsSkip =

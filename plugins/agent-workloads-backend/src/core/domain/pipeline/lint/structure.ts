@@ -1,10 +1,14 @@
 import { error, warning, type LintFinding } from './finding';
-import { allHooks, templatesOf, type Placed } from './parts';
-import type { CallTarget } from './references';
-import { reachedSteps } from './secrets';
+import {
+  listAllHooks,
+  listIndexedTemplates,
+  type IndexedTemplate,
+} from './parts';
+import type { TemplateResolver } from './references';
+import { listReachableSteps } from './secrets';
 import type { Pipeline } from './shape';
 
-const WORK = [
+const TEMPLATE_TYPES = [
   'dag',
   'steps',
   'suspend',
@@ -20,16 +24,16 @@ const WORK = [
 /** Checks what each template does, and if anything runs it. */
 export function checkStructure(
   pipeline: Pipeline,
-  targetOf: CallTarget,
+  targetOf: TemplateResolver,
 ): LintFinding[] {
   // Templates of others never lead back to these.
-  const used = reachedSteps(pipeline, { read: () => undefined });
+  const used = listReachableSteps(pipeline, { read: () => undefined });
   const usedPaths = used.map(({ path }) => path);
   return [
-    ...templatesOf(pipeline).flatMap(placed => {
+    ...listIndexedTemplates(pipeline).flatMap(placed => {
       const { template, path } = placed;
       return [
-        ...checkKind(placed),
+        ...checkTemplateType(placed),
         // Gates have their own rule for this.
         ...(usedPaths.includes(path) || template.suspend
           ? []
@@ -42,7 +46,7 @@ export function checkStructure(
             ]),
       ];
     }),
-    ...allHooks(pipeline).flatMap(({ call, path }) =>
+    ...listAllHooks(pipeline).flatMap(({ call, path }) =>
       targetOf(call) === undefined
         ? [
             error(
@@ -58,14 +62,16 @@ export function checkStructure(
   ];
 }
 
-function checkKind({ template, path }: Placed): LintFinding[] {
-  const kinds = WORK.filter(kind => template[kind] !== undefined);
+function checkTemplateType({ template, path }: IndexedTemplate): LintFinding[] {
+  const kinds = TEMPLATE_TYPES.filter(kind => template[kind] !== undefined);
   if (kinds.length === 0)
     return [
       error(
         'no-work',
         path,
-        `Template ${template.name} does nothing. Add one of ${WORK.join(
+        `Template ${
+          template.name
+        } does nothing. Add one of ${TEMPLATE_TYPES.join(
           ', ',
         )}. For a gate, add suspend: {}`,
       ),

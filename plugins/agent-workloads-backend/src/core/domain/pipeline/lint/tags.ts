@@ -4,7 +4,7 @@ export type Tag =
   | { kind: 'expression'; text: string };
 
 /** All `{{…}}` in a text, in order. */
-export function tagsOf(text: string): Tag[] {
+export function parseTemplateTags(text: string): Tag[] {
   const tags: Tag[] = [];
   for (let at = text.indexOf('{{'); at >= 0; at = text.indexOf('{{', at)) {
     const end = text.indexOf('}}', at);
@@ -20,15 +20,15 @@ export function tagsOf(text: string): Tag[] {
   return tags;
 }
 
-const NAMED = String.raw`(?:\.(\w+)|\[\s*['"]([^'"\]]{1,200})['"]\s*\])`;
+const MEMBER_ACCESS_PATTERN = String.raw`(?:\.(\w+)|\[\s*['"]([^'"\]]{1,200})['"]\s*\])`;
 const REFERENCE = new RegExp(
-  String.raw`\b(inputs\.parameters|inputs\.artifacts|workflow\.parameters|tasks|steps)${NAMED}` +
-    String.raw`(?:\.outputs\.(parameters|artifacts)${NAMED})?`,
+  String.raw`\b(inputs\.parameters|inputs\.artifacts|workflow\.parameters|tasks|steps)${MEMBER_ACCESS_PATTERN}` +
+    String.raw`(?:\.outputs\.(parameters|artifacts)${MEMBER_ACCESS_PATTERN})?`,
   'g',
 );
 
 /** Names of the variables that an expression refers to. */
-export function namesInExpression(text: string): string[] {
+export function listExpressionVariables(text: string): string[] {
   return [...text.matchAll(REFERENCE)].map(
     ([, what, dotted, quoted, kind, dottedOutput, quotedOutput]) => {
       const name = `${what}.${dotted ?? quoted}`;
@@ -40,7 +40,7 @@ export function namesInExpression(text: string): string[] {
 }
 
 /** All texts inside a value, with their fields. */
-export function textsIn(
+export function collectStrings(
   value: unknown,
   path: string,
 ): Array<{ text: string; path: string }> {

@@ -1,8 +1,8 @@
 import type { Knex } from 'knex';
 import { KubeApiError } from '../../../kube/errors';
 import type { KubeRequest } from '../../../kube/KubeHttp';
-import { KubeMarker } from '../../../kube/KubeMarker';
-import type { Lease } from '../../../kube/PortalMark';
+import { KubeRestoreMarker } from '../../../kube/KubeRestoreMarker';
+import type { Lease } from '../../../kube/InstanceIdentity';
 
 const TABLES = [
   ...['attempts', 'requests', 'portal_gates', 'portal_actions'],
@@ -42,6 +42,6 @@ export function aMarker() {
   const assertOwner = async () => {};
   return {
     api,
-    marker: new KubeMarker({ http: { request }, at, assertOwner }),
+    marker: new KubeRestoreMarker({ http: { request }, at, assertOwner }),
   };
 }

@@ -4,11 +4,11 @@ import { readWorkflow } from '../../../domain/run/readWorkflow';
 import { DatabaseHistory } from '../../history';
 import { aBackstage } from '../../../execution/__testUtils__/aBackstage';
 import { ActionRunner } from '../../../execution/ActionRunner';
-import { isOpenGate } from '../../../api/gates/isOpenGate';
-import { SignIns } from '../../../execution/SignIns';
-import { keyOfGate, WorkTable } from '../../WorkTable';
-import { RequestTable } from '../../../../features/requests/RequestTable';
-import { RulePasses } from '../../../../features/policies/RulePasses';
+import { canRunActionNow } from '../../../api/gates/canRunAction';
+import { ApproverCredentials } from '../../../execution/ApproverCredentials';
+import { toGateKey, ActionStore } from '../../ActionStore';
+import { RequestStore } from '../../../../features/requests/RequestStore';
+import { AutoApprovalStore } from '../../../../features/policies/AutoApprovalStore';
 import { RunFiles } from '../../runFiles/RunFiles';
 import { FakeClock, TEST_SEALER } from '../../../../testUtils';
 import { DOM, proposing } from '../../../../testUtils/proposing';
@@ -32,21 +32,27 @@ export async function restorableGate(db: Knex, actions: object[]) {
   const store = { name: 'embedded', clusterUid: 'cluster-uid-1' };
   const clusters = [{ store, marker }];
   const restores = new RestoreGuard({ db, clusters, clock, logger });
-  const work = new WorkTable(db, clock, restores);
+  const work = new ActionStore(db, clock, restores);
   const { registry, actions: offered } = aBackstage();
   const withoutPeople = { actions: ['shop:refund'], templates: [] };
-  const requests = new RequestTable(db);
-  const portal = { work, registry, requests, restores, withoutPeople };
-  const cluster = await proposing(JSON.stringify({ actions }), DOM, 1, portal, {
-    mode: 'PolicyThenManual',
-    settings: { withoutPeople },
-  });
+  const requests = new RequestStore(db);
+  const execution = { work, registry, requests, restores, withoutPeople };
+  const cluster = await proposing(
+    JSON.stringify({ actions }),
+    DOM,
+    1,
+    execution,
+    {
+      mode: 'PolicyThenManual',
+      settings: { withoutPeople },
+    },
+  );
   for (const record of (await cluster.history.list({ limit: 9 })).items)
-    for (const attempt of await cluster.history.attemptsOf(record))
+    for (const attempt of await cluster.history.listAttempts(record))
       await history.upsert(attempt);
   Object.assign(cluster.ports, {
     history,
-    rulePasses: new RulePasses(db, restores),
+    autoApprovals: new AutoApprovalStore(db, restores),
   });
   const advance = async (ms = 10_000) => {
     await clock.advance(ms);
@@ -65,10 +71,10 @@ export async function restorableGate(db: Knex, actions: object[]) {
     history,
     sealer: TEST_SEALER,
   });
-  const signIns = new SignIns(clock);
+  const approverCredentials = new ApproverCredentials(clock);
   const runner = new ActionRunner({
-    ...{ portal, signIns, withoutPeople, clock, logger },
-    isOpen: start => isOpenGate(live, start),
+    ...{ execution, approverCredentials, withoutPeople, clock, logger },
+    isOpen: start => canRunActionNow(live, start),
     auth: mockServices.auth(),
     auditor: {
       createEvent: async () => ({ async success() {}, async fail() {} }),
@@ -80,7 +86,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
     return found;
   };
   const run = async () => {
-    while (await runner.pass(keyOfGate(gate())));
+    while (await runner.reconcileGate(toGateKey(gate())));
   };
   const settle = async () => {
     await advance();
@@ -90,9 +96,9 @@ export async function restorableGate(db: Knex, actions: object[]) {
   };
   const select = async ({ run: shouldRun = true } = {}) => {
     const user = 'user:default/grace';
-    await work.continue(keyOfGate(gate()), user);
+    await work.continue(toGateKey(gate()), user);
     const credentials = mockCredentials.user(user);
-    signIns.keep(keyOfGate(gate()), { user, credentials });
+    approverCredentials.set(toGateKey(gate()), { user, credentials });
     if (shouldRun) await run();
   };
   const files = () => {
@@ -103,7 +109,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
     return new RunFiles(
       cluster.artifacts.store,
       { ...stored, bucket: 'bucket' },
-      { portal, signal, timeoutMs: 1000 },
+      { execution, signal, timeoutMs: 1000 },
     );
   };
   return {
@@ -121,7 +127,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
     },
     /** What pages, answers and webhooks read. */
     async states() {
-      const { work: items = [] } = await files().dossierOf(gate());
+      const { work: items = [] } = await files().loadDossier(gate());
       return items.map(({ action, state }) => `${action.id} ${state}`).sort();
     },
     /** An approver selects Continue whenever that helps. */

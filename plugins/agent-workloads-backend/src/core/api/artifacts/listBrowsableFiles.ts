@@ -1,0 +1,66 @@
+import { isSafeKey } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { DIGEST_VERSION, type StoredFile } from '../../domain/gate/evidence';
+import { isLogArtifact } from '../../domain/run/stepLog';
+import { readStepFiles } from '../../storage/runFiles/readStepFiles';
+import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import { guessContentType } from './contentTypes';
+
+/** A file that people can look at. */
+export interface BrowsableFile extends StoredFile {
+  bucket: string;
+  contentType: string;
+  /** Why the portal does not read it. People must see that it is there. */
+  problem?: string;
+}
+
+/** Nobody looks at more files of one step. */
+const MAX_FILES = 1000;
+const ILLEGAL_NAME =
+  'The portal does not read files with such a name. Remove invisible characters, backslashes, ".." and percent signs from it';
+
+/** The files of a step, as the pages list them. Rejects if the store does not answer. */
+export async function listBrowsableFiles(
+  store: ArtifactStore,
+  { files }: AttemptSnapshot,
+  nodeId: string,
+  signal: AbortSignal,
+): Promise<BrowsableFile[]> {
+  const { bucket, prefix = '', artifacts = [] } = files ?? {};
+  if (!bucket) return [];
+  const found = await readStepFiles(store, {
+    bucket,
+    artifacts: artifacts.filter(
+      one =>
+        one.nodeId === nodeId &&
+        !isLogArtifact(one) &&
+        isSafeKey(one.key, prefix),
+    ),
+    limit: MAX_FILES,
+    version: DIGEST_VERSION,
+    signal,
+  });
+  const shown = found.slice(0, MAX_FILES).map(file => ({
+    ...file,
+    bucket,
+    contentType: file.contentType ?? guessContentType(file.key),
+    ...(!isSafeKey(file.key, prefix) && { problem: ILLEGAL_NAME }),
+  }));
+  const next = found[MAX_FILES];
+  return next ? [...shown, createTruncationEntry(next, bucket)] : shown;
+}
+
+/** Stands for all files after the last one that is listed. */
+function createTruncationEntry(
+  { file: _, ...next }: StoredFile,
+  bucket: string,
+): BrowsableFile {
+  return {
+    ...next,
+    bucket,
+    bytes: 0,
+    contentType: 'application/octet-stream',
+    title: 'More files',
+    problem: `The portal lists only ${MAX_FILES} files of a step. Pack the files that nobody reads`,
+  };
+}

@@ -1,0 +1,99 @@
+import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ConflictError,
+  NotAllowedError,
+  NotFoundError,
+} from '@backstage/errors';
+import type { GateRef } from './AuthorizedApprovals';
+import { findContinueDenial } from './viewer';
+import type { WorkloadResource } from '../permissions/resource';
+import type { GateSnapshot } from '../workloads/WorkloadSnapshot';
+import {
+  assertInteractive,
+  assertPerson,
+  VIEW_PERMISSIONS,
+  toGateViewer,
+  type CallerResolver,
+  type CallOptions,
+} from '../workloads/CallerResolver';
+import type { LiveWorkloads } from '../workloads/LiveWorkloads';
+import { canRunAction } from './canRunAction';
+import type { ExecutionServices } from '../../execution/ExecutionServices';
+import type { ApproverCredentials } from '../../execution/ApproverCredentials';
+import { toGateKey } from '../../storage/ActionStore';
+
+interface Options {
+  live: Pick<LiveWorkloads, 'readUncached'>;
+  callers: Pick<CallerResolver, 'resolve'>;
+  execution: Pick<ExecutionServices, 'work'>;
+  approverCredentials: ApproverCredentials;
+}
+
+/** Lets approvers lend their rights to approved actions that wait. */
+export class AuthorizedContinuations {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async mayContinue(
+    resource: WorkloadResource,
+    { trusted }: GateSnapshot,
+    { credentials }: CallOptions,
+  ): Promise<boolean> {
+    const caller = await this.#options.callers.resolve(
+      credentials,
+      VIEW_PERMISSIONS,
+    );
+    return (
+      trusted?.resolution?.state === 'Approved' &&
+      !caller.person?.actor &&
+      !caller.person?.missingClaim &&
+      findContinueDenial(trusted, toGateViewer(caller, resource)) === undefined
+    );
+  }
+
+  async continue(
+    ref: GateRef,
+    { credentials }: CallOptions,
+  ): Promise<RequestResult> {
+    const { live, callers, execution, approverCredentials } = this.#options;
+    const caller = await callers.resolve(credentials, VIEW_PERMISSIONS, {
+      fresh: true,
+    });
+    const only = 'Only people may continue at gates';
+    const person = assertPerson(caller, only);
+    const { userEntityRef: user, actor } = person;
+    if (actor)
+      throw new NotAllowedError(`${only}. ${actor} may not do it for ${user}`);
+    assertInteractive(person, 'continue');
+    const workload = await live.readUncached(ref, caller);
+    const gate = workload
+      .gates()
+      .find(({ trusted }) => trusted?.nodeId === ref.nodeId)?.trusted;
+    if (!gate)
+      throw new NotFoundError(
+        `The workload ${ref.name} has no gate ${ref.nodeId} in its current attempt`,
+      );
+    const refusal = findContinueDenial(
+      gate,
+      toGateViewer(caller, workload.resource),
+    );
+    if (refusal) throw new NotAllowedError(refusal);
+    if (!canRunAction(workload, gate))
+      throw new ConflictError(
+        'The gate is not approved, or its run has ended. So nothing can continue',
+      );
+    const key = toGateKey(gate);
+    // Afterwards, so that whoever comes second does not replace the sign-in that is at work.
+    const changed = await execution.work.continue(key, user);
+    if (changed) approverCredentials.set(key, { user, credentials });
+    return {
+      changed,
+      message: changed
+        ? 'The portal goes on with your rights'
+        : 'No action waits. Perhaps another approver was first',
+    };
+  }
+}

@@ -1,0 +1,91 @@
+import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ClusterStore, ObjectCache } from '../../kube/ClusterStore';
+import type { AllowedNamespaces } from '../permissions';
+import type { Clusters } from '../../kube/Clusters';
+
+type WatchedCaches = Record<
+  string,
+  Pick<ObjectCache<never>, 'synced' | 'problem' | 'getNamespaceProblem'>
+>;
+
+/** Everything that the portal watches in namespaces. The keys appear in messages. */
+export function getWatchedCaches(store: ClusterStore): WatchedCaches {
+  const { workloads, workflows, templates, environments } = store;
+  return { workloads, workflows, templates, environments };
+}
+
+/** The watched namespaces that the caller may see. */
+export function listVisibleNamespaces(
+  store: ClusterStore,
+  visible: AllowedNamespaces,
+): string[] {
+  const cluster = store.name;
+  return store.namespaces.filter(namespace =>
+    visible.includes({ cluster, namespace }),
+  );
+}
+
+/** Why data may be old or incomplete. Callers who don't see all namespaces get no details: these may name them. */
+export function findClusterProblem(
+  store: ClusterStore,
+  watched: WatchedCaches,
+  visible: AllowedNamespaces,
+): string | undefined {
+  const isSeen =
+    listVisibleNamespaces(store, visible).length === store.namespaces.length;
+  if (store.problem && isSeen) return store.problem;
+  const problems = Object.entries(watched).flatMap(
+    ([kind, { synced, problem }]) => {
+      if (problem) {
+        return [`${kind}: ${problem}`];
+      }
+      return synced ? [] : [`${kind}: not listed yet`];
+    },
+  );
+  if (problems.length === 0) {
+    return undefined;
+  }
+  return isSeen
+    ? problems.join('; ')
+    : "The portal can't read this cluster now. An administrator can find the reason in the log of the portal";
+}
+
+/** Namespaces that the portal can't read, while others work. */
+export function findNamespaceGaps(
+  store: ClusterStore,
+  watched: WatchedCaches,
+  visible: AllowedNamespaces,
+): Gap[] {
+  return listVisibleNamespaces(store, visible).flatMap(namespace => {
+    const problems = Object.entries(watched).flatMap(([kind, cache]) => {
+      const problem = cache.getNamespaceProblem(namespace);
+      return problem ? [`${kind}: ${problem}`] : [];
+    });
+    const gap = { cluster: store.name, namespace };
+    return problems.length > 0
+      ? [{ ...gap, message: problems.join('; ') }]
+      : [];
+  });
+}
+
+/** What a list of pipelines or environments may lack. */
+export function findInventoryGaps(
+  clusters: Clusters,
+  where: { cluster?: string },
+  visible: AllowedNamespaces,
+): Gap[] {
+  return [...clusters.values()]
+    .filter(({ name }) => where.cluster === undefined || name === where.cluster)
+    .flatMap(store => {
+      const { templates, environments, clusterTemplates } = store;
+      const watched = { templates, environments };
+      const clusterWide = {
+        ...watched,
+        ...(clusterTemplates && { clusterTemplates }),
+      };
+      const message = findClusterProblem(store, clusterWide, visible);
+      return message === undefined
+        ? findNamespaceGaps(store, watched, visible)
+        : [{ cluster: store.name, message }];
+    });
+}

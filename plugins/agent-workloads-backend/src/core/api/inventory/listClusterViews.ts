@@ -1,0 +1,30 @@
+import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AllowedNamespaces } from '../permissions';
+import type { Clusters } from '../../kube/Clusters';
+import {
+  getWatchedCaches,
+  findClusterProblem,
+  findNamespaceGaps,
+  listVisibleNamespaces,
+} from './cacheGaps';
+
+/** The clusters with their health, limited to the namespaces that the caller may see. */
+export function listClusterViews(
+  clusters: Clusters,
+  visible: AllowedNamespaces,
+): ClusterView[] {
+  return [...clusters.values()].map(store => {
+    const watched = getWatchedCaches(store);
+    const message = findClusterProblem(store, watched, visible);
+    const problems = message ? [] : findNamespaceGaps(store, watched, visible);
+    const { writeProblem } = store;
+    return {
+      name: store.name,
+      namespaces: listVisibleNamespaces(store, visible),
+      healthy: message === undefined,
+      ...(message && { message }),
+      ...(problems.length > 0 && { problems }),
+      ...(writeProblem && { writeProblem }),
+    };
+  });
+}

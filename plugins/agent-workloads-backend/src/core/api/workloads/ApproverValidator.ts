@@ -1,0 +1,104 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { GroupMembership } from '../gates/GroupMembership';
+
+type Terms = Partial<
+  Pick<
+    GateTerms,
+    | 'approvers'
+    | 'mustInclude'
+    | 'requester'
+    | 'allowSelfApproval'
+    | 'requiredApprovals'
+  >
+>;
+
+/** What the catalog says about the approvers of a gate. */
+export interface ApproverCheck {
+  /** One sentence for each problem. */
+  problems: string[];
+  /** False when the gate could never get its approvals. */
+  anybody: boolean;
+  /** True if too few people can approve today. A group can still get members. */
+  areTooFew?: true;
+}
+
+type Users = Awaited<ReturnType<GroupMembership['expandToUsers']>>;
+
+/** Finds approvers of gates that the catalog does not know, and gates with too few approvers. */
+export class ApproverValidator {
+  readonly #options: {
+    members: Pick<GroupMembership, 'expandToUsers'>;
+    logger: LoggerService;
+  };
+
+  constructor(options: {
+    members: Pick<GroupMembership, 'expandToUsers'>;
+    logger: LoggerService;
+  }) {
+    this.#options = options;
+  }
+
+  /**
+   * Returns one check for each item. If the catalog does not answer, assumes that all approvers exist. `fresh` asks it in
+   * any case.
+   */
+  async check(all: readonly Terms[], fresh = false): Promise<ApproverCheck[]> {
+    const named = all.flatMap(({ approvers = [], mustInclude = [] }) => [
+      ...approvers,
+      ...mustInclude,
+    ]);
+    try {
+      const users = await this.#options.members.expandToUsers(named, fresh);
+      return all.map(terms => checkApproverTerms(terms, users));
+    } catch (error) {
+      this.#options.logger.warn(
+        `The catalog does not say whether approvers exist: ${error}`,
+      );
+      return all.map(() => ({ problems: [], anybody: true }));
+    }
+  }
+}
+
+function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
+  const {
+    approvers = [],
+    mustInclude = [],
+    requester,
+    allowSelfApproval,
+  } = terms;
+  const problems = approvers.flatMap(ref => {
+    const found = users.get(ref);
+    if (!found) return [`${ref} is not in the catalog`];
+    return found.size === 0 ? [`${ref} has no members`] : [];
+  });
+  const people = new Set(approvers.flatMap(ref => [...(users.get(ref) ?? [])]));
+  const mayApprove = (person: string) =>
+    allowSelfApproval || person !== requester?.toLocaleLowerCase('en-US');
+  const absent = mustInclude.filter(
+    ref =>
+      ![...(users.get(ref) ?? [])].some(
+        person => people.has(person) && mayApprove(person),
+      ),
+  );
+  absent.forEach(ref =>
+    problems.push(`A member of ${ref} must approve, but none may`),
+  );
+  const able = [...people].filter(mayApprove).length;
+  const needed = terms.requiredApprovals ?? 1;
+  if (people.size > 0 && able === 0)
+    problems.push(
+      `Nobody could approve but ${requester}, who launched the workload`,
+    );
+  else if (people.size > 0 && able < needed)
+    problems.push(
+      `The gate needs ${needed} approvals, but only ${able} ${
+        able === 1 ? 'person' : 'people'
+      } can approve`,
+    );
+  return {
+    problems,
+    anybody: people.size > 0 && absent.length === 0,
+    ...(people.size > 0 && able < needed && { areTooFew: true }),
+  };
+}

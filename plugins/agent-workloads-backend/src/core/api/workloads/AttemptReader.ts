@@ -1,0 +1,259 @@
+import {
+  DEFAULT_PREFIX,
+  ENVIRONMENT_CONFIGMAP,
+  runPrefix,
+  type AttemptSummary,
+  type AttemptView,
+  type NodeView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Workflow, WorkflowTemplate } from '../../domain/run/argo';
+import { planSteps } from '../../domain/pipeline/plannedSteps';
+import { withBlockedStep } from '../../domain/run/blockedStep';
+import { readWorkflow } from '../../domain/run/readWorkflow';
+import {
+  getArchivedRequestKey,
+  getRequestKey,
+  type RequestKey,
+} from '../../domain/request/requestKey';
+import { REQUEST_BUCKET } from '../../storage/runFiles/RequestFiles';
+import { computeStanding } from '../../domain/workload/standing';
+import { buildStepGraph } from '../../domain/run/buildStepGraph';
+import { createWorkloadSeals } from '../../domain/seals/WorkloadSeals';
+import type {
+  ArchivedArtifact,
+  AttemptRecord,
+  History,
+} from '../../storage/history/History';
+import type { WorkloadResource } from '../permissions/resource';
+import type { Sealer } from '../../domain/seals/Sealer';
+import type { LiveWorkload } from './LiveWorkloads';
+import {
+  toArchivedResource,
+  toGateSnapshots,
+  type GateSnapshot,
+} from './WorkloadSnapshot';
+import { findWorkloadTemplate } from '../../kube/templates';
+
+/** The location of a run's files. Computed by the portal, never read from the run. */
+export interface RunFolder {
+  /** Undefined if the namespace is not an environment. */
+  bucket: string | undefined;
+  /** All keys start with it. It ends with a slash. */
+  prefix: string;
+  artifacts: ArchivedArtifact[];
+  /** Set if the portal holds the files. */
+  request?: RequestKey;
+}
+
+/** One attempt with its graph. `files` is set once there is a run. */
+export interface AttemptSnapshot {
+  resource: WorkloadResource;
+  workloadUid: string;
+  view: AttemptView;
+  files: RunFolder | undefined;
+  /** Few callers need them, so nobody checks their seals before. */
+  gates(): GateSnapshot[];
+}
+
+/** Reads attempts: live while Argo has the Workflow, then from the archive. */
+export class AttemptReader {
+  readonly #history: History;
+  readonly #sealer: Sealer;
+
+  constructor(options: { history: History; sealer: Sealer }) {
+    this.#history = options.history;
+    this.#sealer = options.sealer;
+  }
+
+  /** Undefined if there was no such attempt. */
+  async getLive(
+    live: LiveWorkload,
+    attempt: number,
+  ): Promise<AttemptSnapshot | undefined> {
+    const { clusterUid, uid: workloadUid, workflow } = live;
+    const isCurrent = attempt === live.attempt;
+    if (isCurrent && workflow) {
+      return buildLiveAttempt(live, workflow, attempt);
+    }
+    const record = await this.#history.get({
+      clusterUid,
+      workloadUid,
+      attempt,
+    });
+    if (record) {
+      return buildArchivedAttempt(record, this.#sealer);
+    }
+    return isCurrent ? buildPlannedAttempt(live, attempt) : undefined;
+  }
+
+  async getArchived(
+    { clusterUid, workloadUid }: AttemptRecord,
+    attempt: number,
+  ): Promise<AttemptSnapshot | undefined> {
+    const record = await this.#history.get({
+      clusterUid,
+      workloadUid,
+      attempt,
+    });
+    return record && buildArchivedAttempt(record, this.#sealer);
+  }
+}
+
+/** Newest first. Includes the current attempt even if it is not archived yet. */
+export function listAttemptSummaries(
+  archived: readonly AttemptRecord[],
+  current: AttemptSummary,
+): AttemptSummary[] {
+  return [
+    toAttemptSummary(current),
+    ...archived
+      .filter(({ attempt }) => attempt !== current.attempt)
+      .map(summarizeRecord),
+  ].sort((a, b) => b.attempt - a.attempt);
+}
+
+function toAttemptSummary(of: AttemptSummary): AttemptSummary {
+  const { attempt, phase, state, standing, startedAt, finishedAt } = of;
+  return {
+    attempt,
+    phase,
+    state,
+    ...(standing && { standing }),
+    ...(startedAt && { startedAt }),
+    ...(finishedAt && { finishedAt }),
+  };
+}
+
+/** If somebody removes a run, Argo does not finish its steps. */
+function withFinishTime(
+  node: NodeView,
+  { finishedAt }: AttemptRecord,
+): NodeView {
+  if (!finishedAt || !node.startedAt || node.finishedAt) return node;
+  const isCut = node.type === 'Pod' && node.phase === 'Running';
+  return { ...node, finishedAt, ...(isCut && { phase: 'Failed' }) };
+}
+
+function summarizeRecord(record: AttemptRecord): AttemptSummary {
+  const { status, phase } = record;
+  return toAttemptSummary({
+    ...record,
+    ...computeStanding({ ...status, phase }),
+  });
+}
+
+function buildLiveAttempt(
+  live: LiveWorkload,
+  workflow: Workflow,
+  attempt: number,
+): AttemptSnapshot {
+  const { store, workload } = live;
+  const { namespace, name, uid } = workload.metadata;
+  const { spec, status } = workload;
+  const scope = {
+    prefix: spec.targetPrefix ?? DEFAULT_PREFIX,
+    namespace,
+    workloadUid: uid,
+    jobId: spec.jobId ?? name,
+  };
+  const prefix = runPrefix(scope, workflow.metadata.uid);
+  const template = findWorkloadTemplate(store, workload)?.spec;
+  const request = getRequestKey({ name, workloadUid: uid, spec });
+  const run = readWorkflow(workflow, { template, prefix, request });
+  const environment = store.environments.get({
+    namespace,
+    name: ENVIRONMENT_CONFIGMAP,
+  });
+  return {
+    resource: live.resource,
+    workloadUid: uid,
+    view: {
+      ...toAttemptSummary({
+        attempt,
+        ...computeStanding(status ?? {}),
+        startedAt: run.startedAt,
+        finishedAt: run.finishedAt,
+      }),
+      workflowName: run.name,
+      workflowUid: run.uid,
+      ...toMessageField(run.nodesProblem ?? run.message ?? status?.message),
+      archived: false,
+      nodes: withBlockedStep(run.graph, status ?? {}),
+    },
+    files: {
+      bucket: run.request ? REQUEST_BUCKET : environment?.data?.bucket,
+      prefix,
+      artifacts: run.artifacts,
+      request: run.request,
+    },
+    gates: () => live.gates(),
+  };
+}
+
+function buildArchivedAttempt(
+  record: AttemptRecord,
+  sealer: Sealer,
+): AttemptSnapshot {
+  const { workflow, clusterUid, namespace, workloadUid: uid } = record;
+  const request = getArchivedRequestKey(record);
+  return {
+    resource: toArchivedResource(record),
+    workloadUid: record.workloadUid,
+    view: {
+      ...summarizeRecord(record),
+      ...(workflow && {
+        workflowName: workflow.name,
+        workflowUid: workflow.uid,
+      }),
+      ...toMessageField(record.status.message),
+      archived: true,
+      nodes: record.nodes.map(node => withFinishTime(node, record)),
+    },
+    files: workflow && {
+      bucket: request ? REQUEST_BUCKET : record.bucket,
+      request,
+      prefix: runPrefix(record, workflow.uid),
+      artifacts: record.artifacts,
+    },
+    gates: () =>
+      toGateSnapshots(
+        record.status,
+        createWorkloadSeals(sealer, clusterUid, {
+          metadata: { namespace, uid },
+        }),
+      ),
+  };
+}
+
+/** Before there is a Workflow, shows the steps of the pipeline. */
+function buildPlannedAttempt(
+  live: LiveWorkload,
+  attempt: number,
+): AttemptSnapshot {
+  const { store, workload } = live;
+  const template: WorkflowTemplate | undefined = findWorkloadTemplate(
+    store,
+    workload,
+  );
+  return {
+    resource: live.resource,
+    workloadUid: live.uid,
+    view: {
+      attempt,
+      ...computeStanding(workload.status ?? {}),
+      ...toMessageField(workload.status?.message),
+      archived: false,
+      nodes: buildStepGraph({
+        workflowName: undefined,
+        nodes: {},
+        plan: planSteps(template?.spec),
+      }),
+    },
+    files: undefined,
+    gates: () => live.gates(),
+  };
+}
+
+function toMessageField(message: string | undefined): { message?: string } {
+  return message ? { message } : {};
+}

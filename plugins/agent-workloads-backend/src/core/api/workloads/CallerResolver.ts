@@ -1,0 +1,166 @@
+import type {
+  AuthService,
+  BackstageCredentials,
+  LoggerService,
+  UserInfoService,
+} from '@backstage/backend-plugin-api';
+import { NotAllowedError } from '@backstage/errors';
+import {
+  agentWorkloadGateDecidePermission,
+  agentWorkloadReadPermission,
+  PLUGIN_ID,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { GroupMembership } from '../gates/GroupMembership';
+import { findTokenDenial, type Viewer } from '../gates/viewer';
+import type { ApprovalsConfig } from '../../config/approvalsConfig';
+import type {
+  AllowedWorkloads,
+  WorkloadPermission,
+  WorkloadPermissions,
+} from '../permissions/WorkloadPermissions';
+import type { WorkloadResource } from '../permissions/resource';
+import { hasClaim } from './hasClaim';
+
+/** What services need to know about a request. */
+export interface CallOptions {
+  credentials: BackstageCredentials;
+}
+
+/** The person who makes a request, as the credentials and the catalog say. */
+export interface Person extends Omit<Viewer, 'permitted'> {
+  /** The program that acts on behalf of the person. Undefined if the person acts alone. */
+  actor?: string;
+}
+
+/** What a caller needs to see gates. */
+export const VIEW_PERMISSIONS = {
+  readable: agentWorkloadReadPermission,
+  decidable: agentWorkloadGateDecidePermission,
+};
+
+/** A caller, and the workloads for which they have each of some permissions. */
+export type CallerWith<Name extends string> = {
+  /** Absent for services. */
+  person?: Person;
+} & Record<Name, AllowedWorkloads>;
+
+export type Caller = CallerWith<keyof typeof VIEW_PERMISSIONS>;
+
+interface Options {
+  auth: AuthService;
+  userInfo: UserInfoService;
+  members: Pick<GroupMembership, 'getOwnershipRefs'>;
+  logger: LoggerService;
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
+  approvalsConfig: Pick<ApprovalsConfig, 'requiredClaim'>;
+}
+
+/** The only place that finds out who makes a request. Ask once for each request. */
+export class CallerResolver {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** `person` if the request knows them already. `fresh` for decisions: their groups may just have changed. */
+  async resolve<Name extends string>(
+    credentials: BackstageCredentials,
+    permissions: Record<Name, WorkloadPermission>,
+    { person, fresh }: { person?: Person; fresh?: boolean } = {},
+  ): Promise<CallerWith<Name>> {
+    const [caller, allowed] = await Promise.all([
+      person ?? this.#resolvePerson(credentials, fresh),
+      this.#options.permissions.authorize(credentials, permissions),
+    ]);
+    return { person: caller, ...allowed };
+  }
+
+  /** Throws a NotAllowedError with this message if no person is behind the request. */
+  async assertPerson(
+    credentials: BackstageCredentials,
+    message: string,
+  ): Promise<Person> {
+    return assertPerson(
+      { person: await this.#resolvePerson(credentials) },
+      message,
+    );
+  }
+
+  async #resolvePerson(
+    credentials: BackstageCredentials,
+    fresh = false,
+  ): Promise<Person | undefined> {
+    const { auth, userInfo, approvalsConfig } = this.#options;
+    if (!auth.isPrincipal(credentials, 'user')) {
+      return undefined;
+    }
+    const { ownershipEntityRefs } = await userInfo.getUserInfo(credentials);
+    const { userEntityRef, actor } = credentials.principal;
+    const groups = await this.#resolveGroups(userEntityRef, {
+      signedIn: ownershipEntityRefs,
+      fresh,
+    });
+    // This plugin calls itself for a user only to run an approved action, and checked the claim at the approval.
+    const requiredClaim =
+      actor?.subject === `plugin:${PLUGIN_ID}`
+        ? undefined
+        : approvalsConfig.requiredClaim;
+    return {
+      userEntityRef,
+      ownershipEntityRefs: groups,
+      actor: actor?.subject,
+      ...(requiredClaim &&
+        !hasClaim(credentials, requiredClaim) && {
+          missingClaim: requiredClaim,
+        }),
+    };
+  }
+
+  /** Without the catalog, only what the sign-in says counts. */
+  async #resolveGroups(
+    user: string,
+    options: { signedIn: string[]; fresh: boolean },
+  ): Promise<string[]> {
+    const { members, logger } = this.#options;
+    try {
+      return (
+        (await members.getOwnershipRefs(user, options)) ?? options.signedIn
+      );
+    } catch (error) {
+      logger.warn(`The catalog does not say who belongs to a group: ${error}`);
+      return options.signedIn;
+    }
+  }
+}
+
+/** Throws a NotAllowedError with this message if no person is behind the request. */
+export function assertPerson(
+  { person }: { person?: Person },
+  message: string,
+): Person {
+  if (!person) throw new NotAllowedError(message);
+  return person;
+}
+
+/**
+ * Throws a NotAllowedError if `approvals.requiredClaim` is set and the request's token lacks that claim. `what`
+ * completes "You can't … with this token", e.g. `save team rules`.
+ */
+export function assertInteractive(person: Person, what: string): void {
+  const reason = findTokenDenial(person, what);
+  if (reason) throw new NotAllowedError(reason);
+}
+
+/** The caller as a viewer of this workload's gates. Undefined for services. */
+export function toGateViewer(
+  caller: Caller,
+  workload: WorkloadResource,
+): Viewer | undefined {
+  return (
+    caller.person && {
+      ...caller.person,
+      permitted: caller.decidable.includes(workload),
+    }
+  );
+}

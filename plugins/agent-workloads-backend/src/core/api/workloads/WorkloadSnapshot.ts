@@ -1,0 +1,100 @@
+import type {
+  AgentWorkloadSpec,
+  AgentWorkloadStatus,
+  Standing,
+  WorkloadGate,
+  WorkloadState,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeStanding } from '../../domain/workload/standing';
+import type { WorkloadSeals } from '../../domain/seals/WorkloadSeals';
+import type { AttemptRecord } from '../../storage/history/History';
+import type { ClusterStore } from '../../kube/ClusterStore';
+import type { WorkloadResource } from '../permissions/resource';
+
+/** A gate. `trusted` has only what the portal recorded; it is missing if the gate was forged. */
+export interface GateSnapshot {
+  gate: WorkloadGate;
+  trusted?: WorkloadGate;
+}
+
+/** One workload, live or archived, as input for the views. It is the same for all callers. */
+export interface WorkloadSnapshot {
+  resource: WorkloadResource;
+  uid: string;
+  createdAt: string;
+  attempt: number;
+  spec: AgentWorkloadSpec;
+  status: AgentWorkloadStatus;
+  state: WorkloadState;
+  /** What people should see instead of the state. */
+  standing?: Standing;
+  /** Always empty for archived workloads. */
+  openGates: readonly GateSnapshot[];
+  /** All gates of the attempt. Lists don't need them, so nobody checks their seals before. */
+  gates(): GateSnapshot[];
+  /** What approvers wrote when they sent the workload back. */
+  feedback?: string;
+  /** The attempt that somebody has asked for. */
+  nextAttempt?: number;
+  archived: boolean;
+  /** True if the current attempt must end early. */
+  stopping: boolean;
+  clusterUid: string;
+  /** The cluster of a live workload. Says whether the portal may write there. */
+  store?: Pick<ClusterStore, 'writeProblem'>;
+}
+
+/** Compares times as text: `since` must have the format of the API server. */
+export function hasEndedSince(
+  { status }: WorkloadSnapshot,
+  since: string,
+): boolean {
+  return status.finishedAt !== undefined && status.finishedAt >= since;
+}
+
+export function toArchivedSnapshot(
+  record: AttemptRecord,
+  seals: WorkloadSeals,
+): WorkloadSnapshot {
+  const { attempt } = record;
+  const status = {
+    ...record.status,
+    phase: record.phase,
+    startedAt: record.startedAt,
+    finishedAt: record.finishedAt,
+  };
+  const { requests } = seals.readRequests(status);
+  return {
+    resource: toArchivedResource(record),
+    uid: record.workloadUid,
+    createdAt: record.createdAt,
+    attempt,
+    spec: record.spec,
+    status,
+    ...computeStanding(status),
+    openGates: [],
+    gates: () => toGateSnapshots(status, seals),
+    feedback: requests.find(one => one.attempt === attempt)?.feedback,
+    archived: true,
+    stopping: false,
+    clusterUid: record.clusterUid,
+  };
+}
+
+export function toGateSnapshots(
+  { gates = [] }: AgentWorkloadStatus,
+  seals: WorkloadSeals,
+): GateSnapshot[] {
+  return gates.map(gate => ({ gate, trusted: seals.getTrustedGate(gate) }));
+}
+
+/** An archived attempt for the permission framework. */
+export function toArchivedResource({
+  cluster,
+  namespace,
+  name,
+  owner,
+  requester,
+}: AttemptRecord): WorkloadResource {
+  return { cluster, namespace, name, owner, requester };
+}

@@ -1,0 +1,83 @@
+import {
+  WORKLOAD_STATES,
+  type ListWorkloadsQuery,
+  type WorkloadState,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { matchesStateFilter } from '../../domain/workload/standing';
+import type {
+  HistoryColumn,
+  HistoryFilter,
+  HistoryQuery,
+} from '../../storage/history/History';
+import type { Caller } from './CallerResolver';
+import { DEFAULT_SORT } from './queryLiveWorkloads';
+import { DEFAULT_LIMIT } from './paginateRows';
+
+const ACTIVE_STATES: readonly WorkloadState[] = [
+  'Pending',
+  'Running',
+  'Suspended',
+];
+
+/** Translates a list query for the archive, and limits it to what the caller may read. */
+export function buildArchiveQuery(
+  query: ListWorkloadsQuery,
+  caller: Caller,
+): HistoryQuery {
+  const equals = (
+    column: HistoryColumn,
+    value: string | undefined,
+  ): HistoryFilter[] =>
+    value === undefined ? [] : [{ column, values: [value] }];
+  const allOf: HistoryFilter[] = [
+    ...equals('cluster', query.cluster),
+    ...equals('namespace', query.namespace),
+    ...equals('owner', query.owner?.toLowerCase()),
+    ...equals('requester', query.requester?.toLowerCase()),
+    ...equals('pipeline', query.pipeline),
+    ...(query.schedule ? [{ schedule: query.schedule }] : []),
+    { column: 'state', values: listEndedStates(query) },
+    ...(query.shown?.length
+      ? [{ column: 'shown' as const, values: query.shown }]
+      : []),
+    ...(query.createdSince ? [{ createdSince: query.createdSince }] : []),
+    ...(query.createdUntil ? [{ createdUntil: query.createdUntil }] : []),
+    ...(query.finishedSince ? [{ finishedSince: query.finishedSince }] : []),
+    ...(query.q ? [{ text: query.q }] : []),
+    ...(query.mine ? [buildOwnershipFilter(caller)] : []),
+    // Archived gates wait for nobody.
+    ...(query.waitingForMe === undefined ? [] : [{ anyOf: [] }]),
+    ...(caller.readable.filter ? [caller.readable.filter] : []),
+  ];
+  return {
+    filter: { allOf },
+    sort: query.sort ?? DEFAULT_SORT,
+    cursor: query.cursor,
+    limit: query.limit ?? DEFAULT_LIMIT,
+  };
+}
+
+/** The archive has only ended attempts. */
+function listEndedStates(query: ListWorkloadsQuery): WorkloadState[] {
+  return WORKLOAD_STATES.filter(
+    state => !ACTIVE_STATES.includes(state) && matchesStateFilter(state, query),
+  );
+}
+
+function buildOwnershipFilter({ person }: Caller): HistoryFilter {
+  if (!person) {
+    return { anyOf: [] };
+  }
+  const { userEntityRef, ownershipEntityRefs } = person;
+  return {
+    anyOf: [
+      { column: 'requester', values: [userEntityRef.toLowerCase()] },
+      {
+        column: 'owner',
+        values: [userEntityRef, ...ownershipEntityRefs].map(ref =>
+          ref.toLowerCase(),
+        ),
+      },
+    ],
+  };
+}

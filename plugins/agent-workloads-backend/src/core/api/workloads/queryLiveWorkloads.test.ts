@@ -1,0 +1,104 @@
+import { setImmediate as immediately } from 'node:timers/promises';
+import {
+  aDecision,
+  aGate,
+  aWorkload,
+  InMemoryClusterStore,
+  TEST_SEALER,
+} from '../../../testUtils';
+import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
+import { queryLiveWorkloads } from './queryLiveWorkloads';
+import { LiveWorkloads } from './LiveWorkloads';
+
+const NOW = new Date('2026-11-23T12:10:00Z');
+
+/** Puts workloads that wait for the group risk. */
+function waiting(count: number) {
+  const store = new InMemoryClusterStore();
+  const put = (i: number, change: Parameters<typeof aGate>[0] = {}) => {
+    const uid = `uid-${i}`;
+    const { clusterUid } = store;
+    const place = { clusterUid, namespace: 'demo', workloadUid: uid };
+    const creationTimestamp = new Date(NOW.getTime() - i * 60_000);
+    store.put(
+      aWorkload({
+        metadata: {
+          name: `run-${i}`,
+          uid,
+          creationTimestamp: creationTimestamp.toISOString(),
+        },
+        status: { phase: 'Suspended', gates: [aGate({ place, ...change })] },
+      }),
+    );
+    return place;
+  };
+  for (let i = 0; i < count; i++) put(i);
+  const live = new LiveWorkloads({
+    clusters: new Map([[store.name, store]]),
+    sealer: TEST_SEALER,
+    history: new InMemoryHistory(),
+  });
+  return { store, live, put };
+}
+
+function aViewer(now = NOW) {
+  const all = { includes: jest.fn(() => true), filter: undefined };
+  const person = {
+    userEntityRef: 'user:default/grace',
+    ownershipEntityRefs: ['group:default/risk'],
+  };
+  const caller = { person, readable: all, decidable: all };
+  return { caller, now, titleOf: () => undefined };
+}
+
+it('looks only at what changed, and asks once about workloads that are alike', () => {
+  const { store, live, put } = waiting(1_000);
+  live.list.read(NOW);
+  const reads = jest.spyOn(store.workloads, 'get');
+  const lists = jest.spyOn(store.workloads, 'list');
+  const viewer = aViewer();
+  const { items, total, counts } = queryLiveWorkloads(
+    live.list,
+    { limit: 3 },
+    viewer,
+  );
+  expect(items.map(({ resource }) => resource.name)).toEqual([
+    'run-0',
+    'run-1',
+    'run-2',
+  ]);
+  expect({ total, waitingForMe: counts.waitingForMe }).toEqual({
+    total: 1_000,
+    waitingForMe: 1_000,
+  });
+  expect(viewer.caller.readable.includes.mock.calls.length).toBeLessThan(5);
+  expect(reads).not.toHaveBeenCalled();
+  put(7);
+  expect(live.list.read(NOW).newestFirst).toHaveLength(1_000);
+  expect(reads).toHaveBeenCalledTimes(1);
+  expect(lists).not.toHaveBeenCalled();
+});
+
+it('checks the seals of many new workloads one by one, before somebody opens a list', async () => {
+  const { store } = waiting(200);
+  const reads = jest.spyOn(store.workloads, 'get');
+  for (let turn = 0; turn < 10; turn++) {
+    const before = reads.mock.calls.length;
+    await immediately();
+    expect(reads.mock.calls.length - before).toBeLessThan(3);
+  }
+  expect(reads.mock.calls.length).toBeGreaterThan(5);
+});
+
+it('counts gates that differ from the others on their own', () => {
+  const { live, put } = waiting(4);
+  const place = put(1);
+  put(1, { decisions: [aDecision(aGate({ place }), { place })] });
+  put(2, { terms: { approvers: ['group:default/legal'] } });
+  put(3, { deadline: '2026-11-23T12:08:00Z' });
+  const counted = (now?: Date) =>
+    queryLiveWorkloads(live.list, {}, aViewer(now)).counts.waitingForMe;
+  expect(counted(new Date('2026-11-23T12:07:00Z'))).toBe(2);
+  expect(counted()).toBe(1);
+  expect(counted(new Date('2026-11-23T12:36:00Z'))).toBe(0);
+});

@@ -1,0 +1,207 @@
+import {
+  toSearchText,
+  WORKLOAD_STATES,
+  type ListWorkloadsQuery,
+  type WorkloadPage,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getCurrentDeadline } from '../../domain/gate/deadlines';
+import { toKubeTimestamp } from '../../domain/time';
+import { isScheduledRunName } from '../../domain/schedule/scheduledNames';
+import { matchesStateFilter } from '../../domain/workload/standing';
+import { includesRef } from '../permissions/refs';
+import type {
+  WorkloadGroup,
+  WorkloadIndex,
+  WorkloadIndexRow,
+} from './WorkloadIndex';
+import { paginateRows } from './paginateRows';
+import { hasEndedSince, type WorkloadSnapshot } from './WorkloadSnapshot';
+import { countDecidableGates, type ViewContext } from './workloadViews';
+
+const DAY_MS = 24 * 60 * 60 * 1000;
+
+export const oneDayBefore = (now: Date): string =>
+  toKubeTimestamp(new Date(now.getTime() - DAY_MS));
+
+export const DEFAULT_SORT = '-created';
+
+/**
+ * One page of the workloads that match, in a stable order, and counts over all that the caller may read. Asks once for all
+ * that are alike, and in the default order it reads only the rows of the page.
+ */
+export function queryLiveWorkloads(
+  live: Pick<WorkloadIndex<WorkloadSnapshot>, 'read'>,
+  query: ListWorkloadsQuery,
+  context: ViewContext,
+): {
+  items: WorkloadSnapshot[];
+  nextCursor?: string;
+  total: number;
+  waitingGates: number;
+  counts: WorkloadPage['counts'];
+} {
+  const { sort = DEFAULT_SORT } = query;
+  const { newestFirst, groups } = live.read(context.now);
+  const since = oneDayBefore(context.now);
+  const counts = {
+    ...{ waitingForMe: 0, waiting: 0, running: 0 },
+    ...{ failed24h: 0, failures24h: 0 },
+  };
+  const filters = buildRowFilters(query);
+  const matches = ({ seen }: WorkloadIndexRow<WorkloadSnapshot>) =>
+    filters.every(filter => filter(seen));
+  const asked = new Set<WorkloadGroup<WorkloadSnapshot>>();
+  let [total, waitingGates] = [0, 0];
+  for (const alike of groups) {
+    const { rows } = alike;
+    const [{ seen } = {}] = rows;
+    if (!seen || !context.caller.readable.includes(seen.resource)) continue;
+    const { state, standing = state } = seen;
+    const forCaller = countDecidableGates(seen, context);
+    counts.waitingForMe += forCaller * rows.size;
+    if (state === 'Suspended') counts.waiting += rows.size;
+    if (state === 'Running') counts.running += rows.size;
+    if (state === 'Failed') {
+      const ended = count(rows, row => hasEndedSince(row.seen, since));
+      counts.failed24h += ended;
+      if (standing === 'Failed') counts.failures24h += ended;
+    }
+    const gates = countMatchingGates(seen, query, forCaller);
+    const isWanted = query.waitingForMe === undefined || gates > 0;
+    if (!isWanted || !matchesGroupFilters(seen, query, context)) continue;
+    const size = filters.length > 0 ? count(rows, matches) : rows.size;
+    asked.add(alike);
+    total += size;
+    waitingGates += gates * size;
+  }
+  function* found() {
+    for (const row of newestFirst)
+      if (asked.has(row.alike) && matches(row)) yield row;
+  }
+  const page =
+    sort === DEFAULT_SORT
+      ? paginateRows(found(), { ...query, sort, total })
+      : paginateRows(
+          Array.from(found(), ({ seen, id }) => ({
+            seen,
+            id,
+            key: getSortKey(seen, sort),
+          })),
+          { ...query, sort },
+        );
+  const items = page.items.map(({ seen }) => seen);
+  return { ...page, items, waitingGates, counts };
+}
+
+function count<T>(all: Iterable<T>, matches: (one: T) => boolean): number {
+  let found = 0;
+  for (const one of all) if (matches(one)) found++;
+  return found;
+}
+
+/** How many waiting gates of a workload the query asks for. */
+function countMatchingGates(
+  { openGates }: WorkloadSnapshot,
+  { waitingForMe }: ListWorkloadsQuery,
+  forCaller: number,
+): number {
+  if (waitingForMe === undefined) return openGates.length;
+  return waitingForMe ? forCaller : openGates.length - forCaller;
+}
+
+/** What is the same for workloads that are alike. */
+function matchesGroupFilters(
+  seen: WorkloadSnapshot,
+  query: ListWorkloadsQuery,
+  context: ViewContext,
+): boolean {
+  const { resource, state, standing = state } = seen;
+  return (
+    matchesOptional(query.cluster, resource.cluster) &&
+    matchesOptional(query.namespace, resource.namespace) &&
+    matchesOptional(
+      query.owner?.toLowerCase(),
+      resource.owner?.toLowerCase(),
+    ) &&
+    matchesOptional(
+      query.requester?.toLowerCase(),
+      resource.requester?.toLowerCase(),
+    ) &&
+    matchesStateFilter(state, query) &&
+    (!query.shown?.length || query.shown.includes(standing)) &&
+    (!query.mine || isMine(seen, context))
+  );
+}
+
+function matchesOptional<T>(value: T | undefined, actual: T): boolean {
+  return value === undefined || value === actual;
+}
+
+type Filter = (seen: WorkloadSnapshot) => boolean;
+
+/** What differs even between workloads that are alike. Only what the query asks for. */
+function buildRowFilters(query: ListWorkloadsQuery): Filter[] {
+  const { pipeline, schedule, createdSince, createdUntil } = query;
+  const { finishedSince, q } = query;
+  const filters: Array<Filter | '' | undefined> = [
+    pipeline &&
+      (({ spec }) => spec.orchestration.workflowTemplateRef.name === pipeline),
+    schedule && (({ resource }) => isScheduledRunName(schedule, resource.name)),
+    createdSince && (({ createdAt }) => createdAt >= createdSince),
+    createdUntil && (({ createdAt }) => createdAt <= createdUntil),
+    finishedSince && (seen => hasEndedSince(seen, finishedSince)),
+    q && (seen => hasText(seen, q)),
+  ];
+  return filters.flatMap(filter => filter || []);
+}
+
+function hasText({ resource, spec }: WorkloadSnapshot, text: string): boolean {
+  const needle = toSearchText(text);
+  return (
+    toSearchText(resource.name).includes(needle) ||
+    toSearchText(spec.objective).includes(needle)
+  );
+}
+
+function isMine(
+  { resource }: WorkloadSnapshot,
+  { caller }: ViewContext,
+): boolean {
+  const { person } = caller;
+  if (!person) {
+    return false;
+  }
+  const { userEntityRef, ownershipEntityRefs } = person;
+  return (
+    includesRef([userEntityRef, ...ownershipEntityRefs], resource.owner) ||
+    includesRef([userEntityRef], resource.requester)
+  );
+}
+
+function getSortKey(seen: WorkloadSnapshot, sort: string): string {
+  switch (sort.replace('-', '')) {
+    case 'name':
+      return seen.resource.name;
+    case 'owner':
+      return seen.resource.owner?.toLowerCase() ?? '';
+    case 'pipeline':
+      return seen.spec.orchestration.workflowTemplateRef.name;
+    case 'state':
+      return String(WORKLOAD_STATES.indexOf(seen.state));
+    case 'deadline':
+      return getDeadlineSortKey(seen, sort.startsWith('-') ? '' : '~');
+    default:
+      return seen.createdAt;
+  }
+}
+
+/** Workloads without a waiting gate come last in both directions. */
+function getDeadlineSortKey(
+  { openGates }: WorkloadSnapshot,
+  last: string,
+): string {
+  const times = openGates.map(({ gate, trusted }) =>
+    getCurrentDeadline(trusted ?? gate).toISOString(),
+  );
+  return times.sort()[0] ?? last;
+}

@@ -1,0 +1,150 @@
+import type {
+  DecisionView,
+  GateDecision,
+  GateView,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  limitToToken,
+  RUN_STOPPING_DENIAL,
+  getViewerPermissions,
+  type Viewer,
+  type ViewerPermissions,
+} from '../gates/viewer';
+import { findActiveClaim } from '../../domain/gate/claim';
+import {
+  getCurrentApprovers,
+  getCurrentDeadline,
+} from '../../domain/gate/deadlines';
+import { toKubeTimestamp } from '../../domain/time';
+import {
+  describeDeniedEdit,
+  evaluateGate,
+  ENGINE_UNAVAILABLE_CODE,
+  getEffectiveVotes,
+} from '../../domain/gate/evaluateGate';
+import type { RecordedResolution } from '../../domain/gate/resolution';
+import { readSelection } from '../../domain/gate/selection';
+import type { GateSnapshot } from './WorkloadSnapshot';
+
+/** The inputs of a gate's view, besides the gate. */
+export interface GateContext {
+  viewer: Viewer | undefined;
+  now: Date;
+  /** Why the portal may not write to the cluster. */
+  writeProblem?: string;
+  /** True if the run must end early. */
+  stopping?: boolean;
+}
+
+const TAMPERED: ViewerPermissions = {
+  mayDecide: false,
+  reason:
+    'Somebody other than the portal changed the record of this gate, so nobody can decide here. Launch the workload again.',
+};
+
+/** A gate for the API, without decisions that the portal did not record. */
+export function toGateView(
+  { gate, trusted }: GateSnapshot,
+  context: GateContext,
+): GateView {
+  const decisions = trusted?.decisions ?? [];
+  const {
+    mac: _mac,
+    resolution: _resolution,
+    pipelineDigest: _pipelineDigest,
+    escalation: _escalation,
+    nothingFound: _nothingFound,
+    policy,
+    ...shown
+  } = gate;
+  const claim = findActiveClaim(decisions);
+  return {
+    ...shown,
+    deadline: toKubeTimestamp(getCurrentDeadline(trusted ?? gate)),
+    terms: { ...gate.terms, approvers: getCurrentApprovers(trusted ?? gate) },
+    ...(trusted?.escalation && { escalatedAt: trusted.escalation.at }),
+    ...(claim && { claimedBy: claim.assignee ?? claim.by }),
+    ...(policy && { policy: toPolicyView(policy) }),
+    ...(trusted?.resolution && { outcome: toOutcomeView(trusted.resolution) }),
+    decisions: decisions.map(toDecisionView),
+    viewer: getGatePermissions(trusted, context),
+    ...computeQuorum({ ...gate, decisions }, context.now),
+  };
+}
+
+function getGatePermissions(
+  gate: WorkloadGate | undefined,
+  { viewer, now, writeProblem, stopping }: GateContext,
+): ViewerPermissions {
+  if (writeProblem) return { mayDecide: false, reason: writeProblem };
+  if (!gate) return TAMPERED;
+  return stopping && gate.state === 'Waiting'
+    ? RUN_STOPPING_DENIAL
+    : limitToToken(getViewerPermissions(gate, viewer, now), viewer);
+}
+
+function toPolicyView(
+  policy: NonNullable<WorkloadGate['policy']>,
+): NonNullable<GateView['policy']> {
+  const {
+    decisionId: _decisionId,
+    shipped: _shipped,
+    reasons = [],
+    ...shown
+  } = policy;
+  return { ...shown, reasons };
+}
+
+function toOutcomeView({
+  at: _at,
+  mac: _mac,
+  selection,
+  ...shown
+}: RecordedResolution): NonNullable<GateView['outcome']> {
+  return {
+    ...shown,
+    ...(selection && { selection: readSelection({ selection }) }),
+  };
+}
+
+/** A decision for the API, without internal fields. */
+export function toDecisionView(decision: GateDecision): DecisionView {
+  return {
+    id: decision.id,
+    by: decision.by,
+    decision: decision.decision,
+    selection: decision.selection ? readSelection(decision) : undefined,
+    comment: decision.comment,
+    assignee: decision.assignee,
+    at: decision.at,
+  } satisfies Record<keyof DecisionView, unknown>;
+}
+
+function computeQuorum(
+  gate: WorkloadGate & { decisions: GateDecision[] },
+  now: Date,
+): Pick<GateView, 'given' | 'missing'> {
+  if (gate.state === 'Waiting') {
+    // Only the reconciler reads evidence. It stores the result in the gate.
+    const evidence = gate.evidenceChanged ? 'changed' : 'same';
+    const { policy } = gate;
+    const isSilent = policy?.reasons?.some(
+      ({ code }) => code === ENGINE_UNAVAILABLE_CODE,
+    );
+    const judgement = evaluateGate(
+      { ...gate, evidence },
+      policy && isSilent ? { kind: 'failed', report: policy } : undefined,
+      now,
+    );
+    if (judgement.kind === 'waiting')
+      return {
+        given: judgement.given,
+        missing: policy?.deniedEdit
+          ? [describeDeniedEdit(policy.deniedEdit)]
+          : judgement.missing,
+      };
+  }
+  const { approvals } = getEffectiveVotes(gate);
+  return { given: approvals.map(({ by }) => by), missing: [] };
+}

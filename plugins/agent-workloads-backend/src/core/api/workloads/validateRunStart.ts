@@ -1,0 +1,130 @@
+import {
+  ENVIRONMENT_CONFIGMAP,
+  type GateTerms,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { InputError } from '@backstage/errors';
+import { readPipelineApproval } from '../../domain/gate/floor';
+import {
+  computeEffectiveTerms,
+  type TermsSettings,
+} from '../../domain/gate/terms';
+import { lintTemplate } from '../../domain/pipeline/lint';
+import { preflight } from '../../domain/pipeline/preflight';
+import type { Problem } from '../../domain/pipeline/problem';
+import { listPipelineGates } from '../../domain/pipeline/preflightPipeline';
+import { applySpecDefaults } from '../../domain/workload/spec';
+import type { TemplateLookup } from '../../domain/pipeline/walkPipeline';
+import type { WorkflowTemplate } from '../../domain/run/argo';
+import { createTemplateLookup } from '../../kube/templates';
+import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
+import type { ApproverValidator } from './ApproverValidator';
+
+/** The API server sets these fields on creation. */
+const PLACEHOLDER_METADATA = {
+  uid: '',
+  resourceVersion: '',
+  creationTimestamp: '',
+};
+
+export interface RunStartValidation {
+  terms: GateTerms;
+  /** Why the run would not start, or could never pass its gates. */
+  problems: Problem[];
+  /** Problems that do not prevent the run. */
+  warnings: string[];
+}
+
+/** A run that the portal is about to ask for. */
+export interface NextRun {
+  store: ClusterStore;
+  workload: NewWorkload;
+  /** The workload's template. */
+  template: WorkflowTemplate | undefined;
+  /** The requester, if the portal knows one. */
+  by: string | undefined;
+}
+
+/** Checks a run before the portal asks for it. */
+export async function validateRunStart(
+  { store, workload, template, by }: NextRun,
+  options: {
+    settings: TermsSettings;
+    absentApprovers: Pick<ApproverValidator, 'check'>;
+  },
+): Promise<RunStartValidation> {
+  const { settings, absentApprovers } = options;
+  const { metadata, spec } = workload;
+  const { namespace } = metadata;
+  const lookup = createTemplateLookup(store, namespace);
+  const { terms } = computeEffectiveTerms({
+    spec: applySpecDefaults(spec),
+    pipelineFloor: readPipelineApproval(template).floor,
+    settings,
+    requester: by,
+  });
+  const problems = preflight({
+    workload: { spec, metadata: { ...metadata, ...PLACEHOLDER_METADATA } },
+    template,
+    environment: store.environments.get({
+      namespace,
+      name: ENVIRONMENT_CONFIGMAP,
+    })?.data,
+    lookup,
+    requester: by === undefined ? { kind: 'unknown' } : { kind: 'known', by },
+    settings,
+  });
+  const approvers = await checkApprovers(
+    { template, lookup, terms },
+    absentApprovers,
+  );
+  const known = problems.map(({ message }) => message);
+  // A pipeline from `kubectl` was never checked, and the person who launches it must not expect a decision in vain.
+  const gates = template
+    ? lintTemplate(template, { lookup }).filter(
+        ({ rule, message }) =>
+          rule?.startsWith('gate-') && !known.includes(message),
+      )
+    : [];
+  return {
+    terms,
+    problems: [...problems, ...approvers.problems],
+    warnings: [...approvers.warnings, ...gates.map(({ message }) => message)],
+  };
+}
+
+/** Checks that somebody can approve at a workload's gates. Otherwise they would reject at their deadline. */
+async function checkApprovers(
+  launch: {
+    template: WorkflowTemplate | undefined;
+    lookup: TemplateLookup;
+    terms: GateTerms;
+  },
+  absentApprovers: Pick<ApproverValidator, 'check'>,
+): Promise<{ problems: Problem[]; warnings: string[] }> {
+  const { template, lookup, terms } = launch;
+  const hasGate = template && listPipelineGates(template, lookup).length > 0;
+  if (!hasGate || terms.mode === 'Policy')
+    return { problems: [], warnings: [] };
+  let [check] = await absentApprovers.check([terms]);
+  // Soon after a first start, the catalog may know more than a moment ago.
+  if (check && !check.anybody)
+    [check] = await absentApprovers.check([terms], true);
+  if (!check || check.anybody)
+    return { problems: [], warnings: check?.problems ?? [] };
+  const why = check.problems.join(', ') || 'no approvers are named';
+  const message = `The gate could never get its approvals: ${why}. Name other approvers in the workload. If the approval floor of the pipeline names approvers, its owner must change them there`;
+  const field = 'spec.approval.approvers';
+  return { problems: [{ code: 'NoApprover', field, message }], warnings: [] };
+}
+
+/** Throws an error with all problems. */
+export function assertNoProblems(
+  problems: readonly Problem[],
+  what: string,
+): void {
+  if (problems.length === 0) return;
+  const reasons = problems.map(({ field, message }) =>
+    field ? `${field}: ${message}` : message,
+  );
+  throw new InputError(`${what}. ${reasons.join('. ')}`);
+}

@@ -1,0 +1,112 @@
+import { isRecord } from '../run/nodeShape';
+import { truncate } from '../text';
+import { asRecord, type Schema } from './formFields';
+
+/** What a template's spec means for running it behind a gate. The texts continue a sentence that starts with its name. */
+export interface TemplateFindings {
+  /** Why it can't run behind a gate. */
+  problem?: string;
+  /** Why it may fail there, depending on its values. */
+  warning?: string;
+  readsUser: boolean;
+}
+
+/** Fields of a form that put something into the secrets of a task. */
+const SECRET_FIELD = /"ui:field":"Secret"|"requestUserCredentials":/;
+
+const EXPRESSION_START = /\$\{\{|\{%/g;
+/** An access like `['name']`, a string literal, or any other character. */
+const TOKEN =
+  /\[\s*(["'])(\w+)\1\s*\]|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|[^]/g;
+
+const PASSWORD_FIELD = /"(ui:widget|format)":"password"/;
+const PASSWORD_WARNING =
+  'has a password field. Its value is stored as plain text, and everybody who may read the gate sees it';
+
+export function inspectTemplate(spec: Schema): TemplateFindings {
+  const steps = listTemplateSteps(spec);
+  const readsUser = extractExpressions([steps, spec.output]).some(
+    referencesUser,
+  );
+  const refuse = (problem: string) => ({ problem, readsUser });
+  const decorators = spec.formDecorators ?? spec.EXPERIMENTAL_formDecorators;
+  if (
+    spec.secrets ||
+    [decorators ?? []].flat().length > 0 ||
+    SECRET_FIELD.test(JSON.stringify(spec.parameters ?? {}))
+  )
+    return refuse(
+      'needs secrets, or values that only its own form can get. The portal stores no secret, so a person must start it in Create',
+    );
+  if (hasApprovalStep(spec))
+    return refuse(
+      'asks for approval itself, with the step agent-workload:approval. Start it in Create, or use a template without that step',
+    );
+  const withToken = steps.filter(needsFullToken);
+  const certain = withToken.find(alwaysRuns);
+  const step = certain ?? withToken[0];
+  if (!step)
+    return PASSWORD_FIELD.test(JSON.stringify(spec.parameters ?? {}))
+      ? { warning: PASSWORD_WARNING, readsUser }
+      : { readsUser };
+  const name = truncate(String(step.id ?? step.name ?? step.action), 64);
+  const why = `needs the user's full Backstage token in the step ${name}, and a task that starts after an approval has only a limited one`;
+  return certain
+    ? refuse(`${why}. Start it in Create`)
+    : { warning: `${why}. The task fails if that step uses it`, readsUser };
+}
+
+/** Such a step ends its task as failed until somebody selects Retry. Accepts the spec of a template or of a task. */
+export function hasApprovalStep(spec: unknown): boolean {
+  return listTemplateSteps(asRecord(spec)).some(
+    ({ action }) => action === 'agent-workload:approval',
+  );
+}
+
+function listTemplateSteps({ steps }: Schema): Schema[] {
+  return [steps].flat().filter(isRecord);
+}
+
+/** Backstage's plugins refuse a limited token. Steps that call `getInitiatorCredentials` exchange it, and work. */
+function needsFullToken({ input, each }: Schema): boolean {
+  return (
+    Boolean(asRecord(input).useBackstageToken) ||
+    extractExpressions([input, each]).some(code =>
+      /(?<![\w.])secrets\.backstageToken\b/.test(code),
+    )
+  );
+}
+
+function alwaysRuns({ if: condition = true, input }: Schema): boolean {
+  const { useBackstageToken } = asRecord(input);
+  return condition === true && typeof useBackstageToken !== 'string';
+}
+
+function referencesUser(code: string): boolean {
+  // A loop variable can have the same name. The scaffolder's `user` has only these two fields.
+  return /\bfor\s+(\w+\s*,\s*)?user\b/.test(code)
+    ? /(?<![\w.])user\.(ref|entity)\b/.test(code)
+    : /(?<![\w.])user\b(?!\s*(:|=[^=]))/.test(code);
+}
+
+/** For each string in the value, the code of its Nunjucks expressions and tags without string literals. */
+function extractExpressions(value: unknown): string[] {
+  if (typeof value === 'object' && value !== null)
+    return Object.values(value).flatMap(extractExpressions);
+  if (typeof value !== 'string') return [];
+  let code = '';
+  // Braces are counted, because an object literal can contain `}}`.
+  let depth = 0;
+  for (let index = 0; index < value.length; ) {
+    const pattern = depth === 0 ? EXPRESSION_START : TOKEN;
+    pattern.lastIndex = index;
+    const found = pattern.exec(value);
+    if (!found) break;
+    index = pattern.lastIndex;
+    const [text, , key, literal] = found;
+    if (literal) continue;
+    depth += text.split('{').length - text.split('}').length;
+    code += key ? `.${key}` : text;
+  }
+  return [code.replace(/\s+/g, ' ').replace(/ ?\. ?/g, '.')];
+}

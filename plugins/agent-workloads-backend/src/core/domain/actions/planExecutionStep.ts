@@ -1,0 +1,75 @@
+import { POLICY_ACTOR } from '../gate/evaluateGate';
+import {
+  canRunWithoutPeople,
+  type WithoutPeople,
+  type ActionRecord,
+} from './actionRecords';
+
+/** What a replica does about the current action of a gate. */
+export type ExecutionStep =
+  /** Another replica is at work, or people are. */
+  | { kind: 'nothing' }
+  | { kind: 'run' }
+  /** Looks at the task of a template. */
+  | { kind: 'follow' }
+  /** The replica that ran the action died. */
+  | { kind: 'lost' }
+  | { kind: 'wait'; why: string };
+
+/** How long an approver's token is still valid, and how long ago they approved or selected Continue with it. */
+export interface TokenLifetime {
+  leftMs: number;
+  keptMs: number;
+}
+
+/** A scaffolder task uses one token for all of its steps. */
+const MIN_TOKEN_LIFETIME_MS = 180_000;
+/** Browsers renew a token only when three minutes are left. Without some tolerance, Continue could send the same token in vain. */
+const FRESH_TOKEN_GRACE_MS = 30_000;
+
+/** The one place that decides who may start an action. */
+export function planExecutionStep(
+  item: ActionRecord,
+  facts: {
+    /** Whose sign-in this replica has for the gate. */
+    signedIn: string | undefined;
+    token?: TokenLifetime;
+    /** True if a replica has said lately that it is at work there. */
+    isHeld: boolean;
+    withoutPeople: WithoutPeople;
+  },
+): ExecutionStep {
+  const { signedIn, token, isHeld, withoutPeople } = facts;
+  if (item.state === 'running') {
+    if (item.task !== undefined) return { kind: 'follow' };
+    return { kind: isHeld ? 'nothing' : 'lost' };
+  }
+  if (item.state !== 'queued') return { kind: 'nothing' };
+  if (item.by === POLICY_ACTOR)
+    return canRunWithoutPeople(item.action, withoutPeople)
+      ? { kind: 'run' }
+      : {
+          kind: 'wait',
+          why: item.action.readsUser
+            ? 'The policy approved it, but the template reads "user", so it only runs with the credentials of an approver'
+            : 'The policy approved it alone, but the config does not let the portal run it with its own account',
+        };
+  if (item.by === signedIn)
+    return item.action.template !== undefined && token && expiresSoon(token)
+      ? {
+          kind: 'wait',
+          why: `The token of ${item.by} expires in less than three minutes, so the template could fail halfway. Continue sends a new one. If it doesn't, reload the page`,
+        }
+      : { kind: 'run' };
+  return isHeld
+    ? { kind: 'nothing' }
+    : {
+        kind: 'wait',
+        why: `It needs the sign-in of ${item.by}. That has ended, or the portal was restarted`,
+      };
+}
+
+function expiresSoon({ leftMs, keptMs }: TokenLifetime): boolean {
+  const tolerance = keptMs < FRESH_TOKEN_GRACE_MS ? FRESH_TOKEN_GRACE_MS : 0;
+  return leftMs + tolerance < MIN_TOKEN_LIFETIME_MS;
+}

@@ -1,0 +1,14 @@
+const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|UNABLE_TO_(GET_ISSUER|VERIFY)/;
+
+/** What is wrong with a service whose certificate Node.js refused, after its name. Undefined for other errors. */
+export function describeCertificateError(error: unknown): string | undefined {
+  const { code = '', cause } = (error ?? {}) as {
+    code?: unknown;
+    cause?: unknown;
+  };
+  if (UNKNOWN_AUTHORITY.test(String(code)))
+    return 'has a certificate whose authority the portal does not know. Give its certificate to the portal with NODE_EXTRA_CA_CERTS';
+  if (String(code).includes('CERT'))
+    return `has a certificate that is not valid (${code})`;
+  return cause === undefined ? undefined : describeCertificateError(cause);
+}

@@ -1,0 +1,142 @@
+import {
+  addAmounts,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  PolicyAction,
+  PolicyInput,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { isEmptyProposal } from '../contract/proposal';
+import type { Evidence, StoredFile } from './evidence';
+import { listUpstreamArtifacts, canModelReadInternet } from './evidence';
+import {
+  applyActionDescriptors,
+  addRegistryAttributes,
+  type ActionDescriptors,
+} from '../actions/actionDescriptors';
+import type { RequestContent } from '../request/requestContent';
+import { REQUEST_STEP_NAME } from '../request/requestKey';
+import type { ObservedWorkload } from '../workload/observed';
+import type { Run } from '../run/readWorkflow';
+
+/** Builds what the policy sees at a gate: the evidence that people see, and the gate's terms. */
+export function buildPolicyInput(options: {
+  observed: Pick<
+    ObservedWorkload,
+    'workload' | 'spec' | 'cluster' | 'now' | 'settings' | 'environment'
+  >;
+  run: Run;
+  gate: WorkloadGate;
+  evidence: Evidence;
+  files: readonly StoredFile[];
+  uses?: ActionDescriptors;
+  asked?: RequestContent['outputs'];
+  /** Whether people have approved a run with the same steps. */
+  approvedBefore: boolean;
+}): PolicyInput {
+  const { observed, run, gate, evidence, uses = {}, asked } = options;
+  const { metadata } = observed.workload;
+  const { spec } = observed;
+  const bucket = observed.environment?.bucket ?? '';
+  const proposal =
+    evidence.proposal && 'proposal' in evidence.proposal
+      ? applyActionDescriptors(evidence.proposal.proposal, uses)
+      : undefined;
+  return {
+    workload: {
+      namespace: metadata.namespace,
+      name: metadata.name,
+      objective: spec.objective,
+      ...(spec.owner !== undefined && { owner: spec.owner }),
+      jobId: spec.jobId ?? metadata.name,
+      targetUrls: spec.targetUrls ?? [],
+    },
+    pipeline: {
+      name: spec.orchestration.workflowTemplateRef.name,
+      approvedBefore: options.approvedBefore,
+    },
+    gate: { name: gate.name, attempt: gate.attempt, terms: gate.terms },
+    steps: {
+      ...evidence.outputs,
+      ...(asked && { [REQUEST_STEP_NAME]: { outputs: asked } }),
+    },
+    artifacts: listUpstreamArtifacts(run, gate.nodeId).map(artifact => {
+      const files = options.files.filter(
+        ({ nodeId, artifact: name }) =>
+          nodeId === artifact.nodeId && name === artifact.artifact,
+      );
+      return {
+        step: artifact.step,
+        name: artifact.artifact,
+        uri: `${artifact.inPortal ? 'portal:' : `s3://${bucket}`}/${
+          artifact.key
+        }`,
+        ...(files.length > 0 && {
+          bytes: files.reduce((sum, { bytes }) => sum + bytes, 0),
+        }),
+      };
+    }),
+    actions: toPolicyActions(
+      proposal ? addRegistryAttributes(proposal, uses) : [],
+    ),
+    ...(proposal && isEmptyProposal(proposal) && { nothingProposed: true }),
+    ...(proposal?.confidence !== undefined && {
+      confidence: proposal.confidence,
+    }),
+    ...(proposal?.confidenceBasis && {
+      confidenceBasis: proposal.confidenceBasis,
+    }),
+    ...(gate.terms.requester !== undefined && {
+      requester: gate.terms.requester,
+    }),
+    modelReadsInternet: canModelReadInternet(run, gate.nodeId),
+    cluster: observed.cluster,
+    now: toLocalTime(observed.now, observed.settings.timeZone),
+  };
+}
+
+/** Actions as the policy sees them. Agents write amounts as numbers or as texts. */
+export function toPolicyActions(
+  actions: readonly PolicyAction[],
+): PolicyAction[] {
+  return actions.map(({ amount: _amount, ...action }) => {
+    const { sums } = addAmounts([action]);
+    const [money] = sums;
+    return money
+      ? {
+          ...action,
+          amount: { value: Number(money.value), currency: money.currency },
+        }
+      : action;
+  });
+}
+
+/** By time zone, because each one takes longer to make than the rest of a policy's input. */
+const timeFormatters = new Map<string, Intl.DateTimeFormat>();
+
+function getTimeFormatter(timeZone: string): Intl.DateTimeFormat {
+  const clock =
+    timeFormatters.get(timeZone) ??
+    new Intl.DateTimeFormat('en-GB', {
+      timeZone,
+      weekday: 'long',
+      hour: '2-digit',
+      minute: '2-digit',
+      hourCycle: 'h23',
+    });
+  timeFormatters.set(timeZone, clock);
+  return clock;
+}
+
+/** The local time for policies. */
+export function toLocalTime(now: Date, timeZone: string): PolicyInput['now'] {
+  const parts = getTimeFormatter(timeZone).formatToParts(now);
+  const part = (type: string) =>
+    parts.find(other => other.type === type)?.value ?? '';
+  return {
+    iso: now.toISOString(),
+    weekday: part('weekday'),
+    minuteOfDay: Number(part('hour')) * 60 + Number(part('minute')),
+    timeZone,
+  };
+}

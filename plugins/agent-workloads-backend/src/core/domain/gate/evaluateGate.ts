@@ -1,0 +1,331 @@
+import type {
+  PolicyInput,
+  PolicyReason,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type {
+  GateDecision,
+  GatePolicyReport,
+  GateTerms,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AutoApproval } from '../rules/teamRule';
+import type { EvidenceCheck } from './evidence';
+import { mergeDenials } from './actionVerdicts';
+import { getCurrentApprovers, getClosingTime } from './deadlines';
+
+/** What the policy answered in this pass. A verdict in the status is only a report and never counts here. */
+export type PolicyEvaluationResult =
+  | {
+      kind: 'verdict';
+      report: GatePolicyReport;
+      /** Why the policy denies what approvers edited. */
+      deniedEdit?: string;
+      /** What the policies saw and said, to try other policies later. */
+      seen?: {
+        input: PolicyInput;
+        platform: PolicyVerdict;
+        forPeople?: readonly PolicyReason[];
+      };
+      /** Ids of the actions that the portal begins now, while people decide about the others. */
+      early?: readonly string[];
+      /** The actions that only team rules allow. */
+      passes?: readonly AutoApproval[];
+    }
+  /** No valid answer. The report says `review` and why. */
+  | { kind: 'failed'; report: GatePolicyReport };
+
+/** A gate with only the decisions whose seals are valid. */
+export type GateWithDecisions = Pick<
+  WorkloadGate,
+  'terms' | 'deadline' | 'escalation' | 'evidenceDigest'
+> & {
+  decisions: readonly GateDecision[];
+};
+
+/** A gate with everything that its judgement depends on. */
+export type GateWithEvidence = GateWithDecisions & {
+  /** Whether the evidence is the same as when the gate opened. Otherwise nobody can approve it. */
+  evidence: EvidenceCheck['kind'];
+};
+
+/** Whether a gate still waits, or how it must end. */
+export type GateOutcome =
+  | {
+      kind: 'waiting';
+      /** People whose approval counts. */
+      given: string[];
+      /** What is still needed. Each fits into “waits for … and …”. */
+      missing: string[];
+      /** True if the gate waits past its deadline. */
+      held: boolean;
+    }
+  | {
+      kind: 'approved';
+      by: string[];
+      comment?: string;
+      /** See `readSelection`. */
+      selection?: string;
+      /** The policy's verdicts on the actions, if it denied some of them. */
+      actionVerdicts?: string;
+    }
+  | {
+      kind: 'rejected';
+      by: string[];
+      comment: string;
+      /** True if another attempt must follow. */
+      sentBack?: true;
+      /** The changes that the approver asks the agent for. */
+      selection?: string;
+    }
+  | { kind: 'timedOut'; comment: string };
+
+/** The code of the reason if the policy gives no answer. */
+export const ENGINE_UNAVAILABLE_CODE = 'engine-unavailable';
+
+/** Name of the policy in `by`. */
+export const POLICY_ACTOR = 'policy';
+
+/**
+ * The only place that decides how a gate ends. Default deny: a missing verdict, a missing approver or a timeout never
+ * approves a gate. People can approve only the evidence that they saw. The portal checked group membership before it
+ * sealed their decisions.
+ */
+export function evaluateGate(
+  gate: GateWithEvidence,
+  verdict: PolicyEvaluationResult | undefined,
+  now: Date,
+): GateOutcome {
+  const { veto, approvals } = getEffectiveVotes(gate);
+  if (veto)
+    return {
+      kind: 'rejected',
+      by: [veto.by],
+      comment: veto.comment ?? '',
+      ...(veto.decision === 'sendBack' && { sentBack: true }),
+      ...(veto.selection && { selection: veto.selection }),
+    };
+  const given = approvals.map(vote => vote.by);
+  const complete = hasQuorum(gate.terms, approvals);
+  const spoken = toPolicyOutcome(gate, verdict);
+  // People decide about what the policy leaves open. So without its answer, nothing runs.
+  const denial = describePolicyDenial(verdict);
+  const isOpen = verdict?.kind === 'verdict' && denial === undefined;
+  if (complete && isOpen && gate.evidence === 'same') {
+    const actionVerdicts = mergeDenials([
+      verdict.report.actionVerdicts,
+      ...approvals.map(vote => vote.actionVerdicts),
+    ]);
+    return {
+      kind: 'approved',
+      by: given,
+      comment:
+        approvals.flatMap(vote => vote.comment || []).join('\n') || undefined,
+      selection: approvals[0]?.selection,
+      ...(actionVerdicts && { actionVerdicts }),
+    };
+  }
+  const late = isGateClosed(gate, now);
+  // If people approved in time, the gate waits for a store or policy that is down. The run's own deadline limits that.
+  const undecided =
+    !complete ||
+    gate.evidence === 'changed' ||
+    gate.evidence === 'invalid' ||
+    denial !== undefined;
+  if (late && undecided)
+    return {
+      kind: 'timedOut',
+      comment: describeTimeout(
+        gate,
+        listUnmetRequirements(gate, approvals, verdict),
+      ),
+    };
+  if (spoken && (approvals.length === 0 || spoken.kind === 'rejected'))
+    return spoken;
+  return {
+    kind: 'waiting',
+    given,
+    missing: listUnmetRequirements(gate, approvals, verdict),
+    held: now >= new Date(gate.deadline),
+  };
+}
+
+/** True if a person's decision still counts. */
+export function acceptsDecisions(
+  gate: Pick<WorkloadGate, 'state' | 'terms' | 'deadline' | 'escalation'>,
+  now: Date,
+): boolean {
+  return (
+    gate.state === 'Waiting' &&
+    gate.terms.mode !== 'Policy' &&
+    !isGateClosed(gate, now)
+  );
+}
+
+/** True if this person's approval counts. A rejection always does. */
+export function mayApprove(terms: GateTerms, by: string): boolean {
+  return (
+    terms.allowSelfApproval ||
+    terms.requester?.toLowerCase() !== by.toLowerCase()
+  );
+}
+
+export function isGateClosed(
+  gate: Pick<WorkloadGate, 'terms' | 'deadline' | 'escalation'>,
+  at: Date,
+): boolean {
+  const end = getClosingTime(gate);
+  return end !== undefined && at >= end;
+}
+
+/** The votes that count at a gate. */
+export interface EffectiveVotes {
+  veto?: GateDecision;
+  /** One for each person, all with the same selection. */
+  approvals: GateDecision[];
+}
+
+/** All others end the gate. */
+const NON_VETO_DECISIONS: ReadonlyArray<GateDecision['decision']> = [
+  'approve',
+  'withdraw',
+  'claim',
+  'release',
+];
+
+/**
+ * Returns the votes that were made in time, on this gate's evidence. Only approvals of the same selection count together.
+ * So an approval of another selection cancels those before it. They stay cancelled if that approval is withdrawn. In Policy
+ * mode people have no vote.
+ */
+export function getEffectiveVotes(gate: GateWithDecisions): EffectiveVotes {
+  if (gate.terms.mode === 'Policy') return { approvals: [] };
+  const counted = gate.decisions.filter(
+    ({ evidenceDigest, at }) =>
+      evidenceDigest === gate.evidenceDigest &&
+      !isGateClosed(gate, new Date(at)),
+  );
+  const veto = counted.find(
+    ({ decision }) => !NON_VETO_DECISIONS.includes(decision),
+  );
+  const approvals = counted.filter(
+    ({ decision, by }) => decision === 'approve' && mayApprove(gate.terms, by),
+  );
+  const selection = approvals.at(-1)?.selection;
+  const since =
+    approvals.findLastIndex(vote => vote.selection !== selection) + 1;
+  const byPerson = new Map(
+    approvals
+      .slice(since)
+      .filter(vote => !isWithdrawn(counted, vote))
+      .reverse()
+      .map(vote => [vote.by.toLowerCase(), vote]),
+  );
+  return { veto, approvals: [...byPerson.values()].reverse() };
+}
+
+function isWithdrawn(all: readonly GateDecision[], vote: GateDecision) {
+  return all
+    .slice(all.indexOf(vote))
+    .some(
+      ({ decision, by }) =>
+        decision === 'withdraw' && by.toLowerCase() === vote.by.toLowerCase(),
+    );
+}
+
+function hasQuorum(
+  terms: GateTerms,
+  approvals: readonly GateDecision[],
+): boolean {
+  return (
+    approvals.length >= Math.max(1, terms.requiredApprovals) &&
+    listMissingGroups(terms, approvals).length === 0
+  );
+}
+
+/** Groups that must take part, and did not yet. */
+function listMissingGroups(
+  { mustInclude = [] }: GateTerms,
+  approvals: readonly GateDecision[],
+): string[] {
+  const present = new Set(approvals.flatMap(({ groups = [] }) => groups));
+  return mustInclude.filter(group => !present.has(group));
+}
+
+function toPolicyOutcome(
+  { terms, evidence }: GateWithEvidence,
+  outcome: PolicyEvaluationResult | undefined,
+): GateOutcome | undefined {
+  if (terms.mode === 'Manual' || evidence !== 'same') return undefined;
+  if (outcome?.kind !== 'verdict') return undefined;
+  const { verdict, reasons } = outcome.report;
+  const comment = (reasons ?? []).map(reason => reason.message).join('; ');
+  // It can deny what is left without the actions that are done already.
+  if (verdict === 'allow' && outcome.deniedEdit !== undefined) return undefined;
+  if (verdict === 'allow')
+    return { kind: 'approved', by: [POLICY_ACTOR], comment };
+  if (verdict === 'deny')
+    return { kind: 'rejected', by: [POLICY_ACTOR], comment };
+  return undefined;
+}
+
+/** What is missing if the policy denies what approvers edited. */
+export const describeDeniedEdit = (deniedEdit: string): string =>
+  `another selection. ${deniedEdit}`;
+
+/** What is missing if the policy denies what people see or edited. */
+function describePolicyDenial(
+  outcome: PolicyEvaluationResult | undefined,
+): string | undefined {
+  if (outcome?.kind !== 'verdict') return undefined;
+  const { verdict, reasons = [] } = outcome.report;
+  if (verdict !== 'deny')
+    return outcome.deniedEdit && describeDeniedEdit(outcome.deniedEdit);
+  const why = reasons.map(({ message }) => message).join('; ');
+  return `a rejection. The policy denies this: ${why}`;
+}
+
+function describeTimeout(
+  { evidence, ...gate }: GateWithEvidence,
+  missing: readonly string[],
+): string {
+  const deadline = gate.escalation?.deadline ?? gate.deadline;
+  if (evidence === 'changed')
+    return `The evidence was changed after the gate opened, so no approval counted until ${deadline}`;
+  return gate.decisions.some(({ decision }) => decision === 'approve')
+    ? `At ${deadline}, the gate still needed ${missing.join(' and ')}`
+    : `Nobody decided until ${deadline}`;
+}
+
+const EVIDENCE_REQUIREMENTS: Record<EvidenceCheck['kind'], string[]> = {
+  same: [],
+  changed: ['its evidence as it was when it opened'],
+  invalid: ['a valid proposal'],
+  unreadable: ['readable evidence'],
+};
+
+function listUnmetRequirements(
+  { terms, evidence, escalation }: GateWithEvidence,
+  given: readonly GateDecision[],
+  verdict: PolicyEvaluationResult | undefined,
+): string[] {
+  const unanswered =
+    verdict?.kind === 'failed' && evidence === 'same'
+      ? [`an answer from the policy engine ${verdict.report.engine}`]
+      : EVIDENCE_REQUIREMENTS[evidence];
+  const denial = describePolicyDenial(verdict);
+  if (denial !== undefined) return [denial];
+  if (terms.mode === 'Policy') return [...unanswered, 'the policy’s approval'];
+  const count = terms.requiredApprovals - given.length;
+  const approvers = getCurrentApprovers({ terms, escalation });
+  const who = approvers.length
+    ? ` of ${approvers.join(', ')}`
+    : ' (nobody is named as approver)';
+  return [
+    ...unanswered,
+    ...(count > 0
+      ? [`${count} ${count === 1 ? 'approval' : 'approvals'}${who}`]
+      : []),
+    ...listMissingGroups(terms, given).map(group => `an approval by ${group}`),
+  ];
+}

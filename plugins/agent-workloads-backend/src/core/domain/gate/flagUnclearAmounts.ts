@@ -1,0 +1,41 @@
+import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { isRecord } from '../run/nodeShape';
+
+type ActionVerdictEntry = NonNullable<PolicyVerdict['actions']>[number];
+
+/**
+ * Leaves actions to people whose `amount` is null, true or false. Rego sorts these below all numbers, so each policy with
+ * a limit like `amount <= 100` would let them pass.
+ */
+export function flagUnclearAmounts(
+  actions: ReadonlyArray<{ id: string; parameters?: object }>,
+): ActionVerdictEntry[] {
+  return actions.flatMap(({ id, parameters }) => {
+    const amount = findUnclearAmount(parameters);
+    return amount === undefined
+      ? []
+      : [
+          {
+            id,
+            verdict: 'review' as const,
+            reasons: [
+              {
+                code: 'amount-unclear',
+                message: `The amount of this action is ${amount}, and no number.`,
+                wouldPass: 'A number in the field "amount".',
+              },
+            ],
+          },
+        ];
+  });
+}
+
+/** Calls of tools have their amount one level deeper. */
+function findUnclearAmount(value: unknown): string | undefined {
+  if (Array.isArray(value)) return value.map(findUnclearAmount).find(Boolean);
+  if (!isRecord(value)) return undefined;
+  const { amount } = value;
+  return amount === null || typeof amount === 'boolean'
+    ? String(amount)
+    : Object.values(value).map(findUnclearAmount).find(Boolean);
+}

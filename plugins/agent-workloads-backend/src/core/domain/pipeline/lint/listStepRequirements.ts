@@ -1,0 +1,60 @@
+import { readQuantity } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { TemplateLookup } from '../walkPipeline';
+import { findExceededLimit } from './bounds';
+import { createReferenceLoader } from './lintTemplate';
+import { listContainers, type IndexedTemplate } from './parts';
+import {
+  listReachableSteps,
+  listStepSecrets,
+  type SecretReference,
+} from './secrets';
+import { readPipeline } from './shape';
+
+/** What the cluster must have before a step can start. */
+export interface StepRequirements {
+  step: string;
+  secrets: SecretReference[];
+  /** By the names that quotas use, e.g. `limits.cpu`. */
+  size: Record<string, number>;
+}
+
+/** What the steps of a pipeline need. Undefined if the portal can't read all of it. */
+export function listStepRequirements(
+  manifest: unknown,
+  lookup: TemplateLookup,
+): StepRequirements[] | undefined {
+  const read = findExceededLimit(manifest) ? undefined : readPipeline(manifest);
+  if (!read || 'problems' in read) return undefined;
+  const others = createReferenceLoader(lookup);
+  const steps = listReachableSteps(read.pipeline, others).map(placed => ({
+    step: placed.template.name,
+    secrets: listStepSecrets(placed, read.pipeline),
+    size: sumStepResources(placed),
+  }));
+  return others.problems.length > 0 ? undefined : steps;
+}
+
+/** Init containers have ended before the others start. */
+function sumStepResources({
+  template,
+  path,
+}: IndexedTemplate): Record<string, number> {
+  const steady = { ...template, initContainers: undefined };
+  const containers = listContainers({ template: steady, path });
+  const total = (kind: 'limits' | 'requests', name: string) => {
+    const sum = containers
+      .map(({ container: { resources = {} } }) =>
+        // Without a request, Kubernetes requests the limit.
+        readQuantity(resources[kind]?.[name] ?? resources.limits?.[name] ?? ''),
+      )
+      .reduce<number>((all, each = 0) => all + each, 0);
+    return Math.round(sum * 1000) / 1000;
+  };
+  return {
+    pods: Math.sign(containers.length),
+    'limits.cpu': total('limits', 'cpu'),
+    'limits.memory': total('limits', 'memory'),
+    'requests.cpu': total('requests', 'cpu'),
+    'requests.memory': total('requests', 'memory'),
+  };
+}

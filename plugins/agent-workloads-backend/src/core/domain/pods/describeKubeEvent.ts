@@ -1,0 +1,49 @@
+import { formatRawEvent, type KubeEvent } from './KubeEvent';
+import { formatBlockedStep, findKnownPodProblem } from './findPodStartProblem';
+
+/** E.g. `Failed node run-1.scraper: exit code 1`. Not all nodes have a message. */
+const NODE_MESSAGE = /^\w+ node .+?(?:: (.+))?$/s;
+
+/** Normal events of pods and Workflows, by reason. The pattern reads the message. */
+const EVENT_MESSAGES: Record<
+  string,
+  readonly [pattern: RegExp, words: string]
+> = {
+  Scheduled: [/ to (\S+)$/, 'The pod got the node $1'],
+  Pulling: [/image "([^"]+)"/, 'The node pulls the image $1'],
+  Pulled: [/image "([^"]+)"/i, 'The node has the image $1'],
+  BackOff: [
+    /pulling image "([^"]+)"/,
+    'The node waits before it pulls the image $1 again',
+  ],
+  Created: [/container:? (\S+)/i, 'The container $1 is ready to start'],
+  Started: [/container:? (\S+)/i, 'The container $1 started'],
+  Killing: [/container (\S+)/, 'The container $1 is being stopped'],
+  Preempted: [/^/, 'A more important pod took the place of the pod'],
+  Evicted: [/(.+)/s, 'The node removed the pod: $1'],
+  WorkflowRunning: [/^/, 'The run started'],
+  WorkflowSucceeded: [/^/, 'The run completed'],
+  WorkflowFailed: [/(.*)/s, 'The run failed: $1'],
+  WorkflowTimedOut: [/^/, 'The run took too long'],
+  WorkflowNodeRunning: [/^/, 'The step started'],
+  WorkflowNodeSucceeded: [/^/, 'The step completed'],
+  WorkflowNodeFailed: [NODE_MESSAGE, 'The step failed: $1'],
+  WorkflowNodeError: [NODE_MESSAGE, 'The step failed: $1'],
+};
+
+/** An event in plain words, or as Kubernetes reported it if the portal does not know it. */
+export function describeKubeEvent(event: KubeEvent): string {
+  const original = formatRawEvent(event);
+  const problem =
+    event.type === 'Warning' ? findKnownPodProblem(original) : undefined;
+  if (problem) return formatBlockedStep(problem);
+  const { reason = '' } = event;
+  // Anybody can write an event with the reason `constructor`.
+  const [pattern, words] = Object.hasOwn(EVENT_MESSAGES, reason)
+    ? EVENT_MESSAGES[reason] ?? []
+    : [];
+  const groups = pattern?.exec(event.message?.trim() ?? '');
+  if (!words || !groups) return original;
+  const [, detail] = groups;
+  return detail ? words.replace('$1', () => detail) : words.replace(': $1', '');
+}

@@ -1,0 +1,101 @@
+import type { Proposal, ProposedAction } from '../contract/proposal';
+import { getPriorMatch } from '../gate/doneBefore';
+import type { Dossier } from '../gate/dossier';
+import { POLICY_ACTOR } from '../gate/evaluateGate';
+import {
+  findActionDescriptor,
+  getDescriptorKey,
+  type ActionDescriptors,
+} from '../actions/actionDescriptors';
+import {
+  canRunWithoutPeople,
+  type WithoutPeople,
+  type ActionRecord,
+} from '../actions/actionRecords';
+import { isBeforeRestore } from './marker';
+
+export const OUTCOME_LOST_MESSAGE =
+  'The database was lost or restored from a backup, so it is unknown whether this action ran. Check before you run it again';
+
+export const REQUEST_LOST_MESSAGE =
+  'The content of this request is not in the database, which was probably lost or restored from a backup. If the request was approved, check whether its actions ran. Then send it again with a new idempotency key';
+
+/**
+ * The actions of a gate that may have started before a restore, and have no record. Any action that could have started
+ * early counts, whatever the policy says now: it may have given another verdict in the meantime.
+ */
+export function findLostActions(
+  { gate, actions, uses = {}, work = [], otherGates = [] }: Dossier,
+  facts: { restoredAt: string; withoutPeople: WithoutPeople | undefined },
+): ActionRecord[] {
+  const { resolution, openedAt, terms } = gate;
+  const wasApproved =
+    resolution?.state === 'Approved' &&
+    isBeforeRestore(resolution.at, facts.restoredAt);
+  const wasOpen =
+    terms.mode === 'PolicyThenManual' &&
+    isBeforeRestore(openedAt, facts.restoredAt);
+  return actions.flatMap(({ proposed, runs }, place): ActionRecord[] => {
+    const { use, independent } = proposed;
+    if (use === undefined) return [];
+    const item = work.find(one => one.place === place);
+    const lost = {
+      place,
+      state: 'perhapsDone',
+      message: OUTCOME_LOST_MESSAGE,
+    } as const;
+    // People can still approve an early action that was given up.
+    const isOpen = !item || (item.isEarly && item.state === 'notDone');
+    if (wasApproved && runs && isOpen) {
+      const by = resolution.by.at(-1) ?? POLICY_ACTOR;
+      return [{ ...lost, by, action: toAction(runs, use) }];
+    }
+    const mayBeEarly =
+      independent === true &&
+      canRunWithoutPeople(
+        { ...findActionDescriptor(proposed, uses), use },
+        facts.withoutPeople,
+      ) &&
+      !otherGates.some(({ indexes }) => indexes.has(place)) &&
+      !getPriorMatch(gate, place);
+    return wasOpen && mayBeEarly && !item
+      ? [
+          {
+            ...lost,
+            by: POLICY_ACTOR,
+            isEarly: true,
+            action: toAction(proposed, use),
+          },
+        ]
+      : [];
+  });
+}
+
+/** Puts lost actions in the place of what was recorded about them. */
+export function mergeLostActions(
+  work: readonly ActionRecord[] = [],
+  lost: readonly ActionRecord[],
+): ActionRecord[] {
+  const places = new Set(lost.map(({ place }) => place));
+  return [...work.filter(({ place }) => !places.has(place)), ...lost];
+}
+
+/** Stands in for lost descriptions of actions, so that a decided gate can end and show its results. None of them runs. */
+export function buildPlaceholderDescriptors({
+  actions,
+}: Proposal): ActionDescriptors {
+  const marks = { readOnly: false, destructive: true, idempotent: false };
+  return Object.fromEntries(
+    actions.map(one => [
+      getDescriptorKey(one),
+      { ...marks, title: one.use ?? '', input: {} },
+    ]),
+  );
+}
+
+function toAction(
+  { id, title, parameters: input = {} }: ProposedAction,
+  use: string,
+): ActionRecord['action'] {
+  return { id, title, use, input, idempotent: false };
+}

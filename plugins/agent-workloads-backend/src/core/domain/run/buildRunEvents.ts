@@ -1,0 +1,94 @@
+import type {
+  AttemptView,
+  RunEvent,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { describeKubeEvent } from '../pods/describeKubeEvent';
+import {
+  getLastEventTime,
+  formatRawEvent,
+  getEventVersion,
+  type KubeEvent,
+} from '../pods/KubeEvent';
+import { truncate } from '../text';
+import { listRunPods } from './stepLog';
+
+const MAX_EVENTS = 500;
+const MAX_TEXT_LENGTH = 2048;
+/** Argo writes it on its events about steps. */
+const NODE_ID_ANNOTATION = 'workflows.argoproj.io/node-id';
+/** Argo says that a step runs also if it failed at once. The next event says so. */
+const FAILED_START = /^WorkflowNodeRunning: .+?: /s;
+/** The portal's own events are in plain words already. */
+const WORKLOAD_KIND = 'AgentWorkload';
+
+type Run = Pick<AttemptView, 'nodes' | 'workflowName'>;
+type StepRef = Pick<RunEvent['about'], 'step' | 'nodeId'>;
+
+/** What happened in a run, newest first. Counts equal events together. `mask` removes secrets. */
+export function buildRunEvents(
+  events: readonly KubeEvent[],
+  run: Run,
+  mask: (text: string) => string,
+): RunEvent[] {
+  const stepOf = createStepFinder(run);
+  const found = new Map<string, RunEvent>();
+  const newestFirst = events
+    .map(event => ({
+      event,
+      at: getLastEventTime(event).toISOString(),
+      step: stepOf(event),
+    }))
+    // Argo also tells about groups of steps, which nobody sees.
+    .filter(({ event, step }) => step.nodeId || !getEventNodeId(event))
+    .filter(({ event }) => !FAILED_START.test(formatRawEvent(event)))
+    .sort(
+      (a, b) =>
+        b.at.localeCompare(a.at) ||
+        getEventVersion(b.event) - getEventVersion(a.event),
+    );
+  for (const { event, at, step } of newestFirst) {
+    const { kind = '', name = '' } = event.involvedObject ?? {};
+    const own = kind === WORKLOAD_KIND;
+    const original = formatRawEvent(event);
+    const message = own ? event.message ?? original : describeKubeEvent(event);
+    const view: RunEvent = {
+      at,
+      count: event.series?.count ?? event.count ?? 1,
+      severity: event.type === 'Warning' ? 'Warning' : 'Normal',
+      about: { kind, name, ...step },
+      message: truncate(mask(message), MAX_TEXT_LENGTH),
+      ...(!own &&
+        message !== original && {
+          original: truncate(mask(original), MAX_TEXT_LENGTH),
+        }),
+    };
+    const key = JSON.stringify([view.about, view.severity, view.message]);
+    const newer = found.get(key);
+    if (newer) newer.count += view.count;
+    else if (found.size < MAX_EVENTS) found.set(key, view);
+  }
+  return [...found.values()];
+}
+
+/** Finds the step of an event by the pod, or by what Argo wrote on it. */
+function createStepFinder(run: Run): (event: KubeEvent) => StepRef {
+  const pods = listRunPods(run).map(({ podName, node, step }) => ({
+    podName,
+    ref: { step: step.displayName, nodeId: node.id },
+  }));
+  const byPod = new Map(pods.map(({ podName, ref }) => [podName, ref]));
+  const byNode = new Map<string, StepRef>([
+    ...run.nodes.map(
+      ({ id, displayName }) => [id, { step: displayName, nodeId: id }] as const,
+    ),
+    ...pods.map(({ ref }) => [ref.nodeId, ref] as const),
+  ]);
+  return event =>
+    byPod.get(event.involvedObject?.name ?? '') ??
+    byNode.get(getEventNodeId(event) ?? '') ??
+    {};
+}
+
+function getEventNodeId({ metadata }: KubeEvent): string | undefined {
+  return metadata.annotations?.[NODE_ID_ANNOTATION];
+}

@@ -1,0 +1,270 @@
+import {
+  errorCause,
+  type NodeView,
+  withoutTerminalCodes,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArgoNode, ArgoParameter } from './argo';
+import type { PlannedStep } from '../pipeline/plannedSteps';
+import {
+  formatBlockedStep,
+  findKnownPodProblem,
+  findPodStartProblem,
+} from '../pods/findPodStartProblem';
+import { truncate } from '../text';
+
+export interface StepGraphOptions {
+  /** Name of the Workflow. Undefined before it exists. */
+  workflowName: string | undefined;
+  nodes: Readonly<Record<string, ArgoNode>>;
+  plan: readonly PlannedStep[];
+}
+
+const LEAF_NODE_TYPES = new Set([
+  'Pod',
+  'Suspend',
+  'Retry',
+  'Skipped',
+  'HTTP',
+  'Plugin',
+  'Container',
+]);
+const MAX_VALUE_LENGTH = 4096;
+/** A step can have many tries. */
+const MAX_FAILURE_LENGTH = 512;
+/** Each item of a loop has a line to each item of the next loop. */
+const MAX_EDGES = 20_000;
+
+class NodeIndex {
+  readonly #byName = new Map<string, ArgoNode>();
+  readonly #byId: Readonly<Record<string, ArgoNode>>;
+  readonly #tries = new Set<string>();
+
+  constructor(nodes: Readonly<Record<string, ArgoNode>>) {
+    this.#byId = nodes;
+    for (const node of Object.values(nodes)) {
+      this.#byName.set(node.name, node);
+      if (node.type === 'Retry')
+        for (const child of node.children ?? [])
+          if (nodes[child]?.name.startsWith(`${node.name}(`))
+            this.#tries.add(child);
+    }
+  }
+
+  findByName(name: string): ArgoNode | undefined {
+    return this.#byName.get(name);
+  }
+
+  /** The tries of a retried step, oldest first. */
+  listTries(node: ArgoNode): ArgoNode[] {
+    return (node.children ?? []).flatMap(id => {
+      const child = this.#byId[id];
+      return child && this.#tries.has(id) ? [child] : [];
+    });
+  }
+
+  listLeaves(): ArgoNode[] {
+    return Object.values(this.#byId).filter(
+      node => LEAF_NODE_TYPES.has(node.type) && !this.#tries.has(node.id),
+    );
+  }
+
+  /** The nodes of a planned step. A loop has one for each item, and a node of its own only in a DAG. */
+  listStepNodes(name: string, loop: boolean): ArgoNode[] {
+    const node = this.#byName.get(name);
+    if (!node && !loop) return [];
+    if (node && LEAF_NODE_TYPES.has(node.type)) return [node];
+    const items = this.listLeaves().filter(leaf =>
+      leaf.name.startsWith(`${name}(`),
+    );
+    return items.length === 0 && node?.type === 'TaskGroup' ? [node] : items;
+  }
+}
+
+/**
+ * Builds the steps and gates that people see. Includes those that have not started. Leaves out groups and single tries.
+ * `children` are the next steps and gates.
+ */
+export function buildStepGraph(options: StepGraphOptions): NodeView[] {
+  const { plan, workflowName = '' } = options;
+  const index = new NodeIndex(options.nodes);
+  const viewsOf = new Map<string, NodeView[]>();
+  for (const step of plan) {
+    const members = index.listStepNodes(
+      `${workflowName}${step.path}`,
+      step.loop,
+    );
+    const views = members.map(node => toNodeView(node, index));
+    viewsOf.set(
+      step.path,
+      views.length > 0 ? views : [toPlannedNodeView(step, workflowName, index)],
+    );
+  }
+  let room = MAX_EDGES;
+  for (const step of plan)
+    for (const before of step.after)
+      for (const view of viewsOf.get(before) ?? []) {
+        const next = (viewsOf.get(step.path) ?? []).slice(0, room);
+        view.children.push(...next.map(({ id }) => id));
+        room -= next.length;
+      }
+  const planned = [...viewsOf.values()].flat();
+  const shown = new Set(planned.map(view => view.id));
+  // A skipped group has a node like a step's. The graph shows the group's steps instead.
+  const groups = new Set(
+    plan.flatMap(step => step.groups.map(path => `${workflowName}${path}`)),
+  );
+  // Nodes outside the plan, e.g. exit handlers.
+  const extra = index
+    .listLeaves()
+    .filter(node => !shown.has(node.id) && !groups.has(node.name));
+  return [...planned, ...extra.map(node => toNodeView(node, index))];
+}
+
+/** Counts the steps and gates: how many are done, and how many there are. */
+export function computeProgress(
+  views: readonly NodeView[],
+  plan: readonly PlannedStep[],
+): { done: number; total: number } {
+  if (plan.length === 0) return { done: 0, total: 0 };
+  const done = views.filter(
+    ({ phase }) => phase === 'Succeeded' || phase === 'Skipped',
+  );
+  return { done: done.length, total: views.length };
+}
+
+/** Phase of a step that has no node, because Argo skipped its group. */
+function toSkippedPhase({ phase }: ArgoNode): NodeView['phase'] {
+  return phase === 'Skipped' ? 'Skipped' : 'Omitted';
+}
+
+function toPlannedNodeView(
+  step: PlannedStep,
+  workflowName: string,
+  index: NodeIndex,
+): NodeView {
+  const group = step.groups
+    .map(path => index.findByName(`${workflowName}${path}`))
+    .find(node => node?.phase === 'Skipped' || node?.phase === 'Omitted');
+  return {
+    id: `planned:${step.path.replace(/^\./, '')}`,
+    name: `${workflowName}${step.path}`,
+    displayName: step.task || step.template,
+    type: step.kind === 'gate' ? 'Suspend' : 'Pod',
+    phase: group ? toSkippedPhase(group) : 'NotStarted',
+    templateName: step.template,
+    children: [],
+  };
+}
+
+function toNodeView(node: ArgoNode, index: NodeIndex): NodeView {
+  const tries = index.listTries(node);
+  const last = tries.at(-1);
+  const message = getNodeMessage(node, tries);
+  const waiting = node.type === 'Suspend' && node.phase === 'Running';
+  const templateName = node.templateRef?.template ?? node.templateName;
+  const exitCode = node.outputs?.exitCode ?? last?.outputs?.exitCode;
+  const pod = last ?? node;
+  const blocked =
+    pod.type === 'Pod' && pod.phase === 'Pending'
+      ? findPodStartProblem(pod.message ?? '')
+      : undefined;
+  return {
+    id: node.id,
+    name: node.name,
+    displayName: node.displayName ?? node.name,
+    type: node.type === 'Retry' ? last?.type ?? 'Pod' : node.type,
+    phase: waiting ? 'Waiting' : node.phase ?? 'Pending',
+    ...(message !== undefined && {
+      message: truncate(message, MAX_VALUE_LENGTH),
+    }),
+    ...(templateName && { templateName }),
+    ...(node.startedAt && { startedAt: node.startedAt }),
+    ...(node.finishedAt && { finishedAt: node.finishedAt }),
+    children: [],
+    inputs: toParameterViews(node.inputs?.parameters),
+    outputs: toParameterViews(
+      node.outputs?.parameters ?? last?.outputs?.parameters,
+    ),
+    ...(blocked && { blocked }),
+    ...(exitCode !== undefined && { exitCode }),
+    ...(tries.length > 0 && {
+      attempts: tries.length,
+      tries: tries.map(toTryView),
+    }),
+  };
+}
+
+const hasFailed = ({ phase }: Pick<ArgoNode, 'phase'>) =>
+  phase === 'Failed' || phase === 'Error';
+
+function toTryView(node: ArgoNode) {
+  const { id, phase = 'Pending', startedAt, finishedAt, message } = node;
+  return {
+    id,
+    phase,
+    ...(startedAt && { startedAt }),
+    ...(finishedAt && { finishedAt }),
+    ...(message &&
+      hasFailed(node) && {
+        message: truncate(describeStepFailure(message), MAX_FAILURE_LENGTH),
+      }),
+  };
+}
+
+/** For a failed step, returns the message of its last try. Argo's own message only says that no retries are left. */
+function getNodeMessage(
+  node: ArgoNode,
+  tries: readonly ArgoNode[],
+): string | undefined {
+  const last = tries.at(-1)?.message ?? node.message;
+  if (!hasFailed(node)) return node.message ?? last;
+  const words = last && describeStepFailure(last);
+  return words && tries.length > 1
+    ? `${words} (tried ${tries.length} times)`
+    : words;
+}
+
+/** Why a step or try failed, in plain words. Of a traceback only the cause, because the log has all of it. */
+function describeStepFailure(written: string): string {
+  const message = withoutTerminalCodes(written);
+  return (
+    describePodRejection(message) ??
+    describeMissingOutput(message) ??
+    errorCause(message) ??
+    message.replace(/^main: Error \(exit code \d+\): /, '')
+  );
+}
+
+const POD_REJECTED_PATTERN =
+  /^(?:task '[^']+' errored: )?(?:pods? "[^"]+" is (?:forbidden|invalid)|admission webhook "[^"]+" denied)/i;
+
+/** Why the cluster refused a pod. Argo gives up at once then, unless only a quota is full. */
+function describePodRejection(message: string): string | undefined {
+  const problem = POD_REJECTED_PATTERN.test(message)
+    ? findKnownPodProblem(message)
+    : undefined;
+  return problem && formatBlockedStep(problem);
+}
+
+/** The file of an output that the step's program did not write. */
+function describeMissingOutput(message: string): string | undefined {
+  const [, file] =
+    /^wait: .*?(\/\S+?):? no such file or directory/.exec(message) ?? [];
+  return file && `It ended without the file ${file}, which it must write`;
+}
+
+/** True if a step's view has only the start of an output. */
+export function hasTruncatedOutput({ outputs = [] }: NodeView): boolean {
+  return outputs.some(
+    ({ value = '' }) =>
+      value.endsWith('…') && Array.from(value).length === MAX_VALUE_LENGTH,
+  );
+}
+
+function toParameterViews(list: readonly ArgoParameter[] | undefined) {
+  return (list ?? []).map(({ name, value }) =>
+    value === undefined
+      ? { name }
+      : { name, value: truncate(value, MAX_VALUE_LENGTH) },
+  );
+}

@@ -1,0 +1,89 @@
+import type {
+  Phase,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listGatesWithChangedSteps } from '../gate/observedGates';
+import { describeGateEnd } from '../gate/resolution';
+import type { ObservedWorkload } from '../workload/observed';
+import type { Problem } from '../pipeline/problem';
+import { REQUEST_LOST_MESSAGE } from '../restore/lostActions';
+import { hasExceededTimeout, willRepeatGates } from './runTime';
+
+/** Returns why the run failed. Undefined if it did not. */
+export function findFailureReason(
+  o: ObservedWorkload,
+  { phase, gates }: { phase: Phase; gates: readonly WorkloadGate[] },
+): Problem | undefined {
+  if (phase !== 'Failed') return undefined;
+  const problem = (code: string, message: string): Problem => ({
+    code,
+    field: '',
+    message,
+  });
+  if (o.stage === 'lost')
+    return problem(
+      'WorkflowLost',
+      `The Workflow ${
+        o.workload.status?.argoWorkflow?.name ?? ''
+      } was deleted during the run. The portal does not start it again. Check what the run has done, and run the workload again`,
+    );
+  if (o.workload.metadata.deletionTimestamp && !o.run?.ended)
+    return problem(
+      'Deleted',
+      o.removedBy
+        ? `${o.removedBy} removed the environment during the run`
+        : 'Somebody deleted the workload during the run',
+    );
+  const refused = gates.find(
+    ({ state }) => state === 'Rejected' || state === 'TimedOut',
+  );
+  if (refused)
+    return problem(
+      refused.state === 'Rejected' ? 'GateRejected' : 'GateTimedOut',
+      describeGateEnd(refused),
+    );
+  if (o.isRequestLost) return problem('RequestLost', REQUEST_LOST_MESSAGE);
+  const [replaced] = listGatesWithChangedSteps(o);
+  if (replaced)
+    return problem(
+      'PipelineChanged',
+      `The portal stopped the run, because somebody changed its steps after the approval at the gate ${replaced.record?.name}`,
+    );
+  const changed = gates.find(
+    ({ state, evidenceChanged }) => state === 'Approved' && evidenceChanged,
+  );
+  if (changed)
+    return problem(
+      'EvidenceChanged',
+      `The portal stopped the run, because somebody changed its evidence after the approval at the gate ${changed.name}`,
+    );
+  if (o.run?.shutdown && !o.stop && willRepeatGates(o.run))
+    return problem(
+      'GateRetried',
+      "The portal stopped the run before its first gate, because Argo would open its gates again after a rejection. Remove retryStrategy from the pipeline, or from the workflowDefaults of Argo's config",
+    );
+  const limit = o.spec.timeouts.execution;
+  if (o.run?.shutdown && o.stop)
+    return problem(
+      'Stopped',
+      o.stop.by
+        ? `${o.run.shutdown === 'Terminate' ? 'Terminated' : 'Stopped'} by ${
+            o.stop.by
+          }`
+        : `The run stopped, because spec.shutdown is ${o.run.shutdown}`,
+    );
+  if (o.run && hasExceededTimeout(o.run, limit, o.now))
+    return problem(
+      'ExecutionTimeout',
+      `The portal stopped the run, because its steps took longer than ${limit} s`,
+    );
+  return problem('RunFailed', describeRunFailure(o));
+}
+
+function describeRunFailure(o: ObservedWorkload): string {
+  const step = o.run?.graph.find(
+    view => view.phase === 'Failed' || view.phase === 'Error',
+  );
+  const run = o.run?.message ?? 'The run failed';
+  return step ? `Step ${step.displayName}: ${step.message ?? step.phase}` : run;
+}

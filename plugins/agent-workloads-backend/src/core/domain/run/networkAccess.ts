@@ -1,0 +1,39 @@
+import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Workflow } from './argo';
+
+/** Names of the templates whose pods the network lets reach more than the environment. */
+export interface NetworkAccess {
+  internet: ReadonlySet<string>;
+  model: ReadonlySet<string>;
+}
+
+/** Reads the labels of the pods, because the environment's network policies select pods by them. */
+export function readNetworkAccess({ spec, status }: Workflow): NetworkAccess {
+  const pipeline = status?.storedWorkflowTemplateSpec ?? spec;
+  const shared = {
+    ...getLabels(pipeline.podMetadata),
+    ...getLabels(pipeline.templateDefaults?.metadata),
+  };
+  const templates = [
+    ...(pipeline.templates ?? []),
+    ...Object.values(status?.storedTemplates ?? {}),
+  ];
+  const having = (label: string) =>
+    new Set(
+      templates
+        .filter(
+          ({ metadata }) =>
+            ({ ...shared, ...getLabels(metadata) }[label] === 'true'),
+        )
+        .map(({ name }) => name),
+    );
+  return {
+    internet: having(LABELS.reachesInternet),
+    model: having(LABELS.reachesModel),
+  };
+}
+
+function getLabels(metadata: unknown): Record<string, unknown> {
+  const { labels } = (metadata ?? {}) as { labels?: Record<string, unknown> };
+  return labels ?? {};
+}

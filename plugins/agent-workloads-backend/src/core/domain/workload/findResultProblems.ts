@@ -1,0 +1,125 @@
+import type { ParsedStepResult } from '../contract/result';
+import { truncate } from '../text';
+import type { NewCondition } from './conditions';
+
+/** What a step says in its file `result.json`. */
+export interface StepReport {
+  nodeId: string;
+  step: string;
+  result: ParsedStepResult;
+  /** Only of the portal itself: ids of actions that may have run. */
+  perhapsDone?: string[];
+}
+
+const MAX_LISTED_IDS = 5;
+
+const ACTIONS_FAILED_MESSAGE = 'Approved actions failed';
+const OUTCOME_UNKNOWN_MESSAGE =
+  'The portal does not know how these actions ended';
+
+/** The reason of the condition if the steps did nothing wrong, but could not do everything. */
+export const ACTIONS_FAILED = 'ActionsFailed';
+
+/** How the results differ from what was approved. */
+export function findResultProblems(
+  approved: ReadonlySet<string>,
+  reports: readonly StepReport[],
+): string[] {
+  return [
+    ...findResultViolations(approved, reports),
+    ...describeFailedActions(approved, reports),
+    ...reports.flatMap(({ perhapsDone }) =>
+      perhapsDone
+        ? `${OUTCOME_UNKNOWN_MESSAGE}: ${formatIdList(
+            new Set(perhapsDone),
+          )}. Check whether they ran`
+        : [],
+    ),
+  ];
+}
+
+/** A step can report that an action failed, and still end well. */
+function describeFailedActions(
+  approved: ReadonlySet<string>,
+  reports: readonly StepReport[],
+): string[] {
+  const all = reports.flatMap(({ result }) => result.done);
+  const done = new Set(all.filter(({ ok }) => ok).map(({ id }) => id));
+  const failed = new Set(
+    all.map(({ id }) => id).filter(id => approved.has(id) && !done.has(id)),
+  );
+  const silent = [...approved].filter(
+    id => !done.has(id) && !failed.has(id),
+  ).length;
+  const rest = silent > 0 ? `, and no step reported on ${silent} more` : '';
+  return failed.size > 0
+    ? [`${ACTIONS_FAILED_MESSAGE}: ${failed.size} of ${approved.size}${rest}`]
+    : [];
+}
+
+/** Finds what the steps report but nobody approved, and what they did more than once. */
+function findResultViolations(
+  approved: ReadonlySet<string>,
+  reports: readonly StepReport[],
+): string[] {
+  const done = new Set<string>();
+  return reports.flatMap(({ step, result }) => {
+    const unknown = new Set<string>();
+    const repeated = new Set<string>();
+    for (const { id, ok } of result.done) {
+      if (!approved.has(id)) unknown.add(id);
+      else if (ok && done.has(id)) repeated.add(id);
+      // Steps may try an action again after it failed.
+      if (ok) done.add(id);
+    }
+    return [
+      ...('problem' in result
+        ? [
+            `The file result.json of the step ${step} can't be read: ${result.problem}. Check what the step did, and correct its program`,
+          ]
+        : []),
+      ...(unknown.size > 0
+        ? [
+            `The step ${step} did what nobody approved, as its result.json says: ${formatIdList(
+              unknown,
+            )}. Undo it, and correct the program of the step`,
+          ]
+        : []),
+      ...(repeated.size > 0
+        ? [
+            `The step ${step} did actions more than once, as its result.json says: ${formatIdList(
+              repeated,
+            )}. Undo what is too much, and correct the program of the step`,
+          ]
+        : []),
+    ];
+  });
+}
+
+function formatIdList(ids: ReadonlySet<string>): string {
+  const more = ids.size - MAX_LISTED_IDS;
+  const names = [...ids].slice(0, MAX_LISTED_IDS).map(id => truncate(id, 64));
+  return `${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
+
+/** The condition `ResultDiffers`. Only runs with a problem have it. */
+export function buildResultDiffersCondition(
+  problems: readonly string[] = [],
+): NewCondition[] {
+  return problems.length === 0
+    ? []
+    : [
+        {
+          type: 'ResultDiffers',
+          status: 'True',
+          reason: problems.every(problem =>
+            [ACTIONS_FAILED_MESSAGE, OUTCOME_UNKNOWN_MESSAGE].some(start =>
+              problem.startsWith(start),
+            ),
+          )
+            ? ACTIONS_FAILED
+            : 'ResultDiffers',
+          message: problems.join('. '),
+        },
+      ];
+}

@@ -1,0 +1,347 @@
+import type {
+  AgentWorkloadStatus,
+  Phase,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  describeEvidenceChange,
+  buildEvidenceChangedCondition,
+} from '../gate/changedEvidence';
+import type { NewCondition } from './conditions';
+import { describeBlockedStep, STEP_BLOCKED } from '../run/blockedStep';
+import { findFailureReason } from '../run/findFailureReason';
+import { describeRetriedStep, STEP_RETRIED } from '../run/retriedStep';
+import {
+  isExecutingActions,
+  listGatesWithChangedSteps,
+  type ObservedGate,
+} from '../gate/observedGates';
+import { NOTHING_FOUND, listNothingFoundSummaries } from './nothingFound';
+import type { ObservedWorkload } from './observed';
+import type { Problem } from '../pipeline/problem';
+import {
+  findCurrentAction,
+  describeActionProgress,
+} from '../actions/actionRecords';
+import { isStartOverdue } from '../run/runTime';
+import { buildResultDiffersCondition } from './findResultProblems';
+import { describeGateEnd, formatResolution } from '../gate/resolution';
+
+/** The message and the conditions of a pass. */
+export interface StatusSummary {
+  message: string;
+  conditions: NewCondition[];
+}
+
+interface StatusSnapshot {
+  phase: Phase;
+  gates: readonly WorkloadGate[];
+  status: AgentWorkloadStatus;
+}
+
+/** Builds the conditions, and the message that people read first. */
+export function buildStatusSummary(
+  o: ObservedWorkload,
+  seen: StatusSnapshot,
+): StatusSummary {
+  const { problems } = o;
+  const end = findFailureReason(o, seen);
+  const conditions = [
+    buildAcceptedCondition(o, problems),
+    buildWorkflowCreatedCondition(o, problems),
+    ...buildApprovedCondition(seen.gates),
+    buildSucceededCondition(o, seen.phase, end),
+    ...buildTamperedCondition(o),
+    ...buildEvidenceChangedCondition(o.gates, seen),
+    ...buildResultDiffersCondition(o.resultProblems),
+  ];
+  return { message: buildStatusMessage(o, seen, problems, end), conditions };
+}
+
+function buildAcceptedCondition(
+  o: ObservedWorkload,
+  problems: readonly Problem[],
+): NewCondition {
+  const [first] = problems;
+  if (first)
+    return {
+      type: 'Accepted',
+      status: 'False',
+      reason: first.code,
+      message: formatProblems(problems),
+    };
+  return {
+    type: 'Accepted',
+    status: 'True',
+    reason: o.tightened.length > 0 ? 'TermsTightened' : 'Valid',
+    message:
+      o.tightened.length > 0
+        ? `The approval floor is stricter than this workload, so the portal changed these terms: ${o.tightened.join(
+            '; ',
+          )}`
+        : 'The workload is valid',
+  };
+}
+
+function buildWorkflowCreatedCondition(
+  o: ObservedWorkload,
+  problems: readonly Problem[],
+): NewCondition {
+  const type = 'WorkflowCreated' as const;
+  if (o.stage !== 'new')
+    return {
+      type,
+      status: 'True',
+      reason: 'Created',
+      message: `Workflow ${
+        o.run?.name ?? o.workload.status?.argoWorkflow?.name
+      }`,
+    };
+  const trouble =
+    o.trouble ?? (o.nameTaken ? buildNameTakenProblem(o) : undefined);
+  if (trouble)
+    return {
+      type,
+      status: 'False',
+      reason: trouble.code,
+      message: trouble.message,
+    };
+  return {
+    type,
+    status: 'False',
+    reason: problems.length > 0 ? 'NotAccepted' : 'Creating',
+    message:
+      problems.length > 0
+        ? 'The portal creates nothing until the workload is accepted'
+        : 'The portal creates the Workflow now',
+  };
+}
+
+function buildNameTakenProblem(o: ObservedWorkload): Problem {
+  return {
+    code: 'WorkflowNameTaken',
+    field: 'metadata.name',
+    message: `Workflow ${o.workload.metadata.name}-${o.attempt} exists, but belongs to something else. Delete it, or use another name for the workload`,
+  };
+}
+
+function buildApprovedCondition(
+  gates: readonly WorkloadGate[],
+): NewCondition[] {
+  const type = 'Approved' as const;
+  const refused = gates.find(
+    ({ state }) => state !== 'Waiting' && state !== 'Approved',
+  );
+  if (refused)
+    return [
+      {
+        type,
+        status: 'False',
+        reason: refused.state,
+        message: describeGateEnd(refused),
+      },
+    ];
+  const waiting = gates.filter(({ state }) => state === 'Waiting');
+  if (waiting.length > 0)
+    return [
+      {
+        type,
+        status: 'Unknown',
+        reason: 'Waiting',
+        message: `Waiting at ${waiting.map(({ name }) => name).join(', ')}`,
+      },
+    ];
+  const last = gates.at(-1);
+  return last
+    ? [
+        {
+          type,
+          status: 'True',
+          reason: 'Approved',
+          message: last.reason ?? 'Approved',
+        },
+      ]
+    : [];
+}
+
+function buildSucceededCondition(
+  { run, gates }: ObservedWorkload,
+  phase: Phase,
+  end: Problem | undefined,
+): NewCondition {
+  const type = 'Succeeded' as const;
+  if (phase === 'Completed')
+    return { type, status: 'True', ...describeCompletion(gates) };
+  if (phase === 'Failed')
+    return {
+      type,
+      status: 'False',
+      reason: end?.code ?? 'RunFailed',
+      message: end?.message ?? 'The run failed',
+    };
+  if (run?.nodesProblem)
+    return {
+      type,
+      status: 'Unknown',
+      reason: 'NodesOutOfReach',
+      message: run.nodesProblem,
+    };
+  const blocked =
+    findGateOpenBlocker(gates) ??
+    describePausedAction(gates) ??
+    (run && describeBlockedStep(run.graph));
+  if (blocked)
+    return { type, status: 'Unknown', reason: STEP_BLOCKED, message: blocked };
+  const retried = run && describeRetriedStep(run.graph);
+  if (retried)
+    return { type, status: 'Unknown', reason: STEP_RETRIED, message: retried };
+  return {
+    type,
+    status: 'Unknown',
+    reason: phase,
+    message: 'The run has not ended',
+  };
+}
+
+/** Reason and message of a run that completed. */
+function describeCompletion(
+  gates: readonly ObservedGate[],
+): Pick<NewCondition, 'reason' | 'message'> {
+  const reasons = listNothingFoundSummaries(gates);
+  return reasons
+    ? { reason: NOTHING_FOUND, message: reasons.join('\n') || 'Nothing found' }
+    : { reason: 'Completed', message: 'The run completed' };
+}
+
+function buildTamperedCondition(o: ObservedWorkload): NewCondition[] {
+  const found = [
+    ...o.tampered,
+    ...o.gates.flatMap(gate => gate.tampered),
+    ...listGatesWithChangedSteps(o).map(
+      ({ record }) =>
+        `somebody changed the steps of the run after the approval at gate ${record?.name}`,
+    ),
+  ];
+  if (found.length === 0) return [];
+  return [
+    {
+      type: 'GateTampered',
+      status: 'True',
+      reason: 'SealBroken',
+      message: `Somebody other than the portal wrote these records, so they do not count: ${found.join(
+        '; ',
+      )}`,
+    },
+  ];
+}
+
+function buildStatusMessage(
+  o: ObservedWorkload,
+  { phase, gates }: StatusSnapshot,
+  problems: readonly Problem[],
+  end: Problem | undefined,
+): string {
+  if (end) return end.message;
+  if (phase === 'Completed')
+    return [
+      describeCompletion(o.gates).message,
+      ...(o.resultProblems ?? []),
+    ].join('. ');
+  if (o.trouble) return o.trouble.message;
+  if (problems.length > 0) return formatProblems(problems);
+  if (!o.run)
+    return o.nameTaken
+      ? buildNameTakenProblem(o).message
+      : 'Creating the Workflow';
+  if (o.run.nodesProblem) return o.run.nodesProblem;
+  const closed = findGateOpenBlocker(o.gates);
+  if (closed !== undefined) return closed;
+  const words = o.gates.flatMap(gate => describeWaitingGate(gate, gates));
+  if (words.length > 0) return words.join('; ');
+  if (isStartOverdue(o.run, o.now))
+    return 'Argo has not started the run for some minutes. Check that its controller runs. If the controller has an instanceID, the pipeline needs the label workflows.argoproj.io/controller-instanceid';
+  if (o.run.phase === 'Pending')
+    return `Argo has not started the run${
+      o.run.message ? `: ${o.run.message}` : ''
+    }`;
+  return (
+    describeBlockedStep(o.run.graph) ??
+    describeRetriedStep(o.run.graph) ??
+    'Running'
+  );
+}
+
+/** Says which approved action waits for an approver. */
+function describePausedAction(
+  gates: readonly ObservedGate[],
+): string | undefined {
+  const { work = [] } =
+    gates
+      .filter(isExecutingActions)
+      .find(gate => findCurrentAction(gate.work ?? [])?.state === 'waiting') ??
+    {};
+  return describeActionProgress(work);
+}
+
+/** Why a gate can't open. */
+function findGateOpenBlocker(
+  gates: readonly ObservedGate[],
+): string | undefined {
+  return gates
+    .map(({ opening }) =>
+      opening && 'problem' in opening ? opening.problem : undefined,
+    )
+    .find(Boolean);
+}
+
+function describeWaitingGate(
+  gate: ObservedGate,
+  records: readonly WorkloadGate[],
+): string[] {
+  const record = records.find(other => other.nodeId === gate.nodeId);
+  const { work = [] } = gate;
+  // While people decide, the status says what they must do. A rejection waits only for an action that runs.
+  const isHeld =
+    gate.resolution && findCurrentAction(work)?.state === 'running';
+  const working =
+    (isExecutingActions(gate) || isHeld) && describeActionProgress(work);
+  if (working) return [working];
+  if (record && isExecutingActions(gate) && gate.otherGates?.length)
+    return [
+      `Gate ${
+        record.name
+      } is approved, and its actions also need ${gate.otherGates
+        .map(({ name }) => `gate ${name}`)
+        .join(' and ')}`,
+    ];
+  if (record?.state !== 'Waiting' || !gate.node) return [];
+  if (gate.record && !gate.trusted)
+    return [
+      `Gate ${record.name} can't be approved, because the seal of its record is not valid`,
+    ];
+  const { check, judgement } = gate;
+  if (record.evidenceChanged) return [describeEvidenceChange(record, check)];
+  if (record.problem !== undefined)
+    return [`Nobody can approve at the gate ${record.name}. ${record.problem}`];
+  if (record.resolution)
+    return [
+      describeGateEnd({
+        name: record.name,
+        state: record.resolution.state,
+        reason: formatResolution(record.resolution),
+      }),
+    ];
+  if (judgement?.kind !== 'waiting') return [];
+  const problem = check?.kind === 'unreadable' ? ` (${check.problem})` : '';
+  return [
+    `Gate ${record.name} waits for ${judgement.missing.join(
+      ' and ',
+    )}${problem}`,
+  ];
+}
+
+function formatProblems(problems: readonly Problem[]) {
+  return problems
+    .map(({ field, message }) => (field ? `${field}: ${message}` : message))
+    .join('. ');
+}

@@ -1,0 +1,72 @@
+import { setImmediate } from 'node:timers/promises';
+import type { Proposal, ProposedAction } from '../domain/contract/proposal';
+import { checkInput } from '../domain/actions/checkInput';
+import {
+  EXECUTE_TEMPLATE,
+  hasBackendActions,
+  getDescriptorKey,
+  type ActionDescriptor,
+  type ActionDescriptorsResult,
+} from '../domain/actions/actionDescriptors';
+import type { ExecutionServices } from './ExecutionServices';
+
+/** They run one after the other, and each has its form on the page. */
+const MAX_ACTIONS = 200;
+const MAX_WARNINGS = 10;
+
+/** Checks the actions that the portal would run against what Backstage says now. Rejects if a plugin does not answer. */
+export async function resolveActionDescriptors(
+  proposal: Proposal,
+  registry: Pick<
+    ExecutionServices['registry'],
+    'loadDescriptors' | 'templates'
+  >,
+): Promise<ActionDescriptorsResult> {
+  if (!hasBackendActions(proposal)) return { uses: {} };
+  const actions = proposal.actions.filter(({ use }) => use !== undefined);
+  if (actions.length > MAX_ACTIONS)
+    return {
+      problem: `The portal runs at most ${MAX_ACTIONS} actions after a gate, and ${actions.length} have "use"`,
+    };
+  const describe = await registry.loadDescriptors();
+  const warnings: string[] = [];
+  const read = async ({
+    use = '',
+    parameters,
+  }: ProposedAction): Promise<ActionDescriptor | { problem: string }> => {
+    const found = describe(use);
+    if ('problem' in found || use !== EXECUTE_TEMPLATE) return found;
+    const described = await registry.templates.describe(
+      parameters?.templateRef,
+    );
+    if ('problem' in described) return described;
+    const { warning, ...template } = described;
+    if (warning) warnings.push(warning);
+    return { ...found, ...template };
+  };
+  const uses = new Map<string, ActionDescriptor>();
+  for (const action of actions) {
+    const key = getDescriptorKey(action);
+    const use = uses.get(key) ?? (await read(action));
+    const refuse = (why: string) => ({
+      problem: `The portal can't run the action ${action.id}: ${why}`,
+    });
+    if ('problem' in use) return refuse(use.problem);
+    const checked = checkInput(use, action.parameters ?? {});
+    if ('problem' in checked) return refuse(checked.problem);
+    warnings.push(
+      ...checked.warnings.map(text => `Action ${action.id}: ${text}`),
+    );
+    const values = checked.values && {
+      ...use.values,
+      [action.id]: checked.values,
+    };
+    uses.set(key, { ...use, ...(values && { values }) });
+    // Compiling a form takes milliseconds, so many of them would block other requests.
+    if (values) await setImmediate();
+  }
+  return {
+    uses: Object.fromEntries(uses),
+    ...(warnings.length > 0 && { warnings: warnings.slice(0, MAX_WARNINGS) }),
+  };
+}

@@ -1,0 +1,28 @@
+/** The parts of an OpenAPI schema that the checks read. */
+export interface Schema {
+  'x-kubernetes-group-version-kind'?: Array<{ kind: string }>;
+  properties?: Record<string, Schema>;
+  items?: Schema;
+}
+
+/** What is missing, and the commands that repair it. */
+export interface SetupProblem {
+  what: string;
+  cure: string[];
+}
+
+/** The parts of the API server's answers that the checks read. */
+interface ApiServerResponseBody {
+  message?: string;
+  status?: { allowed?: boolean; userInfo?: { username?: string } };
+  resources?: Array<{ kind: string }>;
+  components?: { schemas?: Record<string, Schema> };
+  items?: Array<{ data?: Record<string, string> }>;
+}
+
+/** Asks the API server. Rejects only if it does not answer. */
+export type ApiServerFetch = (
+  method: 'GET' | 'POST',
+  path: string,
+  body?: object,
+) => Promise<{ status: number; body?: ApiServerResponseBody }>;

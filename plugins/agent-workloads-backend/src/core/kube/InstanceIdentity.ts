@@ -1,0 +1,124 @@
+import {
+  ANNOTATIONS,
+  LABELS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
+/** What a portal writes on its Lease. Other portals read it to see whether they may use the same cluster. */
+export interface InstanceIdentity {
+  instance: string;
+  /** Differs between portals with different integrity keys. */
+  keyFingerprint: string;
+  /** The address of the portal. */
+  url: string;
+  /** See `formatWatchScope`. */
+  watches: string;
+}
+
+/** A `coordination.k8s.io` Lease. */
+export interface Lease {
+  metadata: {
+    name: string;
+    resourceVersion: string;
+    creationTimestamp: string;
+    labels?: Record<string, string>;
+    annotations?: Record<string, string>;
+  };
+  spec?: {
+    holderIdentity?: string;
+    renewTime?: string;
+    leaseDurationSeconds?: number;
+    leaseTransitions?: number;
+  };
+}
+
+const ALL_NAMESPACES = '*';
+
+/** The namespaces that a portal watches as one text: all, a selector or names. Only selectors contain `=`. */
+export function formatWatchScope(options: {
+  namespaces: readonly string[];
+  namespaceSelector?: string;
+}): string {
+  const { namespaces, namespaceSelector } = options;
+  if (namespaceSelector !== undefined) return `selector=${namespaceSelector}`;
+  return namespaces.join(',') || ALL_NAMESPACES;
+}
+
+export function toLeaseMetadata(mark: InstanceIdentity) {
+  return {
+    labels: { [LABELS.instance]: mark.instance },
+    annotations: {
+      [ANNOTATIONS.keyFingerprint]: mark.keyFingerprint,
+      [ANNOTATIONS.portal]: mark.url,
+      [ANNOTATIONS.watches]: mark.watches,
+    },
+  };
+}
+
+/**
+ * Finds the Lease of a portal that watches the same namespaces with another key. Such portals would treat each other's
+ * seals as forged. Ignores Leases without a fingerprint: older versions wrote none.
+ */
+export function findConflictingLease(
+  leases: readonly Lease[],
+  mark: InstanceIdentity,
+  name: string,
+): Lease | undefined {
+  const own = leases.find(({ metadata }) => metadata.name === name);
+  const isHeld =
+    own &&
+    getAnnotation(own, 'keyFingerprint') === mark.keyFingerprint &&
+    getAnnotation(own, 'watches') === mark.watches;
+  return leases.find(lease => {
+    const key = getAnnotation(lease, 'keyFingerprint');
+    if (key === undefined || key === mark.keyFingerprint) return false;
+    if (lease === own) return true;
+    return (
+      doScopesOverlap(
+        mark.watches,
+        getAnnotation(lease, 'watches') ?? ALL_NAMESPACES,
+      ) && !(isHeld && toAgeSortKey(own) < toAgeSortKey(lease))
+    );
+  });
+}
+
+/** Tells people which portal holds the cluster, since when, and what to do. */
+export function describeLeaseConflict(
+  rival: Lease,
+  { cluster, namespace }: { cluster: string; namespace: string },
+): string {
+  const { name, labels, creationTimestamp } = rival.metadata;
+  const lastRenewal = rival.spec?.renewTime?.replace(/\.\d+Z$/, 'Z') ?? 'never';
+  return [
+    `Another portal runs the workloads of cluster "${cluster}": ${getAnnotation(
+      rival,
+      'portal',
+    )}, instance "${
+      labels?.[LABELS.instance]
+    }", since ${creationTimestamp}, last seen ${lastRenewal}.`,
+    'It has another integrity key, so this portal does not change anything there.',
+    'If both are replicas of one portal, give them the same key (agentWorkloads.integrity).',
+    'If they are different portals, give this one its own agentWorkloads.instance and other namespaces.',
+    `If the other portal no longer exists, or has a new key, an administrator of the cluster can run: kubectl -n ${namespace} delete lease ${name}`,
+  ].join(' ');
+}
+
+function getAnnotation(lease: Lease, annotation: keyof typeof ANNOTATIONS) {
+  return lease.metadata.annotations?.[ANNOTATIONS[annotation]];
+}
+
+/**
+ * Whether two portals may watch a common namespace. Assumes that different selectors match different namespaces: their
+ * authors must ensure that.
+ */
+function doScopesOverlap(a: string, b: string): boolean {
+  if (a === b || a === ALL_NAMESPACES || b === ALL_NAMESPACES) return true;
+  const selectors = [a, b].filter(watches => watches.includes('=')).length;
+  if (selectors > 0) return selectors === 1;
+  const names = new Set(a.split(','));
+  return b.split(',').some(name => names.has(name));
+}
+
+/** Sorts by age, oldest first, then by name. */
+function toAgeSortKey({ metadata }: Lease): string {
+  return `${metadata.creationTimestamp} ${metadata.name}`;
+}

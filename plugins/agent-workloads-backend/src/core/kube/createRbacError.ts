@@ -1,0 +1,13 @@
+import { ForwardedError } from '@backstage/errors';
+
+/** Says which role of install/ lacks a right in an environment, e.g. after an update of the portal. */
+export function createRbacError(
+  { doing, needs }: { doing: string; needs: string },
+  namespace: string,
+  cause: unknown,
+): Error {
+  return new ForwardedError(
+    `The portal may not ${doing} in ${namespace}. An administrator of the cluster must update the ClusterRole agent-workloads-portal-environment (install/base/portal-environment.yaml). It needs ${needs}`,
+    cause,
+  );
+}

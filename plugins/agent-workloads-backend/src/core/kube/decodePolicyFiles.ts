@@ -1,0 +1,17 @@
+import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ConfigMap, PolicyFiles } from './storedObjects';
+
+/** The texts of a ConfigMap with policies. A file whose text is not certain must not look as if there were none. */
+export function decodePolicyFiles({
+  data = {},
+  binaryData = {},
+}: Pick<ConfigMap, 'data' | 'binaryData'>): Omit<PolicyFiles, 'version'> {
+  const files = { ...data };
+  const unreadable: Record<string, string> = {};
+  for (const [name, base64] of Object.entries(binaryData)) {
+    const read = readExactText(Buffer.from(base64, 'base64'));
+    if ('text' in read) files[name] = read.text;
+    else unreadable[name] = read.problem;
+  }
+  return { files, unreadable };
+}

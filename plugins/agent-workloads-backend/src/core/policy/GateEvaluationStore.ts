@@ -1,0 +1,251 @@
+import type {
+  PolicyInput,
+  PolicyReason,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Knex } from 'knex';
+import { toStorableRow } from '../storage/history/storable';
+import type { PipelineKey } from './findPolicy';
+
+/** A resolved gate: what the policies saw, and how it ended. */
+export interface GateEvaluation {
+  /** Absent in old rows. */
+  workloadUid?: string;
+  workflowUid: string;
+  nodeId: string;
+  openedAt: string;
+  at: string;
+  outcome: 'Approved' | 'Rejected' | 'TimedOut';
+  /** Who decided. */
+  by: string[];
+  /** Code of the first reason why the policy did not allow the run, or did. */
+  rule: string;
+  /** True if the policy decided without people. */
+  byPolicy: boolean;
+  /** Digest of the steps that the run executes. */
+  pipelineDigest?: string;
+  input: PolicyInput;
+  /** The verdict of the platform's policy at that time. */
+  platform: PolicyVerdict;
+  /** Why people had to look, whatever the policies said. Old rows have no field from here on. */
+  forPeople?: readonly PolicyReason[];
+  /** Of all policies together. */
+  actionVerdicts?: string;
+  /** The approvals that counted. */
+  approvals?: Array<{ id: string; by: string }>;
+  /** Ids of the actions that any approver excluded or edited. */
+  objected?: string[];
+}
+
+export function toGateLink({
+  input,
+  workloadUid,
+  nodeId,
+  at,
+}: GateEvaluation): GateLink {
+  const { workload, gate } = input;
+  return {
+    ...{ workload: workload.name, uid: workloadUid },
+    ...{ attempt: gate.attempt, nodeId, at },
+  };
+}
+
+/** A row of the table. */
+export interface GateEvaluationRow {
+  workflow_uid: string;
+  node_id: string;
+  cluster_uid: string;
+  namespace: string;
+  pipeline: string;
+  at: string;
+  approved_steps: string | null;
+  opened_at: string;
+  outcome: GateEvaluation['outcome'];
+  by_policy: boolean;
+  approvers: string;
+  rule: string;
+  record: string;
+}
+
+/** A page has at most so many cases, so that large proposals do not fill the memory. */
+const PAGE_SIZE = 200;
+
+export const NEWEST_FIRST = ['at', 'workflow_uid', 'node_id'].map(column => ({
+  column,
+  order: 'desc',
+}));
+/** The rows after one, in this order. */
+export const AFTER_CURSOR_SQL = '(at, workflow_uid, node_id) < (?, ?, ?)';
+
+/**
+ * The row of an open gate only says that its pipeline had a gate. An older portal may use the same database, and takes each
+ * row of a cluster for an ended gate. So these rows have a cluster of their own.
+ */
+const toOpenGateClusterKey = (clusterUid: string) => `open ${clusterUid}`;
+
+/** What policies saw at past gates, in the plugin's database: for trials, and to know which steps people approved. */
+export class GateEvaluationStore {
+  readonly #db: Knex;
+
+  constructor(db: Knex) {
+    this.#db = db;
+  }
+
+  /** Remembers that a policy judges a gate of this pipeline now. The end of the gate replaces the row. */
+  async recordOpened(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId' | 'openedAt'>,
+  ): Promise<void> {
+    await this.#db('gate_cases')
+      .insert({
+        workflow_uid: gate.workflowUid,
+        node_id: gate.nodeId,
+        cluster_uid: toOpenGateClusterKey(clusterUid),
+        namespace,
+        pipeline,
+        at: gate.openedAt,
+        opened_at: gate.openedAt,
+        outcome: 'Open',
+        by_policy: false,
+        approvers: '',
+        rule: '',
+        record: '{}',
+      })
+      .onConflict(['workflow_uid', 'node_id'])
+      .ignore();
+  }
+
+  /** Idempotent. */
+  async add(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    one: GateEvaluation,
+  ): Promise<void> {
+    await this.#db<GateEvaluationRow>('gate_cases')
+      .insert(
+        toStorableRow({
+          workflow_uid: one.workflowUid,
+          node_id: one.nodeId,
+          cluster_uid: clusterUid,
+          namespace,
+          pipeline,
+          at: one.at,
+          approved_steps:
+            one.outcome === 'Approved' && !one.byPolicy
+              ? one.pipelineDigest ?? null
+              : null,
+          opened_at: one.openedAt,
+          outcome: one.outcome,
+          by_policy: one.byPolicy,
+          approvers: (one.input.gate.terms.approvers ?? []).join(', '),
+          rule: one.rule,
+          record: JSON.stringify(one),
+        }),
+      )
+      .onConflict(['workflow_uid', 'node_id'])
+      .merge();
+  }
+
+  /** Undefined until the gate has ended. */
+  async get(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId'>,
+  ): Promise<GateEvaluation | undefined> {
+    const row = await this.#db<GateEvaluationRow>('gate_cases')
+      .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .first('record');
+    return row && JSON.parse(row.record);
+  }
+
+  /** Remembers that somebody gave an approval on the page of its gate. */
+  async markApprovedInUi({
+    id,
+    at,
+  }: {
+    id: string;
+    at: string;
+  }): Promise<void> {
+    await this.#db('page_approvals')
+      .insert({ decision_id: id, at })
+      .onConflict('decision_id')
+      .ignore();
+  }
+
+  /** The ids of those approvals that people gave on the page of their gate. */
+  async listUiApprovalIds(
+    cases: readonly GateEvaluation[],
+  ): Promise<Set<string>> {
+    const ids = cases.flatMap(({ approvals = [] }) =>
+      approvals.map(one => one.id),
+    );
+    return new Set(
+      await this.#db('page_approvals')
+        .whereIn('decision_id', ids)
+        .pluck('decision_id'),
+    );
+  }
+
+  /** True if people have approved a run of the pipeline with the same steps. */
+  async hasApproved(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    pipelineDigest: string,
+  ): Promise<boolean> {
+    const approved = await this.#db<GateEvaluationRow>('gate_cases')
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .where('approved_steps', pipelineDigest)
+      .first('node_id');
+    return approved !== undefined;
+  }
+
+  /** When the last gate of each pipeline opened. Leaves out pipelines without gates. */
+  async getLastOpenedTimes(
+    clusterUid: string,
+    namespace: string,
+    pipelines: readonly string[],
+  ): Promise<Map<string, string>> {
+    const rows: Array<{ pipeline: string; last: string }> =
+      await this.#db<GateEvaluationRow>('gate_cases')
+        .whereIn('cluster_uid', [clusterUid, toOpenGateClusterKey(clusterUid)])
+        .where({ namespace })
+        .whereIn('pipeline', [...pipelines])
+        .groupBy('pipeline')
+        .select('pipeline')
+        .max({ last: 'opened_at' });
+    return new Map(rows.map(({ pipeline, last }) => [pipeline, last]));
+  }
+
+  /** The newest cases of a pipeline, page by page. */
+  async *listRecent(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    limit: number,
+  ): AsyncGenerator<GateEvaluation[]> {
+    let last: GateEvaluationRow | undefined;
+    for (let left = limit; left > 0; left -= PAGE_SIZE) {
+      const page = this.#db<GateEvaluationRow>('gate_cases')
+        .where({ cluster_uid: clusterUid, namespace, pipeline })
+        .orderBy(NEWEST_FIRST)
+        .limit(Math.min(left, PAGE_SIZE));
+      if (last)
+        page.whereRaw(AFTER_CURSOR_SQL, [
+          last.at,
+          last.workflow_uid,
+          last.node_id,
+        ]);
+      const rows: GateEvaluationRow[] = await page;
+      if (rows.length > 0) yield rows.map(({ record }) => JSON.parse(record));
+      if (rows.length < PAGE_SIZE) return;
+      last = rows.at(-1);
+    }
+  }
+
+  async prune(before: Date): Promise<void> {
+    for (const table of ['gate_cases', 'page_approvals'])
+      await this.#db(table).where('at', '<', before.toISOString()).delete();
+  }
+}

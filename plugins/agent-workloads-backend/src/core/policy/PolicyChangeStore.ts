@@ -1,0 +1,84 @@
+import type { Knex } from 'knex';
+import type { LastPolicyChange, RuleOrigins } from '../domain/rules/origins';
+import { toStorableRow } from '../storage/history/storable';
+import type { PipelineKey } from './findPolicy';
+
+/** A change of a pipeline's policy. */
+export interface PolicyChange {
+  at: string;
+  author: string;
+  revision: string;
+  /** The new text. Empty if the author removed the policy. */
+  policy: string;
+}
+
+/** The last changes answer who made a policy what it is. */
+const MAX_LISTED_CHANGES = 20;
+
+/** Who changed which policy in the portal, in the plugin's database. */
+export class PolicyChangeStore {
+  readonly #db: Knex;
+
+  constructor(db: Knex) {
+    this.#db = db;
+  }
+
+  async add(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    { at, author, revision, policy }: PolicyChange,
+    origins: RuleOrigins = {},
+  ): Promise<void> {
+    const where = { cluster_uid: clusterUid, namespace, pipeline };
+    const rules =
+      Object.keys(origins).length > 0 ? JSON.stringify(origins) : null;
+    const change = { at, author, revision, policy, rules };
+    await this.#db('policy_changes').insert(
+      toStorableRow({ ...where, ...change }),
+    );
+  }
+
+  async getLatest(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+  ): Promise<LastPolicyChange | undefined> {
+    const row = await this.#db('policy_changes')
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .orderBy('id', 'desc')
+      .first('policy', 'rules');
+    return (
+      row && { policy: row.policy, origins: JSON.parse(row.rules ?? '{}') }
+    );
+  }
+
+  /** Deletes older changes. The newest one of each pipeline stays, because its team rules count only with its origins. */
+  async prune(before: Date): Promise<void> {
+    const newest = this.#db('policy_changes')
+      .max('id')
+      .groupBy('cluster_uid', 'namespace', 'pipeline');
+    await this.#db('policy_changes')
+      .where('at', '<', before.toISOString())
+      .whereNotIn('id', newest)
+      .delete();
+  }
+
+  /** The pipelines of a cluster that have had team rules. */
+  async listPipelinesWithRules(clusterUid: string): Promise<PipelineKey[]> {
+    return this.#db('policy_changes')
+      .where({ cluster_uid: clusterUid })
+      .whereNotNull('rules')
+      .distinct('namespace', 'pipeline');
+  }
+
+  /** The last changes, newest first. */
+  async listRecent(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+  ): Promise<PolicyChange[]> {
+    return this.#db('policy_changes')
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .orderBy('id', 'desc')
+      .limit(MAX_LISTED_CHANGES)
+      .select('at', 'author', 'revision', 'policy');
+  }
+}

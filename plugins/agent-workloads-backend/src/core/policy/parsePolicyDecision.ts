@@ -1,0 +1,129 @@
+import type {
+  PolicyReason,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { z } from 'zod';
+import { MAX_ACTIONS_PER_DAY } from '../domain/rules/dailyLimits';
+import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
+import { findUnknownFields } from '../domain/rules/unknownFields';
+import { truncate } from '../domain/text';
+
+/** The Rego rule that every engine evaluates. */
+export const DECISION_PATH = 'agent_workloads/gate/decision';
+
+/** Limits of the custom resource for a verdict. */
+const MAX_REASONS = 8;
+const MAX_CODE_LENGTH = 64;
+const MAX_TEXT_LENGTH = 256;
+
+const verdictSchema = z.enum(['allow', 'deny', 'review']);
+const reasonsSchema = z
+  .array(
+    z.object({
+      code: z.string().min(1),
+      message: z.string().min(1),
+      wouldPass: z.string().min(1).optional(),
+    }),
+  )
+  .default([]);
+
+const actionSchema = z.object({
+  id: z.string(),
+  // People decide about an action if its verdict is missing or unknown.
+  verdict: verdictSchema.catch('review'),
+  reasons: reasonsSchema,
+});
+const AMOUNTS_HINT =
+  'Write amounts with currencies in capitals, e.g. {"EUR": 500}, or leave the field out';
+const limits = {
+  amountPerDay: z
+    .record(
+      z.string().regex(/^[^\p{Ll}]{1,10}$/u),
+      z.number().min(0).max(1e15),
+      AMOUNTS_HINT,
+    )
+    .refine(amounts => Object.keys(amounts).length > 0, AMOUNTS_HINT)
+    .optional(),
+  actionsPerDay: z.number().int().min(0).max(MAX_ACTIONS_PER_DAY).optional(),
+};
+const decisionSchema = z.object({
+  verdict: verdictSchema,
+  reasons: reasonsSchema,
+  actions: z.array(actionSchema).optional(),
+  teamsMayOverrule: z
+    .strictObject({ reasons: z.array(z.string()), ...limits })
+    .optional(),
+});
+const teamRulesSchema = z.record(
+  z.string().regex(/^[a-z0-9-]{1,48}$/),
+  z.strictObject({
+    actions: z.array(z.string()),
+    until: z.iso.date().optional(),
+    ...limits,
+  }),
+  'Write each rule as pass_alone["name"], with at most 48 of a-z, 0-9 and - in its name',
+);
+
+/**
+ * Checks an engine's answer, because other people write policies. Throws if it is not a verdict with reasons. Cuts what
+ * the custom resource would refuse. Ignores unknown fields, unless one is a misspelling that would let more pass.
+ */
+export function parsePolicyDecision(
+  answer: unknown,
+): Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions' | 'teamsMayOverrule'> {
+  if (answer === undefined) {
+    throw new Error('The policy has no decision for this input');
+  }
+  const parsed = decisionSchema.safeParse(answer);
+  if (!parsed.success) {
+    throw new Error(
+      `The policy's decision is invalid: ${z.prettifyError(parsed.error)}`,
+    );
+  }
+  const typo = findUnknownFields(answer).find(({ isUnsafe }) => isUnsafe);
+  if (typo) {
+    const name = truncate(typo.name, MAX_CODE_LENGTH);
+    throw new Error(
+      `The policy's decision is invalid: Unrecognized key: "${name}". Did you mean "${typo.meant}"?`,
+    );
+  }
+  const { verdict, reasons, actions, teamsMayOverrule } = parsed.data;
+  return {
+    verdict,
+    ...(teamsMayOverrule && { teamsMayOverrule }),
+    reasons: truncateReasons(reasons),
+    ...(actions && {
+      actions: actions.map(action => ({
+        ...action,
+        reasons: truncateReasons(action.reasons),
+      })),
+    }),
+  };
+}
+
+/** Checks the value of `pass_alone`. Throws if it is not valid. */
+export function readTeamRules(answer: unknown = {}): TeamRule[] {
+  const parsed = teamRulesSchema.safeParse(answer);
+  if (!parsed.success) {
+    throw new Error(
+      `The policy's ${TEAM_RULES_ENTRYPOINT} is invalid: ${z.prettifyError(
+        parsed.error,
+      )}`,
+    );
+  }
+  return Object.entries(parsed.data).map(([name, rule]) => ({ name, ...rule }));
+}
+
+function truncateReasons(reasons: PolicyReason[]): PolicyReason[] {
+  const shown = reasons.map(({ code, message, wouldPass }) => ({
+    code: truncate(code, MAX_CODE_LENGTH),
+    message: truncate(message, MAX_TEXT_LENGTH),
+    ...(wouldPass && { wouldPass: truncate(wouldPass, MAX_TEXT_LENGTH) }),
+  }));
+  if (shown.length <= MAX_REASONS) {
+    return shown;
+  }
+  const kept = shown.slice(0, MAX_REASONS - 1);
+  const left = shown.length - kept.length;
+  return [...kept, { code: 'more', message: `And ${left} more reasons.` }];
+}

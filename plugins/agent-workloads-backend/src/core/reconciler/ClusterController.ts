@@ -1,0 +1,273 @@
+import { randomUUID } from 'node:crypto';
+import { ConflictError, stringifyError } from '@backstage/errors';
+import { Controller } from '../runtime/Controller';
+import { LeaderElector } from '../runtime/LeaderElector';
+import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
+import { getNamespaceState } from '../kube/getNamespaceState';
+import type { Service } from '../runtime/Service';
+import type {
+  ControlledCluster,
+  ControllerManagerOptions,
+} from './ControllerManagerOptions';
+import { failOrphanedAttempts } from './failOrphanedAttempts';
+import { PendingPodInspector } from './PendingPodInspector';
+import {
+  toWorkloadQueueKey,
+  parseQueueKey,
+  getOwningWorkloadRef,
+} from './queueKeys';
+import type { ReconcilerPorts } from './ports';
+import { reconcile } from './reconcile';
+
+/** A pass makes only a few reads and writes. If it takes this long, it hangs. */
+const RECONCILE_TIMEOUT_MS = 60_000;
+
+/** State of this replica's caches and queue for one cluster. */
+export interface ClusterHealth {
+  cluster: string;
+  /** True if all caches are filled and up to date. */
+  healthy: boolean;
+  message?: string;
+  /** True if this replica reconciles the cluster. */
+  leading: boolean;
+  /** Workloads that wait for a pass or are in one. */
+  backlog: number;
+}
+
+/** Reconciles one cluster while this replica leads. Maps changed objects to the workloads that they affect. */
+export class ClusterController {
+  readonly #cluster: ControlledCluster;
+  readonly #store: ClusterStore;
+  readonly #options: ControllerManagerOptions;
+  readonly #lease: LeaderElector | undefined;
+  readonly #pendingPods = new PendingPodInspector();
+  readonly #featureControllers: readonly Service[];
+  #controller: Controller | undefined;
+  #unsubscribe: Array<() => void> = [];
+  #stopping: Promise<void> = Promise.resolve();
+
+  constructor(cluster: ControlledCluster, options: ControllerManagerOptions) {
+    const { store, lease: port } = cluster;
+    this.#cluster = cluster;
+    this.#store = store;
+    this.#options = options;
+    this.#featureControllers = (options.clusterControllers ?? []).map(create =>
+      create(store),
+    );
+    const logger = options.logger.child({ cluster: store.name });
+    this.#lease =
+      port &&
+      new LeaderElector({
+        port,
+        clock: options.clock,
+        identity: options.identity,
+        alone: options.leaderElection === false,
+        onElected: () => {
+          logger.info('elected: this replica reconciles');
+          this.#startLeading();
+        },
+        onLost: () => {
+          // `stop()` ends the passes first and then releases the lease. That is no loss.
+          if (!this.#controller) return;
+          logger.warn('lost the lease: another replica may reconcile');
+          void this.#stopLeading();
+        },
+        onError: error =>
+          logger.warn('lease was not renewed', {
+            error: stringifyError(error),
+          }),
+      });
+  }
+
+  start(): void {
+    const { workloads, workflows, templates, clusterTemplates, environments } =
+      this.#store;
+    this.#unsubscribe = [
+      workloads.onChange(({ metadata }) => this.#enqueueWorkload(metadata)),
+      workflows.onChange(({ metadata }) => {
+        const ref = getOwningWorkloadRef(metadata);
+        if (ref) this.#enqueueWorkload(ref);
+      }),
+      templates.onChange(({ metadata }) =>
+        this.#enqueueNotStarted(metadata.namespace),
+      ),
+      environments.onChange(({ metadata }) =>
+        this.#enqueueNotStarted(metadata.namespace),
+      ),
+      ...(clusterTemplates
+        ? [clusterTemplates.onChange(() => this.#enqueueNotStarted(undefined))]
+        : []),
+      this.#store.onNamespaceChange(namespace => {
+        if (this.#controller)
+          void this.#enqueueUnfinished(this.#controller, namespace);
+      }),
+    ];
+    // A restore changes no object in the cluster, but it may have lost what a waiting gate needs.
+    const unsubscribe = this.#options.execution?.restores?.onRestore(
+      cluster => {
+        if (cluster === this.#store.name)
+          workloads
+            .list()
+            .forEach(({ metadata }) => this.#enqueueWorkload(metadata));
+      },
+    );
+    if (unsubscribe) this.#unsubscribe.push(unsubscribe);
+    if (this.#lease) this.#lease.start();
+    else this.#startLeading();
+  }
+
+  async stop(): Promise<void> {
+    this.#unsubscribe.forEach(unsubscribe => unsubscribe());
+    await this.#stopLeading();
+    await this.#lease?.stop();
+  }
+
+  health(): ClusterHealth {
+    const caches = this.#listCaches();
+    const problem = caches.map(cache => cache.problem).find(Boolean);
+    const synced = caches.every(cache => cache.synced);
+    const message = problem ?? (synced ? undefined : 'not yet read');
+    return {
+      cluster: this.#store.name,
+      healthy: message === undefined,
+      ...(message !== undefined && { message }),
+      leading: this.#controller !== undefined,
+      backlog: this.#controller?.backlog ?? 0,
+    };
+  }
+
+  #startLeading(): void {
+    if (this.#controller) return;
+    const controller = this.#createController();
+    this.#controller = controller;
+    // The previous controller in this process may still be in its last pass.
+    void this.#stopping.then(() => {
+      if (this.#controller !== controller) return;
+      controller.start();
+      for (const other of this.#featureControllers) void other.start();
+      const { workloads, workflows } = this.#store;
+      for (const { metadata } of workloads.list())
+        controller.enqueue(toWorkloadQueueKey(metadata));
+      // A Workflow may have outlived its workload while no replica led. Its finalizer still blocks its deletion.
+      for (const { metadata } of workflows.list()) {
+        const ref = getOwningWorkloadRef(metadata);
+        if (ref) controller.enqueue(toWorkloadQueueKey(ref));
+      }
+      void this.#enqueueUnfinished(controller);
+    });
+  }
+
+  /** A workload may have been removed while no replica led. Then only the archive knows it. */
+  async #enqueueUnfinished(
+    controller: Controller,
+    namespace?: string,
+  ): Promise<void> {
+    const { history, logger } = this.#options;
+    const { name: cluster } = this.#store;
+    try {
+      for (const record of await history.listUnfinishedNames(cluster))
+        if (namespace === undefined || namespace === record.namespace)
+          controller.enqueue(toWorkloadQueueKey(record));
+    } catch (error) {
+      logger.warn('archive was not read', {
+        cluster,
+        error: stringifyError(error),
+      });
+    }
+  }
+
+  async #stopLeading(): Promise<void> {
+    const controller = this.#controller;
+    this.#controller = undefined;
+    if (controller) this.#stopping = this.#stopController(controller);
+    await this.#stopping;
+  }
+
+  async #stopController(controller: Controller): Promise<void> {
+    await Promise.all(
+      [controller, ...this.#featureControllers].map(one => one.stop()),
+    );
+  }
+
+  #createController(): Controller {
+    const { clock, concurrency, logger } = this.#options;
+    const store = this.#store;
+    return new Controller({
+      clock,
+      concurrency,
+      timeoutMs: RECONCILE_TIMEOUT_MS,
+      isConflict: error => ConflictError.is(error),
+      onError: (key, error, retryInMs) =>
+        logger.warn('reconcile failed', {
+          cluster: store.name,
+          workload: key,
+          retryInMs,
+          error: stringifyError(error),
+        }),
+      reconcile: async (key, signal) => {
+        const ref = parseQueueKey(key);
+        switch (getNamespaceState(store, ref.namespace)) {
+          case 'unwatched':
+            await this.#reconcileUnwatched(key);
+            return {};
+          case 'syncing':
+            return { recheckAt: new Date(clock.now().getTime() + 1000) };
+          default:
+            break;
+        }
+        return reconcile(this.#buildPorts(key), ref, signal);
+      },
+    });
+  }
+
+  /** Changes nothing in a namespace that the portal does not watch. If it is deleted, so are its workloads. */
+  async #reconcileUnwatched(key: string): Promise<void> {
+    const ref = parseQueueKey(key);
+    if (await this.#store.namespaceExists(ref.namespace)) return;
+    await failOrphanedAttempts(this.#buildPorts(key), ref);
+  }
+
+  #buildPorts(workload: string): ReconcilerPorts {
+    const { artifactStores, logger } = this.#options;
+    const { store, resolver, pipelinePolicies } = this.#cluster;
+    return {
+      ...this.#options,
+      store,
+      resolver,
+      pipelinePolicies,
+      pendingPods: this.#pendingPods,
+      artifacts: artifactStores.forNamespace(
+        store,
+        parseQueueKey(workload).namespace,
+      ),
+      logger: logger.child({
+        cluster: store.name,
+        workload,
+        reconcileId: randomUUID().slice(0, 8),
+      }),
+    };
+  }
+
+  #enqueueWorkload(ref: ObjectRef): void {
+    this.#controller?.enqueue(toWorkloadQueueKey(ref));
+  }
+
+  /** A changed template or environment may fix what keeps workloads from starting. */
+  #enqueueNotStarted(namespace: string | undefined): void {
+    for (const { metadata, status } of this.#store.workloads.list(namespace))
+      if (!status?.argoWorkflow)
+        this.#controller?.enqueue(toWorkloadQueueKey(metadata));
+  }
+
+  #listCaches() {
+    const { workloads, workflows, templates, clusterTemplates, environments } =
+      this.#store;
+    return [
+      workloads,
+      workflows,
+      templates,
+      environments,
+      ...(clusterTemplates ? [clusterTemplates] : []),
+    ];
+  }
+}

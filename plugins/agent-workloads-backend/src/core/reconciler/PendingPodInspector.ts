@@ -1,0 +1,122 @@
+import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import { findEarliestTime } from '../domain/gate/planGateActions';
+import { getLastEventTime, type KubeEvent } from '../domain/pods/KubeEvent';
+import { findPendingCause } from '../domain/pods/findPendingCause';
+import type { Run } from '../domain/run/readWorkflow';
+import { listRunPods, type StepPod } from '../domain/run/stepLog';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import type { ClusterStore } from '../kube/ClusterStore';
+
+const INITIAL_DELAY_MS = 10_000;
+const POLL_INTERVAL_MS = 15_000;
+const TIMEOUT_MS = 5_000;
+/** The first ones tell enough. The others mostly wait for the same. */
+const MAX_PODS = 3;
+/** After that, nobody asked about the pod for long, so it has started. */
+const INSPECTION_TTL_MS = 4 * POLL_INTERVAL_MS;
+
+interface InspectorPorts {
+  store: Pick<ClusterStore, 'listEvents'>;
+  logger: LoggerService;
+}
+
+interface PodInspection {
+  at: number;
+  why: BlockedStep | undefined;
+}
+
+/**
+ * Reads why pods don't start where Argo does not say it, e.g. if a volume can't be mounted. Looks at a pod after 10
+ * seconds, and then at most every 15 seconds.
+ */
+export class PendingPodInspector {
+  /** By uid of the run and name of the pod. The latest look is the last entry. */
+  readonly #looks = new Map<string, PodInspection>();
+  #problem: string | undefined;
+
+  /** Adds the reasons to the steps of a run, and says when to look again. */
+  async explain(
+    ports: InspectorPorts,
+    { run, stage, stop, now: at }: ObservedWorkload,
+    signal: AbortSignal,
+  ): Promise<Pick<ObservedWorkload, 'run' | 'lookAgainAt'>> {
+    if (!run || stage !== 'running' || stop) return { run };
+    const now = at.getTime();
+    const pods = listRunPods({ workflowName: run.name, nodes: run.graph })
+      .filter(({ node, step }) => node.phase === 'Pending' && !step.blocked)
+      .slice(0, MAX_PODS);
+    if (pods.length === 0) return { run };
+    const due = pods.filter(
+      pod => this.#getNextInspectionTime(run, pod) <= now,
+    );
+    if (due.length > 0) await this.#inspect(ports, run, due, { now, signal });
+    const why = new Map(
+      pods.map(pod => [pod.step, this.#looks.get(toPodKey(run, pod))?.why]),
+    );
+    return {
+      run: {
+        ...run,
+        graph: run.graph.map(step => {
+          const blocked = why.get(step);
+          return blocked ? { ...step, blocked } : step;
+        }),
+      },
+      lookAgainAt: findEarliestTime(
+        pods.map(pod => new Date(this.#getNextInspectionTime(run, pod))),
+      ),
+    };
+  }
+
+  #getNextInspectionTime(run: Run, pod: StepPod): number {
+    const last = this.#looks.get(toPodKey(run, pod));
+    if (last) return last.at + POLL_INTERVAL_MS;
+    return getPodStartTime(pod) + INITIAL_DELAY_MS;
+  }
+
+  async #inspect(
+    { store, logger }: InspectorPorts,
+    run: Run,
+    pods: readonly StepPod[],
+    { now, signal }: { now: number; signal: AbortSignal },
+  ): Promise<void> {
+    const about = pods.map(({ podName }) => ({ kind: 'Pod', name: podName }));
+    const soon = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
+    let events: KubeEvent[] = [];
+    try {
+      events = await store.listEvents(run.namespace, about, soon);
+      this.#problem = undefined;
+    } catch (error) {
+      // The run goes on without a reason. The log says it once, not for each look.
+      const problem = String(error);
+      if (problem !== this.#problem)
+        logger.warn('events of pending pods were not read', { problem });
+      this.#problem = problem;
+    }
+    for (const pod of pods) {
+      // A deleted run may have had a pod of the same name.
+      const own = events.filter(
+        event =>
+          event.involvedObject?.name === pod.podName &&
+          getLastEventTime(event).getTime() >= getPodStartTime(pod),
+      );
+      this.#looks.delete(toPodKey(run, pod));
+      this.#looks.set(toPodKey(run, pod), {
+        at: now,
+        why: findPendingCause(own),
+      });
+    }
+    for (const [key, { at }] of this.#looks) {
+      if (at > now - INSPECTION_TTL_MS) break;
+      this.#looks.delete(key);
+    }
+  }
+}
+
+function getPodStartTime({ node }: StepPod): number {
+  return Date.parse(node.startedAt ?? '') || 0;
+}
+
+function toPodKey(run: Run, { podName }: StepPod): string {
+  return `${run.uid}/${podName}`;
+}

@@ -1,0 +1,78 @@
+import type {
+  AgentWorkloadStatus,
+  WorkloadCondition,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { withCondition } from '../domain/workload/conditions';
+import { toKubeTimestamp } from '../domain/time';
+import type { AttemptRecord } from '../storage/history/History';
+import type { ObjectRef } from '../kube/ClusterStore';
+import type { ReconcilerPorts } from './ports';
+
+const WORKLOAD_REMOVED_MESSAGE =
+  'The workload was removed from the cluster against its finalizer; how its run ended is not known';
+
+/** Ends the attempts of a removed workload in the archive. Otherwise the archive would show them as running forever. */
+export async function failOrphanedAttempts(
+  { store, history, clock, logger }: ReconcilerPorts,
+  { namespace, name }: ObjectRef,
+): Promise<void> {
+  const open = await history.listUnfinished({
+    cluster: store.name,
+    workload: { namespace, name },
+  });
+  const here = open.filter(({ clusterUid }) => clusterUid === store.clusterUid);
+  if (here.length === 0) return;
+  const live = await store.readWorkload({ namespace, name });
+  const at = toKubeTimestamp(clock.now());
+  for (const record of here) {
+    if (record.workloadUid === live?.metadata.uid) continue;
+    await history.upsert(toRemovedRecord(record, at));
+    logger.info('ended the attempt of a removed workload', {
+      workloadUid: record.workloadUid,
+      attempt: record.attempt,
+    });
+  }
+}
+
+function toRemovedRecord(record: AttemptRecord, at: string): AttemptRecord {
+  const { status } = record;
+  return {
+    ...record,
+    phase: 'Failed',
+    ended: true,
+    finishedAt: at,
+    status: {
+      ...status,
+      phase: 'Failed',
+      message: WORKLOAD_REMOVED_MESSAGE,
+      finishedAt: at,
+      conditions: buildFailedConditions(status, at),
+      gates: (status.gates ?? []).map(gate =>
+        gate.state === 'Waiting'
+          ? {
+              ...gate,
+              state: 'Cancelled',
+              reason: WORKLOAD_REMOVED_MESSAGE,
+              resolvedAt: at,
+            }
+          : gate,
+      ),
+    },
+  };
+}
+
+function buildFailedConditions(
+  status: AgentWorkloadStatus,
+  now: string,
+): WorkloadCondition[] {
+  return withCondition(
+    status.conditions ?? [],
+    {
+      type: 'Succeeded',
+      status: 'False',
+      reason: 'WorkloadRemoved',
+      message: WORKLOAD_REMOVED_MESSAGE,
+    },
+    { generation: status.observedGeneration, now },
+  );
+}

@@ -1,0 +1,387 @@
+import type { PortalResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Knex } from 'knex';
+import type { Clock } from '../runtime/Clock';
+import { computeDigest } from '../domain/digest';
+import type { RefusedAction } from '../domain/gate/planSharedActions';
+import type { ActionDescriptorsResult } from '../domain/actions/actionDescriptors';
+import type {
+  GateActions,
+  IndexedAction,
+  ActionRecord,
+} from '../domain/actions/actionRecords';
+import { OUTCOME_LOST_MESSAGE } from '../domain/restore/lostActions';
+import { isBeforeRestore } from '../domain/restore/marker';
+import { truncate } from '../domain/text';
+import { toStorable } from './history/storable';
+import type { RestoreGuard } from './restore/RestoreGuard';
+import { selectActiveGates } from './selectActiveGates';
+
+/** Identifies a gate in all clusters. */
+export interface GateId {
+  workflowUid: string;
+  nodeId: string;
+}
+
+/** A gate and its workload. */
+export interface GateLocation extends GateId {
+  cluster: string;
+  namespace: string;
+  name: string;
+  workloadUid: string;
+}
+
+/** What becomes of an action that a replica has claimed. */
+export type ActionResult = Omit<PortalResult, 'by'>;
+
+interface GateRow {
+  gate: string;
+  cluster: string;
+  namespace: string;
+  name: string;
+  workload_uid: string;
+  workflow_uid: string;
+  node_id: string;
+  uses: string;
+  created_at: string;
+  held_until: string | null;
+  restored_at: string | null;
+}
+
+interface ActionRow {
+  gate: string;
+  place: number;
+  action: string;
+  state: ActionRecord['state'];
+  by: string;
+  /** SQLite answers with a number. */
+  is_early: boolean | number;
+  claim: string | null;
+  task: string | null;
+  message: string | null;
+  output: string | null;
+  unknown_since: string | null;
+}
+
+/** How long a replica counts as alive after it has said so. Clocks of replicas differ by less. */
+export const HEARTBEAT_TTL_MS = 15_000;
+const MAX_PENDING_GATES = 500;
+
+export function toGateKey({ workflowUid, nodeId }: GateId): string {
+  return computeDigest([workflowUid, nodeId]);
+}
+
+/**
+ * The actions that the portal runs, in the plugin's database. Each change names the state that it expects. So of all replicas,
+ * only one starts an action, and the record says so before it does.
+ */
+export class ActionStore {
+  readonly #db: Knex;
+  readonly #clock: Clock;
+  readonly #restores: Pick<RestoreGuard, 'check' | 'record'> | undefined;
+
+  constructor(db: Knex, clock: Clock, restores?: RestoreGuard) {
+    this.#restores = restores;
+    this.#db = db;
+    this.#clock = clock;
+  }
+
+  /** The first reading counts, because people may have seen it. `restoredAt` is for a gate that is open already, and lost its row. */
+  async registerGate(
+    place: GateLocation,
+    reading: ActionDescriptorsResult,
+    restoredAt?: string,
+  ): Promise<void> {
+    await this.#gates()
+      .insert({
+        gate: toGateKey(place),
+        cluster: place.cluster,
+        namespace: place.namespace,
+        name: place.name,
+        workload_uid: place.workloadUid,
+        workflow_uid: place.workflowUid,
+        node_id: place.nodeId,
+        uses: JSON.stringify(reading),
+        created_at: this.#timestamp(),
+        restored_at: restoredAt ?? null,
+      })
+      .onConflict('gate')
+      .ignore();
+  }
+
+  /** Queues actions of a gate, once. `waits` says why they need Continue first. What was approved before a restore may have run already. */
+  async enqueue(
+    id: GateId,
+    {
+      actions,
+      by,
+      isEarly = false,
+      waits,
+      refused = [],
+      approvedAt,
+    }: {
+      actions: readonly IndexedAction[];
+      refused?: readonly RefusedAction[];
+      by: string;
+      isEarly?: boolean;
+      waits?: string;
+      approvedAt?: string;
+    },
+  ): Promise<void> {
+    const gate = toGateKey(id);
+    await this.checkRestore(gate);
+    await this.heartbeat(gate);
+    const row = await this.#gates().where({ gate }).first('restored_at');
+    const isLost =
+      approvedAt !== undefined &&
+      isBeforeRestore(approvedAt, row?.restored_at ?? undefined);
+    const rowOf = (
+      { action, place }: IndexedAction,
+      state: ActionRow['state'],
+      message?: string,
+    ) => ({
+      ...{ gate, place, by, state, is_early: isEarly },
+      action: JSON.stringify(action),
+      message: toStoredMessage(message),
+      unknown_since: this.#unknownSince(state),
+    });
+    const state = waits === undefined ? 'queued' : 'waiting';
+    const known = this.#actions()
+      .insert([
+        ...actions.map(action =>
+          isLost
+            ? rowOf(action, 'perhapsDone', OUTCOME_LOST_MESSAGE)
+            : rowOf(action, state, waits),
+        ),
+        ...refused.map(action => rowOf(action, 'notDone', action.message)),
+      ])
+      .onConflict(['gate', 'place']);
+    if (isEarly) await known.ignore();
+    // People can approve what the portal gave up as an early action, e.g. with their changes.
+    else
+      await known
+        .merge()
+        .where('portal_actions.is_early', true)
+        .where('portal_actions.state', 'notDone');
+  }
+
+  /** Resolves when the records of the gate can be trusted. Rejects if the restore marker is not readable. */
+  async checkRestore(gate: string): Promise<void> {
+    await this.#restores?.check(await this.#getClusterName(gate));
+  }
+
+  /** With `checkRestore`, a restored database can't claim that an action never started. That costs a call to the cluster. */
+  async listByRun(
+    workflowUid: string,
+    { checkRestore = false } = {},
+  ): Promise<GateActions[]> {
+    if (checkRestore && this.#restores) {
+      const active: Pick<GateRow, 'cluster'> | undefined =
+        await selectActiveGates(this.#db)
+          .where({ workflow_uid: workflowUid })
+          .first('cluster');
+      if (active) await this.#restores.check(active.cluster);
+    }
+    const rows = await this.#gates()
+      .where({ workflow_uid: workflowUid })
+      .select('gate', 'node_id', 'uses', 'restored_at')
+      .orderBy('created_at');
+    return Promise.all(
+      rows.map(async row => ({
+        nodeId: row.node_id,
+        reading: JSON.parse(row.uses),
+        items: await this.#listActionRecords(row.gate),
+        ...(row.restored_at && { restoredAt: row.restored_at }),
+      })),
+    );
+  }
+
+  async getByGate(
+    gate: string,
+  ): Promise<
+    (GateLocation & { isHeld: boolean; items: ActionRecord[] }) | undefined
+  > {
+    // In this order: whoever claims an action has held the gate before.
+    const items = await this.#listActionRecords(gate);
+    const row = await this.#gates()
+      .where({ gate })
+      .first(
+        'cluster',
+        'namespace',
+        'name',
+        'workload_uid',
+        'workflow_uid',
+        'node_id',
+        'held_until',
+      );
+    return (
+      row && {
+        cluster: row.cluster,
+        namespace: row.namespace,
+        name: row.name,
+        workloadUid: row.workload_uid,
+        workflowUid: row.workflow_uid,
+        nodeId: row.node_id,
+        isHeld: (row.held_until ?? '') > this.#timestamp(),
+        items,
+      }
+    );
+  }
+
+  /** The gates at which something runs, or is about to. */
+  async listPendingGates(): Promise<string[]> {
+    const rows = await this.#actions()
+      .whereIn('state', ['queued', 'running'])
+      .distinct('gate')
+      .limit(MAX_PENDING_GATES);
+    return rows.map(({ gate }) => gate);
+  }
+
+  /** Says that this replica is at work at a gate, or has the sign-in for it. */
+  async heartbeat(gate: string): Promise<void> {
+    await this.#gates()
+      .where({ gate })
+      .update({ held_until: this.#timestamp(HEARTBEAT_TTL_MS) });
+  }
+
+  /** True if the caller may start the action now. */
+  async claim(
+    gate: string,
+    { place, by }: ActionRecord,
+    claim: string,
+  ): Promise<boolean> {
+    await this.heartbeat(gate);
+    const start = async (db: Knex) =>
+      (await this.#actions(db)
+        .where({ gate, place, by, state: 'queued' })
+        .update({ state: 'running', claim, message: null })) > 0;
+    if (!this.#restores) return start(this.#db);
+    try {
+      return await this.#restores.record(
+        await this.#getClusterName(gate),
+        start,
+      );
+    } catch (error) {
+      // The action did not start, so it can be tried again.
+      await this.#actions()
+        .where({ gate, place, claim, state: 'running' })
+        .update({ state: 'queued', claim: null });
+      throw error;
+    }
+  }
+
+  /**
+   * Records what became of a try. `rest` says why the actions after it must wait, except for early ones. A replica that was only slow can still
+   * correct "perhaps done", but nothing takes the place of what it has recorded.
+   */
+  async recordResult(
+    gate: string,
+    { place, claim, task }: Pick<ActionRecord, 'place' | 'claim' | 'task'>,
+    ending: ActionResult,
+    rest?: string,
+  ): Promise<void> {
+    await this.#db.transaction(async transaction => {
+      const changed = await this.#actions(transaction)
+        .where({ gate, place, claim, task: task ?? null })
+        .whereIn('state', ['running', 'perhapsDone'])
+        .update({
+          state: ending.state,
+          task: ending.task ?? task ?? null,
+          message: toStoredMessage(ending.message),
+          output: JSON.stringify(ending.output) ?? null,
+          unknown_since: this.#unknownSince(ending.state),
+        });
+      if (changed > 0 && rest !== undefined)
+        await this.#actions(transaction)
+          .where({ gate, state: 'queued', is_early: false })
+          .update({ state: 'waiting', message: toStoredMessage(rest) });
+    });
+  }
+
+  /** What is queued for these rights waits for an approver from now on. Other early actions go on. */
+  async pause(
+    gate: string,
+    { place, by }: ActionRecord,
+    why: string,
+  ): Promise<void> {
+    await this.#actions()
+      .where({ gate, by, state: 'queued' })
+      .where(rows => rows.where({ place }).orWhere({ is_early: false }))
+      .update({ state: 'waiting', message: toStoredMessage(why) });
+  }
+
+  /** False if nothing waited, e.g. because another approver was first. */
+  async continue(gate: string, by: string): Promise<boolean> {
+    await this.checkRestore(gate);
+    await this.heartbeat(gate);
+    const changed = await this.#actions()
+      .where({ gate, state: 'waiting' })
+      .update({ state: 'queued', by, message: null });
+    return changed > 0;
+  }
+
+  /** Nothing else starts at this gate. With `place`, only that action does not. */
+  async cancelPending(gate: string, place?: number): Promise<void> {
+    await this.checkRestore(gate);
+    await this.#actions()
+      .where({ gate, ...(place !== undefined && { place }) })
+      .whereIn('state', ['queued', 'waiting'])
+      .update({ state: 'notDone', message: null });
+  }
+
+  /** Deletes what belongs to workloads that the archive has forgotten. */
+  async prune(before: Date): Promise<void> {
+    const old = () =>
+      this.#gates()
+        .where('created_at', '<', before.toISOString())
+        .whereNotExists(
+          this.#db('attempts').whereRaw(
+            'attempts.workload_uid = portal_gates.workload_uid',
+          ),
+        );
+    await this.#actions().whereIn('gate', old().select('gate')).delete();
+    await old().delete();
+  }
+
+  async #listActionRecords(gate: string): Promise<ActionRecord[]> {
+    const rows = await this.#actions()
+      .where({ gate })
+      .orderBy('is_early', 'desc')
+      .orderBy('place');
+    return rows.map(
+      ({ place, state, by, action, claim, task, message, output, ...row }) => ({
+        ...{ place, state, by, action: JSON.parse(action) },
+        ...(Boolean(row.is_early) && { isEarly: true }),
+        ...(claim !== null && { claim }),
+        ...(task !== null && { task }),
+        ...(message !== null && { message }),
+        ...(output !== null && { output: JSON.parse(output) }),
+      }),
+    );
+  }
+
+  async #getClusterName(gate: string): Promise<string> {
+    return (
+      (await this.#gates().where({ gate }).first('cluster'))?.cluster ?? ''
+    );
+  }
+
+  #unknownSince(state: ActionRow['state']): string | null {
+    return state === 'perhapsDone' ? this.#timestamp() : null;
+  }
+
+  #gates() {
+    return this.#db<GateRow>('portal_gates');
+  }
+
+  #actions(db = this.#db) {
+    return db<ActionRow>('portal_actions');
+  }
+
+  #timestamp(laterMs = 0): string {
+    return new Date(this.#clock.now().getTime() + laterMs).toISOString();
+  }
+}
+
+function toStoredMessage(text: string | undefined): string | null {
+  return text === undefined ? null : toStorable(truncate(text, 1024));
+}

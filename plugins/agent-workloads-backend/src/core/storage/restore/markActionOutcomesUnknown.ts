@@ -1,0 +1,25 @@
+import type { Knex } from 'knex';
+import { OUTCOME_LOST_MESSAGE } from '../../domain/restore/lostActions';
+import { selectActiveGates } from '../selectActiveGates';
+
+/** After a restore, every action that had not started in the backup may have started since. Returns their number. */
+export async function markActionOutcomesUnknown(
+  db: Knex,
+  cluster: string,
+  restoredAt: string,
+): Promise<number> {
+  const gates = () => selectActiveGates(db).where({ cluster });
+  await gates().update({ restored_at: restoredAt });
+  return (
+    db('portal_actions')
+      .whereIn('gate', gates().select('gate'))
+      .whereIn('state', ['queued', 'waiting', 'running'])
+      // The scaffolder still knows how its task ended.
+      .whereNull('task')
+      .update({
+        state: 'perhapsDone',
+        message: OUTCOME_LOST_MESSAGE,
+        unknown_since: restoredAt,
+      })
+  );
+}

@@ -1,0 +1,101 @@
+import type {
+  StepResult,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { serializeApprovedFile } from '../../core/domain/gate/buildApprovedFiles';
+import type { Proposal } from '../../core/domain/contract/proposal';
+import { canonicalJson, sha256Hex } from '../../core/domain/digest';
+import { buildDossier } from '../../core/domain/gate/dossier';
+import type { Evidence } from '../../core/domain/gate/evidence';
+import type { RecordedResolution } from '../../core/domain/gate/resolution';
+import type { ActionRecord } from '../../core/domain/actions/actionRecords';
+import { toDecisionView } from '../../core/api/workloads/toGateView';
+
+/** A change that old readers would misunderstand needs a new version. */
+export const PREDICATE_TYPE = 'https://agent-workloads.io/attestation/gate/v1';
+
+/** Verifiers refuse statements about more files. */
+const MAX_SUBJECTS = 1024;
+
+/** A file that the statement is about. */
+export interface Subject {
+  name: string;
+  digest: { sha256: string };
+}
+
+/** What the portal can prove about a gate that was decided. */
+export interface GateStatementInput {
+  workload: { cluster: string; namespace: string; name: string; uid: string };
+  /** With only what the portal recorded. */
+  gate: WorkloadGate;
+  resolution: RecordedResolution;
+  proposal?: Proposal;
+  /** What the portal ran itself. `approved.json` says how that ended. */
+  work?: readonly ActionRecord[];
+  /** Missing if the archive has not all of it. Its digest is always known. */
+  evidence?: Evidence;
+  /** The files of the evidence. */
+  files: readonly Subject[];
+  /** What nobody sealed: the portal read it when it signed. */
+  reported: {
+    at: string;
+    runFinishedAt?: string;
+    results: readonly StepResult[];
+    /** Ids of the actions that the rules allowed, and that the portal began before the outcome. */
+    early?: readonly string[];
+  };
+}
+
+/** Builds the in-toto statement about a decided gate. */
+export function buildGateStatement(facts: GateStatementInput) {
+  const { workload, gate, resolution, evidence, files, reported } = facts;
+  const { mac: _mac, ...outcome } = resolution;
+  const { selection: _selection, actionVerdicts: _verdicts, ...said } = outcome;
+  const { proposal, work } = facts;
+  const text =
+    resolution.state === 'Approved'
+      ? serializeApprovedFile({
+          ...buildDossier({ ...gate, resolution }, proposal),
+          work,
+        })
+      : undefined;
+  return {
+    _type: 'https://in-toto.io/Statement/v1',
+    subject: [
+      ...(text ? [toStatementSubject('approved.json', sha256Hex(text))] : []),
+      toStatementSubject(
+        'evidence.json',
+        gate.evidenceDigest.replace('sha256:', ''),
+      ),
+      ...files,
+    ].slice(0, MAX_SUBJECTS),
+    predicateType: PREDICATE_TYPE,
+    predicate: {
+      workload,
+      gate: {
+        name: gate.name,
+        nodeId: gate.nodeId,
+        workflowUid: gate.workflowUid,
+        attempt: gate.attempt,
+        openedAt: gate.openedAt,
+        deadline: gate.deadline,
+        terms: gate.terms,
+      },
+      ...(evidence && { evidence }),
+      decisions: (gate.decisions ?? []).map(toDecisionView),
+      outcome: said,
+      // With the keys in the order of the file, because older guides build the file from this.
+      ...(text && { approved: JSON.parse(text) }),
+      // Other programs write the same numbers differently, so people need the text itself.
+      files: {
+        ...(text && { 'approved.json': text }),
+        ...(evidence && { 'evidence.json': canonicalJson(evidence) }),
+      },
+      reported,
+    },
+  };
+}
+
+export function toStatementSubject(name: string, sha256: string): Subject {
+  return { name, digest: { sha256 } };
+}

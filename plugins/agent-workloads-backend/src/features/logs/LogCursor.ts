@@ -1,0 +1,48 @@
+/** Enough to find the place again, even if many lines are the same. */
+const MAX_TAIL_BYTES = 4096;
+
+/** Remembers where the reader of a log is, to go on in a copy of the log. */
+export class LogCursor {
+  #bytes = 0;
+  #end: Buffer = Buffer.alloc(0);
+
+  add(chunk: Buffer): void {
+    this.#bytes += chunk.length;
+    const end =
+      chunk.length >= MAX_TAIL_BYTES
+        ? chunk
+        : Buffer.concat([this.#end, chunk]);
+    this.#end = Buffer.from(end.subarray(-MAX_TAIL_BYTES));
+  }
+
+  /**
+   * Yields the part of the copy that was not read yet. Returns false if the copy lacks what was read. The reader may have
+   * started in the middle, so the place can be later in the copy, but not earlier.
+   */
+  async *resumeFrom(
+    copy: AsyncIterable<Buffer>,
+  ): AsyncGenerator<Buffer, boolean> {
+    const wanted = this.#end;
+    let skip = this.#bytes - wanted.length;
+    let window: Buffer = Buffer.alloc(0);
+    let found = false;
+    for await (const chunk of copy) {
+      if (found) {
+        yield chunk;
+        continue;
+      }
+      const part = chunk.subarray(skip);
+      skip = Math.max(0, skip - chunk.length);
+      window = Buffer.concat([window, part]);
+      const at = window.indexOf(wanted);
+      found = at >= 0;
+      window = window.subarray(
+        found
+          ? at + wanted.length
+          : Math.max(0, window.length - wanted.length + 1),
+      );
+      if (found && window.length > 0) yield window;
+    }
+    return found || wanted.length === 0;
+  }
+}

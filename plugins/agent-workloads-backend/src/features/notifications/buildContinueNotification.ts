@@ -1,0 +1,38 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeDigest } from '../../core/domain/digest';
+import {
+  findCurrentAction,
+  type ActionRecord,
+} from '../../core/domain/actions/actionRecords';
+import type { AttemptRecord } from '../../core/storage/history/History';
+import {
+  buildGateLink,
+  buildNotificationScope,
+  formatNotificationTitle,
+  TOPICS,
+  type NotificationDraft,
+} from './gateNotifications';
+
+/** Says that approved actions wait for an approver. The reason can have words of an agent, so only the page shows it. */
+export function buildContinueNotification(
+  run: AttemptRecord,
+  gate: WorkloadGate,
+  items: readonly ActionRecord[],
+): NotificationDraft | undefined {
+  const item = findCurrentAction(items);
+  if (item?.state !== 'waiting') return undefined;
+  const count = items.filter(({ state }) => state === 'waiting').length;
+  return {
+    scope: buildNotificationScope('continue', gate.workflowUid, gate.nodeId),
+    content: computeDigest([item.place, item.by, item.claim ?? '']).slice(-16),
+    payload: () => ({
+      link: buildGateLink(run, gate),
+      topic: TOPICS.waiting,
+      severity: 'high',
+      title: formatNotificationTitle('Approved, but not done', run, gate),
+      description: `${
+        count === 1 ? '1 action waits' : `${count} actions wait`
+      } until an approver selects Continue. The page of the gate says why.`,
+    }),
+  };
+}

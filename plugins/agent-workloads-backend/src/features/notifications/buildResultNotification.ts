@@ -1,0 +1,254 @@
+import {
+  gateEndText,
+  taskPath,
+  timeText,
+  waitingTaskOf,
+  type ShownState,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeDigest } from '../../core/domain/digest';
+import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
+import {
+  POLICY_ACTOR,
+  getEffectiveVotes,
+} from '../../core/domain/gate/evaluateGate';
+import { readSelection } from '../../core/domain/gate/selection';
+import {
+  describeEarlyActions,
+  type GateActions,
+} from '../../core/domain/actions/actionRecords';
+import { computeStanding } from '../../core/domain/workload/standing';
+import type { AttemptRecord } from '../../core/storage/history/History';
+import {
+  buildGateLink,
+  buildWorkloadLink,
+  buildNotificationScope,
+  formatNotificationTitle,
+  TOPICS,
+  type DisplayNameLookup,
+  type NotificationDraft,
+  type Payload,
+} from './gateNotifications';
+
+/** People still look at the page of a run that ends sooner. */
+const LONG_RUN_THRESHOLD_MS = 60_000;
+
+/** Words for how a run ended, if the state does not say it. */
+const RESULT_TITLES: Partial<Record<ShownState, string>> = {
+  Differs: 'Check the results',
+  NothingFound: 'Nothing found',
+};
+
+/** Backstage shows a green tick beside what is normal. */
+const RESULT_SEVERITIES: Partial<Record<ShownState, Payload['severity']>> = {
+  Completed: 'normal',
+  Stopped: 'low',
+};
+
+/** For a run of a schedule: the run before it that ended by itself, if there is one. */
+export interface ScheduleHistory {
+  before?: AttemptRecord;
+}
+
+/** `work` has the actions that the portal ran at the gates. */
+type RunWithActions = AttemptRecord & { work?: readonly GateActions[] };
+
+const hasActionRecords = ({ work = [] }: RunWithActions) =>
+  work.some(({ items }) => items.length > 0);
+
+function getDisplayState({ status, phase }: AttemptRecord): ShownState {
+  const { state, standing = state } = computeStanding({ ...status, phase });
+  return standing;
+}
+
+/** A schedule may find nothing every night. */
+const hasFailed = (run: AttemptRecord) =>
+  !['Completed', 'NothingFound'].includes(getDisplayState(run));
+
+/** A schedule tells only of its first failure, and of the next success. */
+const hasOutcomeChanged = (run: AttemptRecord, { before }: ScheduleHistory) =>
+  hasFailed(run) !== (before !== undefined && hasFailed(before));
+
+const isDecidedByPeople = ({ resolution }: WorkloadGate) =>
+  (resolution?.by ?? []).some(by => by !== POLICY_ACTOR);
+
+/** The news for the requester: how a gate ended, and then how the run did. Undefined if they need none. */
+export function buildResultNotification(
+  run: RunWithActions,
+  gates: readonly WorkloadGate[],
+  timeZone: string,
+  series?: ScheduleHistory,
+): NotificationDraft | undefined {
+  const [gate] = gates
+    .filter(({ state }) => !['Waiting', 'Cancelled'].includes(state))
+    .filter(
+      each =>
+        each.state !== 'Approved' ||
+        !each.resolution?.by.includes(POLICY_ACTOR),
+    )
+    .sort((a, b) => (b.resolvedAt ?? '').localeCompare(a.resolvedAt ?? ''));
+  const scope = buildNotificationScope(
+    'run',
+    run.workflow?.uid ??
+      gate?.workflowUid ??
+      `${run.workloadUid} ${run.attempt}`,
+  );
+  // A rejection already says that the run ends, and so does an approval that no step waits for.
+  const saysEnd =
+    gate &&
+    (gate.state !== 'Approved' ||
+      (!hasActionRecords(run) &&
+        isFinalStep(run, gate) &&
+        getDisplayState(run) === 'Completed'));
+  if (run.ended && !saysEnd)
+    return shouldNotifyRequester(run, gate, series)
+      ? {
+          scope,
+          content: 'ended',
+          payload: nameOf =>
+            buildRunResultPayload(
+              run,
+              nameOf,
+              gate && describeGateResult(gate, timeZone, nameOf),
+            ),
+        }
+      : undefined;
+  if (!gate) return undefined;
+  const by = gate.resolution?.by ?? [];
+  if (by.length === 1 && by[0] === run.requester) return undefined;
+  if (series?.before && hasFailed(series.before) && !isDecidedByPeople(gate))
+    return undefined;
+  // The next steps of a template need the rights of its requester, so the portal never selects Retry.
+  const task =
+    gate.state === 'Approved' &&
+    waitingTaskOf(run.spec.orchestration.parameters);
+  const { items } = run.work?.find(one => one.nodeId === gate.nodeId) ?? {};
+  return {
+    scope,
+    content: computeDigest([gate.nodeId, gate.state]).slice(-16),
+    payload: nameOf => ({
+      link: task ? taskPath(task) : buildGateLink(run, gate),
+      topic: TOPICS.gateResult,
+      severity: gate.state === 'Approved' ? 'normal' : 'high',
+      title: formatNotificationTitle(formatGateState(gate), run, gate),
+      description: joinSentences([
+        task && 'Approved. One click is left: Retry',
+        gate.state !== 'Approved' && describeEarlyActions(items),
+        describeGateResult(gate, timeZone, nameOf),
+      ]),
+    }),
+  };
+}
+
+/** Whether the requester hears of the end of a run. `approved` is the last gate at which people approved it. */
+function shouldNotifyRequester(
+  run: RunWithActions,
+  approved: WorkloadGate | undefined,
+  series: ScheduleHistory | undefined,
+): boolean {
+  const {
+    status,
+    requester,
+    createdAt,
+    startedAt = createdAt,
+    finishedAt = startedAt,
+  } = run;
+  const shown = getDisplayState(run);
+  if (shown === 'Stopped') {
+    const by = status.stopRequest?.by;
+    // Whoever deletes a workload leaves no name, and is often its requester.
+    return by ? by !== requester : approved !== undefined;
+  }
+  if (differsFromApproval(run)) return true;
+  if (series) return hasOutcomeChanged(run, series);
+  const isLong =
+    Date.parse(finishedAt) - Date.parse(startedAt) > LONG_RUN_THRESHOLD_MS;
+  return (
+    shown !== 'Completed' ||
+    isLong ||
+    approved !== undefined ||
+    hasActionRecords(run)
+  );
+}
+
+/** It replaces the notification about the approval, so it says that again. */
+function buildRunResultPayload(
+  run: AttemptRecord,
+  nameOf: DisplayNameLookup,
+  approval: string | undefined,
+): Payload {
+  const shown = getDisplayState(run);
+  const stopper = shown === 'Stopped' && run.status.stopRequest?.by;
+  return {
+    link: buildWorkloadLink(run),
+    topic: TOPICS.runResult,
+    severity: RESULT_SEVERITIES[shown] ?? 'high',
+    title: formatNotificationTitle(RESULT_TITLES[shown] ?? shown, run),
+    description: joinSentences([
+      stopper ? `Stopped by ${nameOf(stopper)}` : describeRunResult(run),
+      approval,
+    ]),
+  };
+}
+
+/** True if no step follows the gate. */
+function isFinalStep(
+  { nodes }: AttemptRecord,
+  { nodeId }: WorkloadGate,
+): boolean {
+  return nodes.some(({ id, children }) => id === nodeId && !children.length);
+}
+
+function formatGateState({ state, resolution }: WorkloadGate): string {
+  if (resolution?.sentBack) return 'Sent back';
+  return state === 'TimedOut' ? 'Expired' : state;
+}
+
+function describeGateResult(
+  gate: WorkloadGate,
+  timeZone: string,
+  nameOf: DisplayNameLookup,
+): string {
+  const { approvals } = getEffectiveVotes({
+    ...gate,
+    decisions: gate.decisions ?? [],
+  });
+  const end = gateEndText(
+    {
+      ...gate,
+      deadline: getCurrentDeadline(gate).toISOString(),
+      outcome: gate.resolution,
+      given: approvals.map(({ by }) => by),
+    },
+    { person: nameOf, time: time => timeText(time, timeZone) },
+  );
+  const { excluded = [], edited = {} } = readSelection(gate.resolution ?? {});
+  const were = (count: number, what: string) =>
+    count > 0 &&
+    `${count} ${count === 1 ? 'action was' : 'actions were'} ${what}`;
+  // A long comment is cut, so it comes last.
+  return joinSentences([
+    were(excluded.length, 'left out'),
+    were(Object.keys(edited).length, 'changed'),
+    end,
+  ]);
+}
+
+function joinSentences(all: ReadonlyArray<string | false | undefined>): string {
+  return all
+    .flatMap(text => text || [])
+    .reduce((text, next) => `${text.replace(/\.$/, '')}. ${next}`);
+}
+
+/** What a step did against the approval is in its own words, so only the page shows them. */
+function describeRunResult(run: AttemptRecord): string {
+  return differsFromApproval(run)
+    ? 'The results differ from what was approved. The page of the run says more.'
+    : run.status.message ?? run.phase;
+}
+
+function differsFromApproval({ status }: AttemptRecord): boolean {
+  return (status.conditions ?? []).some(
+    each => each.reason === 'ResultDiffers' && each.status === 'True',
+  );
+}

@@ -1,0 +1,68 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { RESULT_ARTIFACT } from '../../core/domain/contract/result';
+import { findReachable } from '../../core/domain/findReachable';
+import type { RunArtifact } from '../../core/domain/run/RunArtifact';
+import type { StepReport } from '../../core/domain/workload/findResultProblems';
+import type { AttemptRecord } from '../../core/storage/history/History';
+import {
+  buildWorkloadLink,
+  buildNotificationScope,
+  TOPICS,
+  type NotificationDraft,
+} from './gateNotifications';
+
+/** Ids of the steps that wait for an approved gate. `gates` must have valid seals. */
+export function findStepsAfterApproval(
+  { nodes }: Pick<AttemptRecord, 'nodes'>,
+  gates: readonly WorkloadGate[],
+): Set<string> {
+  const children = new Map(nodes.map(node => [node.id, node.children]));
+  const childrenOf = (id: string) => children.get(id) ?? [];
+  const approved = gates.filter(({ state }) => state === 'Approved');
+  return findReachable(
+    approved.flatMap(({ nodeId }) => childrenOf(nodeId)),
+    childrenOf,
+  );
+}
+
+/** The result files whose notifications may be sent. What a step reads before the gate can control what it writes. */
+export function listNotifiableResults(
+  run: Pick<AttemptRecord, 'nodes' | 'artifacts' | 'status'>,
+  gates: readonly WorkloadGate[],
+): RunArtifact[] {
+  // A gate with a broken seal is not among `gates`, and may have been rejected.
+  const all = [...gates, ...(run.status.gates ?? [])];
+  if (all.some(({ state }) => state !== 'Approved')) return [];
+  const steps = findStepsAfterApproval(run, gates);
+  return run.artifacts.filter(
+    ({ artifact, nodeId }) => artifact === RESULT_ARTIFACT && steps.has(nodeId),
+  );
+}
+
+/** The notification in a step's `result.json`. The workload's name comes first, so that it can't pose as another sender. */
+export function buildStepNotification(
+  run: AttemptRecord,
+  { nodeId, result: { notification } }: StepReport,
+): NotificationDraft | undefined {
+  if (!notification) return undefined;
+  const { title, text = '' } = notification;
+  const source = `Sent by the workload ${run.name} in ${run.namespace}, pipeline ${run.pipeline.name}.`;
+  return {
+    scope: buildNotificationScope(
+      'step',
+      run.workloadUid,
+      `${run.attempt}`,
+      nodeId,
+    ),
+    content: 'sent',
+    payload: () => ({
+      link: buildWorkloadLink(run, '', { attempt: `${run.attempt}` }),
+      topic: TOPICS.runMessage,
+      title: `${run.name}: ${title}`,
+      // Backstage's page and e-mails drop line breaks, so a list needs a visible separator.
+      description: [...text.split(/[\r\n]/), source]
+        .filter(line => line.trim() !== '')
+        .join(' · '),
+    }),
+  };
+}

@@ -1,0 +1,32 @@
+import { isScheduledRunName } from '../../core/domain/schedule/scheduledNames';
+import type {
+  AttemptRecord,
+  History,
+} from '../../core/storage/history/History';
+import type { ScheduleHistory } from './buildResultNotification';
+
+/** Undefined unless a schedule launched the run. Later attempts are of a person, who waits for them. */
+export async function findPreviousScheduledRun(
+  run: AttemptRecord,
+  history: Pick<History, 'list'>,
+): Promise<ScheduleHistory | undefined> {
+  const { cluster, namespace, name, attempt, createdAt } = run;
+  const schedule = name.slice(0, name.lastIndexOf('-'));
+  if (attempt > 1 || !isScheduledRunName(schedule, name)) return undefined;
+  const { items } = await history.list({
+    filter: {
+      allOf: [
+        { column: 'cluster', values: [cluster] },
+        { column: 'namespace', values: [namespace] },
+        { schedule },
+        { createdUntil: createdAt },
+        { not: { column: 'name', values: [name] } },
+        { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
+        { not: { column: 'shown', values: ['Stopped'] } },
+      ],
+    },
+    sort: '-created',
+    limit: 1,
+  });
+  return { before: items[0] };
+}

@@ -1,0 +1,353 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { buildDossier } from '../../core/domain/gate/dossier';
+import { anArchivedAttempt } from '../../testUtils/anArchivedAttempt';
+import { InMemoryClusterStore, aGate } from '../../testUtils';
+import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import {
+  buildApproverNotification,
+  getGateNotificationScope,
+  getReminderTime,
+  type NotificationDraft,
+} from './gateNotifications';
+import { buildResultNotification } from './buildResultNotification';
+import { findPreviousScheduledRun } from './findPreviousScheduledRun';
+
+const POLICY: WorkloadGate['policy'] = {
+  verdict: 'review',
+  engine: 'test',
+  evaluatedAt: '2026-11-23T12:05:00Z',
+  inputDigest: 'sha256:0',
+  reasons: [{ code: 'confidence', message: 'confidence 0.93 is below 0.95' }],
+};
+/** Open from 12:05 to 12:35. */
+const GATE = aGate({ policy: POLICY });
+const RUN = anArchivedAttempt(new InMemoryClusterStore());
+const at = (time: string) => new Date(`2026-11-23T${time}:00Z`);
+
+const nameOf = (ref: string) => `Name of ${ref}`;
+
+const inFull = (notice: NotificationDraft | undefined) =>
+  notice && { ...notice, payload: notice.payload(nameOf) };
+
+const resultOf = (
+  run: typeof RUN,
+  gate: WorkloadGate,
+  timeZone = 'UTC',
+): ReturnType<NotificationDraft['payload']> | undefined =>
+  inFull(buildResultNotification(run, [gate], timeZone))?.payload;
+
+const ask = (options: {
+  gate?: WorkloadGate;
+  content?: string;
+  time?: string;
+  actions?: Array<Record<string, string | number>>;
+}) => {
+  const { gate = GATE, content, time = '12:05', actions } = options;
+  const notice = buildApproverNotification(RUN, gate, {
+    content,
+    now: at(time),
+    timeZone: 'UTC',
+  });
+  const proposal = actions && {
+    actions: actions.map((parameters, index) => ({
+      id: String(index),
+      title: 'Click http://evil.test',
+      parameters,
+    })),
+  };
+  return inFull(notice?.(buildDossier(gate, proposal)));
+};
+
+describe('the notification to the approvers', () => {
+  it('says what they need for a simple decision', () => {
+    const refund = { amount: 20, currency: 'EUR' };
+    expect(ask({ actions: [refund, refund, refund] })).toEqual({
+      scope: getGateNotificationScope(GATE),
+      content: 'waiting',
+      payload: {
+        link: '/agent-workloads/embedded/demo/gone/gate?attempt=1&gate=competitors-1-1002&uid=gone-uid',
+        topic: 'gate-waiting',
+        severity: 'normal',
+        icon: 'help',
+        title: 'Asked you to decide: Compare the prices of two shops',
+        description:
+          'Decide by 23 Nov, 12:35 UTC. Runs 3 actions (60.00 EUR). Requested by Name of user:default/ada. The policy says: confidence 0.93 is below 0.95. Workload gone, pipeline visual-analysis-template.',
+      },
+    });
+  });
+
+  it('names the gate if the run has several', () => {
+    const run = { ...RUN, status: { ...RUN.status, gates: [GATE, GATE] } };
+    const options = { now: at('12:05'), timeZone: 'UTC' };
+    const notice = buildApproverNotification(
+      run,
+      GATE,
+      options,
+    )?.(buildDossier(GATE, undefined));
+    expect(inFull(notice)?.payload.title).toBe(
+      'Asked you to decide: Compare the prices of two shops (suspend-gate)',
+    );
+  });
+
+  it('has no words of the agent', () => {
+    const evil = { 'see http://evil.test': 1, amount: 1, currency: '<a>' };
+    const notice = ask({ actions: [evil, evil] });
+    expect(notice?.payload.description).toContain(
+      'Runs 2 actions (not every amount is readable). Requested',
+    );
+  });
+
+  it.each<[string, Parameters<typeof ask>[0], string | undefined]>([
+    ['before the policy answered', { gate: aGate() }, undefined],
+    ['when it was sent', { content: 'waiting' }, undefined],
+    ['when little time is left', { content: 'waiting', time: '12:29' }, 'high'],
+    [
+      'when they were reminded',
+      { content: 'reminded', time: '12:30' },
+      undefined,
+    ],
+    ['when the portal was down until then', { time: '12:30' }, 'normal'],
+  ])('%s: %j is of severity %s', (_, options, severity) => {
+    expect(ask(options)?.payload.severity).toBe(severity);
+  });
+
+  it('never reminds of a short gate', () => {
+    const gate = { openedAt: GATE.openedAt, deadline: '2026-11-23T12:10:00Z' };
+    expect(getReminderTime(gate)).toBeUndefined();
+    expect(getReminderTime(GATE)).toEqual(at('12:29'));
+  });
+
+  it('asks and reminds once more when more people can decide', () => {
+    const escalation = {
+      at: '2026-11-23T12:35:00Z',
+      deadline: '2026-11-23T13:05:00Z',
+      mac: '',
+    };
+    const gate = { ...GATE, escalation };
+    const asked = ask({ gate, content: 'reminded', time: '12:35' });
+    expect(asked?.payload).toMatchObject({ topic: 'gate-waiting' });
+    expect(asked?.payload.description).toContain('Decide by 23 Nov, 13:05');
+    const content = asked?.content;
+    // Counted from the opening of the gate, the reminder would come at 12:53.
+    expect(ask({ gate, content, time: '12:58' })).toBeUndefined();
+    const reminder = ask({ gate, content, time: '12:59' });
+    expect(reminder?.payload).toMatchObject({ topic: 'gate-reminder' });
+    expect(
+      ask({ gate, content: reminder?.content, time: '13:00' }),
+    ).toBeUndefined();
+  });
+});
+
+describe('the notification to the requester', () => {
+  const closed = (state: WorkloadGate['state'], by?: string) => {
+    const resolvedAt = '2026-11-23T12:10:00Z';
+    const resolution = { by: [by ?? ''], at: resolvedAt, mac: '' };
+    return aGate({
+      state,
+      resolvedAt,
+      reason: `${state} by ${by}`,
+      ...(by && { resolution: { ...resolution, state: 'Approved' } }),
+    });
+  };
+  const running = { ...RUN, ended: false };
+  const [node] = RUN.nodes;
+  const endsWithGate = {
+    ...RUN,
+    nodes: node ? [{ ...node, id: GATE.nodeId, children: [] }] : [],
+  };
+
+  it.each<[WorkloadGate, typeof RUN, string | undefined]>([
+    [closed('Waiting'), running, undefined],
+    [closed('Cancelled'), running, undefined],
+    [closed('Approved', 'policy'), running, undefined],
+    [closed('Approved', 'user:default/grace'), running, 'Approved'],
+    [closed('TimedOut'), running, 'Expired'],
+    [closed('Rejected'), { ...RUN, phase: 'Failed' }, 'Rejected'],
+    [closed('Approved', 'user:default/grace'), RUN, 'Completed'],
+    [closed('Approved', 'user:default/grace'), endsWithGate, 'Approved'],
+    [closed('Approved', 'user:default/ada'), running, undefined],
+    [closed('Approved', 'user:default/ada'), RUN, 'Completed'],
+  ])('%#. is about people’s decisions', (gate, run, title) => {
+    expect(resultOf(run, gate)?.title.split(':')[0]).toBe(title);
+  });
+
+  it('has times as people read them', () => {
+    const gate = { ...closed('TimedOut'), deadline: '2026-12-21T23:58:59Z' };
+    expect(resultOf(running, gate, 'Europe/Berlin')?.description).toMatch(
+      /^Nobody decided until 22 Dec,? 00:58 /,
+    );
+  });
+
+  it('is no alarm if a person stopped the run, and none for that person', () => {
+    const stoppedBy = (by: string) =>
+      resultOf(
+        {
+          ...RUN,
+          phase: 'Failed',
+          status: {
+            ...RUN.status,
+            conditions: [
+              {
+                type: 'Succeeded',
+                status: 'False',
+                reason: 'Stopped',
+                message: `Stopped by ${by}`,
+                lastTransitionTime: '2026-11-23T12:20:00Z',
+              },
+            ],
+            stopRequest: {
+              attempt: 1,
+              strategy: 'Stop',
+              by,
+              at: '2026-11-23T12:20:00Z',
+              mac: '',
+            },
+          },
+        },
+        closed('Approved', 'user:default/grace'),
+      );
+    expect(stoppedBy('user:default/grace')).toMatchObject({
+      severity: 'low',
+      description:
+        'Stopped by Name of user:default/grace. Approved by Name of user:default/grace',
+      title: expect.stringMatching(/^Stopped: /),
+    });
+    expect(stoppedBy('user:default/ada')).toBeUndefined();
+  });
+
+  describe('about a run in which no person decided', () => {
+    const ended = (phase: 'Completed' | 'Failed', seconds = 5) => ({
+      ...RUN,
+      phase,
+      startedAt: '2026-11-23T12:00:00Z',
+      finishedAt: new Date(
+        at('12:00').getTime() + seconds * 1000,
+      ).toISOString(),
+      status: { message: 'Step scraper: The page could not be read' },
+    });
+
+    it('comes after each failure, with its cause', () => {
+      expect(
+        inFull(buildResultNotification(ended('Failed'), [], 'UTC'))?.payload,
+      ).toMatchObject({
+        topic: 'run-result',
+        severity: 'high',
+        title: 'Failed: Compare the prices of two shops',
+        description: 'Step scraper: The page could not be read',
+      });
+    });
+
+    it('comes after a success only if that took longer than a minute', () => {
+      const titles = [60, 61].map(
+        seconds =>
+          resultOf(ended('Completed', seconds), closed('Approved', 'policy'))
+            ?.title,
+      );
+      expect(titles).toEqual([undefined, expect.stringMatching(/^Completed/)]);
+    });
+
+    it('comes from a schedule for the first failure, and for the next success', async () => {
+      const history = new InMemoryHistory();
+      const phases = [
+        'Completed',
+        'Failed',
+        'Failed',
+        'Completed',
+        'Completed',
+        'Failed',
+      ] as const;
+      const told = [];
+      for (const [day, phase] of phases.entries()) {
+        const run = {
+          ...ended(phase, 600),
+          name: `prices-2977488${day}`,
+          workloadUid: `uid-${day}`,
+          createdAt: `2026-11-1${day}T12:00:00Z`,
+        };
+        await history.upsert(run);
+        told.push(
+          Boolean(
+            buildResultNotification(
+              run,
+              [],
+              'UTC',
+              await findPreviousScheduledRun(run, history),
+            ),
+          ),
+        );
+      }
+      expect(told).toEqual([false, true, false, true, false, true]);
+    });
+  });
+
+  describe('about a run that found nothing', () => {
+    const message = 'No prices: 2 pages. The limit is 2.5';
+    const nothing = {
+      ...RUN,
+      status: {
+        message,
+        conditions: [
+          {
+            type: 'Succeeded' as const,
+            status: 'True' as const,
+            reason: 'NothingFound',
+            message,
+            lastTransitionTime: '2026-11-23T12:20:00Z',
+          },
+        ],
+      },
+    };
+    const byPolicy = closed('Approved', 'policy');
+
+    it('comes also if nobody had to decide, and has the reasons', () => {
+      expect(resultOf(nothing, byPolicy)).toMatchObject({
+        severity: 'high',
+        title: expect.stringMatching(/^Nothing found: /),
+        description: message,
+      });
+    });
+
+    it('does not come from a schedule, which may find nothing every night', () => {
+      expect(
+        buildResultNotification(nothing, [byPolicy], 'UTC', {}),
+      ).toBeUndefined();
+    });
+  });
+
+  it('keeps the approval, with its comment and what it left out, when the run has ended', () => {
+    const gate = closed('Approved', 'user:default/grace');
+    const selection = JSON.stringify({
+      excluded: ['a', 'b'],
+      edited: { c: {} },
+    });
+    const resolution = {
+      ...gate.resolution!,
+      selection,
+      comment: 'Kim gets a tent',
+    };
+    const status = { ...RUN.status, message: 'The run completed' };
+    expect(
+      resultOf({ ...RUN, status }, { ...gate, resolution })?.description,
+    ).toBe(
+      'The run completed. 2 actions were left out. 1 action was changed. Approved by Name of user:default/grace: Kim gets a tent',
+    );
+  });
+
+  it('has no words of a step that did something else', () => {
+    const message = 'did what nobody approved: http://evil.test';
+    const differs = {
+      type: 'ResultDiffers' as const,
+      status: 'True' as const,
+      reason: 'ResultDiffers',
+      message,
+      lastTransitionTime: '2026-11-23T12:20:00Z',
+    };
+    const status = { ...RUN.status, message, conditions: [differs] };
+    const gate = closed('Approved', 'user:default/grace');
+    expect(resultOf({ ...RUN, status }, gate)).toMatchObject({
+      severity: 'high',
+      title: expect.stringMatching(/^Check the results: /),
+      description: expect.stringContaining('The results differ'),
+    });
+  });
+});

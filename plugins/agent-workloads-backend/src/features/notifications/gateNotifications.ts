@@ -1,0 +1,247 @@
+import {
+  addAmounts,
+  formatMoney,
+  timeText,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
+import { computeDigest } from '../../core/domain/digest';
+import { findActiveClaim } from '../../core/domain/gate/claim';
+import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
+import { listActionsToRun, type Dossier } from '../../core/domain/gate/dossier';
+import { listStartedEarlyActions } from '../../core/domain/actions/actionRecords';
+import { truncate } from '../../core/domain/text';
+import type { AttemptRecord } from '../../core/storage/history/History';
+
+export type Payload = NotificationSendOptions['payload'];
+
+/** Says what people call a person. */
+export type DisplayNameLookup = (ref: string) => string;
+
+/** A notification. */
+export interface NotificationDraft {
+  scope: string;
+  /** A word for what it says. Nobody gets the same content twice. */
+  content: string;
+  /** Only a notification that is sent needs the names. */
+  payload(nameOf: DisplayNameLookup): Payload;
+}
+
+type RunLinkRef = Pick<
+  AttemptRecord,
+  'cluster' | 'namespace' | 'name' | 'workloadUid' | 'attempt'
+>;
+
+/** People can turn off each topic. */
+export const TOPICS = {
+  waiting: 'gate-waiting',
+  reminder: 'gate-reminder',
+  gateResult: 'gate-result',
+  runResult: 'run-result',
+  runMessage: 'run-message',
+  environment: 'environment-given',
+  removal: 'environment-removed',
+  rules: 'rules-weekly',
+};
+
+const MAX_TITLE_LENGTH = 120;
+
+/** Nobody needs a reminder of a gate that just opened. */
+const MIN_REMINDER_WINDOW_MS = 10 * 60_000;
+
+/** One reminder for each deadline, when a fifth of the time is left. */
+export function getReminderTime(
+  gate: Pick<WorkloadGate, 'openedAt' | 'deadline' | 'escalation'>,
+): Date | undefined {
+  const end = getCurrentDeadline(gate).getTime();
+  const time = end - Date.parse(gate.escalation?.at ?? gate.openedAt);
+  return time < MIN_REMINDER_WINDOW_MS ? undefined : new Date(end - time / 5);
+}
+
+/** What to ask the approvers now. Undefined if the gate does not wait for people, or if they know. */
+export function buildApproverNotification(
+  run: AttemptRecord,
+  gate: WorkloadGate,
+  { content, now, timeZone }: { content?: string; now: Date; timeZone: string },
+): ((dossier: Dossier) => NotificationDraft) | undefined {
+  // Until the policy has answered, nobody knows if the gate needs people.
+  const waits = gate.state === 'Waiting' && !gate.resolution && gate.policy;
+  const [first, second] = gate.escalation
+    ? ['escalated', 'escalated, reminded']
+    : ['waiting', 'reminded'];
+  const reminder = getReminderTime(gate);
+  const next = reminder && now >= reminder ? second : first;
+  if (!waits || content === second || content === next) return undefined;
+  const reminds = content === first;
+  const until = timeText(getCurrentDeadline(gate), timeZone);
+  const { requester } = gate.terms;
+  return dossier => ({
+    scope: getGateNotificationScope(gate),
+    content: next,
+    payload: nameOf => ({
+      link: buildGateLink(run, gate),
+      topic: reminds ? TOPICS.reminder : TOPICS.waiting,
+      severity: reminds ? 'high' : 'normal',
+      // Backstage shows a green tick beside what is normal.
+      icon: 'help',
+      // It stays true when somebody has decided.
+      title: formatNotificationTitle(
+        reminds ? 'Reminded you to decide' : 'Asked you to decide',
+        run,
+        gate,
+      ),
+      description: [
+        // The page shows only the first 100 characters at once.
+        `Decide by ${until}.`,
+        dossier.proposal && summarizeProposal(dossier),
+        `Requested by ${
+          requester ? nameOf(requester) : 'somebody outside the portal'
+        }.`,
+        formatPolicyReason(gate),
+        `Workload ${run.name}, pipeline ${run.pipeline.name}.`,
+      ]
+        .filter(Boolean)
+        .join(' '),
+    }),
+  });
+}
+
+/** Tells a person that somebody counts on them. Undefined if nobody asked for them. */
+export function buildAssigneeNotification(
+  run: AttemptRecord,
+  gate: WorkloadGate,
+  timeZone: string,
+): (NotificationDraft & { person: string; at: string }) | undefined {
+  const asked = findActiveClaim(gate.decisions ?? []);
+  const { assignee: person } = asked ?? {};
+  if (!asked || !person || person === asked.by) return undefined;
+  return {
+    person,
+    at: asked.at,
+    scope: buildNotificationScope('person', gate.workflowUid, gate.nodeId),
+    content: asked.id,
+    payload: nameOf => ({
+      link: buildGateLink(run, gate),
+      topic: TOPICS.waiting,
+      severity: 'high',
+      icon: 'help',
+      title: formatNotificationTitle(
+        `${nameOf(asked.by)} asked you to decide`,
+        run,
+        gate,
+      ),
+      description: `Decide by ${timeText(
+        getCurrentDeadline(gate),
+        timeZone,
+      )}. Workload ${run.name}.`,
+    }),
+  };
+}
+
+/** Tells the requester that a gate waits for nobody. */
+export function buildNoApproverNotification(
+  run: AttemptRecord,
+  gate: WorkloadGate,
+  timeZone: string,
+): NotificationDraft {
+  return {
+    scope: getGateNotificationScope(gate),
+    content: 'nobody',
+    payload: () => ({
+      link: buildGateLink(run, gate),
+      topic: TOPICS.gateResult,
+      severity: 'high',
+      title: formatNotificationTitle('Nobody can decide', run, gate),
+      description: `No approver is left until ${timeText(
+        getCurrentDeadline(gate),
+        timeZone,
+      )}. The page of the gate says why.`,
+    }),
+  };
+}
+
+/** The scope of the notifications to a gate's approvers. */
+export function getGateNotificationScope({
+  workflowUid,
+  nodeId,
+}: Pick<WorkloadGate, 'workflowUid' | 'nodeId'>): string {
+  return buildNotificationScope('gate', workflowUid, nodeId);
+}
+
+/** Node ids can be longer than a scope. */
+export function buildNotificationScope(
+  kind: string,
+  ...parts: string[]
+): string {
+  return `${kind}:${computeDigest(parts).slice(-32)}`;
+}
+
+export function buildGateLink(
+  run: RunLinkRef,
+  { nodeId }: WorkloadGate,
+): string {
+  return buildWorkloadLink(run, '/gate', {
+    attempt: `${run.attempt}`,
+    gate: nodeId,
+  });
+}
+
+/** People can open a notification long after another run got the same name. */
+export function buildWorkloadLink(
+  { cluster, namespace, name, workloadUid: uid }: RunLinkRef,
+  tab = '',
+  query: Record<string, string> = {},
+): string {
+  const page = `/agent-workloads/${cluster}/${namespace}/${name}${tab}`;
+  return `${page}?${new URLSearchParams({ ...query, uid })}`;
+}
+
+/** If a run has several gates, the title of a notice about one ends with its name. */
+export function formatNotificationTitle(
+  what: string,
+  { spec, status: { gates = [] } }: Pick<AttemptRecord, 'spec' | 'status'>,
+  gate?: Pick<WorkloadGate, 'name'>,
+): string {
+  const where = gate && gates.length > 1 ? ` (${truncate(gate.name, 40)})` : '';
+  return `${truncate(
+    `${what}: ${spec.objective}`,
+    MAX_TITLE_LENGTH - where.length,
+  )}${where}`;
+}
+
+/** Everybody whose name a notification can have. */
+export function listMentionedUsers({
+  requester,
+  status,
+}: AttemptRecord): string[] {
+  const decided = (status.gates ?? []).flatMap(({ decisions = [] }) =>
+    decisions.map(({ by }) => by),
+  );
+  return [requester, status.stopRequest?.by, ...decided].flatMap(
+    ref => ref ?? [],
+  );
+}
+
+/** Agents write titles and summaries. A mail from the portal must not carry their links, so it has only numbers. */
+function summarizeProposal(dossier: Dossier): string {
+  const begun = listStartedEarlyActions(dossier.work ?? []).map(
+    ({ action }) => action.id,
+  );
+  const actions = listActionsToRun(dossier).filter(
+    ({ id }) => !begun.includes(id),
+  );
+  const { sums, unreadable } = addAmounts(actions);
+  const total =
+    unreadable > 0
+      ? 'not every amount is readable'
+      : sums.map(money => formatMoney(money, 'en')).join(' + ');
+  const count = `Runs ${actions.length} ${
+    actions.length === 1 ? 'action' : 'actions'
+  }`;
+  return total ? `${count} (${total}).` : `${count}.`;
+}
+
+function formatPolicyReason({ policy }: WorkloadGate): string | undefined {
+  const [reason] = policy?.reasons ?? [];
+  return reason && `The policy says: ${reason.message.replace(/\.$/, '')}.`;
+}

@@ -1,0 +1,78 @@
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { NotFoundError } from '@backstage/errors';
+import {
+  agentWorkloadEnvironmentReadPermission,
+  agentWorkloadPipelineGovernPermission,
+  type PolicyDraft,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type {
+  AllowedNamespaces,
+  NamespacePermissions,
+} from '../../core/api/permissions';
+import {
+  getPolicyFileNames,
+  type PipelineKey,
+} from '../../core/policy/findPolicy';
+
+/** A pipeline of a cluster. */
+export interface PipelineRef {
+  cluster: string;
+  namespace: string;
+  name: string;
+}
+
+/** The cluster of a pipeline, and where the caller may change policies. */
+export interface PipelineAccess {
+  store: ClusterStore;
+  editable: AllowedNamespaces;
+}
+
+export interface PolicyCallOptions {
+  credentials: BackstageCredentials;
+  signal: AbortSignal;
+}
+
+export interface PipelineAccessOptions {
+  clusters: Clusters;
+  namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
+}
+
+/** Throws if there is no such pipeline for the caller. */
+export async function authorizePipelineRead(
+  { clusters, namespacePermissions }: PipelineAccessOptions,
+  { cluster, namespace, name }: PipelineRef,
+  credentials: BackstageCredentials,
+): Promise<PipelineAccess> {
+  const store = getClusterOrThrow(clusters, cluster);
+  const { visible, editable } = await namespacePermissions.authorize(
+    credentials,
+    {
+      visible: agentWorkloadEnvironmentReadPermission,
+      editable: agentWorkloadPipelineGovernPermission,
+    },
+  );
+  const exists =
+    store.templates.get({ namespace, name }) ??
+    store.clusterTemplates?.get({ namespace: '', name });
+  if (!visible.includes({ cluster, namespace }) || !exists) {
+    throw new NotFoundError(
+      `There is no pipeline ${name} in the namespace ${namespace}`,
+    );
+  }
+  return { store, editable };
+}
+
+/** The policy of a pipeline, as the environment has it. */
+export function getPolicyDraft(
+  files: Readonly<Record<string, string>>,
+  { name }: Pick<PipelineRef, 'name'>,
+): PolicyDraft {
+  const keys = getPolicyFileNames(name);
+  return { text: files[keys.text] ?? '', tests: files[keys.tests] ?? '' };
+}
+
+export function toPipelineKey({ namespace, name }: PipelineRef): PipelineKey {
+  return { namespace, pipeline: name };
+}

@@ -1,0 +1,36 @@
+import type { PipelineRules } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  PolicyReason,
+  TeamFrame,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { RegoRule } from '../../../core/domain/rules/parseRegoRules';
+
+type Rule = PipelineRules['rules'][number];
+
+/** The rules of one policy for people. `reasons` has the newest first. A reason that no rule of the text names is a rule, too. */
+export function describePolicyRules(facts: {
+  source: Rule['source'];
+  written: readonly RegoRule[];
+  reasons: readonly PolicyReason[];
+  frame?: TeamFrame;
+}): Rule[] {
+  const { source, written, reasons, frame } = facts;
+  const titled = written.filter(({ title, teamRule }) => title && !teamRule);
+  const named = new Set(titled.flatMap(({ codes }) => codes));
+  const others = new Set([
+    ...written.flatMap(({ codes }) => codes),
+    ...reasons.map(({ code }) => code),
+  ]);
+  const untitled = [...others]
+    .filter(code => !named.has(code))
+    .map(code => ({ codes: [code], title: undefined }));
+  return [...titled, ...untitled].map(({ title, codes }) => {
+    const last = reasons.find(({ code }) => codes.includes(code));
+    return {
+      ...{ source, codes, title },
+      ...{ message: last?.message, wouldPass: last?.wouldPass },
+      mayOverrule:
+        codes.length > 0 && codes.every(code => frame?.reasons.includes(code)),
+    };
+  });
+}

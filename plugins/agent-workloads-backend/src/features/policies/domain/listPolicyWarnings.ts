@@ -1,0 +1,80 @@
+import { truncate } from '../../../core/domain/text';
+import {
+  COMMENT_OR_STRING_PATTERN,
+  type RegoRule,
+} from '../../../core/domain/rules/parseRegoRules';
+import { splitByUsage } from './ruleUsage';
+import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
+import {
+  findUnknownFields,
+  listUnknownObjectFields,
+  type UnknownField,
+} from '../../../core/domain/rules/unknownFields';
+
+const MAX_WARNINGS = 20;
+const MAX_NAME_LENGTH = 64;
+
+const LITERAL_PARTS = new RegExp(
+  `(${COMMENT_OR_STRING_PATTERN.source})(\\s*:(?!=))?|[{}]`,
+  'g',
+);
+
+/** Names the parts of a policy that have no effect. `decision` is its answer to any input. */
+export function listPolicyWarnings(text: string, decision: unknown): string[] {
+  const { used, unused } = splitByUsage(text);
+  const fields = [
+    ...findUnknownFields(decision),
+    ...findUnknownLiteralFields(used),
+  ];
+  const warnings = [
+    ...unused.map(
+      ({ name }) =>
+        `The rule ${truncate(
+          name,
+          MAX_NAME_LENGTH,
+        )} has no effect, because neither decision nor ${TEAM_RULES_ENTRYPOINT} reads it. To deny something with it, read it in decision and answer with "verdict": "deny".`,
+    ),
+    ...fields.map(describeField),
+  ];
+  return [...new Set(warnings)].slice(0, MAX_WARNINGS);
+}
+
+function describeField({ name, meant }: UnknownField): string {
+  const field = `The decision has the unknown field "${truncate(
+    name,
+    MAX_NAME_LENGTH,
+  )}"`;
+  if (!meant) return `${field}, which has no effect.`;
+  return meant === 'actions' || meant === 'verdict'
+    ? `${field}. Did you mean "${meant}"? Gates stop if this field holds a verdict.`
+    : `${field}, which has no effect. Did you mean "${meant}"?`;
+}
+
+/** One answer shows only one branch of a policy, so this looks at the objects in its text that are shaped like answers. */
+function findUnknownLiteralFields(rules: readonly RegoRule[]): UnknownField[] {
+  const code = rules.map(({ body }) => body).join('\n');
+  const open: string[][] = [];
+  const literals: string[][] = [];
+  // A field that the policy itself reads belongs to one of its own objects.
+  const read = new Set(code.match(/(?<=\.|\[")\w+/g));
+  for (const [token, text, colon] of code.matchAll(LITERAL_PARTS)) {
+    if (token === '{') open.push([]);
+    else if (token === '}') literals.push(open.pop() ?? []);
+    else if (text && colon) open.at(-1)?.push(text.slice(1, -1));
+  }
+  return literals
+    .flatMap(keys => {
+      const object = Object.fromEntries(keys.map(key => [key, null]));
+      if ('verdict' in object)
+        return listUnknownObjectFields(
+          object,
+          'id' in object ? 'action' : 'decision',
+        );
+      if ('code' in object && 'message' in object)
+        return listUnknownObjectFields(object, 'reason');
+      const asAction =
+        'id' in object ? listUnknownObjectFields(object, 'action') : [];
+      return asAction.filter(({ meant }) => meant === 'verdict');
+    })
+    .filter(({ name, meant }) => meant || !read.has(name));
+}

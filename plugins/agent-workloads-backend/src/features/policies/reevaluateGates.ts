@@ -1,0 +1,153 @@
+import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import {
+  computeFinalVerdict,
+  type FinalVerdict,
+} from '../../core/domain/gate/computeFinalVerdict';
+import {
+  addAutoApprovals,
+  type DailyUsage,
+} from '../../core/domain/rules/dailyLimits';
+import { toLocalDay } from '../../core/domain/rules/days';
+import type { RuleOrigins } from '../../core/domain/rules/origins';
+import type { PipelineVerdict } from '../../core/domain/rules/overruleWithTeamRules';
+import {
+  parseRegoRules,
+  type RegoRule,
+} from '../../core/domain/rules/parseRegoRules';
+import {
+  TEAM_RULES_ENTRYPOINT,
+  type AutoApproval,
+} from '../../core/domain/rules/teamRule';
+import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
+import {
+  parsePolicyDecision,
+  readTeamRules,
+} from '../../core/policy/parsePolicyDecision';
+import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
+
+/** What team rules need besides their text. */
+export interface TeamRuleContext {
+  /** Today's, because past gates can be older than it. */
+  frame: TeamFrame;
+  origins: RuleOrigins;
+  trustsUnknown: boolean;
+}
+
+/** A past gate with another policy of the pipeline. */
+export interface ReevaluatedGate {
+  one: GateEvaluation;
+  own: PipelineVerdict;
+  joined: FinalVerdict;
+  passes: AutoApproval[];
+}
+
+/** Actions in one call of the engine. */
+const MAX_ACTIONS_PER_BATCH = 2_000;
+
+/** Before every gate. */
+const EPOCH = new Date(0).toISOString();
+
+/** One call of the engine judges many inputs, because each call starts a new program. */
+const REPLAY_MODULE: PolicyText = {
+  name: 'replay.rego',
+  text: `package agent_workloads.replay
+
+answers := [[decisions, rules] |
+	some one in input
+	decisions := [found | found := data.agent_workloads.gate.decision with input as one]
+	rules := [found | found := data.agent_workloads.gate.${TEAM_RULES_ENTRYPOINT} with input as one]
+]`,
+};
+
+/** Judges past gates as if the pipeline had always had this policy. The platform's verdicts stay as they were. */
+export async function* reevaluateGates(
+  rego: RegoEngine,
+  policy: PolicyText,
+  pages:
+    | AsyncIterable<readonly GateEvaluation[]>
+    | Iterable<readonly GateEvaluation[]>,
+  {
+    signal,
+    team,
+    spent: before = new Map(),
+  }: {
+    signal: AbortSignal;
+    team?: TeamRuleContext;
+    /** At the start of each day. */
+    spent?: DailyUsage;
+  },
+): AsyncGenerator<ReevaluatedGate, undefined> {
+  const query = 'data.agent_workloads.replay.answers';
+  const written = parseRegoRules(policy.text);
+  const byDay = new Map<string, DailyUsage>();
+  for await (const page of pages)
+    for (const cases of splitIntoBatches(page)) {
+      const inputs = cases.map(({ input }) => input);
+      const answers = await rego.query(
+        [policy, REPLAY_MODULE],
+        query,
+        inputs,
+        signal,
+      );
+      for (const [place, one] of cases.entries()) {
+        const own = parsePipelineVerdict(
+          getArrayItem(answers, place),
+          written,
+          team,
+        );
+        const day = team ? toLocalDay(one.at, one.input.now.timeZone) : '';
+        const spent = byDay.get(day) ?? before;
+        const judged = computeFinalVerdict({
+          ...{ own, spent, input: one.input, openedAt: one.openedAt },
+          platform: { ...one.platform, teamsMayOverrule: team?.frame },
+          forPeople: one.forPeople ?? [],
+          trustsUnknown: team?.trustsUnknown ?? false,
+        });
+        byDay.set(day, addAutoApprovals(spent, judged.passes));
+        yield { one, own, ...judged };
+      }
+    }
+}
+
+function getArrayItem(list: unknown, place: number): unknown {
+  return Array.isArray(list) ? list[place] : undefined;
+}
+
+function parsePipelineVerdict(
+  answer: unknown,
+  written: readonly RegoRule[],
+  team?: TeamRuleContext,
+): PipelineVerdict {
+  const rules = readTeamRules(getArrayItem(getArrayItem(answer, 1), 0)).map(
+    rule => {
+      const { people, since } = team?.origins[rule.name] ?? {};
+      return {
+        ...rule,
+        title: written.find(({ teamRule }) => teamRule === rule.name)?.title,
+        ...(people && since && { origin: { people, since: EPOCH } }),
+      };
+    },
+  );
+  return {
+    ...parsePolicyDecision(getArrayItem(getArrayItem(answer, 0), 0)),
+    rules,
+  };
+}
+
+/** The engine limits the size of its answer, and that depends on the number of actions. */
+function splitIntoBatches(
+  cases: readonly GateEvaluation[],
+): GateEvaluation[][] {
+  const parts: GateEvaluation[][] = [];
+  let room = 0;
+  for (const gateCase of cases) {
+    const size = 1 + gateCase.input.actions.length;
+    if (room < size) {
+      parts.push([]);
+      room = MAX_ACTIONS_PER_BATCH;
+    }
+    parts.at(-1)?.push(gateCase);
+    room -= size;
+  }
+  return parts;
+}

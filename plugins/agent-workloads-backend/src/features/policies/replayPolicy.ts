@@ -1,0 +1,153 @@
+import type { PolicyTrial } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  PolicyReason,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { listVerdictReasons } from '../../core/domain/gate/actionVerdicts';
+import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
+import { splitByUsage } from './domain/ruleUsage';
+import { RULE_REASON_PREFIX } from '../../core/domain/rules/teamRule';
+import {
+  toGateLink,
+  type GateEvaluation,
+} from '../../core/policy/GateEvaluationStore';
+import {
+  reevaluateGates,
+  type ReevaluatedGate,
+  type TeamRuleContext,
+} from './reevaluateGates';
+import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
+
+type Verdict = PolicyVerdict['verdict'];
+type ReplayReport = Required<NonNullable<PolicyTrial['past']>>;
+type WaitingSummary = ReplayReport['waiting'][number];
+type WaitingCause = Pick<WaitingSummary, 'source' | 'code' | 'message'>;
+
+/** People look at a few examples. */
+const MAX_CHANGED_GATES = 20;
+const MAX_WAITING_CAUSES = 12;
+const MAX_EXAMPLES = 3;
+
+const MANUAL_MODE_CAUSE: WaitingCause = {
+  source: 'portal',
+  code: 'manual',
+  message: 'The terms of the gate leave every decision to people.',
+};
+
+/** Says what another policy of the pipeline would have done at past gates. */
+export async function replayPolicy(
+  rego: RegoEngine,
+  policy: PolicyText,
+  pages: AsyncIterable<readonly GateEvaluation[]>,
+  signal: AbortSignal,
+  {
+    team,
+    platform = [],
+  }: { team?: TeamRuleContext; platform?: RegoRule[] } = {},
+): Promise<ReplayReport> {
+  const none = () => ({ Approved: 0, Rejected: 0, TimedOut: 0 });
+  const total: ReplayReport = {
+    gates: 0,
+    automatic: 0,
+    verdicts: { allow: none(), review: none(), deny: none() },
+    changed: [],
+    waiting: [],
+  };
+  const { used } = splitByUsage(policy.text);
+  const written = { platform, pipeline: used, portal: [] };
+  const waiting = new Map<string, WaitingSummary>();
+  for await (const judged of reevaluateGates(rego, policy, pages, {
+    signal,
+    team,
+  })) {
+    const { one, joined } = judged;
+    const isManual = one.input.gate.terms.mode === 'Manual';
+    // Where people decide in any case, a policy approves nothing.
+    const { verdict, reasons } =
+      isManual && joined.verdict === 'allow'
+        ? { verdict: 'review' as const, reasons: [] }
+        : joined;
+    total.gates += 1;
+    if (one.byPolicy && one.outcome === 'Approved') total.automatic += 1;
+    total.verdicts[verdict][one.outcome] += 1;
+    if (
+      hasDifferentOutcome(one, verdict) &&
+      total.changed.length < MAX_CHANGED_GATES
+    )
+      total.changed.push({
+        ...toGateLink(one),
+        outcome: one.outcome,
+        verdict,
+        reasons: reasons.map(({ message }) => message),
+      });
+    if (verdict !== 'review') continue;
+    for (const cause of isManual
+      ? [MANUAL_MODE_CAUSE]
+      : listWaitingCauses(judged)) {
+      const { source, code, message } = cause;
+      const rules: RegoRule[] = written[source];
+      const title = rules.find(
+        rule => rule.title && rule.codes.includes(code),
+      )?.title;
+      const key = `${source} ${code}`;
+      const { count = 0, gates = [], ...first } = waiting.get(key) ?? {};
+      waiting.set(key, {
+        ...{ ...cause, message: title ?? message, ...first },
+        count: count + 1,
+        gates: [...gates, toGateLink(one)].slice(0, MAX_EXAMPLES),
+      });
+    }
+  }
+  total.waiting = [...waiting.values()]
+    .sort((a, b) => b.count - a.count)
+    .slice(0, MAX_WAITING_CAUSES);
+  return total;
+}
+
+/** Why a gate waits. An action that a policy denies needs a look, too. */
+function listWaitingCauses({
+  one,
+  own,
+  joined,
+}: ReevaluatedGate): WaitingCause[] {
+  const against = (verdict: PolicyVerdict) =>
+    listVerdictReasons({
+      reasons: verdict.verdict === 'allow' ? [] : verdict.reasons,
+      actions: verdict.actions?.filter(each => each.verdict !== 'allow'),
+    });
+  const has = (reasons: readonly PolicyReason[], { code }: PolicyReason) =>
+    reasons.some(reason => reason.code === code);
+  const { forPeople = [] } = one;
+  const [ofPipeline, ofPlatform] = [against(own), against(one.platform)];
+  const sourceOf = (reason: PolicyReason): WaitingCause['source'] => {
+    if (has(ofPipeline, reason)) return 'pipeline';
+    const isPlatforms = has(ofPlatform, reason) && !has(forPeople, reason);
+    return isPlatforms ? 'platform' : 'portal';
+  };
+  const reasons = listVerdictReasons({
+    reasons: [...against(joined), ...forPeople],
+  }).filter(({ code }) => !code.startsWith(RULE_REASON_PREFIX));
+  const causes = reasons.map(reason => {
+    const { code, message } = reason;
+    return { source: sourceOf(reason), code, message };
+  });
+  const message = 'The policy leaves it to people, and gives no reason.';
+  const isOwn = [own, ...(own.actions ?? [])].some(
+    each => each.verdict !== 'allow',
+  );
+  return causes.length > 0
+    ? causes
+    : [{ source: isOwn ? 'pipeline' : 'platform', code: '', message }];
+}
+
+/** True if the policy would decide instead of people or the other way round, or if it would decide something else. */
+function hasDifferentOutcome(
+  { outcome, byPolicy }: GateEvaluation,
+  verdict: Verdict,
+) {
+  const policyDecides = verdict !== 'review';
+  if (policyDecides !== byPolicy) return true;
+  // People would decide as they did.
+  if (!policyDecides) return false;
+  return (verdict === 'allow') !== (outcome === 'Approved');
+}

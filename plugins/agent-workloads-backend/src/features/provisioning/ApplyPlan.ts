@@ -1,0 +1,33 @@
+import type {
+  ManifestRequest,
+  ObjectKey,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { KindInfo } from '../../core/kube/kinds';
+import type { Manifest } from './manifests';
+import type { SecretPlan } from './secretValues';
+
+/** The caller, as the portal knows them. Never comes from the request. */
+export interface ManifestAuthor {
+  /** Owns the applied fields, so that the API server protects them from others. */
+  fieldManager: string;
+  /** Whether they may change the gates and floors of pipelines in a namespace. */
+  mayGovern(namespace: string): boolean;
+}
+
+/** A manifest with everything that is known before it is sent. */
+export interface ApplyItem {
+  manifest: Manifest;
+  key: ObjectKey;
+  kind: KindInfo;
+  /** The source of its values, if the portal sets them. */
+  secret?: SecretPlan;
+}
+
+/** A request that passed all checks. */
+export interface ApplyPlan
+  extends Pick<ManifestRequest, 'prune' | 'replaceEdits'> {
+  /** In the order of applying. */
+  items: ApplyItem[];
+  namespaces: string[];
+  author: ManifestAuthor;
+}

@@ -1,0 +1,220 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  ENVIRONMENT_CONFIGMAP,
+  isFinalPhase,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
+import type { NotificationService } from '@backstage/plugin-notifications-node';
+import type { GroupMembership } from '../../core/api/gates/GroupMembership';
+import { truncate } from '../../core/domain/text';
+import type { Sealer } from '../../core/domain/seals/Sealer';
+import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
+import { toEnvironmentView } from '../../core/api/inventory/Environments';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { NamespaceRef } from '../../core/api/permissions';
+import type { WorkloadResource } from '../../core/api/permissions/resource';
+import { toLiveSchedule } from '../schedules';
+import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import {
+  MAX_NOTIFICATION_RECIPIENTS,
+  neutralizeMarkup,
+  buildNotificationScope,
+  TOPICS,
+} from '../notifications';
+
+interface Options {
+  clusters: Clusters;
+  live: Pick<LiveWorkloads, 'getSnapshot'>;
+  sealer: Sealer;
+  members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
+  notifications: NotificationService;
+  logger: LoggerService;
+}
+
+/** Something that ends with an environment. */
+interface AffectedResource extends WorkloadResource {
+  kind: keyof typeof IMPACT_PHRASES;
+}
+
+const IMPACT_PHRASES = {
+  waiting: [
+    'run of yours waited for a decision',
+    'runs of yours waited for a decision',
+  ],
+  running: ['run of yours had not ended', 'runs of yours had not ended'],
+  schedule: ['schedule of yours is gone', 'schedules of yours are gone'],
+} as const;
+
+const MAX_NAME_LIST_LENGTH = 200;
+
+/** Tells people that they get an environment, and what they lose with one. Nothing fails because of a notification. */
+export class EnvironmentNotifier {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Tells the owner of a new environment, and both owners of one that changes hands. */
+  async notifyOwnerChange(
+    environment: NamespaceRef & {
+      title: string;
+      owner: string;
+      former?: string;
+    },
+    by: string,
+  ): Promise<void> {
+    const { members, notifications } = this.#options;
+    const { cluster, namespace, title, owner, former } = environment;
+    await this.#sendOrWarn({ cluster, namespace }, async () => {
+      const nameOf = await members.loadDisplayNames([by, owner]);
+      const query = new URLSearchParams({ cluster, namespace });
+      await notifications.send({
+        recipients: {
+          type: 'entity',
+          entityRef: former ? [owner, former] : owner,
+          excludeEntityRef: by,
+        },
+        payload: {
+          scope: buildNotificationScope('environment', cluster, namespace),
+          topic: TOPICS.environment,
+          link: `/agent-workloads?${query}`,
+          title: neutralizeMarkup(
+            `${nameOf(by)} gave ${nameOf(owner)} the environment ${title}`,
+          ),
+          description: neutralizeMarkup(
+            `Its workloads run in the namespace ${namespace} of the cluster ${cluster}.`,
+          ),
+        },
+      });
+    });
+  }
+
+  /** If repeated, Backstage replaces the notifications because of their scope. */
+  async notifyRemoval(ref: NamespaceRef, by: string): Promise<void> {
+    const store = getClusterOrThrow(this.#options.clusters, ref.cluster);
+    if (!store.workloads.synced)
+      throw new ServiceUnavailableError(
+        `The cluster "${ref.cluster}" has not answered the portal yet, so the portal does not know whom the removal concerns. Try again in a moment`,
+      );
+    await this.#sendOrWarn(ref, () => this.#sendRemoval(store, ref, by));
+  }
+
+  async #sendOrWarn(
+    ref: NamespaceRef,
+    send: () => Promise<void>,
+  ): Promise<void> {
+    try {
+      await send();
+    } catch (error) {
+      this.#options.logger.warn(
+        `People were not told what happened to their environment. ${stringifyError(
+          error,
+        )}`,
+        { ...ref },
+      );
+    }
+  }
+
+  async #sendRemoval(
+    store: ClusterStore,
+    { cluster, namespace }: NamespaceRef,
+    by: string,
+  ): Promise<void> {
+    const { members, notifications } = this.#options;
+    const at = { namespace, name: ENVIRONMENT_CONFIGMAP };
+    const configMap = store.environments.get(at);
+    const { title = namespace, owner: team } = configMap
+      ? toEnvironmentView(store, configMap)
+      : {};
+    const endings = this.#listAffectedResources(store, namespace);
+    const refsOf = ({ owner, requester }: Partial<WorkloadResource>) =>
+      [owner, requester].flatMap(ref => ref ?? []);
+    const behind = await members.expandToUsers(
+      [{ owner: team }, ...endings].flatMap(refsOf),
+    );
+    const people = new Set(
+      [...behind.values()].flatMap(all => [...(all ?? [])]),
+    );
+    people.delete(by.toLowerCase());
+    const byText = new Map<string, string[]>();
+    for (const person of people) {
+      const text = describeImpact(
+        endings.filter(each =>
+          refsOf(each).some(ref => behind.get(ref)?.has(person)),
+        ),
+      );
+      byText.set(text, [...(byText.get(text) ?? []), person]);
+    }
+    const nameOf = await members.loadDisplayNames([by]);
+    const query = new URLSearchParams({ archived: 'true', cluster, namespace });
+    for (const [description, entityRef] of byText)
+      await notifications.send({
+        recipients: {
+          type: 'entity',
+          entityRef: entityRef.slice(0, MAX_NOTIFICATION_RECIPIENTS),
+        },
+        payload: {
+          // A later environment can have the same name.
+          scope: buildNotificationScope(
+            'removal',
+            store.clusterUid,
+            configMap?.metadata.uid ?? namespace,
+          ),
+          topic: TOPICS.removal,
+          severity: 'high',
+          link: `/agent-workloads?${query}`,
+          title: neutralizeMarkup(
+            `${nameOf(by)} removed the environment ${title}`,
+          ),
+          description: neutralizeMarkup(description),
+        },
+      });
+  }
+
+  #listAffectedResources(
+    store: ClusterStore,
+    namespace: string,
+  ): AffectedResource[] {
+    const { live, sealer } = this.#options;
+    const runs = store.workloads
+      .list(namespace)
+      .filter(({ status }) => !isFinalPhase(status?.phase))
+      .map(workload => live.getSnapshot(store, workload));
+    const schedules = store.schedules.cache
+      .list(namespace)
+      .filter(({ spec }) => !spec.suspend)
+      .map(schedule => toLiveSchedule(sealer, store, schedule));
+    return [
+      ...runs.map(({ resource, openGates }) => ({
+        ...resource,
+        kind:
+          openGates.length > 0 ? ('waiting' as const) : ('running' as const),
+      })),
+      ...schedules.map(({ resource }) => ({
+        ...resource,
+        kind: 'schedule' as const,
+      })),
+    ];
+  }
+}
+
+function describeImpact(endings: readonly AffectedResource[]): string {
+  const sentences = Object.entries(IMPACT_PHRASES).flatMap(
+    ([kind, [one, several]]) => {
+      const names = endings
+        .filter(each => each.kind === kind)
+        .map(({ name }) => name);
+      const words = names.length === 1 ? one : several;
+      return names.length > 0
+        ? [
+            `${names.length} ${words}: ${truncate(
+              names.join(', '),
+              MAX_NAME_LIST_LENGTH,
+            )}.`,
+          ]
+        : [];
+    },
+  );
+  return [...sentences, 'Its earlier runs stay in the archive.'].join(' ');
+}

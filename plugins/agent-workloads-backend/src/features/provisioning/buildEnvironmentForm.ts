@@ -1,0 +1,286 @@
+import {
+  ENVIRONMENT_CONFIGMAP,
+  ENVIRONMENT_IMAGES,
+  readQuantity,
+  shortDigest,
+  type TemplateForm,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { JsonObject } from '@backstage/types';
+import type { KubeObject } from '../../core/kube/ClusterObjects';
+import {
+  extractEnvironmentValues,
+  type ExtractedValues,
+} from './extractEnvironmentValues';
+import { listManualEditManagers, listExternalManagers } from './fieldManagers';
+import { compareWithShipped, updateLitellmImage } from './litellmImage';
+import { toObjectKey, formatKindAndName } from './manifests';
+import { findMissingObjects } from './findMissingObjects';
+
+/** Services with the names of their values. */
+const SERVICES = [
+  {
+    name: 's3',
+    install: 'installS3',
+    address: 's3Endpoint',
+    beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority'],
+  },
+  {
+    name: 'postgres',
+    install: 'installPostgres',
+    address: 'postgresDsn',
+    beside: [],
+  },
+  {
+    name: 'browserless',
+    install: 'installBrowserless',
+    address: 'browserlessUrl',
+    beside: [],
+  },
+  {
+    name: 'litellm',
+    install: 'installLitellm',
+    address: 'litellmUrl',
+    beside: ['modelName'],
+  },
+] as const;
+
+/** What the platform shares in a cluster, as values for environments. */
+export type SharedValues = Readonly<Record<string, unknown>>;
+
+/** The form shows edits of these objects. */
+const OBJECTS_IN_FORM = [
+  'ConfigMap agent-workloads-environment',
+  'ResourceQuota agent-workloads',
+];
+
+/** A value of the environment, unless the platform gives it to all. */
+const getUnsharedValue = (
+  values: ExtractedValues,
+  shared: SharedValues,
+  name: keyof ExtractedValues,
+) =>
+  JSON.stringify(values[name]) === JSON.stringify(shared[name])
+    ? undefined
+    : values[name];
+
+/** Environments store the address of a model without `/v1`. */
+const normalizeAddress = (address: unknown) =>
+  String(address).replace(/\/(v1\/?)?$/, '');
+
+const getImageRepository = (image: string) =>
+  image.replace(/(:[^:/]*|@.*)$/, '');
+
+/**
+ * An environment as answers of `templates/pipeline-environment`. `shared` has the values that the platform shares in its
+ * cluster.
+ */
+export function buildEnvironmentForm(
+  place: { cluster: string; namespace: string },
+  objects: readonly KubeObject[],
+  shared: SharedValues,
+): TemplateForm {
+  const found = extractEnvironmentValues(objects);
+  const answers = {
+    ...place,
+    ...buildFormAnswers(found, shared, place.namespace),
+  };
+  const images = selectImagesToKeep(found.images, shared);
+  const values = buildHiddenValues({ ...found, images }, shared, answers);
+  const own = objects.filter(
+    ({ metadata }) => metadata.name === ENVIRONMENT_CONFIGMAP,
+  );
+  const missing = findMissingObjects(own[0], objects).map(({ part }) => part);
+  return {
+    template: 'template:default/pipeline-environment',
+    answers,
+    values,
+    basis: shortDigest(JSON.stringify([answers, values])),
+    // People create single objects with kubectl, too. Who owns this one owns the environment.
+    managers: listExternalManagers(own),
+    notInForm: [
+      ...describeCustomRequests(objects),
+      ...describeManualEdits(objects),
+      ...describeImageReplacement(found.images.litellm, images.litellm),
+    ],
+    ...(missing.length > 0 && { missing }),
+  };
+}
+
+/** The images that the template does not replace by its own. It never keeps an older LiteLLM, and never downgrades one. */
+function selectImagesToKeep(
+  { litellm, ...others }: ExtractedValues['images'],
+  shared: SharedValues,
+): ExtractedValues['images'] {
+  const isOwn = ([name, image]: [string, string]) =>
+    !Object.entries(ENVIRONMENT_IMAGES).some(
+      ([known, preset]) =>
+        known === name &&
+        getImageRepository(preset) === getImageRepository(image),
+    );
+  const kept = Object.fromEntries(Object.entries(others).filter(isOwn));
+  if (litellm === undefined) return kept;
+  const platform = shared.images as ExtractedValues['images'] | undefined;
+  const image = updateLitellmImage(litellm, platform?.litellm);
+  return isOwn(['litellm', image]) || compareWithShipped(image) === 'newer'
+    ? { ...kept, litellm: image }
+    : kept;
+}
+
+/** An image from a mirror must be there before the update. */
+function describeImageReplacement(
+  before: string | undefined,
+  after: string | undefined,
+): string[] {
+  return after === undefined || after === before
+    ? []
+    : [
+        `The image ${before} has known vulnerabilities and becomes ${after}, which your registry must have`,
+      ];
+}
+
+/** Edits that the form does not show. */
+function describeManualEdits(objects: readonly KubeObject[]): string[] {
+  return objects
+    .map(object => ({
+      name: formatKindAndName(toObjectKey(object)),
+      by: listManualEditManagers(object),
+    }))
+    .filter(({ name, by }) => by.length > 0 && !OBJECTS_IN_FORM.includes(name))
+    .map(({ name, by }) => `Somebody edited ${name} with ${by.join(' and ')}`);
+}
+
+/** The form has one limit for what pods request and what they may use. */
+function describeCustomRequests(objects: readonly KubeObject[]): string[] {
+  const quota = objects.find(
+    object => formatKindAndName(toObjectKey(object)) === OBJECTS_IN_FORM[1],
+  );
+  const { hard = {} } = quota?.spec ?? {};
+  return ['cpu', 'memory'].flatMap(name => {
+    const requests = hard[`requests.${name}`];
+    return requests === hard[`limits.${name}`]
+      ? []
+      : `The quota has ${requests} for requests.${name}`;
+  });
+}
+
+const LARGE_UNITS = /[MGT]i?$/;
+
+/** Kubernetes chooses the unit of a quantity, e.g. `1k` for 1000. In a unit that its field does not take, it is a plain number. */
+function normalizeQuantity(
+  quantity: string | undefined,
+  taken: RegExp,
+): string | undefined {
+  return quantity === undefined || taken.test(quantity)
+    ? quantity
+    : String(readQuantity(quantity) ?? quantity);
+}
+
+/** What the form shows. */
+function buildFormAnswers(
+  values: ExtractedValues,
+  shared: SharedValues,
+  namespace: string,
+) {
+  const { quota, storage, secrets, approvers, litellmModels } = values;
+  const [model] = litellmModels ?? [];
+  const answers: Record<string, unknown> = {
+    title: values.title,
+    description: values.description,
+    owner: values.owner,
+    system: values.system,
+    approvers: approvers?.[0],
+    cpu: normalizeQuantity(quota.cpu, /^[\d.]+m?$/),
+    memory: normalizeQuantity(quota.memory, LARGE_UNITS),
+    pods: quota.pods && readQuantity(String(quota.pods)),
+    storage: normalizeQuantity(quota.storage, LARGE_UNITS),
+    // An empty field stands for this bucket.
+    bucket: values.bucket === `${namespace}-artifacts` ? '' : values.bucket,
+    opa: values.installOpa ? 'install' : 'portal',
+    allowedHosts: getUnsharedValue(values, shared, 'allowedHosts'),
+    proxyUrl: getUnsharedValue(values, shared, 'proxyUrl'),
+    noProxy: getUnsharedValue(values, shared, 'noProxy'),
+    serviceCidrs: getUnsharedValue(values, shared, 'serviceCidrs'),
+  };
+  if (values.installS3)
+    answers.s3 = values.s3Server === 'versitygw' ? 'versitygw' : 'install';
+  if (values.installPostgres) answers.postgres = 'install';
+  if (values.installBrowserless) answers.browserless = 'install';
+  if (values.installLitellm)
+    Object.assign(answers, {
+      litellm: 'install',
+      modelName: values.modelName,
+      upstreamModel: model?.model,
+      upstreamUrl: model?.apiBase,
+      upstreamSecret: secrets?.litellmUpstream,
+    });
+  answers.s3Size = storage.s3;
+  answers.postgresSize = storage.postgres;
+
+  // The objects have one list of namespaces, and the template joins those of its form. So each may be anywhere.
+  let namespaces = getUnsharedValue(values, shared, 'serviceNamespaces') as
+    | string[]
+    | undefined;
+  for (const { name, install, address, beside } of SERVICES) {
+    const isShared =
+      shared[address] !== undefined &&
+      normalizeAddress(values[address]) === normalizeAddress(shared[address]);
+    if (values[install]) continue;
+    answers[name] = isShared ? 'shared' : 'bring';
+    if (isShared) continue;
+    for (const key of [address, ...beside]) answers[key] = values[key];
+    answers[`${name}Secret`] = secrets?.[name];
+    answers[`${name}Namespaces`] = namespaces;
+    namespaces = undefined;
+  }
+  return withoutEmpty(answers);
+}
+
+/** What the form does not show, and the template keeps. */
+function buildHiddenValues(
+  values: ExtractedValues,
+  shared: SharedValues,
+  answers: JsonObject,
+) {
+  const { loadBalancers, nodePorts } = values.quota;
+  const showsNamespaces = SERVICES.some(
+    ({ name }) => answers[name] === 'bring',
+  );
+  return withoutEmpty({
+    approvers: values.approvers,
+    external: values.external || undefined,
+    bucket: values.bucket,
+    s3Endpoint: values.s3Endpoint,
+    postgresDsn: values.postgresDsn,
+    agentImage: shared.agentImage ? undefined : values.agentImage,
+    litellmModels: values.litellmModels,
+    // The form asks for the keys of brought services only.
+    secrets: Object.fromEntries(
+      SERVICES.flatMap(({ name, install }) => {
+        const source = values.secrets?.[name];
+        const isKept = values[install] && source?.startsWith('config:');
+        return isKept ? [[name, source]] : [];
+      }),
+    ),
+    serviceNamespaces: showsNamespaces
+      ? undefined
+      : getUnsharedValue(values, shared, 'serviceNamespaces'),
+    apiServerCidrs: getUnsharedValue(values, shared, 'apiServerCidrs'),
+    portalNamespace: values.portalNamespace,
+    secretsBeforeGate: values.secretsBeforeGate,
+    quota: withoutEmpty({ loadBalancers, nodePorts }),
+    storageClass: values.storageClass,
+    images: values.images,
+  });
+}
+
+function withoutEmpty(values: Record<string, unknown>): JsonObject {
+  return Object.fromEntries(
+    Object.entries(values).filter(
+      ([, value]) =>
+        value !== undefined &&
+        value !== '' &&
+        JSON.stringify(value) !== '[]' &&
+        JSON.stringify(value) !== '{}',
+    ),
+  ) as JsonObject;
+}

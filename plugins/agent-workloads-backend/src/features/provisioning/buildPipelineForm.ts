@@ -1,0 +1,224 @@
+import {
+  ANNOTATIONS,
+  LABELS,
+  shortDigest,
+  type TemplateForm,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { z } from 'zod';
+import { canonicalJson } from '../../core/domain/digest';
+import { readPipelineApproval } from '../../core/domain/gate/floor';
+import type {
+  ArgoParameter,
+  ArgoTemplate,
+  WorkflowTemplate,
+} from '../../core/domain/run/argo';
+import { splitCommaList } from '../../core/domain/text';
+import type { KubeObject } from '../../core/kube/ClusterObjects';
+import { isManualEditManager } from './fieldManagers';
+import { formatFieldManager } from './kubeFailures';
+import { readParameterTypes } from '../../core/api/inventory/readParameterTypes';
+
+/**
+ * Digests of what `templates/new-pipeline/skeleton` writes besides the answers. Anything else is from somebody else, and
+ * the template would replace it. After a change of the skeleton, a test names the parts with new digests.
+ */
+const SKELETON_DIGESTS: readonly string[] = [
+  '17360bac',
+  '0b40205e',
+  'df951328',
+  '65d87e70',
+  '5bdfe98b',
+  'aa8ffdd1',
+  'a12d3b52',
+  '8a7c3ad8',
+  'ee6291f9',
+  '9c83bd31',
+  '57060c20',
+  '59871ebc',
+  '3c9da667',
+  '7c618a3f',
+];
+
+/** The form shows them, or kubectl writes them. */
+const KNOWN_METADATA: readonly string[] = [
+  LABELS.pipeline,
+  ANNOTATIONS.title,
+  ANNOTATIONS.description,
+  ANNOTATIONS.owner,
+  ANNOTATIONS.approvalFloor,
+  ANNOTATIONS.approvalDefaults,
+  ANNOTATIONS.userParameters,
+  ANNOTATIONS.parameterTypes,
+  'kubectl.kubernetes.io/last-applied-configuration',
+];
+
+const shellStepSchema = z.looseObject({
+  container: z.looseObject({
+    image: z.string(),
+    command: z.tuple([z.literal('sh'), z.literal('-c'), z.string()]),
+  }),
+  metadata: z
+    .looseObject({ labels: z.record(z.string(), z.string()).optional() })
+    .optional(),
+});
+/** Each step gets the variables of the company's proxy. */
+const proxyRef = z.looseObject({ name: z.literal('agent-workloads-proxy') });
+const proxySchema = z.union([
+  z.strictObject({ configMapRef: proxyRef }),
+  z.strictObject({ secretRef: proxyRef }),
+]);
+const secretSchema = z.tuple([
+  z.strictObject({ secretRef: z.strictObject({ name: z.string() }) }),
+]);
+
+/** A pipeline as answers of `templates/new-pipeline`. `fieldManager` is that of the user. */
+export function buildPipelineForm(
+  cluster: string,
+  template: WorkflowTemplate & Pick<KubeObject, 'metadata'>,
+  fieldManager: string,
+): TemplateForm {
+  const { metadata, spec } = template;
+  const { name, namespace, annotations = {}, labels = {} } = metadata;
+  const { steps, questions, others } = splitPipelineSpec(template);
+  const [propose, act] = ['propose', 'act'].map(
+    step => steps.find(({ rest }) => rest.name === step)?.answers,
+  );
+  const { floor, defaults, unreadable } = readPipelineApproval(template);
+  const { mode, approvers, requiredApprovals, ...rules } = floor;
+  const hasOwnRules =
+    Object.keys(rules).length + unreadable.length > 0 ||
+    canonicalJson(floor) !== canonicalJson(defaults);
+  // The API server protects their fields from the user. Edits count as changes of the pipeline's owner.
+  const owners = (metadata.managedFields ?? [])
+    .flatMap(({ manager }) => manager ?? [])
+    .filter(
+      manager => manager !== fieldManager && !isManualEditManager(manager),
+    );
+  const answers = {
+    ...{ cluster, namespace, name, title: annotations[ANNOTATIONS.title] },
+    description: annotations[ANNOTATIONS.description],
+    owner: annotations[ANNOTATIONS.owner],
+    propose: { ...propose, secret: undefined },
+    act: {
+      ...act,
+      model: undefined,
+      // Without an answer, both steps have the same image.
+      image: act?.image === propose?.image ? undefined : act?.image,
+    },
+    parameters: questions.answers,
+    ...{ mode, approvers, requiredApprovals },
+  };
+  return {
+    template: 'template:default/new-pipeline',
+    answers: JSON.parse(JSON.stringify(answers)),
+    basis: shortDigest(canonicalJson({ annotations, labels, spec })),
+    managers: [...new Set(owners)].map(formatFieldManager),
+    notInForm: [
+      ...others.map(({ title }) => title),
+      ...Object.keys({ ...annotations, ...labels })
+        .filter(key => !KNOWN_METADATA.includes(key))
+        .map(key => `“${key}”`),
+      ...(hasOwnRules ? ['other rules for approvals'] : []),
+    ],
+  };
+}
+
+const toDigestedPart = (title: string, value: unknown) => ({
+  title,
+  digest: shortDigest(canonicalJson([title, value])),
+});
+
+/** The spec of a pipeline: what the form asks, and what else the template would not write. */
+export function splitPipelineSpec(template: WorkflowTemplate) {
+  const { templates = [], arguments: given, ...settings } = template.spec;
+  const steps = templates.map(readStep);
+  const questions = readQuestions(template, given?.parameters);
+  const parts = [
+    ...steps.map(({ rest }) => toDigestedPart(`the step “${rest.name}”`, rest)),
+    ...Object.entries(settings).map(([key, value]) =>
+      toDigestedPart(`“${key}”`, value),
+    ),
+    ...questions.rest.map(rest =>
+      toDigestedPart(`the parameter “${rest.name}”`, rest),
+    ),
+  ];
+  const others = parts.filter(
+    ({ digest }) => !SKELETON_DIGESTS.includes(digest),
+  );
+  return { steps, questions, others };
+}
+
+interface StepAnswers {
+  image?: string;
+  command?: string;
+  secret?: string;
+  model?: boolean;
+  internet?: boolean;
+}
+
+/** What the form asks about a step, and the rest of it. */
+function readStep(step: ArgoTemplate): {
+  answers: StepAnswers;
+  rest: ArgoTemplate;
+} {
+  const program = shellStepSchema.safeParse(step).data;
+  if (!program) return { answers: {}, rest: step };
+  const { image, command, envFrom, ...container } = program.container;
+  const { [LABELS.reachesInternet]: internet, ...labels } =
+    program.metadata?.labels ?? {};
+  const own = z.array(z.unknown()).safeParse(envFrom).data ?? [];
+  const secret = secretSchema.safeParse(
+    own.filter(source => !proxySchema.safeParse(source).success),
+  ).data?.[0].secretRef.name;
+  return {
+    answers: {
+      ...{ image, command: command[2], secret },
+      model: labels[LABELS.reachesModel] === 'true',
+      internet: internet === 'true',
+    },
+    rest: {
+      ...{ ...step, container, metadata: { ...program.metadata, labels } },
+      // The form has a Secret only for the last step.
+      ...(secret && step.name === 'act' ? {} : { envFrom }),
+    },
+  };
+}
+
+/** The questions of the launch page, and the other parameters. */
+function readQuestions(
+  template: WorkflowTemplate,
+  parameters: readonly ArgoParameter[] = [],
+) {
+  const types = readParameterTypes(template);
+  const asked = splitCommaList(
+    template.metadata.annotations?.[ANNOTATIONS.userParameters],
+  );
+  const read = parameters.map(parameter => ({
+    parameter,
+    question: asked.includes(parameter.name)
+      ? toFormQuestion(parameter, types.get(parameter.name))
+      : undefined,
+  }));
+  return {
+    answers: read.flatMap(({ question }) => question ?? []),
+    rest: read.flatMap(each => (each.question ? [] : each.parameter)),
+  };
+}
+
+function toFormQuestion(
+  { name, value, enum: choices, ...rest }: ArgoParameter,
+  type = 'string',
+) {
+  if (Object.keys(rest).length > 0) return undefined;
+  if (type === 'boolean') return { name, type: 'yesNo', yes: value === 'true' };
+  if (type === 'number' && !choices)
+    return { name, type, number: value === undefined ? value : Number(value) };
+  if (type !== 'string') return undefined;
+  if (!choices) return { name, type: 'text', text: value };
+  const [first = ''] = choices;
+  // The form takes a single line apart at its commas.
+  const isPlain = choices.length > 1 || !first.includes(',');
+  return value === first && isPlain
+    ? { name, type: 'choice', choices: choices.join('\n') }
+    : undefined;
+}

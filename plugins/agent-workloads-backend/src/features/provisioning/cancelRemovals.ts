@@ -1,0 +1,70 @@
+import {
+  ANNOTATIONS,
+  ENVIRONMENT_CONFIGMAP,
+  type ManifestOutcome,
+  type ObjectKey,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ClusterObjects } from '../../core/kube/ClusterObjects';
+import { KINDS, type KindInfo } from '../../core/kube/kinds';
+import { REMOVAL_MANAGER, REMOVAL_QUOTA } from './EnvironmentRemover';
+import { toObjectKey } from './manifests';
+import { tryKubeCallMidApply } from './kubeFailures';
+import type { ApplyItem } from './ApplyPlan';
+
+/**
+ * Applying an environment again cancels an unfinished removal. Deletes the quota first and the annotation last: after a
+ * crash in between, the next call still finds it closed.
+ */
+export async function cancelRemovals(
+  objects: ClusterObjects,
+  items: readonly ApplyItem[],
+  { dryRun }: { dryRun: boolean },
+): Promise<ManifestOutcome[]> {
+  const outcomes: ManifestOutcome[] = [];
+  for (const { key, kind } of items.filter(isEnvironmentConfigMap)) {
+    const opened = await tryKubeCallMidApply(() =>
+      cancelRemoval(objects, kind, key, dryRun),
+    );
+    outcomes.push(
+      ...('refusal' in opened
+        ? [toCancelFailure(key, opened.refusal.message)]
+        : opened.value),
+    );
+  }
+  return outcomes;
+}
+
+function isEnvironmentConfigMap({ key: { kind, name } }: ApplyItem): boolean {
+  return kind === 'ConfigMap' && name === ENVIRONMENT_CONFIGMAP;
+}
+
+async function cancelRemoval(
+  objects: ClusterObjects,
+  kind: KindInfo,
+  key: ObjectKey,
+  dryRun: boolean,
+): Promise<ManifestOutcome[]> {
+  const mark = await objects.read(kind, key);
+  if (!mark?.metadata.annotations?.[ANNOTATIONS.removing]) return [];
+  const { namespace } = mark.metadata;
+  const { quotas } = KINDS;
+  const quota = await objects.read(quotas, { namespace, name: REMOVAL_QUOTA });
+  if (!dryRun) {
+    if (quota) await objects.remove(quotas, quota.metadata, quota.metadata.uid);
+    await objects.merge(
+      kind,
+      mark.metadata,
+      { metadata: { annotations: { [ANNOTATIONS.removing]: null } } },
+      { fieldManager: REMOVAL_MANAGER },
+    );
+  }
+  return quota ? [{ ...toObjectKey(quota), outcome: 'pruned' }] : [];
+}
+
+function toCancelFailure(key: ObjectKey, message: string): ManifestOutcome {
+  return {
+    ...key,
+    outcome: 'failed',
+    message: `An unfinished removal closed this environment, and the portal can't open it again: ${message}`,
+  };
+}

@@ -1,0 +1,215 @@
+import {
+  ANNOTATIONS,
+  type EnvironmentValues,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parse } from 'yaml';
+import { isRecord } from '../../core/domain/run/nodeShape';
+import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
+import type { Manifest } from './manifests';
+
+/** Every environment can connect to these. */
+const DEFAULT_EGRESS_CIDRS = ['0.0.0.0/0', '::/0', '169.254.20.10/32'];
+const IMAGES = [
+  'postgres',
+  'pgbouncer',
+  'minio',
+  'versitygw',
+  'browserless',
+  'litellm',
+  'opa',
+];
+
+/** Values that the objects of an environment show. */
+export type ExtractedValues = Partial<
+  Omit<EnvironmentValues, 'quota' | 'storage' | 'images'>
+> & {
+  quota: Partial<EnvironmentValues['quota']>;
+  storage: Partial<EnvironmentValues['storage']>;
+  images: Record<string, string>;
+  proxyUrl?: string;
+  noProxy?: string;
+};
+
+/** The parts of specs that an environment sets. The API server has checked their types. */
+interface Spec {
+  hard?: Record<string, string>;
+  egress?: Array<{ to?: Peer[] }>;
+  template?: { spec?: { containers?: Array<{ image?: string }> } };
+  volumeClaimTemplates?: Array<{
+    spec: {
+      storageClassName?: string;
+      resources?: { requests?: { storage?: string } };
+    };
+  }>;
+  arguments?: { parameters?: Array<{ name: string; value?: string }> };
+}
+interface Peer {
+  ipBlock?: { cidr: string };
+  namespaceSelector?: { matchLabels?: Record<string, string> };
+}
+
+const unique = (items: readonly string[]) => [...new Set(items)];
+
+/**
+ * Reads an environment's objects back as values for `templates/pipeline-environment/skeleton`. The objects are the truth,
+ * also after an edit with kubectl. Values that the objects don't show are absent.
+ */
+export function extractEnvironmentValues(
+  objects: readonly Manifest[],
+): ExtractedValues {
+  const find = (kind: string, name: string) =>
+    objects.find(
+      object => object.kind === kind && object.metadata.name === name,
+    );
+  const specOf = (kind: string, name: string) =>
+    find(kind, name)?.spec as Spec | undefined;
+  const dataOf = (name: string) =>
+    (find('ConfigMap', name)?.data ?? {}) as Record<string, string>;
+
+  const sourceOf = (name: string) =>
+    find('Secret', name)?.metadata.annotations?.[ANNOTATIONS.secretSource] ??
+    'existing';
+
+  const { annotations = {} } =
+    find('ConfigMap', 'agent-workloads-environment')?.metadata ?? {};
+  const data = dataOf('agent-workloads-environment');
+  const argoKeys = listArgoSecretKeys(find('ConfigMap', ARGO_CONFIGMAP));
+  const hard = specOf('ResourceQuota', 'agent-workloads')?.hard ?? {};
+  // A service that the environment used before can still be there, because it has data.
+  const isUsed = (kind: string, name: string, address = '') =>
+    find(kind, name) !== undefined && address.includes(`//${name}.`);
+  const s3Server = (['versitygw', 'minio'] as const).find(name =>
+    isUsed('StatefulSet', name, data.s3_endpoint),
+  );
+  const volumes = (name: string) =>
+    specOf('StatefulSet', name)?.volumeClaimTemplates?.[0]?.spec;
+  const volumeOfS3 = s3Server ? volumes(s3Server) : undefined;
+  const installPostgres = isUsed('Deployment', 'pgbouncer', data.postgres_dsn);
+  const volumeOfPostgres = installPostgres ? volumes('postgres') : undefined;
+  const pipeline = find('WorkflowTemplate', 'visual-analysis-template');
+  const { approvers } = parseFloorAnnotation(pipeline);
+  const model = (pipeline?.spec as Spec | undefined)?.arguments?.parameters;
+  return {
+    title: annotations[ANNOTATIONS.title],
+    description: annotations[ANNOTATIONS.description],
+    owner: annotations[ANNOTATIONS.owner],
+    system: annotations[ANNOTATIONS.system],
+    external: annotations[ANNOTATIONS.catalog] === 'external',
+    approvers,
+    agentImage: data.agent_image,
+    modelName: model?.find(({ name }) => name === 'model')?.value,
+    allowedHosts: data.allowed_hosts,
+    proxyUrl: data.proxy_url,
+    noProxy: data.no_proxy,
+    bucket: data.bucket,
+    s3Endpoint: data.s3_endpoint,
+    s3Region: data.s3_region,
+    s3TemporaryKeys: argoKeys?.includes('sessiontoken') || undefined,
+    s3OwnAuthority: argoKeys?.includes('cacert') || undefined,
+    postgresDsn: data.postgres_dsn,
+    browserlessUrl: data.browserless_url,
+    litellmUrl: data.litellm_url,
+    installS3: s3Server !== undefined,
+    s3Server,
+    installPostgres,
+    installBrowserless: isUsed(
+      'Deployment',
+      'browserless',
+      data.browserless_url,
+    ),
+    installLitellm: isUsed('Deployment', 'litellm', data.litellm_url),
+    installOpa: find('Deployment', 'opa') !== undefined,
+    litellmModels: parseLitellmModels(dataOf('litellm')['config.yaml']),
+    secrets: {
+      s3: sourceOf('agent-workloads-s3'),
+      postgres: sourceOf('agent-workloads-postgres'),
+      browserless: sourceOf('agent-workloads-browserless'),
+      litellm: sourceOf('agent-workloads-litellm'),
+      litellmUpstream: sourceOf('agent-workloads-litellm-upstream'),
+    },
+    ...readEgressTargets(
+      objects.filter(({ kind }) => kind === 'NetworkPolicy'),
+    ),
+    portalNamespace: getSubjectNamespace(
+      find('RoleBinding', 'agent-workloads-portal'),
+    ),
+    quota: {
+      cpu: hard['limits.cpu'],
+      memory: hard['limits.memory'],
+      pods: hard.pods,
+      storage: hard['requests.storage'],
+      loadBalancers: hard['services.loadbalancers'],
+      nodePorts: hard['services.nodeports'],
+    },
+    // An empty text would stand for the usual ones.
+    secretsBeforeGate: annotations[ANNOTATIONS.secretsBeforeGate]?.replace(
+      /^$/,
+      ',',
+    ),
+    storage: {
+      postgres: volumeOfPostgres?.resources?.requests?.storage,
+      s3: volumeOfS3?.resources?.requests?.storage,
+    },
+    storageClass: (volumeOfPostgres ?? volumeOfS3)?.storageClassName,
+    images: Object.fromEntries(
+      IMAGES.flatMap(name => {
+        const spec = specOf('StatefulSet', name) ?? specOf('Deployment', name);
+        const image = spec?.template?.spec?.containers?.[0]?.image;
+        return image ? [[name, image]] : [];
+      }),
+    ),
+  };
+}
+
+function parseFloorAnnotation(pipeline: Manifest | undefined): {
+  approvers?: string[];
+} {
+  const text = pipeline?.metadata.annotations?.[ANNOTATIONS.approvalFloor];
+  const floor: unknown = text && parse(text);
+  return isRecord(floor) ? floor : {};
+}
+
+function parseLitellmModels(config: string | undefined) {
+  const read: {
+    model_list?: Array<{
+      model_name: string;
+      litellm_params: { model: string; api_base?: string };
+    }>;
+  } = config ? parse(config) : {};
+  return read.model_list?.map(({ model_name: name, litellm_params }) => ({
+    name,
+    model: litellm_params.model,
+    apiBase: litellm_params.api_base ?? '',
+  }));
+}
+
+function readEgressTargets(policies: readonly Manifest[]) {
+  const peersOf = ({ spec }: Manifest) =>
+    ((spec as Spec).egress ?? []).flatMap(({ to = [] }) => to);
+  const cidrs = (some: readonly Manifest[]) =>
+    some
+      .flatMap(peersOf)
+      .flatMap(({ ipBlock }) => ipBlock?.cidr ?? [])
+      .filter(cidr => !DEFAULT_EGRESS_CIDRS.includes(cidr));
+  const isForApi = ({ metadata }: Manifest) =>
+    metadata.name === 'runs-to-api-server';
+  const namespaces = policies
+    .flatMap(peersOf)
+    .flatMap(
+      ({ namespaceSelector }) =>
+        namespaceSelector?.matchLabels?.['kubernetes.io/metadata.name'] ?? [],
+    )
+    .filter(name => name !== 'kube-system');
+  return {
+    apiServerCidrs: unique(cidrs(policies.filter(isForApi))),
+    serviceCidrs: unique(cidrs(policies.filter(one => !isForApi(one)))),
+    serviceNamespaces: unique(namespaces),
+  };
+}
+
+function getSubjectNamespace(
+  binding: Manifest | undefined,
+): string | undefined {
+  const [subject] = (binding?.subjects ?? []) as Array<{ namespace?: string }>;
+  return subject?.namespace;
+}

@@ -1,0 +1,45 @@
+import type { KubeObject, ManagedFields } from '../../core/kube/ClusterObjects';
+import { SECRETS_MANAGER } from './fillSecret';
+import { isBackendFieldManager } from './objectNames';
+
+/** The managers of kubectl's commands that change one thing. */
+const KUBECTL_EDIT_MANAGER =
+  /^kubectl-(edit|patch|set|label|annotate|scale|replace|create)$/;
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+export const isManualEditManager = (manager: string): boolean =>
+  KUBECTL_EDIT_MANAGER.test(manager);
+
+const isOwnManager = (manager: string) =>
+  manager === SECRETS_MANAGER || isBackendFieldManager(manager);
+
+const listManagerNames = (entries: readonly ManagedFields[] = []) =>
+  entries.flatMap(({ manager }) => manager ?? []);
+
+/** Whether somebody else than the portal wrote a part of an object. */
+export function hasOtherWriters({ metadata }: KubeObject): boolean {
+  return listManagerNames(metadata.managedFields).some(
+    name => !isOwnManager(name),
+  );
+}
+
+/** With which commands people edited an object. */
+export function listManualEditManagers({ metadata }: KubeObject): string[] {
+  return listManagerNames(metadata.managedFields).filter(isManualEditManager);
+}
+
+/** Tools that apply the objects again, e.g. `argocd-controller` or `kubectl`. What the portal changes would not last. */
+export function listExternalManagers(objects: readonly KubeObject[]): string[] {
+  const tools = objects.flatMap(({ metadata }) => {
+    // Without server-side apply, tools leave this annotation.
+    const isTool = LAST_APPLIED in (metadata.annotations ?? {});
+    const entries = (metadata.managedFields ?? []).filter(
+      ({ operation, subresource }) =>
+        operation === 'Apply' || (isTool && !subresource),
+    );
+    return listManagerNames(entries).filter(
+      name => !isManualEditManager(name) && !isOwnManager(name),
+    );
+  });
+  return [...new Set(tools)];
+}

@@ -1,0 +1,28 @@
+import {
+  ANNOTATIONS,
+  ENVIRONMENT_CONFIGMAP,
+  type ManifestRequest,
+  type ObjectMeta,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isRecord } from '../../core/domain/run/nodeShape';
+
+/** The environments to which a request gives their first owner, or another one. Nobody has checked the request yet. */
+export function findOwnerChanges(
+  request: ManifestRequest,
+  present: (at: {
+    namespace: string;
+    name: string;
+  }) => Pick<ObjectMeta, 'annotations'> | undefined,
+): Array<{ namespace: string; title: string; owner: string; former?: string }> {
+  return request.manifests.flatMap(({ kind, metadata }) => {
+    if (kind !== 'ConfigMap' || !isRecord(metadata)) return [];
+    const { name, namespace = request.namespace, annotations } = metadata;
+    if (name !== ENVIRONMENT_CONFIGMAP || !isRecord(annotations)) return [];
+    const owner = annotations[ANNOTATIONS.owner];
+    if (typeof namespace !== 'string' || typeof owner !== 'string') return [];
+    const before = present({ namespace, name })?.annotations;
+    const title = String(annotations[ANNOTATIONS.title] || namespace);
+    const former = before?.[ANNOTATIONS.owner];
+    return former === owner ? [] : [{ namespace, title, owner, former }];
+  });
+}

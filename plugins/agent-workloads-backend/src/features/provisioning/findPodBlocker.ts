@@ -1,0 +1,42 @@
+import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { formatRawEvent } from '../../core/domain/pods/KubeEvent';
+import { findPodStartProblem } from '../../core/domain/pods/findPodStartProblem';
+import type {
+  Condition,
+  ContainerStatus,
+  ObjectStatus,
+} from '../../core/kube/ClusterObjects';
+
+/** The condition of a type, if it has this value. */
+export function findConditionWithStatus(
+  { conditions = [] }: ObjectStatus,
+  type: string,
+  value: string,
+): Condition | undefined {
+  return conditions.find(
+    condition => condition.type === type && condition.status === value,
+  );
+}
+
+/** Why a pod does not start, by its status. Undefined if the status gives no reason. */
+export function findPodBlocker(status: ObjectStatus): BlockedStep | undefined {
+  const { initContainerStatuses = [], containerStatuses = [] } = status;
+  const unplaced = findConditionWithStatus(status, 'PodScheduled', 'False');
+  return [
+    ...[...initContainerStatuses, ...containerStatuses].map(
+      formatWaitingReason,
+    ),
+    unplaced ? formatRawEvent(unplaced) : '',
+  ]
+    .map(findPodStartProblem)
+    .find(Boolean);
+}
+
+/** What a waiting container says. Its last words before it ended say more. */
+function formatWaitingReason({ state, lastState }: ContainerStatus): string {
+  const { reason, message } = state?.waiting ?? {};
+  const lastWords = lastState?.terminated?.message;
+  return reason
+    ? formatRawEvent({ reason, message: lastWords || message })
+    : '';
+}

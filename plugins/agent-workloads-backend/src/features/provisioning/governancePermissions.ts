@@ -1,0 +1,41 @@
+import { NotAllowedError } from '@backstage/errors';
+import { agentWorkloadPipelineGovernPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { KubeObject } from '../../core/kube/ClusterObjects';
+import { containsOnlyPipelines, hasSameContent } from './manifests';
+import { listGovernanceChanges } from './pipelineGovernance';
+import type { ManifestAuthor } from './ApplyPlan';
+
+/** Throws if the gates or the floor of a pipeline would change, and the author may not change them. */
+export function assertGovernanceChangeAllowed(
+  before: KubeObject,
+  after: KubeObject,
+  author: ManifestAuthor,
+): void {
+  const { namespace } = before.metadata;
+  if (!containsOnlyPipelines([before]) || author.mayGovern(namespace)) return;
+  const changed = hasSameContent(before, after)
+    ? []
+    : listGovernanceChanges(before, after);
+  if (changed.length > 0)
+    throw new NotAllowedError(
+      `This changes ${changed.join(', ')}. ${formatGovernPermissionHint(
+        namespace,
+      )}`,
+    );
+}
+
+/** Throws if the author may not remove a pipeline: one without its gates could take its place. */
+export function assertRemovable(
+  object: KubeObject,
+  author: ManifestAuthor,
+): void {
+  const { namespace } = object.metadata;
+  if (containsOnlyPipelines([object]) && !author.mayGovern(namespace))
+    throw new NotAllowedError(
+      `This removes a pipeline. ${formatGovernPermissionHint(namespace)}`,
+    );
+}
+
+function formatGovernPermissionHint(namespace: string): string {
+  return `You need the permission ${agentWorkloadPipelineGovernPermission.name} in ${namespace} for that. Ask somebody who has this permission, or create a pipeline with another name`;
+}

@@ -1,0 +1,100 @@
+import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
+import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import type { Clock } from '../../core/runtime/Clock';
+import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import type { OpenRequest } from './RequestStore';
+import type { RequestStore } from './RequestStore';
+
+interface Options {
+  requestStore: RequestStore;
+  live: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
+  approvalsConfig: Pick<ApprovalsConfig, 'maxOpenRequests'>;
+  clock: Clock;
+}
+
+/** Longer than a call to the cluster can take. */
+const CREATE_TIMEOUT_MS = 2 * 60_000;
+
+/** True if the call that stored this request has ended without recording a workload. */
+export function isAbandoned(
+  { workloadUid, createdAt }: OpenRequest,
+  now: Date,
+): boolean {
+  const age = now.getTime() - Date.parse(createdAt);
+  return workloadUid === undefined && age > CREATE_TIMEOUT_MS;
+}
+
+/**
+ * Limits the open requests of each caller. Only a caller at the limit makes the backend look at their workloads, and
+ * a decided request is closed once. So the work per call does not grow with the number of past requests.
+ */
+export class OpenRequestLimiter {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Throws if the caller has no room for the request `id`. `RequestTable.add` counts again, under a lock. */
+  async assertBelowLimit({
+    id,
+    caller,
+  }: {
+    id: string;
+    caller: string;
+  }): Promise<void> {
+    const requests = this.#options.requestStore;
+    const { maxOpenRequests: max } = this.#options.approvalsConfig;
+    if (max === undefined) return;
+    // More than `max` are stored as open if the limit was off or higher before.
+    for (;;) {
+      const stored = await requests.listOpen(caller, 2 * max);
+      if (stored.length < max || stored.some(one => one.id === id)) return;
+      let open = 0;
+      for (const request of stored) {
+        if (await this.#isOpen(request)) open += 1;
+        else await requests.close(request.id);
+      }
+      if (open >= max) throw this.#limitError(caller);
+    }
+  }
+
+  /** Backstage has no error class for 429, and its MCP server shows only the messages of its own classes. */
+  #limitError(caller: string): Error {
+    const { maxOpenRequests: max } = this.#options.approvalsConfig;
+    const error = new NotAllowedError(
+      `Too many open requests: ${caller} has reached the limit of ${max} (agentWorkloads.approvals.maxOpenRequests). Wait for a decision, or withdraw a request`,
+    );
+    return Object.assign(error, { statusCode: 429 });
+  }
+
+  async #isOpen(request: OpenRequest): Promise<boolean> {
+    const { live, clock } = this.#options;
+    const { cluster, namespace, id: name, workloadUid: uid } = request;
+    if (!live.hasCluster(cluster)) return false;
+    if (uid === undefined && !isAbandoned(request, clock.now())) return true;
+    const ref = { cluster, namespace, name, uid };
+    try {
+      const found = await live.read(ref);
+      if (!found) {
+        live.assertMissing(ref);
+        return false;
+      }
+      const { status, stopping, stored } = found;
+      const isDecided = status.gates?.some(
+        ({ state, resolution }) => resolution || state !== 'Waiting',
+      );
+      return !(
+        isDecided ||
+        stopping ||
+        isFinalPhase(status.phase) ||
+        stored.metadata.deletionTimestamp
+      );
+    } catch (error) {
+      // While its cluster is unavailable, a request keeps its place.
+      if (ServiceUnavailableError.is(error)) return true;
+      throw error;
+    }
+  }
+}

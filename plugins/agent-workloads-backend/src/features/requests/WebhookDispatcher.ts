@@ -1,0 +1,296 @@
+import type { AuthService, LoggerService } from '@backstage/backend-plugin-api';
+import {
+  ANNOTATIONS,
+  type Approval,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NotFoundError, stringifyError } from '@backstage/errors';
+import { Webhook } from 'standardwebhooks';
+import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import type { Clock } from '../../core/runtime/Clock';
+import { Controller } from '../../core/runtime/Controller';
+import { repeat } from '../../core/runtime/repeat';
+import { describeFetchError } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ApprovalAnswers } from './ApprovalAnswers';
+import { hasResult, isUndecided } from './toApprovalView';
+import type {
+  WebhookDelivery,
+  StoredRequest,
+  WebhookEvent,
+} from './RequestStore';
+import { getWebhookTarget } from './getWebhookTarget';
+import type { RequestStore } from './RequestStore';
+
+interface Options {
+  clusters: ReadonlyMap<string, Pick<ClusterStore, 'workloads'>>;
+  requestStore: RequestStore;
+  answers: Pick<ApprovalAnswers, 'getById'>;
+  approvalsConfig: Pick<ApprovalsConfig, 'webhooks'>;
+  auth: AuthService;
+  clock: Clock;
+  logger: LoggerService;
+}
+
+/** Why a delivery failed, and what the receiver asked for. */
+interface DeliveryFailure {
+  problem: string;
+  isGone?: boolean;
+  retryAfterMs?: number;
+}
+
+const POLL_INTERVAL_MS = 2_000;
+/** How long `approval.decided` waits for a run without actions to end. */
+const END_WAIT_MS = 15_000;
+const REQUEST_TIMEOUT_MS = 15_000;
+const FIRST_RETRY_MS = 5_000;
+const HOUR_MS = 60 * 60_000;
+const DAY_MS = 24 * HOUR_MS;
+/** A change of the workload brings a pass at once. This is for one that somebody deleted while no replica ran. */
+const RESYNC_INTERVAL_MS = 10 * 60_000;
+
+/** Sends programs their answers, at least once. The database has what is left to send, so any replica can go on. */
+export class WebhookDispatcher {
+  readonly #options: Options;
+  readonly #controller: Controller;
+  #ends: Array<() => void> = [];
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.#controller = new Controller({
+      clock: options.clock,
+      concurrency: 16,
+      timeoutMs: 4 * REQUEST_TIMEOUT_MS,
+      isConflict: () => false,
+      onError: (_id, error) => this.#logFailure(error),
+      reconcile: async (id, signal) => {
+        await this.reconcile(id, signal);
+        return {};
+      },
+    });
+  }
+
+  start(): void {
+    const { clusters, requestStore, clock } = this.#options;
+    const controller = this.#controller;
+    controller.start();
+    this.#ends = [
+      ...[...clusters.values()].map(({ workloads }) =>
+        workloads.onChange(({ metadata: { name, annotations } }) => {
+          if (annotations?.[ANNOTATIONS.launchId] === name)
+            controller.enqueue(name);
+        }),
+      ),
+      repeat(clock, POLL_INTERVAL_MS, () =>
+        requestStore.listDueWebhooks(clock.now()).then(
+          ids => ids.forEach(id => controller.enqueue(id)),
+          error => this.#logFailure(error),
+        ),
+      ),
+    ];
+  }
+
+  async stop(): Promise<void> {
+    this.#ends.forEach(end => end());
+    await this.#controller.stop();
+  }
+
+  /** Sends what is due for one request. */
+  async reconcile(id: string, signal: AbortSignal): Promise<void> {
+    const { requestStore, answers, auth, clock } = this.#options;
+    const request = await requestStore.get(id);
+    if (!request?.delivery.event) return;
+    const { delivery } = request;
+    const now = clock.now().toISOString();
+    const isDue = (delivery.due ?? '') <= now;
+    if (delivery.tries > 0 && !isDue) return;
+    const credentials = await auth.getOwnServiceCredentials();
+    const move = (next: WebhookDelivery) =>
+      requestStore.updateDelivery(id, delivery, next);
+    let approval: Approval;
+    try {
+      approval = await answers.getById(id, { credentials, signal });
+    } catch (error) {
+      // The workload may be about to exist.
+      const isLost = this.#timestampAfter(-DAY_MS) > request.createdAt;
+      const problem = 'The workload of the request is gone';
+      if (NotFoundError.is(error) && isLost) await move({ tries: 0, problem });
+      else
+        await move({
+          ...delivery,
+          due: this.#timestampAfter(2 * REQUEST_TIMEOUT_MS),
+        });
+      if (NotFoundError.is(error)) return;
+      throw error;
+    }
+    const { event } = request.delivery;
+    if (isAboutToEnd(event, approval) && !(delivery.since && isDue)) {
+      // Argo ends the run within seconds, and then one call says everything.
+      if (!delivery.since)
+        await move({
+          ...delivery,
+          since: now,
+          due: this.#timestampAfter(END_WAIT_MS),
+        });
+    } else if (hasEventOccurred(event, approval))
+      await this.#attemptDelivery(request, event, approval, signal);
+    else if (event === 'approval.stopped' && approval.isEnded) {
+      // Nobody can stop it any more.
+      const isMoved = await move({
+        event: 'approval.done',
+        tries: 0,
+        due: now,
+      });
+      if (isMoved) await this.reconcile(id, signal);
+    } else if (approval.state === 'Failed' && hasResult(approval, ['running']))
+      // The workload has ended, so it won't change when the action does.
+      await move({ ...delivery, due: this.#timestampAfter(POLL_INTERVAL_MS) });
+    else if (isDue)
+      await move({
+        ...delivery,
+        due: this.#timestampAfter(RESYNC_INTERVAL_MS),
+      });
+  }
+
+  async #attemptDelivery(
+    { id, webhook = '', delivery }: StoredRequest,
+    event: WebhookEvent,
+    approval: Approval,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { requestStore, logger } = this.#options;
+    const { since = this.#timestampAfter(0), tries } = delivery;
+    // Only one replica gets this try. If it dies, the try is due again.
+    const due = this.#timestampAfter(2 * REQUEST_TIMEOUT_MS);
+    const mine = { ...delivery, since, tries: tries + 1, due };
+    if (!(await requestStore.updateDelivery(id, delivery, mine))) return;
+    const messageId = `${id}_${event.replace('approval.', '')}`;
+    const message = { type: event, timestamp: since, data: approval };
+    const failure = await this.#send(webhook, messageId, message, signal);
+    let next = this.#nextDelivery(event, approval, tries > 0);
+    if (failure?.isGone) {
+      const problem = `${failure.problem}, so it gets no more calls for this request`;
+      next = { tries: 0, problem };
+    } else if (failure && this.#timestampAfter(-DAY_MS) > since) {
+      const { problem } = failure;
+      next = {
+        tries: 0,
+        problem: `${problem}. The portal gave up after a day`,
+      };
+      logger.warn('a webhook got no answer for a day', { id, problem });
+    } else if (failure) {
+      const { problem, retryAfterMs = 0 } = failure;
+      const backoff = Math.min(HOUR_MS, FIRST_RETRY_MS * 2 ** tries);
+      const pause = Math.max(backoff, Math.min(DAY_MS, retryAfterMs));
+      next = { ...mine, problem, due: this.#timestampAfter(pause) };
+    }
+    await requestStore.updateDelivery(id, mine, next);
+  }
+
+  /** The event to wait for after this one. */
+  #nextDelivery(
+    event: WebhookEvent,
+    approval: Approval,
+    wasRetried = false,
+  ): WebhookDelivery {
+    const { state, isEnded, by } = approval;
+    const due = this.#timestampAfter(0);
+    // An earlier try may have arrived as Approved, and receivers drop a repeated message id.
+    const mayHaveSeenApproval =
+      wasRetried && state === 'Failed' && by.length > 0;
+    const canBeStopped = state === 'Approved' && !isEnded;
+    if (event === 'approval.decided' && (canBeStopped || mayHaveSeenApproval))
+      return { event: 'approval.stopped', tries: 0, due };
+    return event !== 'approval.done' && (hasResult(approval) || !isEnded)
+      ? { event: 'approval.done', tries: 0, due }
+      : { tries: 0 };
+  }
+
+  /** Returns why it failed. The path of an address can be a secret, so no message has it. */
+  async #send(
+    address: string,
+    messageId: string,
+    message: { type: WebhookEvent; timestamp: string; data: Approval },
+    signal: AbortSignal,
+  ): Promise<DeliveryFailure | undefined> {
+    const { approvalsConfig, clock } = this.#options;
+    const { origin } = new URL(address);
+    const now = clock.now();
+    try {
+      // The config may have changed since somebody asked.
+      const { secret, payload } = getWebhookTarget(
+        address,
+        approvalsConfig.webhooks,
+      );
+      const { webhookProblem: _earlier, ...full } = message.data;
+      const { id, state, url, mayProceed, isEnded, metadata } = full;
+      const short = { id, state, url, mayProceed, isEnded, metadata };
+      const data = payload === 'short' ? short : full;
+      const body = JSON.stringify({ ...message, data });
+      const answer = await fetch(address, {
+        method: 'POST',
+        headers: {
+          'content-type': 'application/json',
+          'webhook-id': messageId,
+          'webhook-timestamp': String(Math.floor(now.getTime() / 1000)),
+          'webhook-signature': new Webhook(secret).sign(messageId, now, body),
+        },
+        body,
+        redirect: 'manual',
+        signal: AbortSignal.any([
+          signal,
+          AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+        ]),
+      });
+      await answer.body?.cancel();
+      if (answer.ok) return undefined;
+      const { status, headers } = answer;
+      const hint = status < 400 ? ', and the portal follows no redirect' : '';
+      const advice =
+        status === 413 ? '. Set payload: short for this origin' : '';
+      return {
+        problem: `${origin} answered with HTTP ${status}${hint}${advice}`,
+        isGone: status === 410,
+        retryAfterMs: parseRetryAfter(
+          headers.get('retry-after') ?? '',
+          clock.now(),
+        ),
+      };
+    } catch (error) {
+      return {
+        problem: `${origin} did not answer: ${describeFetchError(error)}`,
+      };
+    }
+  }
+
+  #timestampAfter(ms: number): string {
+    return new Date(this.#options.clock.now().getTime() + ms).toISOString();
+  }
+
+  #logFailure(error: unknown): void {
+    this.#options.logger.warn('Failed to deliver webhooks', {
+      error: stringifyError(error),
+    });
+  }
+}
+
+function hasEventOccurred(event: WebhookEvent, approval: Approval): boolean {
+  if (event === 'approval.decided') return !isUndecided(approval);
+  if (event === 'approval.stopped') return approval.state === 'Failed';
+  return approval.isEnded;
+}
+
+function isAboutToEnd(event: WebhookEvent, approval: Approval): boolean {
+  return (
+    event === 'approval.decided' &&
+    !isUndecided(approval) &&
+    !approval.isEnded &&
+    !hasResult(approval)
+  );
+}
+
+/** The header has seconds or an HTTP date. Returns milliseconds from now, and 0 for anything else. */
+function parseRetryAfter(header: string, now: Date): number {
+  if (/^\d+(\.\d+)?$/.test(header)) return Number(header) * 1000;
+  // All HTTP dates are in GMT, but the asctime format does not say so.
+  return Date.parse(header.replace(/( GMT)?$/, ' GMT')) - now.getTime() || 0;
+}

@@ -1,0 +1,20 @@
+import { InputError } from '@backstage/errors';
+import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+
+/** The config for calls to this address. Throws unless the config lists its origin. */
+export function getWebhookTarget(
+  address: string,
+  listed: ApprovalsConfig['webhooks'],
+): ApprovalsConfig['webhooks'][number] {
+  const url = URL.canParse(address) ? new URL(address) : undefined;
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password)
+    throw new InputError(
+      'The webhook must be an http(s) address without a password',
+    );
+  const found = listed.find(({ origin }) => origin === url.origin);
+  if (!found)
+    throw new InputError(
+      `The portal does not call ${url.origin}. An administrator can add it to agentWorkloads.approvals.webhooks in the portal's config`,
+    );
+  return found;
+}

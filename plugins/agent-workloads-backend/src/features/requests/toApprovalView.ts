@@ -1,0 +1,270 @@
+import {
+  gateEndText,
+  isFinalPhase,
+  timeText,
+  type Approval,
+  type AskedApproval,
+  type GateView,
+  type PortalResult,
+  type Proposal,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { canonicalJson } from '../../core/domain/digest';
+import type { Dossier } from '../../core/domain/gate/dossier';
+import {
+  listStartedEarlyActions,
+  describeEarlyActions,
+  toPortalResult,
+} from '../../core/domain/actions/actionRecords';
+import { truncate } from '../../core/domain/text';
+
+type ApprovalStatus = Pick<Approval, 'state' | 'message'>;
+
+/** Reasons of a workload's conditions that mean a stop or a deletion. */
+const STOP_REASONS = [
+  'Stopped',
+  'ShutdownRequested',
+  'Deleted',
+  'WorkloadRemoved',
+  'WorkflowLost',
+];
+/** A later stop does not change these: they give the caller nothing to run anyway. */
+const DECLINED_STATES = ['Rejected', 'SentBack', 'Expired'];
+const MAX_NAMED_ACTIONS = 5;
+const LOST_REQUEST_ADVICE =
+  'The database no longer has this request, e.g. because it was restored from a backup. Check which of its actions ran before you ask again with a new key';
+
+export function toAskedApproval(
+  workload: AskedApproval['workload'],
+  portalUrl: string,
+): AskedApproval {
+  const { cluster, namespace, name, uid } = workload;
+  const page = `/agent-workloads/${cluster}/${namespace}/${name}/gate`;
+  return {
+    id: name,
+    url: `${portalUrl.replace(/\/$/, '')}${page}?attempt=1&uid=${uid}`,
+    workload: { cluster, namespace, name, uid },
+  };
+}
+
+/** The answer to a request. `actions` has something only after an approval that the backend sealed. */
+export function toApprovalView({
+  workload,
+  gate,
+  dossier,
+  proposal,
+  portalUrl,
+  stop = describeStop(workload),
+  isLost = false,
+}: {
+  workload: WorkloadDetail;
+  gate: GateView | undefined;
+  dossier: Dossier | undefined;
+  /** As the program wrote it. */
+  proposal: Proposal | undefined;
+  portalUrl: string;
+  /** Describes a stop or deletion that the workload's conditions may not show. */
+  stop?: string;
+  /** True if the database no longer has the request. */
+  isLost?: boolean;
+}): Approval {
+  const decided = gate
+    ? getStatusFromGate(gate, dossier)
+    : getStatusBeforeGate(workload);
+  const wasApproved = decided.state === 'Approved';
+  const failure = isLost
+    ? LOST_REQUEST_ADVICE
+    : findOverridingFailure(decided, workload, stop);
+  const { state, message } = failure
+    ? ({ state: 'Failed', message: failure } as const)
+    : decided;
+  const isApproved = state === 'Approved';
+  const { by = [], comment, selection } = gate?.outcome ?? {};
+  // A workload that was stopped before its start stays Pending.
+  const hasRunEnded =
+    isFinalPhase(workload.phase) || workload.standing === 'Stopped';
+  const approved = wasApproved && dossier ? dossier : undefined;
+  const actions = toApprovedActionViews(approved, workload).filter(
+    ({ use }) => isApproved || use !== undefined,
+  );
+  const early = toEarlyActionViews(dossier, { isEnded: hasRunEnded });
+  const excluded = (approved?.actions ?? [])
+    .filter(
+      ({ proposed, runs }) =>
+        !runs || selection?.excluded?.includes(proposed.id),
+    )
+    .map(({ proposed }) => proposed.id);
+  // Whoever reads only the message must not think that nothing happened.
+  const ran = wasApproved
+    ? describeResults(actions, isApproved)
+    : !isUndecided({ state }) && describeEarlyActions(dossier?.work);
+  return {
+    ...toAskedApproval(workload, portalUrl),
+    title: workload.objective,
+    state,
+    message: ran ? `${message.replace(/\.$/, '')}. ${ran}` : message,
+    mayProceed:
+      isApproved &&
+      excluded.length === 0 &&
+      actions.every(
+        ({ isEdited, result }) =>
+          !isEdited && (result === undefined || result.state === 'done'),
+      ),
+    isStopped: stop !== undefined,
+    isEnded: hasRunEnded && !hasResult({ actions, early }, ['running']),
+    ...(gate && { deadline: gate.deadline }),
+    ...(proposal && { proposal }),
+    ...(gate &&
+      state === 'Waiting' && { policyReasons: listPolicyReasons(gate) }),
+    by: gate?.state === 'Waiting' ? [] : by,
+    ...(comment && { comment }),
+    comments: (gate?.decisions ?? []).flatMap(one =>
+      one.comment ? { by: one.by, text: one.comment } : [],
+    ),
+    actions,
+    excluded,
+    ...(early.length > 0 && { early }),
+    ...(state === 'SentBack' && { changes: selection ?? {} }),
+    answers: (isApproved && selection?.answers) || {},
+  };
+}
+
+export function isUndecided({ state }: Pick<Approval, 'state'>): boolean {
+  return state === 'Pending' || state === 'Waiting';
+}
+
+/** True if the backend runs an action of the request. With `states`, only actions in one of them count. */
+export function hasResult(
+  { actions, early = [] }: Pick<Approval, 'actions' | 'early'>,
+  states?: ReadonlyArray<PortalResult['state']>,
+): boolean {
+  return [...actions, ...early].some(
+    ({ result }) => result && (states?.includes(result.state) ?? true),
+  );
+}
+
+function describeStop({ conditions }: WorkloadDetail): string | undefined {
+  return conditions.find(
+    ({ reason = '', message = '' }) =>
+      STOP_REASONS.includes(reason) ||
+      // Argo's message after `argo stop`.
+      (reason === 'RunFailed' && message.includes('Stopped with strategy')),
+  )?.message;
+}
+
+/** Why the state of the gate no longer counts. */
+function findOverridingFailure(
+  { state }: ApprovalStatus,
+  { phase, message = 'The run failed' }: WorkloadDetail,
+  stop: string | undefined,
+): string | undefined {
+  if (DECLINED_STATES.includes(state)) return undefined;
+  if (stop !== undefined) return stop;
+  return state === 'Approved' && phase === 'Failed' ? message : undefined;
+}
+
+function toApprovedActionViews(
+  dossier: Dossier | undefined,
+  { phase }: WorkloadDetail,
+): Approval['actions'] {
+  const isEnded = isFinalPhase(phase);
+  // A run only completes after its actions, so a missing record was lost.
+  const isRecordLost = phase === 'Completed' || dossier?.work === undefined;
+  const unrecorded = isRecordLost ? 'perhapsDone' : 'notDone';
+  return (dossier?.actions ?? []).flatMap(({ proposed, runs }) => {
+    if (!runs) return [];
+    const isEdited =
+      canonicalJson(runs.parameters ?? {}) !==
+      canonicalJson(proposed.parameters ?? {});
+    if (runs.use === undefined) return { ...runs, isEdited };
+    const { schema: _schema, ...action } = runs;
+    const item = dossier?.work?.find(one => one.action.id === runs.id);
+    const result: PortalResult = item
+      ? toPortalResult(item, { isEnded })
+      : { state: isEnded ? unrecorded : 'queued' };
+    return { ...action, isEdited, result };
+  });
+}
+
+function toEarlyActionViews(
+  dossier: Dossier | undefined,
+  run: { isEnded: boolean },
+): Approval['actions'] {
+  return listStartedEarlyActions(dossier?.work).flatMap(item => {
+    const proposed = dossier?.actions[item.place]?.proposed;
+    if (!proposed) return [];
+    const { schema: _schema, ...action } = proposed;
+    return { ...action, isEdited: false, result: toPortalResult(item, run) };
+  });
+}
+
+/** After a stop, names the actions that had started. Otherwise, names those that went wrong. */
+function describeResults(
+  actions: Approval['actions'],
+  isApproved: boolean,
+): string | undefined {
+  const words: Partial<Record<PortalResult['state'], string>> = {
+    failed: 'failed',
+    perhapsDone: 'has an unknown outcome',
+    ...(!isApproved && { done: 'is done', running: 'is still running' }),
+  };
+  const named = actions.flatMap(({ title, result }) => {
+    const word = result && words[result.state];
+    return word ? `“${truncate(title, 120)}” ${word}` : [];
+  });
+  const more = named.length - MAX_NAMED_ACTIONS;
+  if (named.length === 0)
+    return isApproved || actions.length === 0
+      ? undefined
+      : 'The backend had started no action';
+  const list = named.slice(0, MAX_NAMED_ACTIONS).join(', ');
+  return more > 0 ? `${list}, and ${more} more` : list;
+}
+
+function listPolicyReasons({ terms, policy }: GateView): string[] {
+  return terms.mode === 'Manual'
+    ? ['The mode is Manual, so people always decide']
+    : (policy?.reasons ?? []).map(({ message }) => message);
+}
+
+function getStatusBeforeGate({
+  phase,
+  message,
+}: WorkloadDetail): ApprovalStatus {
+  return isFinalPhase(phase)
+    ? { state: 'Failed', message: message ?? 'The request failed' }
+    : { state: 'Pending', message: message ?? 'The gate opens in a moment' };
+}
+
+function getStatusFromGate(
+  gate: GateView,
+  dossier: Dossier | undefined,
+): ApprovalStatus {
+  const { state, outcome, policy, terms, missing, problem } = gate;
+  if (state === 'Waiting') {
+    const needsPeople =
+      !outcome &&
+      missing.length > 0 &&
+      (policy?.verdict === 'review' ||
+        (policy !== undefined && terms.mode === 'Manual'));
+    return needsPeople
+      ? { state, message: problem ?? missing.join('; ') }
+      : { state: 'Pending', message: 'a decision' };
+  }
+  const message = gateEndText(gate, {
+    person: ref => ref,
+    time: time => timeText(time, 'UTC'),
+  });
+  if (state === 'TimedOut') return { state: 'Expired', message };
+  if (state === 'Rejected')
+    return { state: outcome?.sentBack ? 'SentBack' : state, message };
+  if (state !== 'Approved') return { state: 'Failed', message };
+  if (outcome?.state !== state)
+    return {
+      state: 'Failed',
+      message: 'The portal did not record this approval itself',
+    };
+  return dossier?.proposal
+    ? { state, message }
+    : { state: 'Failed', message: 'Nobody can read what was approved' };
+}

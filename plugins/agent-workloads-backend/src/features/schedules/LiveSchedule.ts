@@ -1,0 +1,75 @@
+import type { AgentWorkloadSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NotFoundError } from '@backstage/errors';
+import { isRecord } from '../../core/domain/run/nodeShape';
+import {
+  verifyScheduleRequester,
+  type ScheduleRequester,
+} from '../../core/domain/seals/schedule';
+import type { Sealer } from '../../core/domain/seals/Sealer';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  toResourceRef,
+  type WorkloadRef,
+  type WorkloadResource,
+} from '../../core/api/permissions/resource';
+
+/** A schedule with the facts that permission rules can check. They are those of the workloads that it launches. */
+export interface LiveSchedule {
+  store: ClusterStore;
+  schedule: AgentWorkloadSchedule;
+  resource: WorkloadResource;
+  /** Who changed it last in the portal. Absent if somebody else changed it since. */
+  requester?: ScheduleRequester;
+}
+
+export function toLiveSchedule(
+  sealer: Sealer,
+  store: ClusterStore,
+  schedule: AgentWorkloadSchedule,
+): LiveSchedule {
+  const { namespace, name } = schedule.metadata;
+  const requester = verifyScheduleRequester(sealer, store.clusterUid, schedule);
+  return {
+    store,
+    schedule,
+    requester,
+    resource: {
+      cluster: store.name,
+      namespace,
+      name,
+      owner: summarizeWorkloadTemplate(schedule).owner,
+      requester: requester?.by,
+    },
+  };
+}
+
+/** The same error for missing schedules and for those that the caller may not see. */
+export function scheduleNotFoundError(ref: WorkloadRef): NotFoundError {
+  return new NotFoundError(
+    `There is no schedule ${toResourceRef(ref)}, or you may not see it`,
+  );
+}
+
+/** What lists show of a schedule's workloads. The API server does not check the template, so any field may be wrong. */
+export function summarizeWorkloadTemplate({ spec }: AgentWorkloadSchedule): {
+  objective: string;
+  owner?: string;
+  pipeline: string;
+  isClusterWide: boolean;
+} {
+  const { objective, owner, orchestration }: Record<string, unknown> = {
+    ...spec.workloadTemplate.spec,
+  };
+  const ref = isRecord(orchestration) ? orchestration.workflowTemplateRef : {};
+  const { name, kind } = isRecord(ref) ? ref : { name: '', kind: '' };
+  return {
+    objective: asString(objective) ?? '',
+    owner: asString(owner),
+    pipeline: asString(name) ?? '',
+    isClusterWide: kind === 'ClusterWorkflowTemplate',
+  };
+}
+
+function asString(value: unknown): string | undefined {
+  return typeof value === 'string' ? value : undefined;
+}

@@ -1,0 +1,47 @@
+import {
+  ENVIRONMENT_CONFIGMAP,
+  type AgentWorkloadSchedule,
+  type AgentWorkloadSpec,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { checkParameters } from '../../core/domain/pipeline/preflightParameters';
+import type { WorkflowTemplate } from '../../core/domain/run/argo';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { summarizeWorkloadTemplate } from './LiveSchedule';
+
+type Store = Pick<ClusterStore, 'schedules' | 'environments'>;
+
+/** Why the values of a schedule do not fit this version of its pipeline. */
+export function findParameterProblem(
+  { metadata, spec }: AgentWorkloadSchedule,
+  template: WorkflowTemplate,
+  { environments }: Store,
+): string | undefined {
+  const at = { namespace: metadata.namespace, name: ENVIRONMENT_CONFIGMAP };
+  const environment = environments.get(at)?.data;
+  const workload = {
+    metadata,
+    spec: spec.workloadTemplate.spec as AgentWorkloadSpec,
+  };
+  return checkParameters({ workload, template, environment })[0]?.message;
+}
+
+/** What active schedules lack for a new version of their pipeline, in words. */
+export function describeBrokenSchedules(
+  template: WorkflowTemplate,
+  namespace: string,
+  store: Store,
+): string[] {
+  return store.schedules.cache
+    .list(namespace)
+    .filter(
+      schedule =>
+        !schedule.spec.suspend &&
+        summarizeWorkloadTemplate(schedule).pipeline === template.metadata.name,
+    )
+    .flatMap(schedule => {
+      const problem = findParameterProblem(schedule, template, store);
+      return problem
+        ? `The schedule ${schedule.metadata.name} can't launch this version: ${problem}. Change the schedule`
+        : [];
+    });
+}

@@ -1,0 +1,30 @@
+import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Clusters } from '../../core/kube/Clusters';
+import {
+  findClusterProblem,
+  findNamespaceGaps,
+} from '../../core/api/inventory/cacheGaps';
+import type { AllowedNamespaces } from '../../core/api/permissions';
+
+/** Where schedules may be missing in a list. */
+export function findScheduleGaps(
+  clusters: Clusters,
+  where: { cluster?: string },
+  visible: AllowedNamespaces,
+): Gap[] {
+  return [...clusters.values()]
+    .filter(({ name }) => where.cluster === undefined || name === where.cluster)
+    .flatMap(store => {
+      const watched = { schedules: store.schedules.cache };
+      const cluster = store.name;
+      const message = findClusterProblem(store, watched, visible);
+      if (message !== undefined) return [{ cluster, message }];
+      const gaps = findNamespaceGaps(store, watched, visible);
+      // An old installation is the same problem in all namespaces.
+      const messages = new Set(gaps.map(gap => gap.message));
+      const [only] = messages;
+      return gaps.length > 1 && messages.size === 1 && only !== undefined
+        ? [{ cluster, message: only }]
+        : gaps;
+    });
+}

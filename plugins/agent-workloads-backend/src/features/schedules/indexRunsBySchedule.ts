@@ -1,0 +1,30 @@
+import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
+import { toResourceRef } from '../../core/api/permissions/resource';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveSchedule } from './LiveSchedule';
+
+/** Finds the workloads of a schedule that the caller may read, newest first. */
+export function indexRunsBySchedule(
+  workloads: ReadonlyArray<{ seen: LiveWorkload }>,
+  readable: AllowedWorkloads,
+): (seen: Pick<LiveSchedule, 'resource'>) => readonly LiveWorkload[] {
+  const bySchedule = new Map<string, LiveWorkload[]>();
+  for (const { seen: live } of workloads) {
+    const name = live.stored.metadata.labels?.[LABELS.schedule];
+    if (name === undefined || getScheduledTime(name, live.stored) === undefined)
+      continue;
+    if (!readable.includes(live.resource)) continue;
+    const key = toResourceRef({ ...live.resource, name });
+    const runs = bySchedule.get(key);
+    if (runs) runs.push(live);
+    else bySchedule.set(key, [live]);
+  }
+  return ({ resource }) =>
+    (bySchedule.get(toResourceRef(resource)) ?? []).sort(
+      (a, b) =>
+        (getScheduledTime(resource.name, b.stored) ?? 0) -
+        (getScheduledTime(resource.name, a.stored) ?? 0),
+    );
+}

@@ -1,0 +1,162 @@
+import {
+  isFinalPhase,
+  lastTime,
+  listTimes,
+  validateCronExpression,
+  validateTimeZone,
+  type AgentWorkload,
+  type AgentWorkloadSchedule,
+  type AgentWorkloadScheduleStatus,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { toKubeTimestamp } from '../../core/domain/time';
+import {
+  getScheduledTime,
+  getScheduledWorkloadName,
+} from '../../core/domain/schedule/scheduledNames';
+
+/** What a pass knows about a schedule. */
+export interface ScheduleSnapshot {
+  schedule: AgentWorkloadSchedule;
+  /** The workloads that it launched and that are still in the cluster. */
+  workloads: readonly AgentWorkload[];
+  /** When a person changed it in the portal. Undefined after any other change. */
+  changedAt?: string;
+  now: Date;
+}
+
+/** What happens with the newest time that has passed. */
+export type DueRun =
+  | { kind: 'nothing' }
+  | { kind: 'launch'; time: Date; name: string }
+  /** The workloads in `stop` must end first. */
+  | { kind: 'wait' }
+  | { kind: 'skip'; time: Date; reason: string; message: string }
+  | { kind: 'invalid'; reason: string; message: string };
+
+export interface SchedulePlan {
+  due: DueRun;
+  observedTimes: NonNullable<AgentWorkloadScheduleStatus['observedTimes']>;
+  /** When to look again if nothing changes before. */
+  next?: Date;
+  /** Running workloads that a new one replaces. */
+  stop: AgentWorkload[];
+  /** Workloads beyond the history limits, and replaced ones that never started. */
+  remove: AgentWorkload[];
+}
+
+/** Says why a schedule can never launch anything. Undefined if it can. */
+export function findTimingProblem({
+  schedule,
+  timeZone,
+}: {
+  schedule: string;
+  timeZone?: string;
+}): string | undefined {
+  return (
+    validateCronExpression(schedule) ??
+    (timeZone === undefined ? undefined : validateTimeZone(timeZone))
+  );
+}
+
+/** Decides what a schedule does now. The work does not depend on how many times have passed. */
+export function planSchedule(facts: ScheduleSnapshot): SchedulePlan {
+  const { schedule, workloads, now } = facts;
+  const { spec } = schedule;
+  const observedTimes = observeTimes(facts);
+  const old = listBeyondHistoryLimits(schedule, workloads);
+  const rest = { observedTimes, stop: [], remove: old };
+  if (spec.suspend) return { ...rest, due: { kind: 'nothing' } };
+  const message = findTimingProblem(spec);
+  if (message)
+    return { ...rest, due: { kind: 'invalid', reason: 'Invalid', message } };
+  const [next] = listTimes(spec, { after: now, count: 1 });
+  const due = findDueRun(facts, observedTimes.since);
+  if (due.kind !== 'wait') return { ...rest, due, next };
+  const running = workloads.filter(isRunning);
+  return {
+    ...rest,
+    due,
+    next,
+    stop: running.filter(({ status }) => status?.argoWorkflow),
+    remove: [...old, ...running.filter(({ status }) => !status?.argoWorkflow)],
+  };
+}
+
+/** True if the workload may still do something. */
+export function isRunning({ status }: Pick<AgentWorkload, 'status'>): boolean {
+  return !isFinalPhase(status?.phase);
+}
+
+/** A resumed schedule, or one with other times, starts anew. */
+function observeTimes({ schedule, changedAt, now }: ScheduleSnapshot) {
+  const { metadata, spec, status } = schedule;
+  const text = spec.suspend
+    ? 'suspended'
+    : `${spec.schedule} ${spec.timeZone ?? ''}`.trim();
+  const before = status?.observedTimes;
+  if (!before) return { text, since: metadata.creationTimestamp };
+  return before.text === text
+    ? before
+    : { text, since: changedAt ?? now.toISOString() };
+}
+
+function findDueRun(
+  { schedule: { metadata, spec, status }, workloads, now }: ScheduleSnapshot,
+  since: string,
+): DueRun {
+  const time = lastTime(spec, now);
+  const handled = Math.max(
+    Date.parse(since),
+    Date.parse(status?.lastScheduleTime ?? since),
+  );
+  if (!time || time.getTime() <= handled) return { kind: 'nothing' };
+  const skip = (reason: string, why: string): DueRun => ({
+    kind: 'skip',
+    time,
+    reason,
+    message: `Nothing was launched for ${toKubeTimestamp(time)}: ${why}`,
+  });
+  const { startingDeadlineSeconds: limit = Infinity } = spec;
+  if (now.getTime() - time.getTime() > limit * 1000)
+    return skip('TooLate', `it was more than ${limit} s late`);
+  const name = getScheduledWorkloadName(metadata.name, time);
+  // An earlier pass may have launched this time, and then failed to write that down.
+  const others = workloads.filter(
+    workload => isRunning(workload) && workload.metadata.name !== name,
+  );
+  const [running] = others;
+  if (running && spec.concurrencyPolicy === 'Forbid')
+    return skip(
+      'StillRunning',
+      `the workload ${running.metadata.name} had not ended`,
+    );
+  return running && spec.concurrencyPolicy === 'Replace'
+    ? { kind: 'wait' }
+    : { kind: 'launch', time, name };
+}
+
+/** Only looks at times that the status has: without their workloads, an interrupted pass would launch them again. */
+function listBeyondHistoryLimits(
+  { metadata, spec, status }: AgentWorkloadSchedule,
+  workloads: readonly AgentWorkload[],
+): AgentWorkload[] {
+  const recorded = Date.parse(status?.lastScheduleTime ?? '');
+  const ended = workloads
+    .map(workload => ({
+      workload,
+      time: getScheduledTime(metadata.name, workload) ?? 0,
+    }))
+    .filter(({ workload, time }) => !isRunning(workload) && time <= recorded)
+    .sort((a, b) => b.time - a.time)
+    .map(({ workload }) => workload);
+  const phaseIs = (phase: string) => (workload: AgentWorkload) =>
+    workload.status?.phase === phase;
+  return [
+    ...ended
+      .filter(phaseIs('Completed'))
+      .slice(spec.successfulWorkloadsHistoryLimit ?? 3),
+    ...ended
+      .filter(phaseIs('Failed'))
+      .slice(spec.failedWorkloadsHistoryLimit ?? 3),
+  ].filter(workload => !workload.metadata.deletionTimestamp);
+}

@@ -1,0 +1,158 @@
+import {
+  ANNOTATIONS,
+  ENVIRONMENT_IMAGES,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ServiceUnavailableError } from '@backstage/errors';
+import { anEnvironment, InMemoryClusterStore } from '../../testUtils';
+import { InMemoryObjects } from '../provisioning/__testUtils__/InMemoryObjects';
+import { SetupChecker } from './SetupChecker';
+
+const ALL = { includes: () => true };
+const SOME = {
+  includes: ({ namespace }: { namespace: string }) => namespace !== 'demo',
+};
+
+function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
+  const store = new InMemoryClusterStore({ namespaces });
+  store.put(anEnvironment());
+  const list = jest.fn().mockResolvedValue([]);
+  const ask = jest.fn().mockResolvedValue({
+    status: 200,
+    body: { status: { allowed: true, userInfo: { username: 'portal' } } },
+  });
+  const setup = new SetupChecker({
+    execution: {
+      registry: { pluginSources: ['agent-workloads', 'scaffolder'] },
+    },
+    clusters: [{ store, ask, provisioner: objects }],
+    artifactStores: { forNamespace: () => ({ list, read: jest.fn() }) },
+    policyHealth: {
+      read: async () => ({ engine: 'built-in', healthy: true }),
+    },
+    absentApprovers: {
+      check: async () => [
+        {
+          problems: ['group:default/gone is not in the catalog'],
+          anybody: true,
+        },
+      ],
+    },
+    settings: { defaultApprovers: ['group:default/gone'] },
+    approvalsConfig: { isOAuthEnabled: true },
+    unknownKeys: ['default'],
+  });
+  return { setup, store, ask, list };
+}
+
+it('names what does not work', async () => {
+  const { setup, list } = aSetup();
+  list.mockRejectedValue(new ServiceUnavailableError('S3 does not answer'));
+  const { sections } = await setup.report(ALL);
+  const bad = sections.map(({ name, lines }) => [
+    name,
+    lines.filter(line => !line.healthy).map(({ reason }) => reason),
+  ]);
+  expect(bad).toEqual([
+    [
+      '',
+      [
+        expect.stringContaining('group:default/gone is not in the catalog'),
+        expect.stringContaining('agentWorkloads.approvals.requiredClaim'),
+        expect.stringContaining('does not know this key'),
+      ],
+    ],
+    [
+      'embedded',
+      [
+        'S3 does not answer',
+        expect.stringMatching(/^Not checked: .*no provisioner account/),
+      ],
+    ],
+  ]);
+});
+
+it('flags an old LiteLLM without a provisioner account, until the environment is updated', async () => {
+  const { setup, store } = aSetup();
+  const flagged = async () =>
+    (await setup.report(ALL)).sections[1]?.lines.filter(({ what }) =>
+      what.startsWith('demo: LiteLLM'),
+    );
+  const old = anEnvironment({ litellm_url: 'http://litellm.demo.svc:4000' });
+  store.put(old);
+  expect(await flagged()).toMatchObject([
+    { healthy: false, reason: expect.stringContaining('rotate the key') },
+  ]);
+  const annotations = {
+    [ANNOTATIONS.litellmImage]: ENVIRONMENT_IMAGES.litellm,
+  };
+  store.put({ ...old, metadata: { ...old.metadata, annotations } });
+  expect(await flagged()).toEqual([]);
+});
+
+it('asks the cluster once for all who look at the same time, and again after a repair', async () => {
+  const { setup, ask, list } = aSetup();
+  list.mockRejectedValueOnce(new ServiceUnavailableError('no answer'));
+  const [before] = await Promise.all([setup.report(ALL), setup.report(ALL)]);
+  const calls = ask.mock.calls.length;
+  const after = await setup.report(ALL);
+  expect(ask).toHaveBeenCalledTimes(2 * calls);
+  const isHealthy = ({ sections }: typeof before) =>
+    sections[1]?.lines.every(({ healthy, unchecked }) => healthy || unchecked);
+  expect([before, after].map(isHealthy)).toEqual([false, true]);
+});
+
+it.each([
+  ['the namespaces in the config', ['demo']],
+  ['all namespaces', []],
+])('tells people who see only a part of %s no details', async (_, watched) => {
+  const { setup, list } = aSetup(watched);
+  list.mockRejectedValue(new Error('secret address'));
+  const { sections } = await setup.report(SOME);
+  expect(sections[1]).toEqual({
+    name: 'embedded',
+    lines: [{ what: 'Everything', healthy: false }],
+  });
+});
+
+it('names a namespace that the portal watches, and that is no environment', async () => {
+  const { setup } = aSetup(['demo', 'empty']);
+  const { sections } = await setup.report(ALL);
+  const problems = sections[1]?.lines.filter(line => !line.healthy);
+  expect(problems?.filter(line => !line.unchecked)).toEqual([
+    {
+      what: 'empty: Files',
+      healthy: false,
+      reason: expect.stringContaining('agent-workloads-environment'),
+    },
+  ]);
+});
+
+it('says for each environment what runs lack there, with the repair', async () => {
+  const { setup } = aSetup(['demo', 'empty'], new InMemoryObjects());
+  const { sections } = await setup.report(ALL);
+  const problems = sections[1]?.lines.filter(line => !line.healthy);
+  expect(problems).toContainEqual({
+    what: 'demo: Secrets that runs need',
+    healthy: false,
+    reason: expect.stringContaining('agent-workloads-s3 does not exist'),
+    cure: [expect.stringMatching(/^kubectl -n demo create secret/)],
+  });
+  const here = problems?.filter(({ what }) => what.startsWith('empty: '));
+  expect(here).toHaveLength(1);
+});
+
+it('never says that everything works if it could not look', async () => {
+  const { setup } = aSetup();
+  const { sections } = await setup.report(SOME);
+  expect(sections[1]?.lines).toEqual([
+    { what: 'Everything', healthy: false, unchecked: true },
+  ]);
+});
+
+it('says how many environments it has not checked', async () => {
+  const { setup } = aSetup(Array.from({ length: 23 }, (_, at) => `team-${at}`));
+  const { sections } = await setup.report(ALL);
+  expect(sections[1]?.lines).toContainEqual(
+    expect.objectContaining({ what: '3 more environments', unchecked: true }),
+  );
+});

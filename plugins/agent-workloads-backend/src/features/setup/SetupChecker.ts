@@ -1,0 +1,298 @@
+import {
+  ENVIRONMENT_CONFIGMAP,
+  type SetupLine,
+  type SetupReport,
+  type SetupSection,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
+import { getErrorMessage } from '../../core/domain/text';
+import { listVisibleNamespaces } from '../../core/api/inventory/cacheGaps';
+import type { ClusterObjects } from '../../core/kube/ClusterObjects';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { KINDS } from '../../core/kube/kinds';
+import type { Cluster } from '../../core/wiring/openCluster';
+import type { AllowedNamespaces } from '../../core/api/permissions';
+import type { PolicyHealth } from '../../core/policy';
+import {
+  checkEnvironment,
+  checkRecordedLitellm,
+  kubeCallOrThrow,
+  toCheckResults,
+  skippedCheck,
+} from '../provisioning';
+import type { ApproverValidator } from '../../core/api/workloads/ApproverValidator';
+import { checkActionSources } from './checkActionSources';
+import { checkCluster } from './checkCluster';
+import { checkOAuthClaim, type OAuthSettings } from './checkOAuthClaim';
+import { checkPipelinePolicies } from './checkPipelinePolicies';
+
+type SetupCluster = Pick<Cluster, 'store' | 'ask' | 'provisioner'>;
+
+interface Options {
+  clusters: readonly SetupCluster[];
+  artifactStores: Pick<ArtifactStores, 'forNamespace'>;
+  policyHealth: Pick<PolicyHealth, 'read'>;
+  absentApprovers: Pick<ApproverValidator, 'check'>;
+  settings: { defaultApprovers: readonly string[] };
+  execution: { registry: { pluginSources: readonly string[] } };
+  approvalsConfig: OAuthSettings;
+  /** Keys in the config that the portal does not know. */
+  unknownKeys: readonly string[];
+}
+
+/** Many permission policies deny what they don't know. */
+const NO_PERMISSION: SetupLine = {
+  what: 'You may see environments and pipelines',
+  healthy: false,
+  reason:
+    'The permission policy of this Backstage denies you agentworkload.environment.read. Add the permissions agentworkload.* to it. The README of the backend plugin lists them',
+};
+
+/** Each takes several requests to its cluster. */
+const MAX_ENVIRONMENTS = 20;
+const S3_TIMEOUT_MS = 5_000;
+
+/** Says what works and what does not, and how to repair it. */
+export class SetupChecker {
+  readonly #options: Options;
+  /** A check asks a cluster dozens of questions. So people who look at the same time share it. */
+  readonly #running = new Map<string, Promise<SetupLine[]>>();
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Callers who do not see all namespaces of a cluster learn only whether it works. */
+  async report(visible: AllowedNamespaces): Promise<SetupReport> {
+    const sections = this.#options.clusters.map(
+      async (cluster): Promise<SetupSection> => {
+        const { store } = cluster;
+        const lines = await this.#deduplicate(store.name, () =>
+          this.#checkCluster(cluster),
+        );
+        // A portal that watches all namespaces has no list of them.
+        const isSeen =
+          listVisibleNamespaces(store, visible).length ===
+            store.namespaces.length &&
+          store.environments.list().every(({ metadata }) =>
+            visible.includes({
+              cluster: store.name,
+              namespace: metadata.namespace ?? '',
+            }),
+          );
+        return {
+          name: store.name,
+          lines: isSeen ? lines : [summarizeChecks(lines)],
+        };
+      },
+    );
+    const execution = this.#deduplicate('', () => this.#checkBackend());
+    return {
+      sections: [
+        {
+          name: '',
+          lines: [
+            ...(visible.isDenied ? [NO_PERMISSION] : []),
+            ...(await execution),
+          ],
+        },
+        ...(await Promise.all(sections)),
+      ],
+    };
+  }
+
+  #deduplicate(
+    key: string,
+    check: () => Promise<SetupLine[]>,
+  ): Promise<SetupLine[]> {
+    const running =
+      this.#running.get(key) ??
+      check().finally(() => this.#running.delete(key));
+    this.#running.set(key, running);
+    return running;
+  }
+
+  async #checkBackend(): Promise<SetupLine[]> {
+    const { policyHealth, absentApprovers, settings } = this.#options;
+    const policy = await policyHealth.read();
+    const approvers = [...settings.defaultApprovers];
+    const [check] = await absentApprovers.check([{ approvers }]);
+    const problems = check?.problems ?? [];
+    return [
+      {
+        what: `The policy engine (${policy.engine}) answers`,
+        healthy: policy.healthy,
+        ...(policy.message && { reason: policy.message }),
+      },
+      approvers.length === 0
+        ? {
+            what: 'There are approvers by default',
+            healthy: false,
+            reason:
+              'Each launch must name its approvers. Set agentWorkloads.defaults.approvers',
+          }
+        : {
+            what: `People can approve by default: ${approvers.join(', ')}`,
+            healthy: problems.length === 0,
+            ...(problems.length > 0 && {
+              reason: `${problems.join(
+                '. ',
+              )}. Correct agentWorkloads.defaults.approvers or the catalog`,
+            }),
+          },
+      checkActionSources(this.#options.execution.registry.pluginSources),
+      ...checkOAuthClaim(this.#options.approvalsConfig),
+      ...this.#options.unknownKeys.map(key => ({
+        what: `The config has agentWorkloads.${key}`,
+        healthy: false,
+        reason: 'The portal does not know this key. Correct or remove it',
+      })),
+    ];
+  }
+
+  async #checkCluster(cluster: SetupCluster): Promise<SetupLine[]> {
+    const { store, ask } = cluster;
+    const what = 'The cluster answers';
+    if (!ask || store.problem)
+      return [{ what, healthy: false, reason: store.problem }];
+    try {
+      const { namespaces, watchesAll } = store;
+      const { problems } = await checkCluster({
+        ask,
+        kubectl: 'kubectl',
+        namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
+      });
+      return [
+        { what, healthy: true },
+        ...toCheckResults(
+          'Argo, the resources and the rights are there',
+          problems.map(({ what: reason, cure }) => ({ reason, cure })),
+        ),
+        {
+          what: 'This portal may change workloads there',
+          healthy: !store.writeProblem,
+          ...(store.writeProblem && { reason: store.writeProblem }),
+        },
+        ...(await this.#checkEnvironments(cluster)),
+        ...(await checkPipelinePolicies(store, MAX_ENVIRONMENTS)),
+      ];
+    } catch (error) {
+      return [{ what, healthy: false, reason: getErrorMessage(error) }];
+    }
+  }
+
+  /** One line for each environment, or what is wrong there. */
+  async #checkEnvironments({
+    store,
+    provisioner: account,
+  }: SetupCluster): Promise<SetupLine[]> {
+    const { environments, namespaces, watchesAll } = store;
+    const places = watchesAll
+      ? environments.list().map(({ metadata }) => metadata.namespace)
+      : namespaces.filter(namespace => environments.hasSynced(namespace));
+    const name = ENVIRONMENT_CONFIGMAP;
+    const lines = places.slice(0, MAX_ENVIRONMENTS).map(async namespace => {
+      if (
+        account &&
+        !environments.get({ namespace, name }) &&
+        (await isNamespaceTerminating(account, namespace))
+      )
+        return [
+          {
+            what: `The environment ${namespace} is being removed`,
+            healthy: false,
+            reason:
+              'If this lasts, the status of its namespace says what blocks it',
+            cure: [`kubectl get namespace ${namespace} -o yaml`],
+          },
+        ];
+      const checks = await Promise.all([
+        this.#checkArtifactStore(store, namespace),
+        account && environments.get({ namespace, name })
+          ? checkEnvironment(account, namespace, store)
+          : [],
+      ]);
+      const problems = checks.flat().filter(({ healthy }) => !healthy);
+      if (problems.length > 0)
+        return problems.map(line => ({
+          ...line,
+          what: `${namespace}: ${line.what}`,
+        }));
+      const has = account ? 'has what runs need' : 'has files';
+      return [{ what: `The environment ${namespace} ${has}`, healthy: true }];
+    });
+    // Without the account, the reason is the same for all.
+    const unchecked = account ? [] : checkEnvironment(undefined, '', store);
+    const more = places.length - MAX_ENVIRONMENTS;
+    const rest = skippedCheck(
+      `this page checks the first ${MAX_ENVIRONMENTS}. The page of each environment in the catalog says what it lacks`,
+      `${more} more ${more === 1 ? 'environment' : 'environments'}`,
+    );
+    // A vulnerable LiteLLM must also show in environments whose objects this page does not read.
+    const vulnerable = places
+      .slice(account ? MAX_ENVIRONMENTS : 0)
+      .flatMap(namespace => {
+        const environment = environments.get({ namespace, name });
+        return (environment ? checkRecordedLitellm(environment) : [])
+          .filter(({ healthy }) => !healthy)
+          .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
+      });
+    return (
+      await Promise.all([...lines, vulnerable, unchecked, more > 0 ? rest : []])
+    ).flat();
+  }
+
+  /** An environment whose files the portal can't read has gates that nobody can approve. */
+  async #checkArtifactStore(
+    store: ClusterStore,
+    namespace: string,
+  ): Promise<SetupLine> {
+    const what = 'Files';
+    const name = ENVIRONMENT_CONFIGMAP;
+    const environment = store.environments.get({ namespace, name });
+    const files = this.#options.artifactStores.forNamespace(store, namespace);
+    const bucket = environment?.data?.bucket;
+    const bad = (reason: string) => ({ what, healthy: false, reason });
+    if (!environment)
+      return bad(
+        `The namespace has no ConfigMap ${name}, so gates show no proposals there. Set up an environment in it, or let the portal not watch it`,
+      );
+    if (!files)
+      return bad(
+        'The portal has no object store. Set agentWorkloads.artifacts.s3',
+      );
+    if (!bucket)
+      return bad(
+        `The ConfigMap ${name} names no bucket. Apply the environment again`,
+      );
+    try {
+      const signal = AbortSignal.timeout(S3_TIMEOUT_MS);
+      const key = 'agent-workloads-setup';
+      await files.list({ bucket, key }, { signal, limit: 1 });
+      return { what, healthy: true };
+    } catch (error) {
+      return bad(getErrorMessage(error));
+    }
+  }
+}
+
+async function isNamespaceTerminating(
+  objects: ClusterObjects,
+  name: string,
+): Promise<boolean> {
+  const namespace = await kubeCallOrThrow(() =>
+    objects.read(KINDS.namespaces, { name }),
+  );
+  return namespace?.metadata.deletionTimestamp !== undefined;
+}
+
+function summarizeChecks(lines: readonly SetupLine[]): SetupLine {
+  const problems = lines.filter(({ healthy }) => !healthy);
+  const unchecked = problems.every(line => line.unchecked);
+  const healthy = problems.length === 0;
+  return {
+    what: 'Everything',
+    healthy,
+    ...(!healthy && unchecked && { unchecked }),
+  };
+}

@@ -1,0 +1,83 @@
+import { readFileSync } from 'node:fs';
+import { resolvePackagePath } from '@backstage/backend-plugin-api';
+import { parse } from 'yaml';
+import type {
+  ApiServerFetch,
+  Schema,
+  SetupProblem,
+} from '../../core/kube/ApiServerFetch';
+
+/** Returns the paths of all fields in a schema. */
+function listFieldPaths(schema: Schema | undefined, at = ''): string[] {
+  const own = Object.entries(schema?.properties ?? {}).flatMap(
+    ([key, value]) => [`${at}${key}`, ...listFieldPaths(value, `${at}${key}.`)],
+  );
+  return schema?.items ? [...own, ...listFieldPaths(schema.items, at)] : own;
+}
+
+/** Returns fields of our definition that the API server does not serve. */
+export function findMissingSchemaFields(
+  ours: Schema,
+  served: Schema | undefined,
+): string[] {
+  const servedPaths = new Set(listFieldPaths(served));
+  return listFieldPaths(ours).filter(path => !servedPaths.has(path));
+}
+
+function loadBundledSchema(): Schema {
+  const file = resolvePackagePath(
+    '@agent-workloads/backstage-plugin-agent-workloads-common',
+    'crds/agentworkloads.agent-workloads.io.yaml',
+  );
+  const crd = parse(readFileSync(file, 'utf8'));
+  const { spec, status } =
+    crd.spec.versions[0].schema.openAPIV3Schema.properties;
+  return { properties: { spec, status } };
+}
+
+/** Says which definitions the cluster lacks. */
+export async function checkCrds(options: {
+  ask: ApiServerFetch;
+  kubectl: string;
+}): Promise<SetupProblem[]> {
+  const { ask, kubectl } = options;
+  const [argo, workloads, openapi] = await Promise.all([
+    ask('GET', '/apis/argoproj.io/v1alpha1'),
+    ask('GET', '/apis/agent-workloads.io/v1alpha1'),
+    ask('GET', '/openapi/v3/apis/agent-workloads.io/v1alpha1'),
+  ]);
+  const problems: SetupProblem[] = [];
+  if (argo.status !== 200)
+    problems.push({
+      what: 'Argo Workflows is not installed.',
+      cure: ['See "Argo Workflows" in docs/how-to/own-cluster.md'],
+    });
+  const cure = [`${kubectl} apply --server-side -k install`];
+  if (workloads.status !== 200) {
+    const what = 'The resource AgentWorkload is not installed.';
+    return [...problems, { what, cure }];
+  }
+  const kinds = workloads.body?.resources?.map(({ kind }) => kind);
+  if (kinds && !kinds.includes('AgentWorkloadSchedule'))
+    problems.push({
+      what: 'The resource AgentWorkloadSchedule is not installed: the installation is older than this portal.',
+      cure,
+    });
+  const served = Object.values(openapi.body?.components?.schemas ?? {}).find(
+    schema =>
+      schema['x-kubernetes-group-version-kind']?.some(
+        ({ kind }) => kind === 'AgentWorkload',
+      ),
+  );
+  const missing = served
+    ? findMissingSchemaFields(loadBundledSchema(), served)
+    : [];
+  if (missing.length > 0)
+    problems.push({
+      what: `The installed AgentWorkload is older than this portal; it lacks ${missing
+        .slice(0, 3)
+        .join(', ')}${missing.length > 3 ? ', …' : ''}.`,
+      cure,
+    });
+  return problems;
+}

@@ -1,0 +1,52 @@
+import {
+  POLICIES_CONFIGMAP,
+  type SetupLine,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { assertCacheSynced } from '../../core/kube/Clusters';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
+import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
+
+/** A policy without its pipeline limits nothing, and one that the portal can't read lets nothing pass. */
+export async function checkPipelinePolicies(
+  store: ClusterStore,
+  limit: number,
+): Promise<SetupLine[]> {
+  const environments = store.environments.list().slice(0, limit);
+  const lines = environments.map(async ({ metadata }): Promise<SetupLine[]> => {
+    const { namespace = '' } = metadata;
+    const readable = `The portal reads the policies of ${namespace}`;
+    try {
+      const policies = await store.readPolicies(namespace);
+      // A pipeline that the portal can't read is not gone.
+      assertCacheSynced(store, namespace);
+      const files = listMissingPipelines(store, namespace, policies).map(
+        name => getPolicyFileNames(name).text,
+      );
+      return [
+        ...Object.entries(policies.unreadable).map(([name, problem]) => ({
+          what: readable,
+          healthy: false,
+          reason: `Nothing passes the gates of its pipeline: ${name}: ${problem}`,
+        })),
+        ...(files.length === 0
+          ? []
+          : [
+              {
+                what: `Each policy of ${namespace} has a pipeline`,
+                healthy: false,
+                reason: `The pipeline of ${files.join(
+                  ', ',
+                )} is gone, so this policy limits nothing. Move it on the page Policy of the new pipeline, or delete it from the ConfigMap ${POLICIES_CONFIGMAP}`,
+              },
+            ]),
+      ];
+    } catch (error) {
+      return [
+        { what: readable, healthy: false, reason: getErrorMessage(error) },
+      ];
+    }
+  });
+  return (await Promise.all(lines)).flat();
+}

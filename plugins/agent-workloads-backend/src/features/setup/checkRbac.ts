@@ -1,0 +1,121 @@
+import { PORTAL_RIGHTS } from './rights.generated';
+import type {
+  ApiServerFetch,
+  SetupProblem,
+} from '../../core/kube/ApiServerFetch';
+
+const SYSTEM_NAMESPACE = 'agent-workloads-system';
+
+interface ResourceAttributes {
+  verb: string;
+  group: string;
+  resource: string;
+  subresource: string;
+  name: string;
+}
+
+/** Returns the rights that the account lacks in a namespace. An empty namespace means the whole cluster. */
+async function findMissingPermissions(
+  ask: ApiServerFetch,
+  rights: readonly ResourceAttributes[],
+  namespace: string,
+): Promise<ResourceAttributes[]> {
+  const answers = await Promise.all(
+    rights.map(right =>
+      ask('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
+        spec: { resourceAttributes: { namespace, ...right } },
+      }),
+    ),
+  );
+  // The embedded cluster knows no such questions, and lets the portal do everything.
+  return rights.filter(
+    (_, index) => answers[index]?.body?.status?.allowed === false,
+  );
+}
+
+/** All namespaces if the account has rights there, otherwise the namespace of the context. */
+export async function chooseNamespaces(
+  ask: ApiServerFetch,
+  namespaces: readonly string[],
+  contextNamespace = 'default',
+): Promise<readonly string[]> {
+  if (namespaces.length > 0) return namespaces;
+  const missing = await findMissingPermissions(
+    ask,
+    PORTAL_RIGHTS.environment,
+    '',
+  );
+  return missing.length === 0 ? [] : [contextNamespace];
+}
+
+/** Names the rights that the portal's account lacks, with the binding that gives them. */
+export async function checkRbac(options: {
+  ask: ApiServerFetch;
+  kubectl: string;
+  user: string;
+  namespaces: readonly string[];
+}): Promise<SetupProblem[]> {
+  const { ask, kubectl, user, namespaces } = options;
+  const subject = formatSubjectFlag(user);
+  const role = '--clusterrole=agent-workloads-portal-environment';
+  const places = [
+    {
+      where: 'in the cluster',
+      namespace: '',
+      rights: PORTAL_RIGHTS.cluster,
+      cure: `${kubectl} create clusterrolebinding agent-workloads-portal-of-mine --clusterrole=agent-workloads-portal ${subject}`,
+    },
+    {
+      where: `in namespace ${SYSTEM_NAMESPACE}`,
+      namespace: SYSTEM_NAMESPACE,
+      rights: PORTAL_RIGHTS.own,
+      cure: `${kubectl} -n ${SYSTEM_NAMESPACE} create rolebinding agent-workloads-portal-of-mine --role=agent-workloads-portal ${subject}`,
+    },
+    ...(namespaces.length > 0 ? namespaces : ['']).map(namespace => ({
+      where: namespace ? `in namespace ${namespace}` : 'in all namespaces',
+      namespace,
+      rights: PORTAL_RIGHTS.environment,
+      cure: namespace
+        ? `${kubectl} -n ${namespace} create rolebinding agent-workloads-portal-of-mine ${role} ${subject}`
+        : `${kubectl} create clusterrolebinding agent-workloads-portal-of-mine-everywhere ${role} ${subject}`,
+    })),
+  ];
+  const problems: SetupProblem[] = [];
+  for (const { where, namespace, rights, cure } of places) {
+    const missing = await findMissingPermissions(ask, rights, namespace);
+    const hasNone = missing.length === rights.length && rights.length > 1;
+    if (missing.length > 0)
+      problems.push({
+        what: hasNone
+          ? `${user} has none of the portal's rights ${where}.`
+          : `${user} lacks rights ${where}: ${missing
+              .map(formatPermission)
+              .join(', ')}.`,
+        cure: [cure],
+      });
+  }
+  return problems;
+}
+
+/** Returns the kubectl option for a subject. */
+function formatSubjectFlag(user: string): string {
+  const [, namespace, name] =
+    /^system:serviceaccount:([^:]+):([^:]+)$/.exec(user) ?? [];
+  return name
+    ? `--serviceaccount=${namespace}:${name}`
+    : `--user='${user.replaceAll("'", "'\\''")}'`;
+}
+
+/** E.g. `update agentworkloads.agent-workloads.io/status`. */
+function formatPermission({
+  verb,
+  group,
+  resource,
+  subresource,
+  name,
+}: ResourceAttributes): string {
+  const what = [resource, group].filter(Boolean).join('.');
+  return `${verb} ${what}${subresource && `/${subresource}`}${
+    name && ` "${name}"`
+  }`;
+}
