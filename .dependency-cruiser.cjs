@@ -192,7 +192,7 @@ module.exports = {
         pathNot: [TESTS, '/use[A-Z][^/]*$', '/validators[.]ts$'],
       },
       to: {
-        path: `${PAGES}/(api|shared/useServerQuery)[.]ts$`,
+        path: `${PAGES}/(api|shared/hooks/useServerQuery)[.]ts$`,
         dependencyTypesNot: ['type-only'],
       },
     },

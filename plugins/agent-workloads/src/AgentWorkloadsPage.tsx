@@ -1,5 +1,5 @@
 import { Header, Page } from '@backstage/core-components';
-import { useText } from './shared/useText';
+import { useText } from './shared/hooks/useText';
 import { AgentWorkloadsRouter } from './AgentWorkloadsRouter';
 
 /** The pages with their own header, for apps of the old frontend system. */

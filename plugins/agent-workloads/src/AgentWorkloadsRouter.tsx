@@ -8,9 +8,9 @@ import {
 } from 'react-router-dom';
 import { runPathOf } from './approvals/tidyInbox';
 import { useTidyInbox } from './approvals/useTidyInbox';
-import { PageContent } from './shared/PageContent';
-import { RunSkeleton } from './shared/RunSkeleton';
-import { useLastValue } from './shared/useKept';
+import { PageContent } from './shared/components/PageContent';
+import { RunSkeleton } from './shared/components/RunSkeleton';
+import { useLastValue } from './shared/hooks/useKept';
 import { WorkloadsPage } from './workloads/WorkloadsPage';
 
 /** A page whose code loads separately, so that the list does not wait for the drawing and for cron expressions. */

@@ -1,8 +1,8 @@
 import { SidebarItem, useSidebarOpenState } from '@backstage/core-components';
 import DoneAllIcon from '@material-ui/icons/DoneAll';
-import { useLinks } from '../shared/useLinks';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useWaitingCount } from '../list/useWorkloads';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { useTidyInbox } from './useTidyInbox';
 import { WaitingCount } from '../list/WaitingCount';
 

@@ -5,19 +5,19 @@ import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { PAPER } from '../files/ArtifactImage';
 import { useThumbnail, useWaitingFiles, useWaitingGate } from './useGates';
-import { useInView } from '../shared/useInView';
-import { useLinks } from '../shared/useLinks';
+import { useInView } from '../shared/hooks/useInView';
+import { useLinks } from '../shared/hooks/useLinks';
 import { type Approvable, fitsRow, needsPage } from './approvable';
-import { Clipped } from '../shared/Clipped';
-import { EntityLink } from '../shared/EntityLink';
+import { Clipped } from '../shared/components/Clipped';
+import { EntityLink } from '../shared/components/EntityLink';
 import { GateChip } from '../list/GateChip';
 import type { WaitingGate } from '../list/GateChip';
-import { draftName, readDraft } from '../gate/keptDrafts';
-import { valueText } from '../gate/parameters';
+import { draftName, readDraft } from '../gate/decision/keptDrafts';
+import { valueText } from '../gate/proposal/parameters';
 import { sayActions } from './sayActions';
 import { keptText } from '../shared/keptTexts';
-import { useMe } from '../shared/usePeople';
-import { useText } from '../shared/useText';
+import { useMe } from '../shared/hooks/usePeople';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   row: {

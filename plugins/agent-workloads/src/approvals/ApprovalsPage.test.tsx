@@ -2,8 +2,8 @@ import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { aWorkload, RITA } from '../../dev/examples';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
-import { draftName, keepDraft } from '../gate/keptDrafts';
-import { draftOf } from '../gate/selection';
+import { draftName, keepDraft } from '../gate/decision/keptDrafts';
+import { draftOf } from '../gate/decision/selection';
 
 const PATH = '/approvals';
 

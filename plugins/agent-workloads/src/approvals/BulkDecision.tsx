@@ -5,10 +5,10 @@ import Alert from '@material-ui/lab/Alert';
 import { type Decided, useDecideAll } from './useDecideAll';
 import type { Approvable } from './approvable';
 import { sayMoney } from './sayActions';
-import { CommentField } from '../gate/CommentField';
+import { CommentField } from '../gate/decision/CommentField';
 import { commentProblem, type Vote } from '../gate/gates';
-import { ControlBar } from '../shared/ControlBar';
-import { useText } from '../shared/useText';
+import { ControlBar } from '../shared/components/ControlBar';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles({
   comment: { flex: '1 1 240px' },

@@ -1,19 +1,19 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import { useLinks } from '../shared/useLinks';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useDecidedGates } from './useGates';
 import { changed, isNarrowed, type ListFilters } from '../list/listFilters';
-import { Await } from '../shared/Await';
-import { ControlBar } from '../shared/ControlBar';
-import { Nothing } from '../shared/Nothing';
-import { Pager } from '../shared/Pager';
-import { GateStateLabel } from '../shared/PhaseLabel';
+import { Await } from '../shared/components/Await';
+import { ControlBar } from '../shared/components/ControlBar';
+import { Nothing } from '../shared/components/Nothing';
+import { Pager } from '../shared/components/Pager';
+import { GateStateLabel } from '../shared/components/PhaseLabel';
 import { PickedFields } from '../list/PickedFields';
-import { RefText } from '../shared/RefText';
-import { RunSkeleton } from '../shared/RunSkeleton';
-import { Moment } from '../shared/Times';
-import { useCursorTrail } from '../shared/useCursorTrail';
-import { useText } from '../shared/useText';
+import { RefText } from '../shared/components/RefText';
+import { RunSkeleton } from '../shared/components/RunSkeleton';
+import { Moment } from '../shared/components/Times';
+import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useText } from '../shared/hooks/useText';
 
 const FILTERS = ['pipeline', 'namespace', 'cluster'] as const;
 

@@ -7,11 +7,11 @@ import TableHead from '@material-ui/core/TableHead';
 import TableRow from '@material-ui/core/TableRow';
 import type { GateStatistics } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useGateReport } from './useGates';
-import { useTimeWords } from '../shared/useTimeWords';
-import { Await } from '../shared/Await';
-import { RefText } from '../shared/RefText';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { Await } from '../shared/components/Await';
+import { RefText } from '../shared/components/RefText';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
 
 const DAYS = 30;
 const MOST = 10;

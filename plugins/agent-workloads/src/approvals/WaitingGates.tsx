@@ -6,16 +6,16 @@ import type {
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ApprovalRow } from './ApprovalRow';
-import { Await } from '../shared/Await';
+import { Await } from '../shared/components/Await';
 import { BulkDecision } from './BulkDecision';
 import { ListFilterBar } from '../list/ListFilterBar';
 import { pressListKey } from './listKeys';
-import { Nothing } from '../shared/Nothing';
-import { Pager } from '../shared/Pager';
-import { RunSkeleton } from '../shared/RunSkeleton';
-import { useText } from '../shared/useText';
-import type { ServerQuery } from '../shared/useServerQuery';
-import { useCursorTrail } from '../shared/useCursorTrail';
+import { Nothing } from '../shared/components/Nothing';
+import { Pager } from '../shared/components/Pager';
+import { RunSkeleton } from '../shared/components/RunSkeleton';
+import { useText } from '../shared/hooks/useText';
+import type { ServerQuery } from '../shared/hooks/useServerQuery';
+import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import type { Approvable } from './approvable';
 import { cleared, isNarrowed, type ListFilters } from '../list/listFilters';
 

@@ -6,8 +6,8 @@ import {
   type WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type Artifact, hasEvidence } from '../files/artifacts';
-import { valueText } from '../gate/parameters';
-import { lastApproval } from '../gate/selection';
+import { valueText } from '../gate/proposal/parameters';
+import { lastApproval } from '../gate/decision/selection';
 
 /** More actions, or longer ones, would hide the other gates of a list. */
 const MAX_ACTIONS = 3;

@@ -2,8 +2,8 @@ import {
   addAmounts,
   type ProposedAction,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { saySum } from '../shared/saySum';
-import type { Text } from '../shared/useText';
+import { saySum } from '../shared/format/saySum';
+import type { Text } from '../shared/hooks/useText';
 
 /** What actions pay together, e.g. "1,037.50 EUR". Empty if they have no amounts. */
 export function sayMoney(t: Text, actions: readonly ProposedAction[]): string {

@@ -1,5 +1,5 @@
 import type { AgentWorkloadsApi } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Links } from '../shared/useLinks';
+import type { Links } from '../shared/hooks/useLinks';
 
 /** Topics of the notifications that ask for a decision. */
 const ASKS: readonly (string | undefined)[] = ['gate-waiting', 'gate-reminder'];

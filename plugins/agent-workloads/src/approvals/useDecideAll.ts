@@ -3,7 +3,7 @@ import { agentWorkloadsApiRef } from '../api';
 import type { Approvable } from './approvable';
 import { useCountAgain } from '../list/useWorkloads';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
-import { asError } from '../shared/errors';
+import { asError } from '../shared/format/errors';
 
 /** What became of the decision at one gate. */
 export type Decided = { name: string; problem?: string };

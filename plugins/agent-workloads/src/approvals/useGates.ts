@@ -6,7 +6,10 @@ import { type Artifact, imagesOf, listArtifacts } from '../files/artifacts';
 import { readPicture } from '../files/readPicture';
 import type { WaitingGate } from '../list/GateChip';
 import type { ListFilters } from '../list/listFilters';
-import { type ServerQuery, useServerQuery } from '../shared/useServerQuery';
+import {
+  type ServerQuery,
+  useServerQuery,
+} from '../shared/hooks/useServerQuery';
 
 /** A list loads many pictures, and the portal has them only in full size. */
 const MAX_BYTES = 2 * 1024 * 1024;

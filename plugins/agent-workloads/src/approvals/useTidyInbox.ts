@@ -1,8 +1,8 @@
 import { useApiHolder } from '@backstage/core-plugin-api';
 import { notificationsApiRef } from '@backstage/plugin-notifications';
 import { useLocation } from 'react-router-dom';
-import { useLinks } from '../shared/useLinks';
-import { useServerQuery } from '../shared/useServerQuery';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { tidyInbox } from './tidyInbox';
 
 /** Marks notifications as read that have no news for the user, each time `since` changes. */

@@ -5,14 +5,14 @@ import {
   type EnvironmentDetail,
   pipelineEntityName,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
-import { Definitions } from '../shared/Definitions';
-import { EntityLink } from '../shared/EntityLink';
-import { Readable } from '../shared/Readable';
+import { Await } from '../shared/components/Await';
+import { Definitions } from '../shared/components/Definitions';
+import { EntityLink } from '../shared/components/EntityLink';
+import { Readable } from '../shared/components/Readable';
 import { CheckSummary } from '../setup/CheckSummary';
-import { useLinks } from '../shared/useLinks';
-import { useEnvironment } from '../shared/useEnvironments';
-import { useText } from '../shared/useText';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useEnvironment } from '../shared/hooks/useEnvironments';
+import { useText } from '../shared/hooks/useText';
 import { placeOfEntity } from './entityPlace';
 
 /** Limits, pipelines, state and version of an environment, and the way to change it. */

@@ -1,8 +1,8 @@
 import { useEntity } from '@backstage/plugin-catalog-react';
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
-import { Readable } from '../shared/Readable';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { Readable } from '../shared/components/Readable';
+import { useText } from '../shared/hooks/useText';
 import { PolicyEditor } from '../policies/PolicyEditor';
 import { usePolicy } from '../policies/usePolicy';
 import { placeOfEntity } from './entityPlace';

@@ -8,13 +8,13 @@ import {
 } from '@backstage/plugin-catalog-react';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { makeStyles } from '@material-ui/core/styles';
-import { Await } from '../shared/Await';
-import { ChangeLink } from '../shared/ChangeLink';
+import { Await } from '../shared/components/Await';
+import { ChangeLink } from '../shared/components/ChangeLink';
 import { RunList } from '../list/RunList';
-import { useText } from '../shared/useText';
-import { Readable } from '../shared/Readable';
-import { useLinks } from '../shared/useLinks';
-import { useMayLaunch } from '../shared/useMayLaunch';
+import { useText } from '../shared/hooks/useText';
+import { Readable } from '../shared/components/Readable';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { launchQuery, placeOfEntity } from './entityPlace';
 import { type EntityRuns, useEntityRuns } from './useEntityRuns';
 

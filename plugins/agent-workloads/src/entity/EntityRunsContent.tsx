@@ -1,13 +1,13 @@
 import { useEntity } from '@backstage/plugin-catalog-react';
 import { makeStyles } from '@material-ui/core/styles';
-import { Await } from '../shared/Await';
-import { LaunchLink } from '../shared/LaunchLink';
-import { Nothing } from '../shared/Nothing';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { LaunchLink } from '../shared/components/LaunchLink';
+import { Nothing } from '../shared/components/Nothing';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
 import { WorkloadTable, WorkloadTableSkeleton } from '../list/WorkloadTable';
-import { Readable } from '../shared/Readable';
-import { useLinks } from '../shared/useLinks';
+import { Readable } from '../shared/components/Readable';
+import { useLinks } from '../shared/hooks/useLinks';
 import { launchQuery, placeOfEntity } from './entityPlace';
 import { useEntityRuns } from './useEntityRuns';
 

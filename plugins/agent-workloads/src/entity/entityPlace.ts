@@ -1,6 +1,6 @@
 import { type Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { GROUP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { pipelineKey } from '../shared/useLinks';
+import { pipelineKey } from '../shared/hooks/useLinks';
 
 /** Cluster and namespace of an environment's or pipeline's entity. */
 export type EntityPlace = {

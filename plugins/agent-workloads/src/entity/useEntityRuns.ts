@@ -4,7 +4,7 @@ import type {
   ListWorkloadsQuery,
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLiveQuery } from '../shared/useServerQuery';
+import { useLiveQuery } from '../shared/hooks/useServerQuery';
 import { latestRuns } from '../list/latestRuns';
 import { refOf } from './entityPlace';
 import { needsInventory, scopeOf } from './entityScope';

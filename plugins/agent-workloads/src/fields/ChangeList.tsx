@@ -1,8 +1,8 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { RefText } from '../shared/RefText';
-import { useText } from '../shared/useText';
+import { RefText } from '../shared/components/RefText';
+import { useText } from '../shared/hooks/useText';
 import { type Change, differentLines } from './listChanges';
 import type { Existing } from './useExisting';
 

@@ -4,9 +4,9 @@ import Alert from '@material-ui/lab/Alert';
 import { Navigate, useSearchParams } from 'react-router-dom';
 import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { templateRouteRef } from '../routes';
-import { Await } from '../shared/Await';
-import { PageContent } from '../shared/PageContent';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { PageContent } from '../shared/components/PageContent';
+import { useText } from '../shared/hooks/useText';
 import { placeIn } from './fieldProps';
 import { useExisting } from './useExisting';
 

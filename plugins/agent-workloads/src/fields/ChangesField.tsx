@@ -4,9 +4,9 @@ import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import FormLabel from '@material-ui/core/FormLabel';
 import Alert from '@material-ui/lab/Alert';
-import { Await } from '../shared/Await';
-import { Readable } from '../shared/Readable';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { Readable } from '../shared/components/Readable';
+import { useText } from '../shared/hooks/useText';
 import { ChangeList } from './ChangeList';
 import { EnvironmentHints } from './EnvironmentHints';
 import {

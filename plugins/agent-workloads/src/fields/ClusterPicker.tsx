@@ -1,6 +1,6 @@
-import { StatusLabel } from '../shared/StatusLabel';
-import { useClusters } from '../shared/useClusters';
-import { useText } from '../shared/useText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useClusters } from '../shared/hooks/useClusters';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, isChange, placeOf } from './fieldProps';
 import { Picker } from './Picker';
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
-import { useSettled } from '../shared/useSettled';
+import { useSettled } from '../shared/hooks/useSettled';
 
 /** Servers refuse longer addresses. */
 const MAX_ADDRESS = 7000;

@@ -6,7 +6,7 @@ import { screen } from '@testing-library/react';
 import type { ComponentProps } from 'react';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { agentWorkloadsApiRef } from '../api';
-import { useMe } from '../shared/usePeople';
+import { useMe } from '../shared/hooks/usePeople';
 import { EntityField } from './EntityField';
 
 const Me = () => <>{useMe()}</>;

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
-import { PeoplePicker } from '../shared/PeoplePicker';
-import type { PeopleFilter } from '../shared/people';
-import { Readable } from '../shared/Readable';
-import { useOwnGroup } from '../shared/usePeople';
+import { PeoplePicker } from '../shared/components/PeoplePicker';
+import type { PeopleFilter } from '../shared/format/people';
+import { Readable } from '../shared/components/Readable';
+import { useOwnGroup } from '../shared/hooks/usePeople';
 import { frameOf } from './fieldProps';
 
 type Options = {

@@ -4,8 +4,8 @@ import {
   neededSecrets,
   secretCommand,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { CommandSnippet } from '../shared/CommandSnippet';
-import { useText } from '../shared/useText';
+import { CommandSnippet } from '../shared/components/CommandSnippet';
+import { useText } from '../shared/hooks/useText';
 import type { Answers } from './listChanges';
 import { exceedsStorage, resizedServices } from './volumes';
 

@@ -1,7 +1,7 @@
-import { useEnvironments } from '../shared/useEnvironments';
-import { entityName } from '../shared/format';
-import { gapsIn } from '../shared/gaps';
-import { useText } from '../shared/useText';
+import { useEnvironments } from '../shared/hooks/useEnvironments';
+import { entityName } from '../shared/format/format';
+import { gapsIn } from '../shared/format/gaps';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, placeOf } from './fieldProps';
 import { Picker } from './Picker';
 

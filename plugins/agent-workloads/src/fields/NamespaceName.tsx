@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react';
 import { Link } from '@backstage/core-components';
 import TextField from '@material-ui/core/TextField';
-import { Readable } from '../shared/Readable';
-import { StatusLabel } from '../shared/StatusLabel';
-import type { Tone } from '../shared/tone';
-import { useClusters } from '../shared/useClusters';
-import { useLinks } from '../shared/useLinks';
-import { useText } from '../shared/useText';
+import { Readable } from '../shared/components/Readable';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import type { Tone } from '../shared/theme/tone';
+import { useClusters } from '../shared/hooks/useClusters';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
 import {
   MAX_LENGTH,
   type NamespaceCheck,

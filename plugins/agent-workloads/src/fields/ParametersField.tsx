@@ -11,10 +11,10 @@ import { parameterProblem } from '../form/parameterProblem';
 import { parameterValue } from '../form/parameterValue';
 import { sentText } from '../form/sentText';
 import { usePipelines } from '../launch/usePipelines';
-import { Await } from '../shared/Await';
-import { Readable } from '../shared/Readable';
+import { Await } from '../shared/components/Await';
+import { Readable } from '../shared/components/Readable';
 import { sayProblem } from '../form/sayProblem';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, frameOf, placeOf } from './fieldProps';
 import { pipelineAt } from './pipelinesIn';
 

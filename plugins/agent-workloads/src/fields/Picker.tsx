@@ -5,11 +5,11 @@ import TextField from '@material-ui/core/TextField';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
-import { GapNotice } from '../shared/GapNotice';
-import type { ServerQuery } from '../shared/useServerQuery';
-import { Readable } from '../shared/Readable';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { GapNotice } from '../shared/components/GapNotice';
+import type { ServerQuery } from '../shared/hooks/useServerQuery';
+import { Readable } from '../shared/components/Readable';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, frameOf } from './fieldProps';
 
 /** What a field offers for the other answers in the form. */

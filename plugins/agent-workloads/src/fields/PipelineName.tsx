@@ -1,10 +1,10 @@
 import { Link } from '@backstage/core-components';
 import TextField from '@material-ui/core/TextField';
-import { Readable } from '../shared/Readable';
-import { StatusLabel } from '../shared/StatusLabel';
-import { useLinks } from '../shared/useLinks';
-import { useSettled } from '../shared/useSettled';
-import { useText } from '../shared/useText';
+import { Readable } from '../shared/components/Readable';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useSettled } from '../shared/hooks/useSettled';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, frameOf, placeOf } from './fieldProps';
 import { useExisting } from './useExisting';
 

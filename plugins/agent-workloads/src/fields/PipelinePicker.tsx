@@ -1,7 +1,7 @@
-import { useMayLaunch } from '../shared/useMayLaunch';
+import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { usePipelines } from '../launch/usePipelines';
-import { gapsIn } from '../shared/gaps';
-import { useText } from '../shared/useText';
+import { gapsIn } from '../shared/format/gaps';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, placeOf } from './fieldProps';
 import { Picker } from './Picker';
 import { pipelinesIn } from './pipelinesIn';

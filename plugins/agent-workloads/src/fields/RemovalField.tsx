@@ -1,10 +1,10 @@
 import TextField from '@material-ui/core/TextField';
 import Alert from '@material-ui/lab/Alert';
 import type { EnvironmentDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
-import { Readable } from '../shared/Readable';
-import { useEnvironment } from '../shared/useEnvironments';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { Readable } from '../shared/components/Readable';
+import { useEnvironment } from '../shared/hooks/useEnvironments';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, frameOf, placeOf } from './fieldProps';
 
 /** Says what ends with the chosen environment, and asks for its name. */

@@ -3,9 +3,9 @@ import { typedUrls } from '../launch/launchForm';
 import { urlProblems } from '../launch/launchProblems';
 import { UrlListField } from '../launch/UrlListField';
 import { usePipelines } from '../launch/usePipelines';
-import { Readable } from '../shared/Readable';
+import { Readable } from '../shared/components/Readable';
 import { sayProblem } from '../form/sayProblem';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { type FieldProps, placeOf } from './fieldProps';
 import { takesPages } from './pipelinesIn';
 

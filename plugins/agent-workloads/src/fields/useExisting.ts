@@ -7,8 +7,11 @@ import {
   type RequestOptions,
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type ServerQuery, useServerQuery } from '../shared/useServerQuery';
-import { useText } from '../shared/useText';
+import {
+  type ServerQuery,
+  useServerQuery,
+} from '../shared/hooks/useServerQuery';
+import { useText } from '../shared/hooks/useText';
 import type { FormPlace } from './fieldProps';
 import type { FormPart } from './listChanges';
 

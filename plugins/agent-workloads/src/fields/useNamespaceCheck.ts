@@ -1,5 +1,5 @@
-import { useServerQuery } from '../shared/useServerQuery';
-import { useSettled } from '../shared/useSettled';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useSettled } from '../shared/hooks/useSettled';
 import {
   checkNamespace,
   type NamespaceCheck,

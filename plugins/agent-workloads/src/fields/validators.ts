@@ -9,7 +9,7 @@ import { urlProblems } from '../launch/launchProblems';
 import { parameterProblem } from '../form/parameterProblem';
 import { parameterValue } from '../form/parameterValue';
 import { sayProblem } from '../form/sayProblem';
-import type { Text } from '../shared/useText';
+import type { Text } from '../shared/hooks/useText';
 import { agentWorkloadsTranslationRef } from '../translation';
 import {
   checkNamespace,

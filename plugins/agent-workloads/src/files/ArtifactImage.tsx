@@ -1,11 +1,11 @@
 import { type ReactElement, useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import Skeleton from '@material-ui/lab/Skeleton';
-import { useInView } from '../shared/useInView';
+import { useInView } from '../shared/hooks/useInView';
 import { usePicture } from './useStoredFile';
 import { type Artifact, isTooLarge } from './artifacts';
 import { MissingImage, type OnMissing } from './MissingImage';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles({ waiting: { height: '100%', minHeight: 124 } });
 

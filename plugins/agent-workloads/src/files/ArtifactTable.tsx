@@ -9,10 +9,10 @@ import TableRow from '@material-ui/core/TableRow';
 import Tooltip from '@material-ui/core/Tooltip';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
 import { type Artifact, artifactKey } from './artifacts';
-import { formatBytes, shortDigest } from '../shared/format';
-import { Clipped } from '../shared/Clipped';
+import { formatBytes, shortDigest } from '../shared/format/format';
+import { Clipped } from '../shared/components/Clipped';
 import { DownloadButton } from './DownloadButton';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   table: { tableLayout: 'fixed', minWidth: 860 },

@@ -6,7 +6,7 @@ import Button from '@material-ui/core/Button';
 import { type Artifact, artifactTitle } from './artifacts';
 import { DownloadButton } from './DownloadButton';
 import { StoredFile } from './StoredFile';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 type Props = {
   artifact: Artifact;

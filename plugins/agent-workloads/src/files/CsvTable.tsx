@@ -8,7 +8,7 @@ import TableHead from '@material-ui/core/TableHead';
 import TableRow from '@material-ui/core/TableRow';
 import Typography from '@material-ui/core/Typography';
 import { readCsv } from './csv';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 /** Browsers are slow with more cells. The download has all. */
 const MAX_ROWS = 1000;

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { makeStyles, useTheme } from '@material-ui/core/styles';
 import { diffBlocks } from './diffBlocks';
-import { toneColor, toneTint } from '../shared/toneColors';
+import { toneColor, toneTint } from '../shared/theme/toneColors';
 
 const useStyles = makeStyles({
   text: {

@@ -1,7 +1,7 @@
 import Button from '@material-ui/core/Button';
 import { useDownload } from './useDownload';
 import { type Artifact, fileName } from './artifacts';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 export const DownloadButton = (props: { artifact: Artifact }) => {
   const t = useText();

@@ -8,9 +8,9 @@ import {
   artifactTitle,
 } from './artifacts';
 import { ArtifactImage } from './ArtifactImage';
-import { Clipped } from '../shared/Clipped';
+import { Clipped } from '../shared/components/Clipped';
 import type { OnMissing } from './MissingImage';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const LightBox = lazy(() =>
   import('./LightBox').then(m => ({ default: m.LightBox })),

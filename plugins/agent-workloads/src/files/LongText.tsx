@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { CopyTextButton } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import { OWN_DIRECTION } from '../shared/readableTheme';
+import { OWN_DIRECTION } from '../shared/theme/readableTheme';
 import { blocksOf } from './blocksOf';
 
 const LINE_PX = 20;

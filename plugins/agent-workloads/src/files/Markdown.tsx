@@ -3,7 +3,7 @@ import rehypeRaw from 'rehype-raw';
 import rehypeSanitize, { defaultSchema } from 'rehype-sanitize';
 import remarkGfm from 'remark-gfm';
 import { makeStyles } from '@material-ui/core/styles';
-import { OWN_DIRECTION } from '../shared/readableTheme';
+import { OWN_DIRECTION } from '../shared/theme/readableTheme';
 import { DiffText } from './DiffText';
 import { keepLead, type Part, textOf } from './keepLead';
 import { ReportLink } from './ReportLink';

@@ -3,7 +3,7 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import { type Artifact, artifactKey } from './artifacts';
 import { DownloadButton } from './DownloadButton';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   // Markdown puts pictures into paragraphs, which can't hold a `div`.

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import Alert from '@material-ui/lab/Alert';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { compareReports } from './compareReports';
 
 /** What a report says differently than an earlier one. The texts are not formatted. */

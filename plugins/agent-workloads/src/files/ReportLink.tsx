@@ -1,6 +1,6 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { Link } from '@backstage/core-components';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { decoded, isRelative } from './artifacts';
 import { useReportFile } from './useReportFile';
 

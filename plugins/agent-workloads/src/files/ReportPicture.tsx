@@ -1,6 +1,6 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { ArtifactImage } from './ArtifactImage';
 import { useReportFile } from './useReportFile';
 

@@ -1,5 +1,5 @@
 import Alert from '@material-ui/lab/Alert';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { isHeavyMarkdown } from './heavyMarkdown';
 import { LongText } from './LongText';
 import { Markdown } from './Markdown';

@@ -12,7 +12,7 @@ import { LongText } from './LongText';
 import { ReportView } from './ReportView';
 import { StoredText } from './StoredText';
 import { useArtifactText } from './useStoredFile';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles({ image: { width: '100%', display: 'block' } });
 

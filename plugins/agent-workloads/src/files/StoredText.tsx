@@ -4,8 +4,8 @@ import Alert from '@material-ui/lab/Alert';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useArtifactText } from './useStoredFile';
 import { DownloadButton } from './DownloadButton';
-import { Failure } from '../shared/Failure';
-import { useText } from '../shared/useText';
+import { Failure } from '../shared/components/Failure';
+import { useText } from '../shared/hooks/useText';
 
 /** Loads a stored text. Offers a download if the text is too large for a page. */
 export const StoredText = (props: {

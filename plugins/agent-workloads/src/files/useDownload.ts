@@ -1,7 +1,7 @@
 import { alertApiRef, useApi } from '@backstage/core-plugin-api';
 import type { AgentWorkloadsApi } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { asError } from '../shared/errors';
-import { useServerMutation } from '../shared/useServerQuery';
+import { asError } from '../shared/format/errors';
+import { useServerMutation } from '../shared/hooks/useServerQuery';
 
 /** The browser has read the file by then. */
 const REVOKE_AFTER_MS = 60_000;

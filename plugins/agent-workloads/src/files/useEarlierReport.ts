@@ -1,5 +1,5 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useServerQuery } from '../shared/useServerQuery';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { type Artifact, listArtifacts, reportOf } from './artifacts';
 
 /** A schedule names its runs after the minute, which is above 29 million. Smaller numbers can be dates. */

@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react';
-import { useLinks } from '../shared/useLinks';
+import { useLinks } from '../shared/hooks/useLinks';
 import { type Artifact, artifactKey, resolveArtifact } from './artifacts';
 
 /** A report, and the stored files that its links and pictures can mean. */

@@ -2,8 +2,8 @@ import {
   readText,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLiveQuery, useServerQuery } from '../shared/useServerQuery';
-import { hasAllFiles } from '../shared/useWorkload';
+import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
+import { hasAllFiles } from '../shared/hooks/useWorkload';
 import { type Artifact, artifactKey, listArtifacts } from './artifacts';
 import { readPicture } from './readPicture';
 

@@ -3,7 +3,7 @@ import {
   type LaunchField,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { FormField } from './FormField';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const isNamed = (choice: string): choice is keyof typeof LAUNCH_CHOICES =>
   Object.hasOwn(LAUNCH_CHOICES, choice);

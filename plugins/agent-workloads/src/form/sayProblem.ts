@@ -1,5 +1,5 @@
 import type { FieldProblem } from './fieldProblem';
-import type { Text } from '../shared/useText';
+import type { Text } from '../shared/hooks/useText';
 
 /** Translates a problem of a field. */
 export function sayProblem(

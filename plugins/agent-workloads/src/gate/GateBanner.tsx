@@ -1,15 +1,15 @@
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useNow } from '../shared/useNow';
-import { useTimeWords } from '../shared/useTimeWords';
-import { timeLeft } from '../shared/time';
-import { ButtonLink } from '../shared/ButtonLink';
-import { toneColor, toneTint } from '../shared/toneColors';
-import { ToneIcon } from '../shared/ToneIcon';
-import { RefText } from '../shared/RefText';
-import { useLinks } from '../shared/useLinks';
-import { needsOthers, RemindButton } from './RemindButton';
-import { useText } from '../shared/useText';
+import { useNow } from '../shared/hooks/useNow';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { timeLeft } from '../shared/format/time';
+import { ButtonLink } from '../shared/components/ButtonLink';
+import { toneColor, toneTint } from '../shared/theme/toneColors';
+import { ToneIcon } from '../shared/components/ToneIcon';
+import { RefText } from '../shared/components/RefText';
+import { useLinks } from '../shared/hooks/useLinks';
+import { needsOthers, RemindButton } from './decision/RemindButton';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles<Theme>(theme => ({
   banner: {

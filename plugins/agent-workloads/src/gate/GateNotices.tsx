@@ -6,9 +6,9 @@ import type {
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLinks } from '../shared/useLinks';
-import { useText } from '../shared/useText';
-import { LeftOverPolicyNotice } from './LeftOverPolicyNotice';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
 
 const STYLE = { marginBottom: 16, overflowWrap: 'anywhere' } as const;
 const MAX_NAMED = 5;

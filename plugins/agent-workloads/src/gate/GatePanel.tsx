@@ -6,59 +6,59 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { artifactKey, artifactTitle } from '../files/artifacts';
-import { useAttempt } from '../shared/useWorkload';
+import { useAttempt } from '../shared/hooks/useWorkload';
 import { useArtifacts } from '../files/useStoredFile';
-import { useWorkloadRef } from '../shared/useWorkloadRef';
-import { Await } from '../shared/Await';
+import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
+import { Await } from '../shared/components/Await';
 import { isEqual } from '../shared/isEqual';
-import { Section } from '../shared/Section';
-import { useMe } from '../shared/usePeople';
-import { useText } from '../shared/useText';
-import { DecisionForm } from './DecisionForm';
-import { DecisionJump } from './DecisionJump';
-import { DecisionList } from './DecisionList';
-import { DecisionResult } from './DecisionResult';
-import { DraftNotice } from './DraftNotice';
-import { sayEarly } from './early';
-import { EarlyActions } from './EarlyActions';
-import { EvidenceSection } from './EvidenceSection';
+import { Section } from '../shared/components/Section';
+import { useMe } from '../shared/hooks/usePeople';
+import { useText } from '../shared/hooks/useText';
+import { DecisionForm } from './decision/DecisionForm';
+import { DecisionJump } from './decision/DecisionJump';
+import { DecisionList } from './decision/DecisionList';
+import { DecisionResult } from './decision/DecisionResult';
+import { DraftNotice } from './decision/DraftNotice';
+import { sayEarly } from './proposal/early';
+import { EarlyActions } from './proposal/EarlyActions';
+import { EvidenceSection } from './evidence/EvidenceSection';
 import { GateNotices } from './GateNotices';
-import { GateRules } from './GateRules';
+import { GateRules } from './rules/GateRules';
 import { GateSummary, GateTally } from './GateSummary';
-import { jumpTo } from './jumpTo';
-import { draftName, dropDraft } from './keptDrafts';
-import { NotSaved } from './NotSaved';
-import { LastApproval } from './LastApproval';
-import { OfferedRule } from './OfferedRule';
-import { OutcomeSection } from './OutcomeSection';
+import { jumpTo } from './decision/jumpTo';
+import { draftName, dropDraft } from './decision/keptDrafts';
+import { NotSaved } from './decision/NotSaved';
+import { LastApproval } from './decision/LastApproval';
+import { OfferedRule } from './rules/OfferedRule';
+import { OutcomeSection } from './outcome/OutcomeSection';
 import {
   compareProposals,
   isEarly,
   isSelectable,
   judgedActions,
-} from './proposal';
-import { ProposalSection } from './ProposalSection';
+} from './proposal/proposal';
+import { ProposalSection } from './proposal/ProposalSection';
 import {
   draftOf,
   hasApproved,
   lastApproval,
   selectedActions,
   selectionOf,
-} from './selection';
-import { RemindButton } from './RemindButton';
+} from './decision/selection';
+import { RemindButton } from './decision/RemindButton';
 import { isRequest } from './request';
-import { RetryNotice } from './RetryNotice';
-import { SelectionEffect } from './SelectionEffect';
-import { SelectionDetails } from './SelectionDetails';
-import { matchRequestedChanges } from './sendBack';
-import { ShareDecision } from './ShareDecision';
-import { SignedRecordButton } from './SignedRecordButton';
-import { useDecide } from './useDecide';
+import { RetryNotice } from './outcome/RetryNotice';
+import { SelectionEffect } from './decision/SelectionEffect';
+import { SelectionDetails } from './decision/SelectionDetails';
+import { matchRequestedChanges } from './decision/sendBack';
+import { ShareDecision } from './decision/ShareDecision';
+import { SignedRecordButton } from './outcome/SignedRecordButton';
+import { useDecide } from './decision/useDecide';
 import { useDossier, usePreviousProposal } from './useDossier';
-import { useDraft } from './useDraft';
-import { useMissing } from './useMissing';
-import { UnsentText } from './UnsentText';
-import { VerdictSection } from './VerdictSection';
+import { useDraft } from './decision/useDraft';
+import { useMissing } from './decision/useMissing';
+import { UnsentText } from './decision/UnsentText';
+import { VerdictSection } from './rules/VerdictSection';
 
 const useStyles = makeStyles(theme => ({
   // The form stays visible while people read the evidence. It scrolls if it is taller than the window.

@@ -5,19 +5,19 @@ import type {
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useNow } from '../shared/useNow';
-import { useTimeWords } from '../shared/useTimeWords';
-import { timeLeft } from '../shared/time';
-import { ApproverProblems } from './ApproverProblems';
+import { useNow } from '../shared/hooks/useNow';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { timeLeft } from '../shared/format/time';
+import { ApproverProblems } from './decision/ApproverProblems';
 import { approvalComments, sayGateEnd } from './gates';
-import { Definitions } from '../shared/Definitions';
-import { EntityLink } from '../shared/EntityLink';
-import { GateStateLabel } from '../shared/PhaseLabel';
-import { Objective } from '../shared/Objective';
-import { QuotingText, RefText } from '../shared/RefText';
-import { Section } from '../shared/Section';
-import { toneColor } from '../shared/toneColors';
-import { useText } from '../shared/useText';
+import { Definitions } from '../shared/components/Definitions';
+import { EntityLink } from '../shared/components/EntityLink';
+import { GateStateLabel } from '../shared/components/PhaseLabel';
+import { Objective } from '../shared/components/Objective';
+import { QuotingText, RefText } from '../shared/components/RefText';
+import { Section } from '../shared/components/Section';
+import { toneColor } from '../shared/theme/toneColors';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles<Theme, { short: boolean }>(theme => ({
   feedback: {

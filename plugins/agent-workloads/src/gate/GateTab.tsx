@@ -6,9 +6,9 @@ import {
   isFinalPhase,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Nothing } from '../shared/Nothing';
-import { useSearchParam } from '../shared/useSearchParam';
-import { useText } from '../shared/useText';
+import { Nothing } from '../shared/components/Nothing';
+import { useSearchParam } from '../shared/hooks/useSearchParam';
+import { useText } from '../shared/hooks/useText';
 import { GatePanel } from './GatePanel';
 import { chooseGate } from './gates';
 

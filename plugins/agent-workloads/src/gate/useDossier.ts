@@ -4,8 +4,8 @@ import type {
   Selection,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLiveQuery, useServerQuery } from '../shared/useServerQuery';
-import { isOnItsWay } from './early';
+import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
+import { isOnItsWay } from './proposal/early';
 
 /** Everything about a gate, live. */
 export function useDossier(

@@ -1,10 +1,10 @@
 import { Link } from '@backstage/core-components';
 import Skeleton from '@material-ui/lab/Skeleton';
-import { Await } from '../shared/Await';
-import { Readable } from '../shared/Readable';
+import { Await } from '../shared/components/Await';
+import { Readable } from '../shared/components/Readable';
 import { RunList } from '../list/RunList';
-import { useText } from '../shared/useText';
-import { useLinks } from '../shared/useLinks';
+import { useText } from '../shared/hooks/useText';
+import { useLinks } from '../shared/hooks/useLinks';
 import { NO_FILTERS } from '../list/listFilters';
 import { useWorkloads } from '../list/useWorkloads';
 

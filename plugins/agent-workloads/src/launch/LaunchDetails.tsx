@@ -10,8 +10,8 @@ import type {
 import { TimingFields } from '../schedules/TimingFields';
 import { startTiming, type TimingForm } from '../schedules/timingForm';
 import { sayProblem } from '../form/sayProblem';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
 import { useTries } from '../form/useTries';
 import { LaunchFields } from './LaunchFields';
 import type { LaunchForm } from './launchForm';

@@ -6,11 +6,11 @@ import {
   launchForm,
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { TermsList } from '../gate/TermsList';
+import { TermsList } from '../gate/decision/TermsList';
 import { FoldedPart } from '../form/FoldedPart';
 import { FormField } from '../form/FormField';
-import { PeoplePicker } from '../shared/PeoplePicker';
-import { useText } from '../shared/useText';
+import { PeoplePicker } from '../shared/components/PeoplePicker';
+import { useText } from '../shared/hooks/useText';
 import {
   fieldsOf,
   type LaunchForm,

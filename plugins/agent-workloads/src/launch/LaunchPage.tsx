@@ -4,17 +4,17 @@ import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useSearchParams } from 'react-router-dom';
-import { Await } from '../shared/Await';
-import { GapNotice } from '../shared/GapNotice';
-import { Nothing } from '../shared/Nothing';
-import { PageContent } from '../shared/PageContent';
-import { PageTitle } from '../shared/PageTitle';
-import { useLinks } from '../shared/useLinks';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { GapNotice } from '../shared/components/GapNotice';
+import { Nothing } from '../shared/components/Nothing';
+import { PageContent } from '../shared/components/PageContent';
+import { PageTitle } from '../shared/components/PageTitle';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
 import { formParams, likeOf } from './launchStart';
 import { LaunchSteps } from './LaunchSteps';
 import { useLaunchStart } from './useLaunchStart';
-import { useMayLaunch } from '../shared/useMayLaunch';
+import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 
 const useStyles = makeStyles(theme => ({
   notice: { maxWidth: 860, marginBottom: theme.spacing(2) },

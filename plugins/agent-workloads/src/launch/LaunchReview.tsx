@@ -7,19 +7,19 @@ import type {
   LaunchRequest,
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { TermsList } from '../gate/TermsList';
+import { TermsList } from '../gate/decision/TermsList';
 import { NextTimes } from '../schedules/NextTimes';
 import { sayWhen } from '../schedules/sayWhen';
 import { nextTimes, type TimingForm, timingOf } from '../schedules/timingForm';
-import { Await } from '../shared/Await';
-import { Failure } from '../shared/Failure';
-import { FoldedSection } from '../shared/FoldedSection';
-import { RefText } from '../shared/RefText';
-import { Section } from '../shared/Section';
-import { useNow } from '../shared/useNow';
-import { useText } from '../shared/useText';
-import { useTimeWords } from '../shared/useTimeWords';
-import { YamlSnippet } from '../shared/YamlSnippet';
+import { Await } from '../shared/components/Await';
+import { Failure } from '../shared/components/Failure';
+import { FoldedSection } from '../shared/components/FoldedSection';
+import { RefText } from '../shared/components/RefText';
+import { Section } from '../shared/components/Section';
+import { useNow } from '../shared/hooks/useNow';
+import { useText } from '../shared/hooks/useText';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { type OverruledValue, overruledValues } from './overruledValues';
 import { useLaunch } from './useLaunch';
 

@@ -12,10 +12,10 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { repeatProblems, startTiming } from '../schedules/timingForm';
-import { ChangeLink } from '../shared/ChangeLink';
-import { useArrivalFocus } from '../shared/useArrivalFocus';
-import { RefText } from '../shared/RefText';
-import { useText } from '../shared/useText';
+import { ChangeLink } from '../shared/components/ChangeLink';
+import { useArrivalFocus } from '../shared/hooks/useArrivalFocus';
+import { RefText } from '../shared/components/RefText';
+import { useText } from '../shared/hooks/useText';
 import { LaunchDetails } from './LaunchDetails';
 import { toLaunchRequest } from './launchForm';
 import { launchProblems } from './launchProblems';
@@ -28,7 +28,7 @@ import {
   withHidden,
 } from './launchStart';
 import { PipelineCards } from './PipelineCards';
-import { pipelineKey } from '../shared/useLinks';
+import { pipelineKey } from '../shared/hooks/useLinks';
 import { useLaunchDraft } from './useLaunchDraft';
 
 const STEPS = ['pipeline', 'details', 'review'] as const;

@@ -5,13 +5,13 @@ import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Nothing } from '../shared/Nothing';
-import { SearchField } from '../shared/SearchField';
+import { Nothing } from '../shared/components/Nothing';
+import { SearchField } from '../shared/components/SearchField';
 import { findPipelines } from './findPipelines';
 import { placesOf } from './placesOf';
-import { useEnvironments } from '../shared/useEnvironments';
-import { pipelineKey } from '../shared/useLinks';
-import { useText } from '../shared/useText';
+import { useEnvironments } from '../shared/hooks/useEnvironments';
+import { pipelineKey } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
 
 /** People see so many cards at once. */
 const FEW = 6;

@@ -7,7 +7,7 @@ import TextField from '@material-ui/core/TextField';
 import AddIcon from '@material-ui/icons/Add';
 import DeleteOutlineIcon from '@material-ui/icons/DeleteOutline';
 import { MAX_TARGET_URLS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { addressOf, splitSites } from './siteUrls';
 
 const useStyles = makeStyles(theme => ({

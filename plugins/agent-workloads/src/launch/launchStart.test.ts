@@ -1,5 +1,5 @@
 import { aPipeline, aWorkload } from '../../dev/examples';
-import { linksBelow } from '../shared/useLinks';
+import { linksBelow } from '../shared/hooks/useLinks';
 import { EMPTY_FORM, toLaunchRequest } from './launchForm';
 import { likeOf, startOf, startOfSchedule, withHidden } from './launchStart';
 

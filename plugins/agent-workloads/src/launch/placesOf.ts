@@ -1,4 +1,4 @@
-import type { Text } from '../shared/useText';
+import type { Text } from '../shared/hooks/useText';
 
 type Place = { cluster: string; namespace: string };
 

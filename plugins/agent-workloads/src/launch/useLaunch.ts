@@ -5,13 +5,13 @@ import type {
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type TimingForm, timingOf } from '../schedules/timingForm';
-import type { ServerQuery } from '../shared/useServerQuery';
-import { useLinks } from '../shared/useLinks';
+import type { ServerQuery } from '../shared/hooks/useServerQuery';
+import { useLinks } from '../shared/hooks/useLinks';
 import {
   type ServerMutation,
   useServerMutation,
   useServerQuery,
-} from '../shared/useServerQuery';
+} from '../shared/hooks/useServerQuery';
 
 /** Checks a launch, and launches it, or creates or changes its schedule. Then it opens the page of that. */
 export function useLaunch(options: {

@@ -3,8 +3,8 @@ import type {
   ScheduleRef,
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { asError } from '../shared/errors';
-import { useServerQuery } from '../shared/useServerQuery';
+import { asError } from '../shared/format/errors';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
 
 /** What the launch page needs first. `like` is the earlier run in the URL, and `changed` the schedule. */
 export function useLaunchStart(

@@ -1,4 +1,4 @@
-import { useServerQuery } from '../shared/useServerQuery';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
 
 export const usePipelines = () =>
   useServerQuery(['pipelines'], (api, options) => api.listPipelines(options));

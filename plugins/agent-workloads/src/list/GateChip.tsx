@@ -1,11 +1,11 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import { useNow } from '../shared/useNow';
-import { useTimeWords } from '../shared/useTimeWords';
+import { useNow } from '../shared/hooks/useNow';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { timeLeft } from '../shared/time';
-import { StatusLabel } from '../shared/StatusLabel';
-import { useText } from '../shared/useText';
+import { timeLeft } from '../shared/format/time';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useText } from '../shared/hooks/useText';
 
 /** A gate that waits for people. */
 export type WaitingGate = WorkloadSummary['gates'][number];

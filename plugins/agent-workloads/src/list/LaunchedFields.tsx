@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { isAge, type ListFilters } from './listFilters';
 import { FormField } from '../form/FormField';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const CHOICES = ['any', '24h', '7d', '30d', 'days'] as const;
 type Choice = (typeof CHOICES)[number];

@@ -21,8 +21,8 @@ import {
 import { FormField } from '../form/FormField';
 import { LaunchedFields } from './LaunchedFields';
 import { PickedFields } from './PickedFields';
-import { SearchField } from '../shared/SearchField';
-import { useText } from '../shared/useText';
+import { SearchField } from '../shared/components/SearchField';
+import { useText } from '../shared/hooks/useText';
 
 const ANY = 'any';
 

@@ -2,10 +2,10 @@ import { Link } from '@backstage/core-components';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
-import { useLinks } from '../shared/useLinks';
-import { LaunchLink } from '../shared/LaunchLink';
-import { TabTitle } from '../shared/TabTitle';
-import { useText } from '../shared/useText';
+import { useLinks } from '../shared/hooks/useLinks';
+import { LaunchLink } from '../shared/components/LaunchLink';
+import { TabTitle } from '../shared/components/TabTitle';
+import { useText } from '../shared/hooks/useText';
 import { WaitingCount } from './WaitingCount';
 
 const useStyles = makeStyles(theme => ({

@@ -1,8 +1,8 @@
 import { useFilterValues } from './useFilterValues';
-import { entityName } from '../shared/format';
+import { entityName } from '../shared/format/format';
 import type { ListFilters, Picked } from './listFilters';
-import { useText } from '../shared/useText';
-import { ValuePicker } from '../shared/ValuePicker';
+import { useText } from '../shared/hooks/useText';
+import { ValuePicker } from '../shared/components/ValuePicker';
 
 /** Filters with values from the server. */
 export const PickedFields = (props: {

@@ -2,13 +2,13 @@ import { memo } from 'react';
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Links } from '../shared/useLinks';
-import { Clipped } from '../shared/Clipped';
+import type { Links } from '../shared/hooks/useLinks';
+import { Clipped } from '../shared/components/Clipped';
 import { RunState } from './RunState';
 import { secondLine } from './secondLine';
-import { StatusLabel } from '../shared/StatusLabel';
-import { Moment } from '../shared/Times';
-import { useText } from '../shared/useText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { Moment } from '../shared/components/Times';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   list: { listStyle: 'none', margin: 0, padding: 0 },

@@ -1,7 +1,7 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Links } from '../shared/useLinks';
+import type { Links } from '../shared/hooks/useLinks';
 import { GateChip } from './GateChip';
-import { StateLabel } from '../shared/PhaseLabel';
+import { StateLabel } from '../shared/components/PhaseLabel';
 
 /** For whom a run waits, at each gate, or else its state. */
 export const RunState = (props: { run: WorkloadSummary; links: Links }) => {

@@ -1,5 +1,5 @@
 import Chip from '@material-ui/core/Chip';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 /** As high as a line of text, so that the text does not move when the number comes. */
 const STYLE = { height: 18, margin: 0, verticalAlign: 'middle' };

@@ -3,17 +3,17 @@ import { Link } from '@backstage/core-components';
 import TableCell from '@material-ui/core/TableCell';
 import TableRow from '@material-ui/core/TableRow';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Links } from '../shared/useLinks';
+import type { Links } from '../shared/hooks/useLinks';
 import { ChoiceCell } from './ChoiceCell';
-import { Clipped } from '../shared/Clipped';
-import { EntityLink } from '../shared/EntityLink';
+import { Clipped } from '../shared/components/Clipped';
+import { EntityLink } from '../shared/components/EntityLink';
 import { useRowStyles } from './ListFrame';
-import { ProgressBar } from '../shared/ProgressBar';
+import { ProgressBar } from '../shared/components/ProgressBar';
 import { RunState } from './RunState';
 import { secondLine } from './secondLine';
-import { StatusLabel } from '../shared/StatusLabel';
-import { Elapsed, Moment } from '../shared/Times';
-import { useText } from '../shared/useText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { Elapsed, Moment } from '../shared/components/Times';
+import { useText } from '../shared/hooks/useText';
 
 const STATE = { overflow: 'hidden', minHeight: 26 };
 

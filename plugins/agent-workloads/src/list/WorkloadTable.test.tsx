@@ -2,7 +2,7 @@ import { act, screen } from '@testing-library/react';
 import { renderInTestApp } from '@backstage/test-utils';
 import { useState } from 'react';
 import { aWorkload } from '../../dev/examples';
-import { linksBelow } from '../shared/useLinks';
+import { linksBelow } from '../shared/hooks/useLinks';
 import { WorkloadTable } from './WorkloadTable';
 
 const NOW = Date.now();

@@ -6,12 +6,12 @@ import TableSortLabel from '@material-ui/core/TableSortLabel';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
 import Skeleton from '@material-ui/lab/Skeleton';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Links } from '../shared/useLinks';
+import type { Links } from '../shared/hooks/useLinks';
 import { type ListSort, sortedBy } from './listFilters';
 import { ChoiceCell } from './ChoiceCell';
 import { ListFrame } from './ListFrame';
 import { RunList } from './RunList';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { WorkloadRow } from './WorkloadRow';
 
 /** Column, sort key of the server, and width. The name gets the remaining width. */

@@ -2,7 +2,7 @@ import {
   errorCause,
   type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { shownState } from '../shared/tone';
+import { shownState } from '../shared/theme/tone';
 
 /** What a list says below the name of a run: why it failed, or else its objective. */
 export function secondLine(run: WorkloadSummary): string {

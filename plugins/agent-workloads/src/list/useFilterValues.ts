@@ -1,6 +1,6 @@
 import type { WorkloadFilters } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLastValue } from '../shared/useKept';
-import { useServerQuery } from '../shared/useServerQuery';
+import { useLastValue } from '../shared/hooks/useKept';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
 
 const NOTHING: WorkloadFilters = {
   clusters: [],

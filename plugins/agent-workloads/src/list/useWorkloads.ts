@@ -1,5 +1,5 @@
 import type { ListWorkloadsQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLiveQuery, useQueryClient } from '../shared/useServerQuery';
+import { useLiveQuery, useQueryClient } from '../shared/hooks/useServerQuery';
 import { type ListFilters, queryFrom } from './listFilters';
 
 /** Number of workloads that wait for the user. */

@@ -1,6 +1,6 @@
 import Typography from '@material-ui/core/Typography';
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { StillWaiting } from './StillWaiting';
 import { useForecast } from './usePolicy';
 

@@ -4,8 +4,8 @@ import type {
   EnvironmentRef,
   GateLink,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Moment } from '../shared/Times';
-import { useLinks } from '../shared/useLinks';
+import { Moment } from '../shared/components/Times';
+import { useLinks } from '../shared/hooks/useLinks';
 
 const useStyles = makeStyles(theme => ({
   list: {

@@ -4,8 +4,8 @@ import type {
   PipelinePolicy,
   PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from '../shared/Failure';
-import { useText } from '../shared/useText';
+import { Failure } from '../shared/components/Failure';
+import { useText } from '../shared/hooks/useText';
 import { useLeftOverAnswer } from './usePolicy';
 
 const STYLE = { marginBottom: 16, overflowWrap: 'anywhere' } as const;

@@ -1,10 +1,10 @@
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { PipelinePolicy } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { EntityLink } from '../shared/EntityLink';
-import { Section } from '../shared/Section';
-import { Moment } from '../shared/Times';
-import { useText } from '../shared/useText';
+import { EntityLink } from '../shared/components/EntityLink';
+import { Section } from '../shared/components/Section';
+import { Moment } from '../shared/components/Times';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   list: { listStyle: 'none', margin: 0, padding: 0 },

@@ -11,13 +11,13 @@ import type {
   PipelineRef,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Nothing } from '../shared/Nothing';
+import { Nothing } from '../shared/components/Nothing';
 import { LeftOverPolicies } from './LeftOverPolicies';
 import { PolicyChanges } from './PolicyChanges';
 import { PolicyEffect } from './PolicyEffect';
 import { PolicyWarnings } from './PolicyWarnings';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
 import { POLICY_EXAMPLES } from './policyExamples.generated';
 import type { TextPlace } from './policyProblem';
 import { RulesSection } from './RulesSection';

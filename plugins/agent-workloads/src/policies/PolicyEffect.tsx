@@ -10,8 +10,8 @@ import type {
   PipelineRef,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
 import { DraftForecast } from './DraftForecast';
 import type { TextPlace } from './policyProblem';
 import { PolicyProblem, PolicyTrialView } from './PolicyTrialView';

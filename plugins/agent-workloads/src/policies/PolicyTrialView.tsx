@@ -8,13 +8,13 @@ import type {
   EnvironmentRef,
   PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLinks } from '../shared/useLinks';
+import { useLinks } from '../shared/hooks/useLinks';
 import { placeOfProblem, type TextPlace } from './policyProblem';
 import { PolicyWarnings } from './PolicyWarnings';
-import { VERDICT_TONES } from '../shared/tone';
-import { StatusLabel } from '../shared/StatusLabel';
-import { Moment } from '../shared/Times';
-import { useText } from '../shared/useText';
+import { VERDICT_TONES } from '../shared/theme/tone';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { Moment } from '../shared/components/Times';
+import { useText } from '../shared/hooks/useText';
 
 type Replay = NonNullable<PolicyTrial['past']>;
 type ChangedGate = Replay['changed'][number];

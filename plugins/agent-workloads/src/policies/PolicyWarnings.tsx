@@ -1,6 +1,6 @@
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 /** Lists the parts of a policy that have no effect. */
 export const PolicyWarnings = (props: {

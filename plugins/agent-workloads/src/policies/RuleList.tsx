@@ -7,8 +7,8 @@ import type {
   PipelineRules,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { StatusLabel } from '../shared/StatusLabel';
-import { type Text, useText } from '../shared/useText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { type Text, useText } from '../shared/hooks/useText';
 import { type Rule, sayLimits, sayPassed, sayRule } from './sayRules';
 import { TeamRuleItem } from './TeamRuleItem';
 

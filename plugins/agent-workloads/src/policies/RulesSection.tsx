@@ -7,11 +7,11 @@ import type {
   PipelineRules,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
-import { Failure } from '../shared/Failure';
-import { Section } from '../shared/Section';
-import type { ServerQuery } from '../shared/useServerQuery';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { Failure } from '../shared/components/Failure';
+import { Section } from '../shared/components/Section';
+import type { ServerQuery } from '../shared/hooks/useServerQuery';
+import { useText } from '../shared/hooks/useText';
 import { RuleList } from './RuleList';
 import { type RuleChange, useChangeRule } from './useRules';
 

@@ -5,7 +5,7 @@ import type {
   EnvironmentRef,
   PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { GateLinks } from './GateLinks';
 
 const useStyles = makeStyles(theme => ({

@@ -4,10 +4,10 @@ import type {
   EnvironmentRef,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { EntityLink } from '../shared/EntityLink';
-import { StatusLabel } from '../shared/StatusLabel';
-import type { Tone } from '../shared/tone';
-import { useText } from '../shared/useText';
+import { EntityLink } from '../shared/components/EntityLink';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import type { Tone } from '../shared/theme/tone';
+import { useText } from '../shared/hooks/useText';
 import { GateLinks } from './GateLinks';
 import { sayDay, sayLimits, sayPassed } from './sayRules';
 

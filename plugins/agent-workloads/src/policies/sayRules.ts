@@ -2,9 +2,9 @@ import type {
   PipelineRules,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { saySum } from '../shared/saySum';
-import { localeFor } from '../shared/time';
-import type { Text } from '../shared/useText';
+import { saySum } from '../shared/format/saySum';
+import { localeFor } from '../shared/format/time';
+import type { Text } from '../shared/hooks/useText';
 
 export type Rule = PipelineRules['rules'][number];
 

@@ -5,7 +5,7 @@ import type {
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { keepText, keptText } from '../shared/keptTexts';
-import { useMe } from '../shared/usePeople';
+import { useMe } from '../shared/hooks/usePeople';
 
 type Kept = PolicyDraft & Pick<PipelinePolicy, 'version'>;
 

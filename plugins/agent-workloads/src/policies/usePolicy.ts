@@ -4,8 +4,11 @@ import {
   type PipelineRef,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useSettled } from '../shared/useSettled';
-import { useServerMutation, useServerQuery } from '../shared/useServerQuery';
+import { useSettled } from '../shared/hooks/useSettled';
+import {
+  useServerMutation,
+  useServerQuery,
+} from '../shared/hooks/useServerQuery';
 
 /** A trial judges many gates, so it waits until people pause. */
 const TYPING_MS = 1_000;

@@ -2,7 +2,10 @@ import type {
   PipelinePolicy,
   PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useServerMutation, useServerQuery } from '../shared/useServerQuery';
+import {
+  useServerMutation,
+  useServerQuery,
+} from '../shared/hooks/useServerQuery';
 
 /** The rules that count at the gates of a pipeline. */
 export function useRules(pipeline: PipelineRef) {

@@ -4,11 +4,11 @@ import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-wor
 import { reportOf } from '../files/artifacts';
 import { ReportView } from '../files/ReportView';
 import { useArtifacts } from '../files/useStoredFile';
-import { Failure } from '../shared/Failure';
-import { Section } from '../shared/Section';
-import { attemptIn, useLinks } from '../shared/useLinks';
-import { useText } from '../shared/useText';
-import { useWorkloadRef } from '../shared/useWorkloadRef';
+import { Failure } from '../shared/components/Failure';
+import { Section } from '../shared/components/Section';
+import { attemptIn, useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 
 const useStyles = makeStyles(theme => ({
   answer: {

@@ -4,16 +4,16 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ArtifactTable } from '../files/ArtifactTable';
 import { ArtifactViewer } from '../files/ArtifactViewer';
-import { Await } from '../shared/Await';
+import { Await } from '../shared/components/Await';
 import { ImageGallery } from '../files/ImageGallery';
-import { Nothing } from '../shared/Nothing';
+import { Nothing } from '../shared/components/Nothing';
 import { ReportSection } from '../files/ReportSection';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
-import { useSearchParam } from '../shared/useSearchParam';
-import { useRecord } from '../shared/useWorkload';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
+import { useSearchParam } from '../shared/hooks/useSearchParam';
+import { useRecord } from '../shared/hooks/useWorkload';
 import { useArtifacts } from '../files/useStoredFile';
-import { OutcomeSection } from '../gate/OutcomeSection';
+import { OutcomeSection } from '../gate/outcome/OutcomeSection';
 import {
   type Artifact,
   artifactKey,

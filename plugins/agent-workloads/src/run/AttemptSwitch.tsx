@@ -1,8 +1,8 @@
 import MenuItem from '@material-ui/core/MenuItem';
 import TextField from '@material-ui/core/TextField';
 import type { AttemptSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useText } from '../shared/useText';
-import { shownState } from '../shared/tone';
+import { useText } from '../shared/hooks/useText';
+import { shownState } from '../shared/theme/tone';
 
 /** Selects the attempt to show. */
 export const AttemptSwitch = (props: {

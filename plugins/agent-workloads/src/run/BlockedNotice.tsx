@@ -2,11 +2,11 @@ import { Link } from '@backstage/core-components';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLinks } from '../shared/useLinks';
-import { useAttempt } from '../shared/useWorkload';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useAttempt } from '../shared/hooks/useWorkload';
 import { type BlockedSteps, blockedSteps } from './steps/blockedSteps';
 import { BlockedText } from './steps/BlockedText';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 /** Says which steps of the current attempt can't start, why, and what to do. */
 export const BlockedNotice = (props: {

@@ -1,10 +1,10 @@
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { FoldedSection } from '../shared/FoldedSection';
-import { QuotingText } from '../shared/RefText';
-import { StatusLabel } from '../shared/StatusLabel';
-import { Moment } from '../shared/Times';
-import { useText } from '../shared/useText';
+import { FoldedSection } from '../shared/components/FoldedSection';
+import { QuotingText } from '../shared/components/RefText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { Moment } from '../shared/components/Times';
+import { useText } from '../shared/hooks/useText';
 
 type Condition = WorkloadDetail['conditions'][number];
 

@@ -6,15 +6,15 @@ import {
   type WorkloadSummary,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ConfirmDialog } from '../shared/ConfirmDialog';
-import { asError } from '../shared/errors';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { asError } from '../shared/format/errors';
 import { useControl } from './useControl';
 import { type ControlAction, isSpecChanged } from './controls';
 import { DoneAlready } from './DoneAlready';
 import { type ChangedInputs, RunInputs } from './RunInputs';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { useTries } from '../form/useTries';
-import { YamlSnippet } from '../shared/YamlSnippet';
+import { YamlSnippet } from '../shared/components/YamlSnippet';
 
 type Outcome = {
   key: string;

@@ -7,7 +7,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import MoreVertIcon from '@material-ui/icons/MoreVert';
 import { Link } from 'react-router-dom';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { CONTROL_ACTIONS, type ControlAction, refusalOf } from './controls';
 
 const [again, ...others] = CONTROL_ACTIONS;

@@ -1,9 +1,9 @@
 import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { outcomesOf } from '../gate/results';
-import { useApproved } from '../gate/useApproved';
-import { useText } from '../shared/useText';
-import { useResults } from '../shared/useWorkload';
+import { outcomesOf } from '../gate/outcome/results';
+import { useApproved } from '../gate/outcome/useApproved';
+import { useText } from '../shared/hooks/useText';
+import { useResults } from '../shared/hooks/useWorkload';
 
 const MAX_NAMED = 5;
 

@@ -3,8 +3,8 @@ import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { KeyedEvent } from './events';
-import { Moment } from '../shared/Times';
-import { useText } from '../shared/useText';
+import { Moment } from '../shared/components/Times';
+import { useText } from '../shared/hooks/useText';
 
 /** This many events are shown at first. */
 const PAGE = 100;

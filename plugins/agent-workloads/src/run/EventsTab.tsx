@@ -2,13 +2,13 @@ import type {
   RunEvent,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
+import { Await } from '../shared/components/Await';
 import { EventList } from './EventList';
-import { Nothing } from '../shared/Nothing';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
-import { useLinks } from '../shared/useLinks';
-import { useEvents } from '../shared/useWorkload';
+import { Nothing } from '../shared/components/Nothing';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useEvents } from '../shared/hooks/useWorkload';
 import { splitEvents } from './events';
 
 type Props = { workload: WorkloadDetail; attempt: number };

@@ -1,8 +1,8 @@
 import { Link } from '@backstage/core-components';
 import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLinks } from '../shared/useLinks';
-import { useText } from '../shared/useText';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
 
 /** Says at the gates of an earlier attempt where the matter is now. */
 export const NewestAttempt = ({ workload }: { workload: WorkloadDetail }) => {

@@ -3,15 +3,15 @@ import {
   isFinalPhase,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { OutcomeSection } from '../gate/OutcomeSection';
-import { Await } from '../shared/Await';
+import { OutcomeSection } from '../gate/outcome/OutcomeSection';
+import { Await } from '../shared/components/Await';
 import { AnswerSection } from './AnswerSection';
 import { ConditionList } from './ConditionList';
-import { Section } from '../shared/Section';
+import { Section } from '../shared/components/Section';
 import { StepsSection } from './steps/StepsSection';
-import { shownState } from '../shared/tone';
-import { useText } from '../shared/useText';
-import { useAttempt, useRecord } from '../shared/useWorkload';
+import { shownState } from '../shared/theme/tone';
+import { useText } from '../shared/hooks/useText';
+import { useAttempt, useRecord } from '../shared/hooks/useWorkload';
 
 /** The result of an attempt, and its steps with details of the chosen one. */
 export const OverviewTab = (props: {

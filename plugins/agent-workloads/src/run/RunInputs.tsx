@@ -12,11 +12,11 @@ import {
 } from '../launch/launchForm';
 import { launchProblems, type LaunchProblems } from '../launch/launchProblems';
 import { startOf } from '../launch/launchStart';
-import { pipelineKey } from '../shared/useLinks';
+import { pipelineKey } from '../shared/hooks/useLinks';
 import { FoldedPart } from '../form/FoldedPart';
 import { ParameterFields, TaskFields } from '../launch/LaunchFields';
 import { sayProblem } from '../form/sayProblem';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 /** What the user changed. */
 export type ChangedInputs = {

@@ -3,10 +3,10 @@ import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { GateBanner } from '../gate/GateBanner';
 import { sayGateEnd } from '../gate/gates';
-import { RetryNotice } from '../gate/RetryNotice';
-import { QuotingText } from '../shared/RefText';
-import { shownState } from '../shared/tone';
-import { useText } from '../shared/useText';
+import { RetryNotice } from '../gate/outcome/RetryNotice';
+import { QuotingText } from '../shared/components/RefText';
+import { shownState } from '../shared/theme/tone';
+import { useText } from '../shared/hooks/useText';
 import { BlockedNotice } from './BlockedNotice';
 
 /** What people must know about an attempt, on all tabs but that of the gate. */

@@ -12,14 +12,14 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AttemptSwitch } from './AttemptSwitch';
 import { RunControls } from './RunControls';
-import { Clipped } from '../shared/Clipped';
-import { Definitions } from '../shared/Definitions';
-import { EntityLink } from '../shared/EntityLink';
-import { StateLabel } from '../shared/PhaseLabel';
-import { ProgressBar } from '../shared/ProgressBar';
-import { Elapsed, Moment } from '../shared/Times';
-import { useArrivalFocus } from '../shared/useArrivalFocus';
-import { useText } from '../shared/useText';
+import { Clipped } from '../shared/components/Clipped';
+import { Definitions } from '../shared/components/Definitions';
+import { EntityLink } from '../shared/components/EntityLink';
+import { StateLabel } from '../shared/components/PhaseLabel';
+import { ProgressBar } from '../shared/components/ProgressBar';
+import { Elapsed, Moment } from '../shared/components/Times';
+import { useArrivalFocus } from '../shared/hooks/useArrivalFocus';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   row: {

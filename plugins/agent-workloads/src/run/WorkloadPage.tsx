@@ -3,19 +3,19 @@ import type {
   AttemptSummary,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
-import { PageContent } from '../shared/PageContent';
-import { RunSkeleton } from '../shared/RunSkeleton';
-import { TabTitle } from '../shared/TabTitle';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { PageContent } from '../shared/components/PageContent';
+import { RunSkeleton } from '../shared/components/RunSkeleton';
+import { TabTitle } from '../shared/components/TabTitle';
+import { useText } from '../shared/hooks/useText';
 import { NewestAttempt } from './NewestAttempt';
 import { RunNotices } from './RunNotices';
 import { WorkloadHeader } from './WorkloadHeader';
 import { tabIds, WorkloadTabs } from './WorkloadTabs';
-import { attemptIn, useLinks } from '../shared/useLinks';
-import { useSearchParam } from '../shared/useSearchParam';
-import { useRecord, useWorkload } from '../shared/useWorkload';
-import { useWorkloadRef } from '../shared/useWorkloadRef';
+import { attemptIn, useLinks } from '../shared/hooks/useLinks';
+import { useSearchParam } from '../shared/hooks/useSearchParam';
+import { useRecord, useWorkload } from '../shared/hooks/useWorkload';
+import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import { tabFrom, type WorkloadTab } from '../shared/tabs';
 import { ArtifactsTab } from './ArtifactsTab';
 import { EventsTab } from './EventsTab';
@@ -24,7 +24,7 @@ import { LogsTab } from './logs/LogsTab';
 import { OverviewTab } from './OverviewTab';
 import { TimelineTab } from './timeline/TimelineTab';
 import { YamlTab } from './YamlTab';
-import { shownState } from '../shared/tone';
+import { shownState } from '../shared/theme/tone';
 
 /** The page of one workload. */
 export const WorkloadPage = () => {

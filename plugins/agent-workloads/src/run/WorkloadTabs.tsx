@@ -4,7 +4,7 @@ import Tab from '@material-ui/core/Tab';
 import Tabs from '@material-ui/core/Tabs';
 import { Link } from 'react-router-dom';
 import { WORKLOAD_TABS, type WorkloadTab } from '../shared/tabs';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   tabs: {

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Section } from '../shared/Section';
-import { useText } from '../shared/useText';
-import { YamlSnippet } from '../shared/YamlSnippet';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
+import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { toYaml } from './toYaml';
 
 /** The workload as YAML. */

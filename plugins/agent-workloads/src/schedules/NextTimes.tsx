@@ -1,5 +1,5 @@
-import { useTimeWords } from '../shared/useTimeWords';
-import { Moment } from '../shared/Times';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { Moment } from '../shared/components/Times';
 
 const LIST = { margin: 0, paddingLeft: 20 };
 

@@ -3,13 +3,13 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import { useNavigate } from 'react-router-dom';
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ButtonLink } from '../shared/ButtonLink';
+import { ButtonLink } from '../shared/components/ButtonLink';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
-import { useLinks } from '../shared/useLinks';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useScheduleActions } from './useSchedules';
-import { ConfirmDialog } from '../shared/ConfirmDialog';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { TimingDialog } from './TimingDialog';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 type Action = 'run' | 'edit' | 'suspend' | 'resume' | 'delete';
 

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { RunList } from '../list/RunList';
-import { Await } from '../shared/Await';
-import { Pager } from '../shared/Pager';
-import { Section } from '../shared/Section';
-import { useCursorTrail } from '../shared/useCursorTrail';
-import { useLinks } from '../shared/useLinks';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { Pager } from '../shared/components/Pager';
+import { Section } from '../shared/components/Section';
+import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
 import { useScheduleRuns } from './useSchedules';
 
 /** The runs of a schedule, page by page. */

@@ -1,7 +1,7 @@
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stateOfSchedule, toneOfSchedule } from './schedules';
-import { StatusLabel } from '../shared/StatusLabel';
-import { useText } from '../shared/useText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useText } from '../shared/hooks/useText';
 
 /** State of a schedule. */
 export const ScheduleStateLabel = (props: {

@@ -4,16 +4,16 @@ import TableCell from '@material-ui/core/TableCell';
 import TableRow from '@material-ui/core/TableRow';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLinks } from '../shared/useLinks';
-import { useTimeWords } from '../shared/useTimeWords';
-import { Clipped } from '../shared/Clipped';
-import { EntityLink } from '../shared/EntityLink';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { Clipped } from '../shared/components/Clipped';
+import { EntityLink } from '../shared/components/EntityLink';
 import { ListFrame, useRowStyles } from '../list/ListFrame';
-import { StateLabel } from '../shared/PhaseLabel';
+import { StateLabel } from '../shared/components/PhaseLabel';
 import { sayWhen } from './sayWhen';
 import { ScheduleStateLabel } from './ScheduleStateLabel';
-import { Moment } from '../shared/Times';
-import { useText } from '../shared/useText';
+import { Moment } from '../shared/components/Times';
+import { useText } from '../shared/hooks/useText';
 
 /** Column and width. The name gets the remaining width. */
 const COLUMNS = [

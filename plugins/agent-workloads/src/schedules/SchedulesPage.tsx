@@ -1,18 +1,18 @@
 import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
 import { useSearchParams } from 'react-router-dom';
-import { Await } from '../shared/Await';
-import { GapNotice } from '../shared/GapNotice';
-import { LaunchLink } from '../shared/LaunchLink';
+import { Await } from '../shared/components/Await';
+import { GapNotice } from '../shared/components/GapNotice';
+import { LaunchLink } from '../shared/components/LaunchLink';
 import { ListTitle } from '../list/ListTitle';
-import { Nothing } from '../shared/Nothing';
-import { PageContent } from '../shared/PageContent';
-import { Pager } from '../shared/Pager';
+import { Nothing } from '../shared/components/Nothing';
+import { PageContent } from '../shared/components/PageContent';
+import { Pager } from '../shared/components/Pager';
 import { ScheduleTable } from './ScheduleTable';
-import { SearchField } from '../shared/SearchField';
-import { useText } from '../shared/useText';
-import { useCursorTrail } from '../shared/useCursorTrail';
-import { useLinks } from '../shared/useLinks';
+import { SearchField } from '../shared/components/SearchField';
+import { useText } from '../shared/hooks/useText';
+import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useSchedules } from './useSchedules';
 import { useWaitingCount } from '../list/useWorkloads';
 

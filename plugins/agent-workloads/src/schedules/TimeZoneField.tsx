@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import TextField from '@material-ui/core/TextField';
 import Autocomplete from '@material-ui/lab/Autocomplete';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { timeZoneOf } from './timeZone';
 
 const ZONES = ['Etc/UTC', ...Intl.supportedValuesOf('timeZone')];

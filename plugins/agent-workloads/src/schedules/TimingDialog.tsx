@@ -2,9 +2,9 @@ import { useState } from 'react';
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useScheduleActions } from './useSchedules';
 import { formOfTiming, timingOf, timingProblems } from './timingForm';
-import { ConfirmDialog } from '../shared/ConfirmDialog';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { TimingFields } from './TimingFields';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 /** Changes when a schedule launches. Keeps its other settings. */
 export const TimingDialog = (props: {

@@ -1,7 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
-import { useNow } from '../shared/useNow';
-import { useTimeWords } from '../shared/useTimeWords';
+import { useNow } from '../shared/hooks/useNow';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
 import {
   nextTimes,
   RHYTHMS,
@@ -14,7 +14,7 @@ import { FormField } from '../form/FormField';
 import { NextTimes } from './NextTimes';
 import { TimeZoneField } from './TimeZoneField';
 import { sayProblem } from '../form/sayProblem';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   fields: {

@@ -1,7 +1,7 @@
 import cronstrue from 'cronstrue';
 import { rhythmOf } from './rhythm';
-import type { TimeWords } from '../shared/time';
-import type { Text } from '../shared/useText';
+import type { TimeWords } from '../shared/format/time';
+import type { Text } from '../shared/hooks/useText';
 
 /** When a schedule launches, in words. */
 export function sayWhen(t: Text, say: TimeWords, schedule: string): string {

@@ -1,5 +1,5 @@
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Tone } from '../shared/tone';
+import type { Tone } from '../shared/theme/tone';
 
 /** State of a schedule in one word, for people. */
 export type ScheduleState = 'active' | 'suspended' | 'problem';

@@ -6,7 +6,7 @@ import type {
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
-import { useLiveQuery } from '../shared/useServerQuery';
+import { useLiveQuery } from '../shared/hooks/useServerQuery';
 
 const UNDER_WAY = ['Pending', 'Running', 'Suspended'] as const;
 

@@ -8,9 +8,9 @@ import { HighlightedSearchResultText } from '@backstage/plugin-search-react';
 import ListItemIcon from '@material-ui/core/ListItemIcon';
 import { makeStyles } from '@material-ui/core/styles';
 import { WORKLOAD_STATES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { StateLabel } from '../shared/PhaseLabel';
-import { Readable } from '../shared/Readable';
-import { useText } from '../shared/useText';
+import { StateLabel } from '../shared/components/PhaseLabel';
+import { Readable } from '../shared/components/Readable';
+import { useText } from '../shared/hooks/useText';
 
 /** A workload in the search index. */
 export type WorkloadDocument = IndexableDocument & {

@@ -1,6 +1,6 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { StatusLabel } from '../shared/StatusLabel';
-import { useText } from '../shared/useText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useText } from '../shared/hooks/useText';
 
 /** How many checks found something, in words. */
 export function CheckSummary({ lines }: { lines: readonly SetupLine[] }) {

@@ -1,15 +1,15 @@
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
-import { CommandSnippet } from '../shared/CommandSnippet';
-import { PageContent } from '../shared/PageContent';
-import { PageTitle } from '../shared/PageTitle';
-import { RefText } from '../shared/RefText';
-import { RunSkeleton } from '../shared/RunSkeleton';
-import { Section } from '../shared/Section';
-import { StatusLabel } from '../shared/StatusLabel';
-import { useText } from '../shared/useText';
+import { Await } from '../shared/components/Await';
+import { CommandSnippet } from '../shared/components/CommandSnippet';
+import { PageContent } from '../shared/components/PageContent';
+import { PageTitle } from '../shared/components/PageTitle';
+import { RefText } from '../shared/components/RefText';
+import { RunSkeleton } from '../shared/components/RunSkeleton';
+import { Section } from '../shared/components/Section';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useText } from '../shared/hooks/useText';
 import { CheckSummary } from './CheckSummary';
 import { useSetup } from './useSetup';
 

@@ -4,7 +4,7 @@ import {
   type ServerQuery,
   useServerMutation,
   useServerQuery,
-} from '../shared/useServerQuery';
+} from '../shared/hooks/useServerQuery';
 
 /** The page Setup shows no more environments. */
 const MAX_ENVIRONMENTS = 20;

@@ -1,5 +1,5 @@
 import { blocksOf } from '../files/blocksOf';
-import { formatBytes, shortDigest } from './format';
+import { formatBytes, shortDigest } from './format/format';
 import { newIdempotencyKey } from './idempotencyKey';
 import { tabFrom } from './tabs';
 import { toYaml } from '../run/toYaml';

@@ -2,9 +2,9 @@ import { useEffect, useRef } from 'react';
 import { Navigate, useParams } from 'react-router-dom';
 import { Link, Progress } from '@backstage/core-components';
 import { taskPath } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from '../shared/Failure';
-import { useSearchParam } from '../shared/useSearchParam';
-import { useText } from '../shared/useText';
+import { Failure } from '../shared/components/Failure';
+import { useSearchParam } from '../shared/hooks/useSearchParam';
+import { useText } from '../shared/hooks/useText';
 import { RETRY_KEY } from './retryKey';
 import { useRetry } from './useRetry';
 

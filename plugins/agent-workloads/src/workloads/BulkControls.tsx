@@ -2,8 +2,8 @@ import { lazy, Suspense, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { CONTROL_ACTIONS, type ControlAction } from '../run/controls';
-import { ControlBar } from '../shared/ControlBar';
-import { useText } from '../shared/useText';
+import { ControlBar } from '../shared/components/ControlBar';
+import { useText } from '../shared/hooks/useText';
 
 // The dialog brings the form of a launch, so it doubles the size of the list.
 const ControlDialog = lazy(() =>

@@ -1,10 +1,10 @@
 import Alert, { type Color } from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ButtonLink } from '../shared/ButtonLink';
-import { GapNotice } from '../shared/GapNotice';
-import { useLinks } from '../shared/useLinks';
-import { useText } from '../shared/useText';
+import { ButtonLink } from '../shared/components/ButtonLink';
+import { GapNotice } from '../shared/components/GapNotice';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
 
 /** Lists clusters that the portal can't read completely or can't write to. */
 export const ClusterNotice = (props: { clusters: readonly ClusterView[] }) => (

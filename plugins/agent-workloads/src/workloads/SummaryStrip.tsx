@@ -2,10 +2,10 @@ import ButtonBase from '@material-ui/core/ButtonBase';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import type { WorkloadPage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { TILES, type Tile } from '../list/listFilters';
-import type { Tone } from '../shared/tone';
-import { toneColor, toneTint } from '../shared/toneColors';
-import { ToneIcon } from '../shared/ToneIcon';
-import { useText } from '../shared/useText';
+import type { Tone } from '../shared/theme/tone';
+import { toneColor, toneTint } from '../shared/theme/toneColors';
+import { ToneIcon } from '../shared/components/ToneIcon';
+import { useText } from '../shared/hooks/useText';
 
 const TONES: Record<Tile, Tone> = {
   waitingForMe: 'waiting',

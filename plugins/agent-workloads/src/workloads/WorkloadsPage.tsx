@@ -4,22 +4,25 @@ import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
 import Typography from '@material-ui/core/Typography';
 import type { WorkloadPage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../shared/Await';
+import { Await } from '../shared/components/Await';
 import { BulkControls } from './BulkControls';
 import { ClusterNotice } from './ClusterNotice';
-import { LaunchLink } from '../shared/LaunchLink';
+import { LaunchLink } from '../shared/components/LaunchLink';
 import { ListFilterBar } from '../list/ListFilterBar';
 import { ListTitle } from '../list/ListTitle';
-import { Nothing } from '../shared/Nothing';
-import { Pager } from '../shared/Pager';
-import { PageContent } from '../shared/PageContent';
+import { Nothing } from '../shared/components/Nothing';
+import { Pager } from '../shared/components/Pager';
+import { PageContent } from '../shared/components/PageContent';
 import { SummaryStrip } from './SummaryStrip';
-import { useText } from '../shared/useText';
+import { useText } from '../shared/hooks/useText';
 import { WorkloadTable, WorkloadTableSkeleton } from '../list/WorkloadTable';
-import { useClusters } from '../shared/useClusters';
-import { type CursorTrail, useCursorTrail } from '../shared/useCursorTrail';
-import { useLastValue } from '../shared/useKept';
-import { useLinks } from '../shared/useLinks';
+import { useClusters } from '../shared/hooks/useClusters';
+import {
+  type CursorTrail,
+  useCursorTrail,
+} from '../shared/hooks/useCursorTrail';
+import { useLastValue } from '../shared/hooks/useKept';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useListFilters } from '../list/useListFilters';
 import { useWorkloads } from '../list/useWorkloads';
 import {

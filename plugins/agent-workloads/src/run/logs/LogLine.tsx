@@ -1,8 +1,8 @@
 import { memo } from 'react';
 import { makeStyles, useTheme } from '@material-ui/core/styles';
 import { type LogRecord, readRecord, readSpans, splitFound } from './logRecord';
-import { toneColor, toneTint } from '../../shared/toneColors';
-import { useText } from '../../shared/useText';
+import { toneColor, toneTint } from '../../shared/theme/toneColors';
+import { useText } from '../../shared/hooks/useText';
 
 /** Browsers need long to draw longer lines. The download has them. */
 const MAX_SHOWN = 5_000;

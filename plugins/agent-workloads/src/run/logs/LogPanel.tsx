@@ -13,10 +13,10 @@ import {
 import { useLog } from './useLog';
 import { useDownload } from '../../files/useDownload';
 import { lineCount, type LogBlock } from './logText';
-import { ControlBar } from '../../shared/ControlBar';
+import { ControlBar } from '../../shared/components/ControlBar';
 import { LogView } from './LogView';
-import { SearchField } from '../../shared/SearchField';
-import { useText } from '../../shared/useText';
+import { SearchField } from '../../shared/components/SearchField';
+import { useText } from '../../shared/hooks/useText';
 
 /** The newest lines that the page loads. */
 const TAIL = 100_000;

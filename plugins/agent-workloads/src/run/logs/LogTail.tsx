@@ -6,9 +6,9 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLog } from './useLog';
 import { lineCount } from './logText';
-import { ButtonLink } from '../../shared/ButtonLink';
+import { ButtonLink } from '../../shared/components/ButtonLink';
 import { LogView } from './LogView';
-import { useText } from '../../shared/useText';
+import { useText } from '../../shared/hooks/useText';
 
 /** Enough for most error messages. */
 const LINES = 40;

@@ -4,14 +4,14 @@ import type {
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Await } from '../../shared/Await';
-import { Choice } from '../../shared/Choice';
+import { Await } from '../../shared/components/Await';
+import { Choice } from '../../shared/components/Choice';
 import { LogPanel } from './LogPanel';
-import { Nothing } from '../../shared/Nothing';
-import { Section } from '../../shared/Section';
-import { useText } from '../../shared/useText';
-import { useSearchParam } from '../../shared/useSearchParam';
-import { useAttempt } from '../../shared/useWorkload';
+import { Nothing } from '../../shared/components/Nothing';
+import { Section } from '../../shared/components/Section';
+import { useText } from '../../shared/hooks/useText';
+import { useSearchParam } from '../../shared/hooks/useSearchParam';
+import { useAttempt } from '../../shared/hooks/useWorkload';
 import { isAtWork, mainStep, stepsWithLogs } from './logSteps';
 
 /** Argo runs these beside each step: `init` prepares its files, and `wait` stores its results. */

@@ -2,7 +2,7 @@ import {
   toSearchText,
   TERMINAL_CODE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Tone } from '../../shared/tone';
+import type { Tone } from '../../shared/theme/tone';
 
 /** Part of a line in one style. */
 export interface LogSpan {

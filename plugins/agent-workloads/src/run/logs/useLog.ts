@@ -6,7 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../../api';
 import { addText, endText, type LogText, NO_LOG } from './logText';
-import { asError } from '../../shared/errors';
+import { asError } from '../../shared/format/errors';
 
 /** Each update renders, and people can't read faster. */
 const UPDATE_MS = 200;

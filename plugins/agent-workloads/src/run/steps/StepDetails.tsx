@@ -5,15 +5,15 @@ import type {
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { attemptIn, useLinks } from '../../shared/useLinks';
+import { attemptIn, useLinks } from '../../shared/hooks/useLinks';
 import type { StepBox } from './stepBoxes';
 import { isGate } from './stepGraph';
 import { byUrgency, type GateStates } from './stepStates';
 import { LogTail } from '../logs/LogTail';
-import { Section } from '../../shared/Section';
+import { Section } from '../../shared/components/Section';
 import { StepList } from './StepList';
 import { StepPanel } from './StepPanel';
-import { useText } from '../../shared/useText';
+import { useText } from '../../shared/hooks/useText';
 
 type Props = {
   workload: WorkloadDetail;

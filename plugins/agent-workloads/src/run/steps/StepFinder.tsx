@@ -5,9 +5,9 @@ import Autocomplete, {
 } from '@material-ui/lab/Autocomplete';
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateStates } from './stepStates';
-import { stateOfStep } from '../../shared/tone';
-import { ToneIcon } from '../../shared/ToneIcon';
-import { useText } from '../../shared/useText';
+import { stateOfStep } from '../../shared/theme/tone';
+import { ToneIcon } from '../../shared/components/ToneIcon';
+import { useText } from '../../shared/hooks/useText';
 
 /** People don't read longer lists. More letters narrow the list. */
 const filter = createFilterOptions<NodeView>({ limit: 30 });

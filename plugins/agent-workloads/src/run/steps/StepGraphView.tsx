@@ -6,7 +6,7 @@ import {
   useRef,
 } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import { useKept } from '../../shared/useKept';
+import { useKept } from '../../shared/hooks/useKept';
 import { useMouseMoves } from './useMouseMoves';
 import { useViewport, type Viewport } from './useViewport';
 import { layOut, type Line } from './layeredLayout';
@@ -21,11 +21,11 @@ import {
   touches,
 } from './stepGraph';
 import { countStates, type GateStates, URGENT } from './stepStates';
-import { stateOfStep } from '../../shared/tone';
+import { stateOfStep } from '../../shared/theme/tone';
 import { sayRetry } from './sayRetry';
 import { StepLines } from './StepLines';
 import { StepNode } from './StepNode';
-import { type Text, useText } from '../../shared/useText';
+import { type Text, useText } from '../../shared/hooks/useText';
 import { ZoomButtons } from './ZoomButtons';
 
 const useStyles = makeStyles(theme => ({

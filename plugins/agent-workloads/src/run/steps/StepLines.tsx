@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { useTheme } from '@material-ui/core/styles';
 import type { Drawn } from './stepGraph';
-import { toneColor } from '../../shared/toneColors';
+import { toneColor } from '../../shared/theme/toneColors';
 
 type Props = { width: number; height: number; lines: readonly Drawn[] };
 

@@ -9,10 +9,10 @@ import {
 import type { GateStates } from './stepStates';
 import { BlockedText } from './BlockedText';
 import { sayRetry } from './sayRetry';
-import { StepStateLabel } from '../../shared/PhaseLabel';
-import { SearchField } from '../../shared/SearchField';
-import { Elapsed } from '../../shared/Times';
-import { useText } from '../../shared/useText';
+import { StepStateLabel } from '../../shared/components/PhaseLabel';
+import { SearchField } from '../../shared/components/SearchField';
+import { Elapsed } from '../../shared/components/Times';
+import { useText } from '../../shared/hooks/useText';
 
 /** `PAGE` steps are shown at first. A list of up to `SHORT` steps needs no search. */
 const PAGE = 100;

@@ -1,10 +1,10 @@
 import { type CSSProperties, memo } from 'react';
 import { makeStyles, useTheme } from '@material-ui/core/styles';
 import { BOX_HEIGHT, BOX_WIDTH } from './stepGraph';
-import type { Tone } from '../../shared/tone';
-import { Elapsed } from '../../shared/Times';
-import { toneColor, toneTint } from '../../shared/toneColors';
-import { ToneIcon } from '../../shared/ToneIcon';
+import type { Tone } from '../../shared/theme/tone';
+import { Elapsed } from '../../shared/components/Times';
+import { toneColor, toneTint } from '../../shared/theme/toneColors';
+import { ToneIcon } from '../../shared/components/ToneIcon';
 
 const useStyles = makeStyles(theme => ({
   box: {

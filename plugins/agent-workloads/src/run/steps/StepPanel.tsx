@@ -8,15 +8,15 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stateOfStep, type Tone } from '../../shared/tone';
+import { stateOfStep, type Tone } from '../../shared/theme/tone';
 import { BlockedText } from './BlockedText';
 import { sayRetry } from './sayRetry';
-import { ButtonLink } from '../../shared/ButtonLink';
-import { Definitions } from '../../shared/Definitions';
-import { StepStateLabel } from '../../shared/PhaseLabel';
-import { Section } from '../../shared/Section';
-import { Elapsed, Moment } from '../../shared/Times';
-import { useText } from '../../shared/useText';
+import { ButtonLink } from '../../shared/components/ButtonLink';
+import { Definitions } from '../../shared/components/Definitions';
+import { StepStateLabel } from '../../shared/components/PhaseLabel';
+import { Section } from '../../shared/components/Section';
+import { Elapsed, Moment } from '../../shared/components/Times';
+import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   message: { marginTop: theme.spacing(2), overflowWrap: 'anywhere' },

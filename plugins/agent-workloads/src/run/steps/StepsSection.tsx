@@ -11,9 +11,9 @@ import type {
   AttemptView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Section } from '../../shared/Section';
-import { useSearchParam } from '../../shared/useSearchParam';
-import { useText } from '../../shared/useText';
+import { Section } from '../../shared/components/Section';
+import { useSearchParam } from '../../shared/hooks/useSearchParam';
+import { useText } from '../../shared/hooks/useText';
 import { lastTry, stepAtWork } from '../logs/logSteps';
 import { findChosen, toStepBoxes } from './stepBoxes';
 import { StepDetails } from './StepDetails';

@@ -10,7 +10,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import ToggleButton from '@material-ui/lab/ToggleButton';
 import ToggleButtonGroup from '@material-ui/lab/ToggleButtonGroup';
 import { STEPS_VIEWS, type StepsView } from './useStepsView';
-import { useText } from '../../shared/useText';
+import { useText } from '../../shared/hooks/useText';
 
 const ICONS: Record<StepsView, ComponentType<SvgIconProps>> = {
   right: RightIcon,

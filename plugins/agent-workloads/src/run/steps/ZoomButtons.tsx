@@ -5,7 +5,7 @@ import AddIcon from '@material-ui/icons/Add';
 import FitIcon from '@material-ui/icons/AspectRatio';
 import RemoveIcon from '@material-ui/icons/Remove';
 import type { Viewport } from './useViewport';
-import { useText } from '../../shared/useText';
+import { useText } from '../../shared/hooks/useText';
 
 const STEP = 1.3;
 

@@ -2,7 +2,7 @@ import {
   failedTries,
   type NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Text } from '../../shared/useText';
+import type { Text } from '../../shared/hooks/useText';
 
 /** The number of the try, and why the last one failed. Undefined if the step is not tried again. */
 export function sayRetry(t: Text, step: NodeView): string | undefined {

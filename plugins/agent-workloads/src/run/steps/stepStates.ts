@@ -2,7 +2,7 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stateOfStep, type StepTone } from '../../shared/tone';
+import { stateOfStep, type StepTone } from '../../shared/theme/tone';
 
 /** States of gates, by node id. */
 export type GateStates = ReadonlyMap<string, GateState>;

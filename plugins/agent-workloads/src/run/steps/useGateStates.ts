@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useRecord } from '../../shared/useWorkload';
+import { useRecord } from '../../shared/hooks/useWorkload';
 import type { GateStates } from './stepStates';
 
 /** How the gates of an attempt ended. Argo's steps only say succeeded or failed. */

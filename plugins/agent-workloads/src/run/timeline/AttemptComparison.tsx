@@ -5,8 +5,8 @@ import type {
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useKeptParts } from '../../shared/useKept';
-import { useTimeWords } from '../../shared/useTimeWords';
+import { useKeptParts } from '../../shared/hooks/useKept';
+import { useTimeWords } from '../../shared/hooks/useTimeWords';
 import {
   type Change,
   changedValues,
@@ -17,14 +17,14 @@ import {
 } from './compareAttempts';
 import type { GateStates } from '../steps/stepStates';
 import { useGateStates } from '../steps/useGateStates';
-import { Clipped } from '../../shared/Clipped';
-import { StateLabel } from '../../shared/PhaseLabel';
+import { Clipped } from '../../shared/components/Clipped';
+import { StateLabel } from '../../shared/components/PhaseLabel';
 import { PlainState } from './PlainState';
 import { StepDuration } from './StepDuration';
 import { useRowStyles } from './stepRows';
 import { useRunValues } from './useRunValues';
-import { QuotingText } from '../../shared/RefText';
-import { useText } from '../../shared/useText';
+import { QuotingText } from '../../shared/components/RefText';
+import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   row: {

@@ -3,10 +3,10 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stateOfStep } from '../../shared/tone';
-import { toneColor } from '../../shared/toneColors';
-import { ToneIcon } from '../../shared/ToneIcon';
-import { useText } from '../../shared/useText';
+import { stateOfStep } from '../../shared/theme/tone';
+import { toneColor } from '../../shared/theme/toneColors';
+import { ToneIcon } from '../../shared/components/ToneIcon';
+import { useText } from '../../shared/hooks/useText';
 
 /** State of a step for tables with a thousand rows. Has no styles of its own, because they would take long. */
 export const PlainState = (props: { step: NodeView; gate?: GateState }) => {

@@ -1,7 +1,7 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useTimeWords } from '../../shared/useTimeWords';
-import { durationBetween } from '../../shared/time';
-import { Elapsed } from '../../shared/Times';
+import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { durationBetween } from '../../shared/format/time';
+import { Elapsed } from '../../shared/components/Times';
 
 /** How long a step took. Only an active one has a timer, because a table can have a thousand. */
 export const StepDuration = (props: {

@@ -2,15 +2,15 @@ import type { CSSProperties, ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useKeptParts } from '../../shared/useKept';
-import { useNow } from '../../shared/useNow';
-import { useTimeWords } from '../../shared/useTimeWords';
+import { useKeptParts } from '../../shared/hooks/useKept';
+import { useNow } from '../../shared/hooks/useNow';
+import { useTimeWords } from '../../shared/hooks/useTimeWords';
 import type { GateStates } from '../steps/stepStates';
 import { type Cut, placeOf, timeAt } from './longWaits';
 import { marksOf, type Timeline as Model, toTimeline } from './spans';
 import { useRowStyles } from './stepRows';
 import { TimelineRow } from './TimelineRow';
-import { useText } from '../../shared/useText';
+import { useText } from '../../shared/hooks/useText';
 
 /** Room after the line for now, as a part of the time so far. */
 const AHEAD = 0.08;

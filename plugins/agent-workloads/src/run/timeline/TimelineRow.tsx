@@ -5,16 +5,16 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useTimeWords } from '../../shared/useTimeWords';
+import { useTimeWords } from '../../shared/hooks/useTimeWords';
 import { type Cut, placeOf } from './longWaits';
 import type { Span, TimelineRow as Row } from './spans';
 import { BlockedText } from '../steps/BlockedText';
 import { PlainState } from './PlainState';
 import { StepDuration } from './StepDuration';
 import { useRowStyles, visuallyHidden } from './stepRows';
-import { Elapsed } from '../../shared/Times';
-import { toneColor } from '../../shared/toneColors';
-import { useText } from '../../shared/useText';
+import { Elapsed } from '../../shared/components/Times';
+import { toneColor } from '../../shared/theme/toneColors';
+import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   track: { position: 'relative', height: 20 },

@@ -4,16 +4,16 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AttemptComparison } from './AttemptComparison';
-import { Await } from '../../shared/Await';
-import { Choice } from '../../shared/Choice';
-import { Section } from '../../shared/Section';
+import { Await } from '../../shared/components/Await';
+import { Choice } from '../../shared/components/Choice';
+import { Section } from '../../shared/components/Section';
 import { Timeline } from './Timeline';
-import { useText } from '../../shared/useText';
-import { useSearchParam } from '../../shared/useSearchParam';
-import { useLinks } from '../../shared/useLinks';
-import { useAttempt } from '../../shared/useWorkload';
+import { useText } from '../../shared/hooks/useText';
+import { useSearchParam } from '../../shared/hooks/useSearchParam';
+import { useLinks } from '../../shared/hooks/useLinks';
+import { useAttempt } from '../../shared/hooks/useWorkload';
 import { useGateStates } from '../steps/useGateStates';
-import { shownState } from '../../shared/tone';
+import { shownState } from '../../shared/theme/tone';
 
 /** Not empty, because the label would cover an empty value. */
 const NONE = 'none';

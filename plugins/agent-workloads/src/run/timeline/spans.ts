@@ -4,7 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type Cut, cutLongWaits } from './longWaits';
 import { isGate } from '../steps/stepGraph';
-import { stateOfStep, type Tone } from '../../shared/tone';
+import { stateOfStep, type Tone } from '../../shared/theme/tone';
 
 /** A part of a bar: one try of a step, or the time at a gate. In milliseconds after the start of the run. */
 export type Span = {

@@ -1,7 +1,7 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { startOf } from '../../launch/launchStart';
-import { useText } from '../../shared/useText';
-import { useRecord, useResults } from '../../shared/useWorkload';
+import { useText } from '../../shared/hooks/useText';
+import { useRecord, useResults } from '../../shared/hooks/useWorkload';
 
 /** Values by their names for people. */
 type Values = ReadonlyMap<string, string>;

@@ -1,0 +1,39 @@
+import { forwardRef, useId } from 'react';
+import TextField, { type TextFieldProps } from '@material-ui/core/TextField';
+import { useText } from '../../shared/hooks/useText';
+import { bytesOf, commentProblem, type Vote } from '../gates';
+
+/** The comment on a decision. It keeps its lines, and says at once if it is too long. */
+export const CommentField = forwardRef<
+  HTMLTextAreaElement,
+  Pick<TextFieldProps, 'className' | 'disabled' | 'minRows'> & {
+    value: string;
+    /** What the user tried to do. Some decisions need a comment. */
+    tried?: Vote;
+    help?: string;
+    onChange(comment: string): void;
+  }
+>((props, ref) => {
+  const { value, tried = 'approve', help, onChange, ...rest } = props;
+  const t = useText();
+  const problem = commentProblem(tried, value);
+  const problems = {
+    required: t('gate.decide.commentRequired'),
+    tooLong: t('gate.decide.commentTooLong', { bytes: String(bytesOf(value)) }),
+  };
+  return (
+    <TextField
+      {...rest}
+      id={useId()}
+      inputRef={ref}
+      fullWidth
+      multiline
+      maxRows={10}
+      label={t('gate.decide.comment')}
+      value={value}
+      error={problem !== undefined}
+      helperText={problem ? problems[problem] : help}
+      onChange={event => onChange(event.target.value)}
+    />
+  );
+});

@@ -1,0 +1,77 @@
+import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
+import type {
+  DecisionView,
+  GateState,
+  Proposal,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { EntityLink } from '../../shared/components/EntityLink';
+import { RefText } from '../../shared/components/RefText';
+import { SelectionDetails } from './SelectionDetails';
+import { Moment } from '../../shared/components/Times';
+import { useText } from '../../shared/hooks/useText';
+
+const NOBODY: Partial<Record<GateState, 'none' | 'policy'>> = {
+  Waiting: 'none',
+  Approved: 'policy',
+};
+
+const useStyles = makeStyles(theme => ({
+  list: { listStyle: 'none', margin: 0, padding: 0 },
+  item: {
+    padding: theme.spacing(1, 0),
+    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
+  },
+  quiet: { color: theme.palette.text.secondary },
+  comment: {
+    margin: theme.spacing(0.5, 0, 0),
+    paddingLeft: theme.spacing(1.5),
+    borderLeft: `3px solid ${theme.palette.divider}`,
+    whiteSpace: 'pre-wrap',
+    overflowWrap: 'anywhere',
+  },
+}));
+
+/** All decisions at a gate, with person, time, comment and changes. */
+export const DecisionList = (props: {
+  decisions: readonly DecisionView[];
+  state: GateState;
+  proposal?: Proposal;
+}) => {
+  const t = useText();
+  const classes = useStyles();
+  if (props.decisions.length === 0) {
+    return (
+      <Typography variant="body2" color="textSecondary">
+        {t(`gate.decisions.${NOBODY[props.state] ?? 'nobody'}`)}
+      </Typography>
+    );
+  }
+  return (
+    <ul className={classes.list}>
+      {props.decisions.map(
+        ({ id, by, decision, comment, selection, at, assignee }) => (
+          <li key={id} className={classes.item}>
+            <EntityLink entityRef={by} />{' '}
+            {assignee ? (
+              <RefText text={t('gate.decisions.delegate', { assignee })} />
+            ) : (
+              t(`gate.decisions.${decision}`)
+            )}{' '}
+            <span className={classes.quiet}>
+              <Moment at={at} />
+            </span>
+            {comment && <p className={classes.comment}>{comment}</p>}
+            {selection && (
+              <SelectionDetails
+                selection={selection}
+                proposal={props.proposal}
+                isRequested={decision === 'sendBack'}
+              />
+            )}
+          </li>
+        ),
+      )}
+    </ul>
+  );
+};

@@ -1,0 +1,54 @@
+import { entityRouteRef } from '@backstage/plugin-catalog-react';
+import { renderInTestApp } from '@backstage/test-utils';
+import { aGate } from '../../../dev/examples';
+import { TermsList } from './TermsList';
+
+const { terms } = aGate(Date.now());
+
+/** The sentences for these terms. */
+async function say(shown: Partial<typeof terms>): Promise<string> {
+  const { container } = await renderInTestApp(<TermsList terms={shown} />, {
+    mountedRoutes: { '/catalog/:namespace/:kind/:name': entityRouteRef },
+  });
+  const sentences = [...container.querySelectorAll('p, li')];
+  return sentences.map(({ textContent }) => textContent).join('\n');
+}
+
+describe('TermsList', () => {
+  it('says who decides, by when and how strictly', async () => {
+    expect((await say(terms)).split('\n')).toEqual([
+      expect.stringMatching(/^This gate needs/),
+      expect.stringMatching(/^The policy can approve alone/),
+      'The requester can’t approve their own run.',
+      'When the time is up, the gate rejects the run.',
+      'The strict policy applies.',
+    ]);
+  });
+
+  it.each([
+    ['people always decide', { mode: 'Manual' }, 'This gate needs', 'alone'],
+    ['people never decide', { mode: 'Policy' }, 'Only the policy', 'requester'],
+    ['self-approval is allowed', { allowSelfApproval: true }, 'may', 'can’t'],
+    ['the gate goes on', { onTimeout: 'Hold' }, 'still waits', 'rejects'],
+    ['it asks others', { onTimeout: 'Escalate' }, 'can decide too', 'Hold'],
+  ] as const)('when %s', async (_, change, said, unsaid) => {
+    const words = await say({ ...terms, ...change });
+    expect(words).toContain(said);
+    expect(words).not.toContain(unsaid);
+  });
+
+  it.each([
+    ['says which groups must take part', 'Manual', true],
+    ['says nothing of groups if only the policy decides', 'Policy', false],
+  ] as const)('%s', async (_, mode, isSaid) => {
+    const mustInclude = ['group:default/legal'];
+    const words = await say({ ...terms, mode, mustInclude });
+    expect(words.includes('must approve')).toBe(isSaid);
+  });
+
+  it('says of a floor only what it sets', async () => {
+    expect(await say({ threshold: '0.50' })).toBe(
+      'The policy can approve alone if the confidence is 0.50 or more.',
+    );
+  });
+});

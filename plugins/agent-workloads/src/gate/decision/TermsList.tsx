@@ -1,0 +1,98 @@
+import { makeStyles } from '@material-ui/core/styles';
+import type {
+  ApprovalRules,
+  GateView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { RefText } from '../../shared/components/RefText';
+import { type Text, useText } from '../../shared/hooks/useText';
+import { useTimeWords } from '../../shared/hooks/useTimeWords';
+
+type Terms = ApprovalRules | GateView['terms'];
+
+const useStyles = makeStyles(theme => ({
+  first: { margin: theme.spacing(0, 0, 1), fontWeight: 600 },
+  list: { margin: 0, paddingLeft: theme.spacing(2.5) },
+}));
+
+/** The terms of a gate as sentences: who must approve and in what time, and then the others. */
+export const TermsList = (props: {
+  terms: Terms;
+  /** How long the gate waits for people. */
+  seconds?: number;
+}) => {
+  const { terms, seconds } = props;
+  const t = useText();
+  const say = useTimeWords();
+  const classes = useStyles();
+  const time =
+    seconds === undefined || terms.mode === 'Policy'
+      ? []
+      : [t('launch.terms.time', { duration: say.duration(seconds * 1000) })];
+  const first = [...sayWhoApproves(t, terms), ...time];
+  return (
+    <>
+      {first.length > 0 && (
+        <p className={classes.first}>
+          <RefText text={first.join(' ')} />
+        </p>
+      )}
+      <ul className={classes.list}>
+        {[...sayExceptions(t, terms), ...sayTheRest(t, terms)].map(sentence => (
+          <li key={sentence}>
+            <RefText text={sentence} />
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+};
+
+function* sayWhoApproves(t: Text, terms: Terms) {
+  const {
+    mode,
+    requiredApprovals: count,
+    approvers = [],
+    mustInclude = [],
+  } = terms;
+  if (mode === 'Policy') {
+    yield t('launch.terms.policyOnly');
+    return;
+  }
+  if (count !== undefined)
+    yield t('launch.terms.needs', {
+      count,
+      from: approvers.join(t('launch.terms.or')) || t('launch.terms.nobody'),
+    });
+  if (mustInclude.length > 0)
+    yield t('launch.terms.mustInclude', {
+      count: mustInclude.length,
+      groups: mustInclude.join(', '),
+    });
+}
+
+function* sayExceptions(
+  t: Text,
+  { mode, threshold, allowSelfApproval }: Terms,
+) {
+  if (mode === 'Manual') yield t('launch.terms.manual');
+  else if (threshold) yield t('launch.terms.auto', { threshold });
+  if (mode !== 'Policy' && allowSelfApproval !== undefined)
+    yield t(`launch.terms.${allowSelfApproval ? 'self' : 'noSelf'}`);
+}
+
+function* sayTheRest(
+  t: Text,
+  { onTimeout, escalateTo = [], opaPolicy }: Terms,
+) {
+  if (onTimeout === 'Escalate')
+    yield t('launch.terms.timeoutEscalate', {
+      others: escalateTo.join(t('launch.terms.and')),
+    });
+  else if (onTimeout) yield t(`launch.terms.timeout${onTimeout}`);
+  if (opaPolicy)
+    yield t(
+      `launch.terms.${
+        opaPolicy === 'strict' ? 'policyStrict' : 'policyPermissive'
+      }`,
+    );
+}

@@ -1,0 +1,63 @@
+import { useMemo, useSyncExternalStore } from 'react';
+import Button from '@material-ui/core/Button';
+import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
+import AlertTitle from '@material-ui/lab/AlertTitle';
+import type {
+  AgentQuestion,
+  Selection,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { keepText, keptText, watchTexts } from '../../shared/keptTexts';
+import { useText } from '../../shared/hooks/useText';
+import { readDraft } from './keptDrafts';
+
+/** What the user wrote at a gate where they can't decide any more, so that they can copy it. */
+export const UnsentText = (props: {
+  /** Name of the draft. */
+  name: string;
+  questions?: readonly AgentQuestion[];
+  /** The answers of the last approver. Drafts start with them. */
+  given?: Selection['answers'];
+}) => {
+  const { name, questions = [], given = {} } = props;
+  const t = useText();
+  const kept = useSyncExternalStore(watchTexts, () => keptText(name));
+  const draft = useMemo(() => readDraft(kept)?.draft, [kept]);
+  const texts = [
+    { id: '', label: t('gate.decide.comment'), text: draft?.comment },
+    ...questions
+      .filter(({ type, enum: values }) => type === 'string' && !values)
+      .map(({ id, text }) => ({
+        id,
+        label: text,
+        text: draft?.answers.get(id),
+      }))
+      .filter(({ id, text }) => text !== given[id]),
+  ].filter(({ text }) => text?.trim());
+  if (texts.length === 0) return null;
+  return (
+    <Alert
+      severity="info"
+      style={{ marginBottom: 16, overflowWrap: 'anywhere' }}
+      action={
+        <Button
+          size="small"
+          color="inherit"
+          onClick={() => keepText(name, undefined)}
+        >
+          {t('gate.draft.discard')}
+        </Button>
+      }
+    >
+      <AlertTitle>{t('gate.draft.unsent')}</AlertTitle>
+      {texts.map(({ id, label, text }) => (
+        <div key={id}>
+          <Typography variant="caption" color="textSecondary">
+            {label}
+          </Typography>
+          <Typography style={{ whiteSpace: 'pre-wrap' }}>{text}</Typography>
+        </div>
+      ))}
+    </Alert>
+  );
+};

@@ -1,0 +1,199 @@
+import {
+  type AgentQuestion,
+  type DecisionView,
+  defaultAnswer,
+  type PipelineParameter,
+  type Proposal,
+  type ProposedAction,
+  type Selection,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { bytesOf } from '../gates';
+import { isChanged, pairsOf, type Parameters } from '../proposal/parameters';
+import { isEarly, isLeftOut, type JudgedAction } from '../proposal/proposal';
+import { parameterProblem } from '../../form/parameterProblem';
+import type { FieldProblem } from '../../form/fieldProblem';
+import { numberProblem, typedNumber } from '../../form/typedNumber';
+
+/** A decision as the page edits it. */
+export type Draft = {
+  /** Ids of actions that must not run. */
+  excluded: ReadonlySet<string>;
+  /** All parameters of edited actions, by the id of the action. */
+  edited: ReadonlyMap<string, Parameters>;
+  /** Texts as in the fields, by the id of the question. */
+  answers: ReadonlyMap<string, string>;
+  comment: string;
+};
+
+const MAX_SELECTION_BYTES = 8 * 1024;
+
+/** The last approval. The next approver starts with its selection. */
+export function lastApproval(
+  decisions: readonly DecisionView[],
+): DecisionView | undefined {
+  return decisions.filter(({ decision }) => decision === 'approve').at(-1);
+}
+
+/** True if the approval of this person still stands. */
+export function hasApproved(
+  decisions: readonly DecisionView[],
+  person: string,
+): boolean {
+  const own = decisions.filter(
+    ({ by, decision }) =>
+      by.toLowerCase() === person.toLowerCase() &&
+      ['approve', 'withdraw'].includes(decision),
+  );
+  return own.at(-1)?.decision === 'approve';
+}
+
+/** What earlier attempts did is excluded, unless an approver includes it. */
+export function draftOf(
+  selection: Selection = {},
+  actions: readonly JudgedAction[] = [],
+): Draft {
+  const { excluded = [], included = [], edited = {}, answers = {} } = selection;
+  const done = actions
+    .filter(action => isLeftOut(action) && !included.includes(action.id))
+    .map(({ id }) => id);
+  return {
+    excluded: new Set([...excluded, ...done]),
+    edited: new Map(Object.entries(edited)),
+    answers: new Map(
+      Object.entries(answers).map(([id, answer]) => [id, String(answer)]),
+    ),
+    comment: '',
+  };
+}
+
+/** The portal can begin an action after somebody has changed it in a draft. It runs as it was proposed. */
+export function withoutEarly(
+  draft: Draft,
+  actions: readonly JudgedAction[],
+): Draft {
+  const early = new Set(actions.filter(isEarly).map(({ id }) => id));
+  if (early.size === 0) return draft;
+  return {
+    ...draft,
+    excluded: new Set([...draft.excluded].filter(id => !early.has(id))),
+    edited: new Map([...draft.edited].filter(([id]) => !early.has(id))),
+  };
+}
+
+/** Excludes all of these actions, or includes them if one was excluded. */
+export function withToggled(draft: Draft, ids: readonly string[]): Draft {
+  const excluded = new Set(draft.excluded);
+  const included = ids.filter(id => excluded.delete(id)).length > 0;
+  if (!included) ids.forEach(id => excluded.add(id));
+  return { ...draft, excluded };
+}
+
+/** Changes the parameters of an action. Its own parameters undo the change. */
+export function withEdit(
+  draft: Draft,
+  action: ProposedAction,
+  parameters: Parameters | undefined,
+): Draft {
+  const edited = new Map(draft.edited);
+  if (parameters && pairsOf(action.parameters, parameters).some(isChanged)) {
+    edited.set(action.id, parameters);
+  } else {
+    edited.delete(action.id);
+  }
+  return { ...draft, edited };
+}
+
+export function withAnswer(draft: Draft, id: string, text: string): Draft {
+  return { ...draft, answers: new Map(draft.answers).set(id, text) };
+}
+
+/** The text in the field of a question. */
+export function answerText(draft: Draft, question: AgentQuestion): string {
+  return (
+    draft.answers.get(question.id) ?? String(defaultAnswer(question) ?? '')
+  );
+}
+
+/** A question as a parameter, because both use the same fields and rules. */
+export function questionField(question: AgentQuestion): PipelineParameter {
+  const { text, type, enum: values } = question;
+  return { name: text, type, enum: values, required: true };
+}
+
+/** True for the number that the agent suggests. Only one that a person types can have two meanings, e.g. 1.125. */
+function isSuggested(question: AgentQuestion, text: string): boolean {
+  const preset = defaultAnswer(question);
+  return typeof preset === 'number' && String(preset) === text;
+}
+
+/** What is wrong with the answer to a question. */
+export function answerProblem(
+  question: AgentQuestion,
+  text: string,
+): FieldProblem | undefined {
+  if (isSuggested(question, text)) return undefined;
+  return question.type === 'number' && !question.enum && text !== ''
+    ? numberProblem(text)
+    : parameterProblem(questionField(question), text);
+}
+
+export function isAnswered(draft: Draft, question: AgentQuestion): boolean {
+  return answerProblem(question, answerText(draft, question)) === undefined;
+}
+
+function answerOf(draft: Draft, question: AgentQuestion) {
+  const text = answerText(draft, question);
+  if (question.type === 'number')
+    // Nobody means another number by a choice, or by what the agent suggests.
+    return question.enum?.includes(text) || isSuggested(question, text)
+      ? Number(text)
+      : typedNumber(text) ?? text;
+  return question.type === 'boolean' ? text === 'true' : text;
+}
+
+/** The actions that run after an approval, as the approver edited them. */
+export function selectedActions<T extends ProposedAction>(
+  actions: readonly T[],
+  { excluded, edited }: Draft,
+): readonly T[] {
+  return actions
+    .filter(({ id }) => !excluded.has(id))
+    .map(action => {
+      const parameters = edited.get(action.id);
+      return parameters ? { ...action, parameters } : action;
+    });
+}
+
+/** What the page sends. Equal selections have the same order. Leaves out changes of actions that do not run. */
+export function selectionOf(
+  draft: Draft,
+  proposal: { actions: readonly JudgedAction[] } & Pick<Proposal, 'questions'>,
+): Selection {
+  const { actions, questions = [] } = proposal;
+  const excluded = actions
+    .filter(action => !isLeftOut(action) && draft.excluded.has(action.id))
+    .map(({ id }) => id);
+  const included = actions
+    .filter(action => isLeftOut(action) && !draft.excluded.has(action.id))
+    .map(({ id }) => id);
+  const edited = actions.flatMap(({ id }) => {
+    const parameters = draft.edited.get(id);
+    return parameters && !draft.excluded.has(id)
+      ? [[id, parameters] as const]
+      : [];
+  });
+  const answers = questions.map(
+    question => [question.id, answerOf(draft, question)] as const,
+  );
+  return {
+    ...(excluded.length > 0 && { excluded }),
+    ...(included.length > 0 && { included }),
+    ...(edited.length > 0 && { edited: Object.fromEntries(edited) }),
+    ...(answers.length > 0 && { answers: Object.fromEntries(answers) }),
+  };
+}
+
+/** True if the portal refuses the selection because of its size. */
+export function isTooLarge(selection: Selection): boolean {
+  return bytesOf(JSON.stringify(selection)) > MAX_SELECTION_BYTES;
+}

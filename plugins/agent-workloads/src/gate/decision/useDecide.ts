@@ -1,0 +1,57 @@
+import { useRef } from 'react';
+import type {
+  DecisionRequest,
+  GateView,
+  WorkloadRef,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useCountAgain } from '../../list/useWorkloads';
+import { newIdempotencyKey } from '../../shared/idempotencyKey';
+import {
+  type ServerMutation,
+  useServerMutation,
+} from '../../shared/hooks/useServerQuery';
+import type { Vote } from '../gates';
+
+type Word = DecisionRequest['decision'];
+
+/** What the user decides, without the evidence. */
+export type DecisionInput<W extends Word = Vote> = Omit<
+  DecisionRequest,
+  'evidenceDigest' | 'decision' | 'onPage'
+> & { decision: W };
+
+/** The user's decision, with its id once the portal has saved it. */
+export type Decide<W extends Word = Vote> = ServerMutation<
+  DecisionInput<W> & { id: string },
+  DecisionInput<W>
+>;
+
+/**
+ * Sends the user's decision at a gate. A retry of the same decision uses the same idempotency key. So it counts once,
+ * even if only the response was lost. Only for the gate's own page: the portal makes rules from these decisions.
+ */
+export function useDecide<W extends Word = Vote>(
+  ref: WorkloadRef,
+  gate: Pick<GateView, 'nodeId' | 'workflowUid' | 'evidenceDigest'>,
+  onDone: () => void,
+  onSaved?: () => void,
+): Decide<W> {
+  const countAgain = useCountAgain();
+  const keys = useRef(new Map<string, string>());
+  const { nodeId, evidenceDigest, workflowUid } = gate;
+  return useServerMutation(async (api, input) => {
+    const same = JSON.stringify([workflowUid, nodeId, input]);
+    const idempotencyKey = keys.current.get(same) ?? newIdempotencyKey();
+    keys.current.set(same, idempotencyKey);
+    try {
+      const body = { ...input, evidenceDigest, onPage: true };
+      const { id } = await api.decide(ref, nodeId, body, { idempotencyKey });
+      keys.current.delete(same);
+      onSaved?.();
+      countAgain();
+      return { ...input, id };
+    } finally {
+      onDone();
+    }
+  });
+}

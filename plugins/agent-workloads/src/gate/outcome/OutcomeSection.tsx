@@ -1,0 +1,208 @@
+import { useState } from 'react';
+import { Link } from '@backstage/core-components';
+import Button from '@material-ui/core/Button';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import {
+  errorCause,
+  isFinalPhase,
+  taskPath,
+  type WorkloadDetail,
+  withoutTerminalCodes,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ContinueNotice } from './ContinueNotice';
+import { isRequest } from '../request';
+import { isChanged, pairsOf, shownPart } from '../proposal/parameters';
+import { ParameterList } from '../proposal/ParameterList';
+import {
+  countedActions,
+  gatesToContinue,
+  type Outcome,
+  outcomesOf,
+} from './results';
+import { sayTotal } from '../decision/saySelection';
+import { Failure } from '../../shared/components/Failure';
+import { RefText } from '../../shared/components/RefText';
+import { OUTCOME_TONES } from './outcomeTones';
+import { useResults } from '../../shared/hooks/useWorkload';
+import { Section } from '../../shared/components/Section';
+import { StatusLabel } from '../../shared/components/StatusLabel';
+import { useText } from '../../shared/hooks/useText';
+import { WhenInView } from '../../shared/components/WhenInView';
+import { useApproved } from './useApproved';
+
+const useStyles = makeStyles(theme => ({
+  list: { listStyle: 'none', margin: 0, padding: 0 },
+  item: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    alignItems: 'baseline',
+    gap: theme.spacing(0.5, 1.5),
+    padding: theme.spacing(0.75, 0),
+    overflowWrap: 'anywhere',
+    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
+  },
+  quiet: { color: theme.palette.text.secondary, whiteSpace: 'pre-wrap' },
+  alert: { marginBottom: theme.spacing(1) },
+}));
+
+/** People look at the first ones. A proposal can have a thousand actions. */
+const SHOWN = 10;
+
+/** What the steps of an attempt have done, compared with what was approved. Nothing if they report nothing. */
+export const OutcomeSection = (props: {
+  /** The workload as this attempt ran it. */
+  workload: WorkloadDetail;
+}) => {
+  const { workload } = props;
+  const results = useResults(workload, workload.attempt);
+  const approved = useApproved(workload);
+  const t = useText();
+  const classes = useStyles();
+  const [all, setAll] = useState(false);
+  // Such an action can wait, or be dropped, before any step reports.
+  const hasSharedAction = approved.data?.some(({ actions }) =>
+    actions.some(({ portal }) => portal?.otherGates?.length),
+  );
+  if (results.data?.length === 0 && !hasSharedAction) return null;
+  // Without the approval, the page would call everything unapproved.
+  if (!results.data || approved.data === undefined) {
+    const error = results.error ?? approved.error;
+    return (
+      error && (
+        <Failure
+          title={t('gate.outcome.loadFailed')}
+          error={error}
+          className={classes.alert}
+        />
+      )
+    );
+  }
+  const unreadable = results.data.filter(({ problem }) => problem);
+  const unsent = results.data.filter(one => one.notificationProblem);
+  const outcomes = outcomesOf(approved.data, results.data, {
+    isRequest: isRequest(workload),
+    isEnded: isFinalPhase(workload.phase),
+  });
+  if (unreadable.length + unsent.length + outcomes.length === 0) return null;
+  const shown = outcomes.filter(
+    ({ staysVisible }, index) => all || index < SHOWN || staysVisible,
+  );
+  const leftOut = outcomes.filter(({ state }) => state === 'leftOut').length;
+  return (
+    <Section
+      title={t('gate.outcome.title')}
+      aside={
+        <span>
+          {leftOut > 0 &&
+            t('gate.outcome.leftOutCount', { number: String(leftOut) })}{' '}
+          <strong>{sayTotal(t, countedActions(outcomes))}</strong>
+        </span>
+      }
+    >
+      {unreadable.map(({ nodeId, step, problem }) => (
+        <Alert key={nodeId} severity="error" className={classes.alert}>
+          {t('gate.outcome.unreadable', { step, problem: problem ?? '' })}
+        </Alert>
+      ))}
+      {unsent.map(({ nodeId, step, notificationProblem: problem = '' }) => (
+        <Alert key={nodeId} severity="warning" className={classes.alert}>
+          {t('gate.outcome.invalidNotification', { step, problem })}
+        </Alert>
+      ))}
+      {gatesToContinue(approved.data ?? []).map(dossier => (
+        <ContinueNotice
+          key={dossier.gate.nodeId}
+          workload={workload}
+          dossier={dossier}
+          onContinued={approved.refetch}
+        />
+      ))}
+      <ul className={classes.list}>
+        {shown.map(outcome => (
+          <OutcomeItem key={outcome.id} outcome={outcome} />
+        ))}
+      </ul>
+      {shown.length < outcomes.length && (
+        <Button size="small" color="primary" onClick={() => setAll(true)}>
+          {t('gate.outcome.all', { number: String(outcomes.length) })}
+        </Button>
+      )}
+    </Section>
+  );
+};
+
+function OutcomeItem({ outcome }: { outcome: Outcome }) {
+  const {
+    title,
+    state,
+    proposed,
+    runs,
+    because,
+    result,
+    otherGates = [],
+  } = outcome;
+  // The notice above the list says why actions wait.
+  const message =
+    state === 'waiting' ? '' : withoutTerminalCodes(outcome.message ?? '');
+  const t = useText();
+  const classes = useStyles();
+  const shown = shownPart(proposed ?? {});
+  const changes = pairsOf(
+    shown.of(proposed?.parameters),
+    shown.of(runs?.parameters),
+  ).filter(isChanged);
+  const runsAs =
+    result?.by === 'policy'
+      ? t('gate.portal.ownRights')
+      : t('gate.portal.rightsOf', { person: result?.by ?? '' });
+  return (
+    <li className={classes.item}>
+      <StatusLabel tone={OUTCOME_TONES[state]}>
+        {t(`gate.outcome.${state}`)}
+      </StatusLabel>
+      <span dir="auto">{title}</span>
+      {changes.length > 0 && (
+        // The agent's title can name the values from before the change.
+        <>
+          <StatusLabel tone="running">{t('gate.proposal.edited')}</StatusLabel>
+          <ParameterList pairs={changes} schema={shown.schema} />
+        </>
+      )}
+      {because && (
+        <span className={classes.quiet}>
+          {because.kind === 'excluded' && (
+            <RefText text={t('gate.outcome.excluded', because)} />
+          )}
+          {because.kind === 'denied' && t('gate.outcome.denied')}
+          {because.kind === 'earlier' && t('gate.outcome.earlier', because)}
+        </span>
+      )}
+      {state === 'awaitsGates' && (
+        <span className={classes.quiet}>
+          {t('gate.outcome.gates', {
+            count: otherGates.length,
+            gates: otherGates.join(', '),
+          })}
+        </span>
+      )}
+      {message && (
+        <span dir="auto" className={classes.quiet}>
+          {errorCause(message) ?? message}
+        </span>
+      )}
+      {result?.by && (
+        <span className={classes.quiet}>
+          <WhenInView text={runsAs}>
+            <RefText text={runsAs} />
+          </WhenInView>
+        </span>
+      )}
+      {result?.task && (
+        <Link to={taskPath(result.task)} underline="always">
+          {t('gate.portal.task')}
+        </Link>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,31 @@
+import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Text } from '../../shared/hooks/useText';
+import type { JudgedAction } from '../proposal/proposal';
+
+/** More titles are hard to read in one line. */
+const MAX_NAMED = 3;
+
+/** Says what the rule with these codes stopped at a gate. Undefined if it stopped nothing. */
+export function sayStopped(
+  t: Text,
+  codes: readonly string[],
+  policy: GateView['policy'],
+  actions: readonly JudgedAction[],
+): string | undefined {
+  const judged = actions.filter(
+    ({ reason }) => reason && codes.includes(reason.code),
+  );
+  const stopped = judged.filter(({ verdict }) => verdict !== 'allow');
+  if (stopped.length > MAX_NAMED)
+    return t('gate.stopped.many', { number: String(stopped.length) });
+  if (stopped.length > 0) {
+    const titles = stopped.map(({ title }) => `“${title}”`).join(', ');
+    return t('gate.stopped.named', { titles });
+  }
+  // A reason can also say why actions are allowed.
+  if (judged.length > 0 || !policy || policy.verdict === 'allow')
+    return undefined;
+  return policy.reasons.some(({ code }) => codes.includes(code))
+    ? t('gate.stopped.gate')
+    : undefined;
+}

@@ -1,0 +1,38 @@
+import { lazy, Suspense, useId } from 'react';
+import Dialog from '@material-ui/core/Dialog';
+import DialogContent from '@material-ui/core/DialogContent';
+import DialogTitle from '@material-ui/core/DialogTitle';
+import Skeleton from '@material-ui/lab/Skeleton';
+import type { Parameters } from './parameters';
+import type { JudgedAction } from './proposal';
+import { useText } from '../../shared/hooks/useText';
+
+// The form library is large, and few people edit.
+const ActionForm = lazy(() =>
+  import('./ActionForm').then(module => ({ default: module.ActionForm })),
+);
+
+/** Asks for other parameters of an action. */
+export const ActionDialog = (props: {
+  action: JudgedAction;
+  /** The parameters after an earlier edit. */
+  edited?: Parameters;
+  onSave(parameters: Parameters): void;
+  onClose(): void;
+}) => {
+  const { action, onClose } = props;
+  const t = useText();
+  const id = useId();
+  return (
+    <Dialog open fullWidth maxWidth="sm" aria-labelledby={id} onClose={onClose}>
+      <DialogTitle id={id} style={{ overflowWrap: 'anywhere' }}>
+        {t('gate.proposal.editNamed', { title: action.title })}
+      </DialogTitle>
+      <DialogContent>
+        <Suspense fallback={<Skeleton variant="rect" height={160} />}>
+          <ActionForm {...props} />
+        </Suspense>
+      </DialogContent>
+    </Dialog>
+  );
+};

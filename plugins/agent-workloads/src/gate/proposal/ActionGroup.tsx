@@ -1,0 +1,92 @@
+import { makeStyles } from '@material-ui/core/styles';
+import {
+  isEarly,
+  isSelectable,
+  type JudgedAction,
+  type ProposalChanges,
+} from './proposal';
+import type { Draft } from '../decision/selection';
+import type { RequestedChanges } from '../decision/sendBack';
+import type { SharedFacts } from './sharedFacts';
+import { ActionCheckbox } from './ActionCheckbox';
+import { ActionItem, type SelectActions } from './ActionItem';
+import { useText } from '../../shared/hooks/useText';
+
+const useStyles = makeStyles(theme => ({
+  list: { listStyle: 'none', margin: theme.spacing(1, 0, 0), padding: 0 },
+  heading: {
+    margin: theme.spacing(2, 0, 0),
+    paddingBottom: theme.spacing(0.5),
+    borderBottom: `2px solid ${theme.palette.divider}`,
+    fontSize: '1rem',
+    fontWeight: 700,
+    overflowWrap: 'anywhere',
+  },
+}));
+
+type Props = {
+  name?: string;
+  actions: readonly JudgedAction[];
+  shared: SharedFacts;
+  draft: Draft;
+  changes?: ProposalChanges;
+  requested?: RequestedChanges['byAction'];
+  isOpen: boolean;
+  select?: SelectActions;
+  isOneOfMany: boolean;
+};
+
+/** The actions of a group, or those without a group. */
+export const ActionGroup = (props: Props) => {
+  const { name, actions, draft, changes, select, isOneOfMany } = props;
+  const classes = useStyles();
+  return (
+    <>
+      {name !== undefined && <Heading {...props} name={name} />}
+      <ul className={classes.list}>
+        {actions.map(action => (
+          <ActionItem
+            key={action.id}
+            action={action}
+            shared={props.shared}
+            isOneOfMany={isOneOfMany}
+            isExcluded={draft.excluded.has(action.id)}
+            edited={draft.edited.get(action.id)}
+            isNew={changes?.isNew.has(action.id)}
+            earlier={changes?.before.get(action.id)}
+            requested={props.requested?.get(action.id)}
+            isOpen={props.isOpen}
+            select={select}
+          />
+        ))}
+      </ul>
+    </>
+  );
+};
+
+/** Its checkbox selects all actions that people may select. */
+function Heading({ name, actions, draft, select }: Props & { name: string }) {
+  const t = useText();
+  const classes = useStyles();
+  const title = t('gate.proposal.group', {
+    name,
+    size: String(actions.length),
+  });
+  const ids = actions.filter(isSelectable).map(({ id }) => id);
+  const left = ids.filter(id => draft.excluded.has(id)).length;
+  return (
+    <h3 className={classes.heading}>
+      {select ? (
+        <ActionCheckbox
+          label={title}
+          disabled={ids.length === 0}
+          checked={ids.length > 0 ? left === 0 : actions.some(isEarly)}
+          indeterminate={left > 0 && left < ids.length}
+          onChange={() => select.toggle(ids)}
+        />
+      ) : (
+        title
+      )}
+    </h3>
+  );
+}

@@ -1,0 +1,109 @@
+import { makeStyles } from '@material-ui/core/styles';
+import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  isChanged,
+  type ParameterPair,
+  type Parameters,
+  looksAlike,
+  parameterLabels,
+  valueText,
+} from './parameters';
+import { ParameterValue } from './ParameterValue';
+import { useText } from '../../shared/hooks/useText';
+
+const useStyles = makeStyles(theme => ({
+  // Short values share a line, so that people see many actions at once.
+  list: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    gap: theme.spacing(0, 2),
+    margin: 0,
+    fontSize: '0.875rem',
+  },
+  pair: { display: 'flex', gap: theme.spacing(0.75), minWidth: 0 },
+  quiet: { color: theme.palette.text.secondary, overflowWrap: 'anywhere' },
+  name: { flexShrink: 0, maxWidth: 240 },
+  value: {
+    margin: 0,
+    minWidth: 0,
+    whiteSpace: 'pre-wrap',
+    overflowWrap: 'anywhere',
+  },
+  after: { fontWeight: 700, textDecoration: 'none' },
+}));
+
+/** Parameters of an action. A changed one has both values. */
+export const ParameterList = (props: {
+  /** The id of the action, if its title does not tell it from others. */
+  id?: string;
+  pairs: readonly ParameterPair[];
+  /** It can have titles for the parameters. */
+  schema?: ProposedAction['schema'];
+  /** The parameters in the attempt before. */
+  earlier?: Parameters;
+}) => {
+  const { id, pairs, schema, earlier } = props;
+  const t = useText();
+  const classes = useStyles();
+  const labelOf = parameterLabels(
+    pairs.map(({ name }) => name),
+    schema,
+  );
+  if (id === undefined && pairs.length === 0) return null;
+  return (
+    <dl className={classes.list}>
+      {id !== undefined && (
+        <div className={classes.pair}>
+          <dt className={`${classes.quiet} ${classes.name}`}>
+            {t('gate.proposal.id')}
+          </dt>
+          <dd className={classes.value}>{id}</dd>
+        </div>
+      )}
+      {pairs.map(pair => {
+        const { name, before, after } = pair;
+        const was = earlier ? earlier[name] : before;
+        const isOther = isChanged({ name, before: was, after: before });
+        return (
+          <div key={name} className={classes.pair}>
+            <dt className={`${classes.quiet} ${classes.name}`} title={name}>
+              {labelOf(name)}
+            </dt>
+            <dd className={classes.value}>
+              {isChanged(pair) ? (
+                <>
+                  <del className={classes.quiet}>
+                    <Value value={before} beside={after} />
+                  </del>{' '}
+                  →{' '}
+                  <ins className={classes.after}>
+                    <Value value={after} beside={before} />
+                  </ins>
+                </>
+              ) : (
+                <Value value={after} beside={was} />
+              )}
+              {isOther && (
+                <span className={classes.quiet}>
+                  {' '}
+                  {t('gate.proposal.earlier', {
+                    value: <Value value={was} beside={before} />,
+                  })}
+                </span>
+              )}
+            </dd>
+          </div>
+        );
+      })}
+    </dl>
+  );
+};
+
+/** JSON if people would otherwise see no difference to the value beside it. */
+function Value({ value, beside }: { value: unknown; beside: unknown }) {
+  return looksAlike(value, beside) ? (
+    <>{JSON.stringify(value) ?? valueText(value)}</>
+  ) : (
+    <ParameterValue value={value} />
+  );
+}

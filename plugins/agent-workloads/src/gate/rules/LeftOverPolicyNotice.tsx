@@ -1,0 +1,27 @@
+import { useState } from 'react';
+import Alert from '@material-ui/lab/Alert';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { LeftOverPolicies } from '../../policies/LeftOverPolicies';
+import { usePolicy } from '../../policies/usePolicy';
+import { useText } from '../../shared/hooks/useText';
+
+/** Asks at the gate whether the policy of a pipeline that is gone is for this one. */
+export const LeftOverPolicyNotice = (props: { workload: WorkloadDetail }) => {
+  const { cluster, namespace, pipeline } = props.workload;
+  const t = useText();
+  const ref = { cluster, namespace, name: pipeline.name };
+  const policy = usePolicy(ref).data;
+  const [isSaved, setSaved] = useState(false);
+  if (isSaved)
+    return <Alert severity="success">{t('policy.leftOver.saved')}</Alert>;
+  return policy ? (
+    <LeftOverPolicies
+      pipeline={ref}
+      policy={{
+        ...policy,
+        leftOvers: policy.leftOvers?.filter(({ isAsked }) => isAsked),
+      }}
+      onSaved={() => setSaved(true)}
+    />
+  ) : null;
+};

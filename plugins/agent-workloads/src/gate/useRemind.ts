@@ -1,6 +1,0 @@
-import type { WorkloadRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useServerMutation } from '../shared/useServerQuery';
-
-/** Reminds those who can decide at a gate. */
-export const useRemind = (workload: WorkloadRef, nodeId: string) =>
-  useServerMutation(api => api.remindApprovers(workload, nodeId));

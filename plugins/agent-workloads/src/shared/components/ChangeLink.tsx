@@ -1,0 +1,19 @@
+import { Link } from '@backstage/core-components';
+import { useLinks } from '../hooks/useLinks';
+import { useMayChange } from '../hooks/useMayChange';
+import { useText } from '../hooks/useText';
+
+/** Leads to the form that changes a pipeline. Renders nothing for people who may not. */
+export const ChangeLink = (props: {
+  cluster: string;
+  namespace: string;
+  pipeline: string;
+}) => {
+  const { cluster, namespace, pipeline } = props;
+  const place = { cluster, namespace, pipeline };
+  const t = useText();
+  const links = useLinks();
+  return useMayChange(place) ? (
+    <Link to={links.change(place)}>{t('common.changePipeline')}</Link>
+  ) : null;
+};

@@ -1,0 +1,34 @@
+import type { ReactNode } from 'react';
+import { Content } from '@backstage/core-components';
+import { makeStyles, ThemeProvider } from '@material-ui/core/styles';
+import { OWN_DIRECTION, readableTheme } from '../theme/readableTheme';
+
+const useStyles = makeStyles(theme => ({
+  content: {
+    ...theme.typography.body2,
+    '& p, & li, & dd, & h1, & h2, & h3, & h4, & blockquote': OWN_DIRECTION,
+    paddingTop: theme.spacing(2),
+    '@media (prefers-reduced-motion: reduce)': {
+      '& *, & *::before, & *::after': {
+        animation: 'none !important',
+        transition: 'none !important',
+      },
+    },
+  },
+}));
+
+/** The body of a page. Uses the same font in every app. */
+export const PageContent = ({ children }: { children: ReactNode }) => (
+  <ThemeProvider theme={readableTheme}>
+    <Body>{children}</Body>
+  </ThemeProvider>
+);
+
+function Body({ children }: { children: ReactNode }) {
+  const classes = useStyles();
+  return (
+    <main>
+      <Content className={classes.content}>{children}</Content>
+    </main>
+  );
+}

@@ -1,0 +1,85 @@
+import { useId, useState } from 'react';
+import { EntityDisplayName } from '@backstage/plugin-catalog-react';
+import Chip from '@material-ui/core/Chip';
+import TextField from '@material-ui/core/TextField';
+import Autocomplete from '@material-ui/lab/Autocomplete';
+import { usePeople } from '../hooks/usePeople';
+import type { PeopleFilter } from '../format/people';
+import { useText } from '../hooks/useText';
+
+/** Selects users and groups of the catalog. */
+export const PeoplePicker = (props: {
+  id?: string;
+  label: string;
+  required?: boolean;
+  disabled?: boolean;
+  /** True if another text says the problem. */
+  isWrong?: boolean;
+  /** Entity refs. */
+  value: readonly string[];
+  filter: PeopleFilter;
+  /** Refs that nobody can choose. */
+  without?: readonly string[];
+  help?: string;
+  problem?: string;
+  openOnFocus?: boolean;
+  onChange(refs: string[]): void;
+}) => {
+  const { label, value, filter, without = [], onChange } = props;
+  const { help, problem, openOnFocus } = props;
+  const t = useText();
+  const ownId = useId();
+  const { id = ownId, required, disabled, isWrong = false } = props;
+  // The catalog is not asked before somebody opens the list.
+  const [text, setText] = useState<string>();
+  const people = usePeople(filter, text);
+  const failure = people.error?.message;
+  const name = (ref: string) => (
+    <EntityDisplayName entityRef={ref} hideIcon disableTooltip />
+  );
+  return (
+    <Autocomplete
+      multiple
+      id={id}
+      // Screen readers need it, and the library sets only its older name.
+      aria-controls={`${id}-popup`}
+      size="small"
+      disabled={disabled}
+      openOnFocus={openOnFocus}
+      value={[...value]}
+      options={(people.data ?? []).filter(ref => !without.includes(ref))}
+      // The catalog has filtered them.
+      filterOptions={options => options}
+      filterSelectedOptions
+      loading={people.data === undefined}
+      loadingText={t('common.loading')}
+      noOptionsText={t('list.filter.noValues')}
+      inputValue={text ?? ''}
+      onOpen={() => setText(typed => typed ?? '')}
+      onInputChange={(event, typed) => event && setText(typed)}
+      onChange={(_, refs) => onChange(refs)}
+      renderOption={name}
+      renderTags={(refs, tagProps) =>
+        refs.map((ref, index) => (
+          <Chip
+            key={ref}
+            size="small"
+            label={name(ref)}
+            {...tagProps({ index })}
+          />
+        ))
+      }
+      renderInput={params => (
+        <TextField
+          {...params}
+          label={label}
+          // The chosen people are not in the field, so the browser would still demand a text.
+          required={required && value.length === 0}
+          InputLabelProps={{ ...params.InputLabelProps, required }}
+          error={isWrong || (problem ?? failure) !== undefined}
+          helperText={problem ?? failure ?? help}
+        />
+      )}
+    />
+  );
+};

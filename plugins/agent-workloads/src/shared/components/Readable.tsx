@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react';
+import { makeStyles, ThemeProvider } from '@material-ui/core/styles';
+import { OWN_DIRECTION, readableTheme } from '../theme/readableTheme';
+
+const useStyles = makeStyles(theme => ({
+  frame: {
+    ...theme.typography.body2,
+    '& p, & li, & dd, & h1, & h2, & h3, & h4, & blockquote': OWN_DIRECTION,
+  },
+}));
+
+/** Wraps our components on pages of other plugins, so that their colours have enough contrast. */
+export const Readable = ({ children }: { children: ReactNode }) => (
+  <ThemeProvider theme={readableTheme}>
+    <Frame>{children}</Frame>
+  </ThemeProvider>
+);
+
+function Frame({ children }: { children: ReactNode }) {
+  const classes = useStyles();
+  return <div className={classes.frame}>{children}</div>;
+}

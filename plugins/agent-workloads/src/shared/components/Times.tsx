@@ -1,0 +1,49 @@
+import Tooltip from '@material-ui/core/Tooltip';
+import { useNow } from '../hooks/useNow';
+import { useTimeWords } from '../hooks/useTimeWords';
+import { durationBetween } from '../format/time';
+import { useText } from '../hooks/useText';
+
+/** A relative time. The exact time is shown on hover and read by screen readers. */
+export const Moment = (props: {
+  at?: string;
+  short?: boolean;
+  /** Whether it is a time to come. */
+  isNext?: boolean;
+  /** Where its day counts. Without it, in the time zone of the browser. */
+  timeZone?: string;
+  /** A later time that has passed already. */
+  before?: string;
+}) => {
+  const { at, short, isNext, timeZone, before } = props;
+  const t = useText();
+  const say = useTimeWords();
+  const clock = useNow(10_000);
+  if (!at) {
+    return <>{t('common.notYet')}</>;
+  }
+  // The clock of the server can be ahead, and this one stands still for some seconds.
+  const now = isNext
+    ? clock
+    : Math.max(clock, Date.parse(at), Date.parse(before ?? at));
+  return (
+    <Tooltip title={say.exact(at)}>
+      <time dateTime={at}>
+        {say.relative(at, now, short ? 'short' : 'long', timeZone)}
+      </time>
+    </Tooltip>
+  );
+};
+
+/** A duration. It counts up while there is no end. */
+export const Elapsed = (props: { from?: string; to?: string }) => {
+  const say = useTimeWords();
+  const now = useNow(props.from && !props.to ? 1000 : 60_000);
+  const ms = durationBetween(props.from, props.to, now);
+  return <>{ms === undefined ? '–' : say.duration(ms)}</>;
+};
+
+/** The local time. */
+export const LocalTime = ({ at }: { at: string }) => (
+  <time dateTime={at}>{useTimeWords().exact(at)}</time>
+);

@@ -1,0 +1,136 @@
+import { useMemo } from 'react';
+import { useRouteRef } from '@backstage/core-plugin-api';
+import { entityRouteRef } from '@backstage/plugin-catalog-react';
+import {
+  pipelineEntityName,
+  type EnvironmentRef,
+  type PipelineView,
+  type ScheduleRef,
+  type WorkloadRef,
+  type WorkloadSummary,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { rootRouteRef } from '../../routes';
+import type { WorkloadTab } from '../tabs';
+
+/** Parameters of a URL. Leaves out those without a value. */
+type Query = Readonly<Record<string, string | number | undefined>>;
+
+/** A run in a URL. */
+type RunRef = WorkloadRef & Partial<Pick<WorkloadSummary, 'archived'>>;
+
+/** A run or a schedule, with its pipeline. */
+type Launched = RunRef & {
+  pipeline: Pick<PipelineView, 'kind' | 'name'>;
+};
+
+/** URLs of the plugin's pages. They work wherever the app mounts the plugin. */
+export type Links = {
+  workloads(): string;
+  launch(query?: Query): string;
+  /** The launch page with the values of an earlier run. Without `attempt`, those of its newest one. */
+  launchAgain(workload: Launched, attempt?: number): string;
+  /** The launch page, to change what a schedule launches. */
+  changeSchedule(schedule: Launched): string;
+  /** The form that changes a pipeline or an environment. */
+  change(place: EnvironmentRef & { pipeline?: string }): string;
+  approvals(): string;
+  workload(ref: RunRef, tab?: WorkloadTab, query?: Query): string;
+  gate(ref: RunRef, gate: { nodeId: string }): string;
+  /** The details of a step. */
+  step(
+    workload: RunRef & { attempt: number },
+    attempt: number,
+    nodeId: string,
+  ): string;
+  schedules(): string;
+  setup(): string;
+  schedule(ref: ScheduleRef): string;
+};
+
+export function useLinks(): Links {
+  const root = useRouteRef(rootRouteRef)();
+  return useMemo(() => linksBelow(root), [root]);
+}
+
+/** URL of the policy of a workload's pipeline. The page belongs to the pipeline's entity in the catalog. */
+export function usePolicyLink(): (
+  workload: EnvironmentRef & Pick<WorkloadSummary, 'pipeline'>,
+) => string {
+  const entityPage = useRouteRef(entityRouteRef);
+  return workload => {
+    const name = pipelineEntityName({ ...workload, ...workload.pipeline });
+    const entity = { kind: 'resource', namespace: 'default', name };
+    return `${entityPage(entity)}/agent-policy`;
+  };
+}
+
+/** Identifies a pipeline in a URL. */
+export function pipelineKey(
+  pipeline: Pick<PipelineView, 'cluster' | 'namespace' | 'name' | 'kind'>,
+): string {
+  const { cluster, namespace, kind, name } = pipeline;
+  return [cluster, namespace, kind, name].join('/');
+}
+
+/** The uid in the URL of a workload. A live one needs none, because no newer one has its name. */
+export const uidIn = ({ uid, archived }: RunRef): string | undefined =>
+  archived === false ? undefined : uid;
+
+/** The attempt in the URL of a workload. The newest one needs none. */
+export const attemptIn = (
+  workload: { attempt: number },
+  attempt: number,
+): number | undefined => (attempt === workload.attempt ? undefined : attempt);
+
+export function linksBelow(root: string): Links {
+  const base = root.replace(/\/$/, '');
+  const pathOf = ({ cluster, namespace, name }: WorkloadRef) =>
+    [cluster, namespace, name].map(encodeURIComponent).join('/');
+  const url = (path: string, query: Query = {}) => {
+    const values = Object.entries(query).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, String(value)]],
+    );
+    return values.length > 0 ? `${path}?${new URLSearchParams(values)}` : path;
+  };
+  const launch = (query?: Query) => url(`${base}/launch`, query);
+  const launchLike = (
+    name: 'like' | 'schedule',
+    launched: Launched,
+    which: ReadonlyArray<string | number | undefined> = [],
+  ) => {
+    const { cluster, namespace, pipeline } = launched;
+    return launch({
+      pipeline: pipelineKey({ cluster, namespace, ...pipeline }),
+      [name]: [cluster, namespace, launched.name, ...which]
+        .join('/')
+        .replace(/\/+$/, ''),
+    });
+  };
+  const links: Links = {
+    workloads: () => base || '/',
+    launch,
+    launchAgain: (workload, attempt) =>
+      launchLike('like', workload, [attempt, uidIn(workload)]),
+    changeSchedule: schedule => launchLike('schedule', schedule),
+    change: ({ cluster, namespace, pipeline }) =>
+      url(`${base}/change`, { cluster, namespace, pipeline }),
+    approvals: () => `${base}/approvals`,
+    workload(ref, tab = 'overview', query = {}) {
+      const page = `${base}/${pathOf(ref)}`;
+      return url(tab === 'overview' ? page : `${page}/${tab}`, {
+        uid: uidIn(ref),
+        ...query,
+      });
+    },
+    gate: (ref, { nodeId }) => links.workload(ref, 'gate', { gate: nodeId }),
+    step: (workload, attempt, nodeId) =>
+      links.workload(workload, 'overview', {
+        node: nodeId,
+        attempt: attemptIn(workload, attempt),
+      }),
+    schedules: () => `${base}/schedules`,
+    setup: () => `${base}/setup`,
+    schedule: ref => `${base}/schedules/${pathOf(ref)}`,
+  };
+  return links;
+}

@@ -1,0 +1,328 @@
+import { act, renderHook, waitFor } from '@testing-library/react';
+import { TestApiProvider } from '@backstage/test-utils';
+import { signalApiRef } from '@backstage/plugin-signals-react';
+import type { ReactNode } from 'react';
+import { agentWorkloadsApiRef } from '../../api';
+import { FakeSignals } from '../../__testUtils__/FakeSignals';
+import {
+  useLiveQuery,
+  useQueryClient,
+  useServerMutation,
+  useServerQuery,
+} from './useServerQuery';
+
+const SIGNAL = { uid: 'w' };
+const LATE = { message: 'The portal did not answer within 20 seconds.' };
+
+const VALUE = { data: 'value', error: null };
+const LOADING = { data: undefined, error: null };
+
+const fail = (message: string) => () => {
+  throw new Error(message);
+};
+
+/** An app with its own backend, and questions with prepared answers. */
+function setUp() {
+  const signals = new FakeSignals();
+  const api = {};
+  const calls: AbortSignal[] = [];
+  const answers: Array<() => unknown> = [];
+  const ask = async (_: unknown, { signal }: { signal: AbortSignal }) => {
+    calls.push(signal);
+    return (answers.shift() ?? (() => 'value'))();
+  };
+  const wrapper = ({ children }: { children: ReactNode }) => (
+    <TestApiProvider
+      apis={[
+        [signalApiRef, signals],
+        [agentWorkloadsApiRef, api as never],
+      ]}
+    >
+      {children}
+    </TestApiProvider>
+  );
+  const live = () =>
+    renderHook(
+      ({ key }) =>
+        useLiveQuery([key], ask, {
+          concerns: uid => uid === 'w',
+          isWaiting: value => value === 'running',
+        }),
+      { wrapper, initialProps: { key: 'a' } },
+    );
+  return { signals, calls, answers, ask, wrapper, live };
+}
+
+const pass = (ms: number) =>
+  act(async () => void (await jest.advanceTimersByTimeAsync(ms)));
+
+beforeEach(() => jest.useFakeTimers());
+afterEach(() => jest.useRealTimers());
+
+describe('useLiveQuery', () => {
+  /** The value is there. */
+  async function start() {
+    const given = setUp();
+    const rendered = given.live();
+    await pass(1);
+    expect(rendered.result.current).toMatchObject(VALUE);
+    return { ...given, ...rendered };
+  }
+
+  it('works without signals, which need https', async () => {
+    const { live, signals } = setUp();
+    jest.spyOn(signals, 'subscribe').mockImplementation(fail('no randomUUID'));
+    const { result } = live();
+    await pass(1);
+    expect(result.current).toMatchObject(VALUE);
+  });
+
+  it('asks once for all components that show the same', async () => {
+    const { live, calls, signals } = setUp();
+    const [one, other] = [live(), live()];
+    expect(one.result.current).toMatchObject(LOADING);
+    await pass(1);
+    expect(other.result.current).toMatchObject(VALUE);
+    expect(calls).toHaveLength(1);
+    signals.send(SIGNAL);
+    await pass(300);
+    expect(calls).toHaveLength(2);
+    await pass(15_000);
+    expect(calls).toHaveLength(3);
+  });
+
+  it('asks another backend for its own values', async () => {
+    await start();
+    const { answers, live } = setUp();
+    answers.push(() => 'other');
+    const { result } = live();
+    expect(result.current).toMatchObject(LOADING);
+    await pass(1);
+    expect(result.current).toMatchObject({ data: 'other', error: null });
+  });
+
+  it('asks again after a signal, once for a burst, and not for other signals', async () => {
+    const { signals, calls } = await start();
+    signals.send({ uid: 'other' });
+    await pass(300);
+    expect(calls).toHaveLength(1);
+    signals.send(SIGNAL);
+    signals.send(SIGNAL);
+    await pass(300);
+    expect(calls).toHaveLength(2);
+  });
+
+  it('asks soon although signals go on and on', async () => {
+    const { signals, calls } = await start();
+    for (let i = 0; i < 10; i++) {
+      signals.send(SIGNAL);
+      await pass(100);
+    }
+    expect(calls.length).toBeGreaterThan(2);
+  });
+
+  it('asks for a list at once after a quiet time, and every 2 seconds in a busy portal', async () => {
+    const { ask, calls, signals, wrapper } = setUp();
+    renderHook(() => useLiveQuery(['list'], ask), { wrapper });
+    await pass(5_000);
+    const signalsFor = async (seconds: number) => {
+      for (let i = 0; i < 10 * seconds; i++) {
+        signals.send({ uid: `w-${i}` });
+        await pass(100);
+      }
+      return calls.length;
+    };
+    expect(await signalsFor(1)).toBe(2);
+    expect(await signalsFor(6)).toBe(5);
+  });
+
+  it('asks once more when a signal comes during a request', async () => {
+    const { signals, calls, answers, result } = await start();
+    let answer = (_: string) => {};
+    answers.push(() => new Promise<string>(resolve => (answer = resolve)));
+    act(() => result.current.refetch());
+    signals.send(SIGNAL);
+    await pass(300);
+    signals.send(SIGNAL);
+    await pass(300);
+    expect(calls).toHaveLength(2);
+    answer('from before the change');
+    await pass(1);
+    expect(calls).toHaveLength(3);
+    expect(result.current).toMatchObject(VALUE);
+  });
+
+  it('asks for nothing in a hidden tab, and catches up later', async () => {
+    const { signals, calls } = await start();
+    const hidden = [
+      jest.spyOn(document, 'hidden', 'get').mockReturnValue(true),
+      jest.spyOn(document, 'visibilityState', 'get').mockReturnValue('hidden'),
+    ];
+    signals.send(SIGNAL);
+    await pass(60_000);
+    expect(calls).toHaveLength(1);
+    hidden.forEach(spy => spy.mockRestore());
+    document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+    await pass(1);
+    expect(calls).toHaveLength(2);
+  });
+
+  it('gives up on a request that never answers, says so, and tries again', async () => {
+    const { calls, answers, result } = await start();
+    answers.push(() => new Promise(() => {}));
+    act(() => result.current.refetch());
+    await pass(20_001);
+    expect(result.current).toMatchObject({ data: 'value', error: LATE });
+    expect(calls).toHaveLength(2);
+    expect(calls[1]?.aborted).toBe(true);
+    await pass(15_000);
+    expect(result.current).toMatchObject(VALUE);
+  });
+
+  it('keeps the parts that did not change, so that they do not render again', async () => {
+    const { answers, result } = await start();
+    const rows = [{ uid: 'a', n: [1] }, { uid: 'b' }];
+    answers.push(
+      () => rows,
+      () => JSON.parse(JSON.stringify([...rows, { uid: 'new' }])),
+    );
+    act(() => result.current.refetch());
+    await pass(1);
+    act(() => result.current.refetch());
+    await pass(1);
+    const [a, b] = result.current.data as object[];
+    expect(a).toBe(rows[0]);
+    expect(b).toBe(rows[1]);
+  });
+
+  it.each([
+    ['15 seconds', 'value', 15_000],
+    ['5 seconds while more is to come', 'running', 5_000],
+  ])(
+    'hears within %s of a change whose signal was lost',
+    async (_, now, ms) => {
+      const { result, answers } = await start();
+      answers.push(
+        () => now,
+        () => 'changed',
+      );
+      act(() => result.current.refetch());
+      await pass(1);
+      await pass(ms);
+      expect(result.current).toMatchObject({ data: 'changed', error: null });
+    },
+  );
+
+  it('keeps the last good value when a refresh fails, and says so', async () => {
+    const { result, answers } = await start();
+    answers.push(fail('gone'));
+    act(() => result.current.refetch());
+    await pass(1);
+    expect(result.current).toMatchObject({
+      data: 'value',
+      error: { message: 'gone' },
+    });
+  });
+
+  it('fails when there never was a value, and recovers', async () => {
+    const { answers, live } = setUp();
+    answers.push(fail('down'), fail('still down'));
+    const { result } = live();
+    await pass(1);
+    expect(result.current).toMatchObject({
+      data: undefined,
+      error: { message: 'down' },
+    });
+    await pass(15_000);
+    expect(result.current.error?.message).toBe('still down');
+    act(() => result.current.refetch());
+    await pass(1);
+    expect(result.current).toMatchObject(VALUE);
+  });
+
+  it('aborts what nobody needs any more', async () => {
+    const { calls, answers, live, signals } = setUp();
+    answers.push(
+      () => new Promise(() => {}),
+      () => new Promise(() => {}),
+    );
+    const { rerender, unmount } = live();
+    rerender({ key: 'b' });
+    expect(calls[0]?.aborted).toBe(true);
+    unmount();
+    expect(calls[1]?.aborted).toBe(true);
+    expect(signals.listeners).toBe(0);
+  });
+});
+
+describe('useServerQuery', () => {
+  it('asks once it is wanted, and again only for a refresh', async () => {
+    const { ask, calls, wrapper, signals } = setUp();
+    const { result, rerender } = renderHook(
+      ({ enabled }) => useServerQuery(['a'], ask, { enabled }),
+      { wrapper, initialProps: { enabled: false } },
+    );
+    await pass(1);
+    expect(calls).toHaveLength(0);
+    rerender({ enabled: true });
+    signals.send(SIGNAL);
+    await pass(60_000);
+    expect(calls).toHaveLength(1);
+    act(() => result.current.refetch());
+    await pass(1);
+    expect(calls).toHaveLength(2);
+  });
+
+  it('limits the time of all requests but those for files', async () => {
+    const { wrapper } = setUp();
+    const never = () => new Promise<never>(() => {});
+    const { result } = renderHook(
+      () => [
+        useServerQuery(['data'], never),
+        useServerQuery(['file'], never, { isFile: true }),
+      ],
+      { wrapper },
+    );
+    await pass(20_001);
+    const [data, file] = result.current;
+    expect(data).toMatchObject({ data: undefined, error: LATE });
+    expect(file).toMatchObject(LOADING);
+  });
+});
+
+it('takes a value from another answer while that is fresh', async () => {
+  const { ask, calls, wrapper } = setUp();
+  const { result } = renderHook(() => useQueryClient(), { wrapper });
+  result.current.setQueryData(['count'], 7);
+  const count = renderHook(
+    () => useLiveQuery(['count'], ask, { staleTime: 15_000 }),
+    {
+      wrapper,
+    },
+  );
+  expect(count.result.current.data).toBe(7);
+  await pass(14_000);
+  expect(calls).toHaveLength(0);
+  await act(() => result.current.refetchQueries({ queryKey: ['count'] }));
+  await pass(1);
+  expect(count.result.current).toMatchObject(VALUE);
+});
+
+it('says what became of an action', async () => {
+  const { answers, ask, wrapper } = setUp();
+  const { result } = renderHook(
+    () =>
+      useServerMutation((api, _: string) =>
+        ask(api, { signal: new AbortController().signal }),
+      ),
+    { wrapper },
+  );
+  expect(result.current).toMatchObject({ isPending: false, ...LOADING });
+  answers.push(fail('refused'));
+  await act(async () => result.current.mutate('x'));
+  await waitFor(() => expect(result.current.error?.message).toBe('refused'));
+  await act(async () => result.current.mutate('x'));
+  await waitFor(() =>
+    expect(result.current).toMatchObject({ isSuccess: true, ...VALUE }),
+  );
+});
