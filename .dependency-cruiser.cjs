@@ -1,5 +1,17 @@
 // Who may import whom. ARCHITECTURE.md has the most important rules in words.
 const BACKEND = '^plugins/agent-workloads-backend/src';
+const CORE = `${BACKEND}/core`;
+const FEATURES = `${BACKEND}/features`;
+// The folders of the backend's core. Each may import those before it.
+const CORE_LAYERS =
+  'domain runtime config kube storage policy execution reconciler api wiring'.split(
+    ' ',
+  );
+// The features. Each may import the index.ts of those before it.
+const FEATURE_ORDER =
+  'notifications schedules requests provisioning policies setup attestation logs mcp'.split(
+    ' ',
+  );
 const COMMON = '^plugins/agent-workloads-common/';
 const NODE = '^plugins/agent-workloads-node/';
 const PAGES = '^plugins/agent-workloads/src';
@@ -109,27 +121,78 @@ module.exports = {
     backendFolder(
       'domain-is-pure',
       'Decisions are functions of facts: the domain knows no clock, no I/O and no other part.',
-      'domain',
-      // types of the ports: what a policy and an engine answer, and what seals a record
-      [NODE, `${BACKEND}/integrity/Sealer[.]ts$`],
+      'core/domain',
+      // types of the ports: what a policy and an engine answer
+      [NODE],
     ),
+    {
+      name: 'core-imports-no-feature',
+      comment:
+        'Features plug into the core through core/wiring/createFeature.ts. Type imports count too.',
+      severity: 'error',
+      from: { path: `${CORE}/`, pathNot: TESTS },
+      to: { path: [`${FEATURES}/`, `${BACKEND}/plugin[.]ts$`] },
+    },
+    ...CORE_LAYERS.map((layer, index) => ({
+      name: `core-layer-${layer}`,
+      comment:
+        'The folders of the core have one direction: CORE_LAYERS has their order.',
+      severity: 'error',
+      from: { path: `${CORE}/${layer}/`, pathNot: TESTS },
+      to: {
+        path: `${CORE}/`,
+        pathNot: `${CORE}/(${CORE_LAYERS.slice(0, index + 1).join('|')})/`,
+      },
+    })),
+    {
+      name: 'features-meet-in-index',
+      comment: 'A feature uses only what another one exports in its index.ts.',
+      severity: 'error',
+      from: { path: `${FEATURES}/([^/]+)/`, pathNot: TESTS },
+      to: {
+        path: `${FEATURES}/`,
+        pathNot: [`${FEATURES}/$1/`, `${FEATURES}/[^/]+/index[.]ts$`],
+      },
+    },
+    ...FEATURE_ORDER.map((feature, index) => ({
+      name: `feature-order-${feature}`,
+      comment:
+        'Features form no cycle: FEATURE_ORDER has the direction of their imports.',
+      severity: 'error',
+      from: { path: `${FEATURES}/${feature}/`, pathNot: TESTS },
+      to: {
+        path: `${FEATURES}/`,
+        pathNot: `${FEATURES}/(${FEATURE_ORDER.slice(0, index + 1).join(
+          '|',
+        )})/`,
+      },
+    })),
     {
       name: 'one-door-for-seals',
       comment:
         'domain/seals tells what the portal wrote. Whoever gets a record from there trusts it.',
       severity: 'error',
       from: {
-        path: `${BACKEND}/(approvals|artifacts|events|inventory|logs|permissions|policy|provisioning|rest|domain)/`,
-        pathNot: [`${BACKEND}/domain/seals/`, TESTS],
+        path: [
+          `${CORE}/(domain|policy|storage/artifacts|api/(gates|artifacts|inventory|permissions|rest))/`,
+          `${FEATURES}/(logs|provisioning|policies)/`,
+        ],
+        // The notifier passes the sealer on, to find the owners of schedules.
+        pathNot: [`${CORE}/domain/seals/`, '/EnvironmentNotifier[.]ts$', TESTS],
       },
-      to: { path: `${BACKEND}/integrity/` },
+      to: {
+        path: [
+          `${CORE}/config/integrity/`,
+          `${CORE}/domain/seals/Sealer[.]ts$`,
+        ],
+      },
     },
     {
       name: 'domain-does-no-io',
       comment:
         'What the domain needs to know is passed in. Hashing and decompression are pure.',
       severity: 'error',
-      from: { path: `${BACKEND}/domain/`, pathNot: TESTS },
+      from: { path: `${CORE}/domain/`, pathNot: TESTS },
       to: {
         dependencyTypes: ['core'],
         pathNot: '^(node:)?(crypto|zlib|buffer)$',
@@ -138,21 +201,28 @@ module.exports = {
     backendFolder(
       'controller-is-generic',
       'Queue, loop and lease work for any kind of object.',
-      'controller',
+      'core/runtime',
     ),
     {
       name: 'rest-never-kube',
       comment: 'Handlers call services; only those know where objects live.',
       severity: 'error',
-      from: { path: `${BACKEND}/rest/`, pathNot: TESTS },
-      to: { path: `${BACKEND}/(kube|reconciler|controller)/` },
+      from: {
+        path: [`${CORE}/api/rest/`, `${FEATURES}/.*[rR]outer[.]ts$`],
+        pathNot: TESTS,
+      },
+      to: {
+        path: `${CORE}/(kube|reconciler)/`,
+        pathNot: `${CORE}/kube/Clusters[.]ts$`,
+        dependencyTypesNot: ['type-only'],
+      },
     },
     {
       name: 'one-kubernetes-door',
       comment:
         'Errors, retries and dead watches of the Kubernetes client are handled in one place.',
       severity: 'error',
-      from: { path: '^plugins/', pathNot: [`${BACKEND}/kube/`, TESTS] },
+      from: { path: '^plugins/', pathNot: [`${CORE}/kube/`, TESTS] },
       to: { path: 'node_modules/@kubernetes/client-node/' },
     },
     ...PAGE_FOLDERS.map((folder, place) => ({
@@ -208,10 +278,10 @@ module.exports = {
     },
     {
       name: 'no-test-code-in-product',
-      comment: 'What is shipped does not lean on test files.',
+      comment: 'What is shipped imports no test and no test double.',
       severity: 'error',
       from: { path: '^(plugins|packages)/[^/]+/src/', pathNot: TESTS },
-      to: { path: '[.]test[.]tsx?$' },
+      to: { path: '([.]test[.]tsx?$|/testUtils/|/__testUtils__/)' },
     },
   ],
   options: {

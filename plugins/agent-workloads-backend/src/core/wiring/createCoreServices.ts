@@ -39,8 +39,9 @@ import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import type { Clock } from '../runtime/Clock';
 import type { ArtifactStores } from '../storage/artifacts/ArtifactStores';
 import type { History } from '../storage/history/History';
-import type { ExtensionRegistry } from './ExtensionRegistry';
 import type { Cluster } from './openCluster';
+import type { PipelineCheck } from '../api/inventory/PipelineCheck';
+import type { RequestSource } from '../storage/runFiles/RequestFiles';
 
 /** Backstage's services, and the adapters that the plugin opens from its config. */
 export interface CoreOptions {
@@ -95,7 +96,13 @@ export type CoreServices = ReturnType<typeof createCoreServices>;
 
 export function createCoreServices(
   options: CoreOptions,
-  { requestSource, pipelineChecks }: ExtensionRegistry,
+  {
+    requestSource,
+    pipelineChecks,
+  }: {
+    requestSource: RequestSource;
+    pipelineChecks: readonly PipelineCheck[];
+  },
 ) {
   const { artifactStores, clock, history } = options;
   const clusters: Clusters = new Map(

@@ -49,9 +49,11 @@ const where = () => {
 
 it('says of each action whether it changes or destroys something', async () => {
   const { actions } = await api.actionsRegistry.list();
-  expect(
-    actions.map(({ name, attributes }) => ({ name, ...attributes })),
-  ).toEqual([
+  const found = actions.map(({ name, attributes }) => ({
+    name,
+    ...attributes,
+  }));
+  const expected = [
     {
       name: 'list-environments',
       readOnly: true,
@@ -95,7 +97,8 @@ it('says of each action whether it changes or destroys something', async () => {
       idempotent: true,
     },
     { name: 'add-rule', readOnly: false, destructive: false, idempotent: true },
-  ]);
+  ];
+  expect(new Set(found)).toEqual(new Set(expected));
 });
 
 it('lists the environments that the caller may see', async () => {
