@@ -20,7 +20,7 @@ interface ApiServerResponseBody {
   items?: Array<{ data?: Record<string, string> }>;
 }
 
-/** Asks the API server. Rejects only if it does not answer. */
+/** Sends a request to the API server. Rejects only if it is unreachable. */
 export type ApiServerFetch = (
   method: 'GET' | 'POST',
   path: string,

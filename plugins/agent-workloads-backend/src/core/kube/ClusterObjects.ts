@@ -17,7 +17,7 @@ export interface ContainerStatus {
   lastState?: { terminated?: { message?: string } };
 }
 
-/** What the portal reads of a status. Each kind has some of these fields. */
+/** The status fields that the backend reads. Each kind has some of them. */
 export interface ObjectStatus {
   phase?: string;
   message?: string;
@@ -26,7 +26,7 @@ export interface ObjectStatus {
   /** Of pods. */
   initContainerStatuses?: ContainerStatus[];
   containerStatuses?: ContainerStatus[];
-  /** Of what runs pods: how many there are. */
+  /** Pod counts, on the kinds that run pods. */
   replicas?: number;
   updatedReplicas?: number;
   availableReplicas?: number;
@@ -88,8 +88,9 @@ export interface WriteOptions {
 }
 
 /**
- * Objects of any kind in one cluster, for the provisioner's account. Rejects with KubeApiError if the API server
- * refuses, so that the caller can show the reason. Rejects with ServiceUnavailableError if it does not answer.
+ * Objects of any kind in one cluster, accessed with the provisioner's service account. Rejects with
+ * KubeApiError on an error response, so that the caller can show the reason, and with
+ * ServiceUnavailableError if the API server is unreachable.
  */
 export interface ClusterObjects {
   /** Asks the API server for a kind. Undefined if it does not serve the kind. */

@@ -3,5 +3,5 @@ import type { KubeClusterStore } from './KubeClusterStore';
 export type { ScheduleStore } from './KubeScheduleStore';
 export * from './storedObjects';
 
-/** One cluster, for those who neither start nor stop it. Tests have one in memory. */
+/** A cluster store without its lifecycle methods. Tests use an in-memory one. */
 export type ClusterStore = Omit<KubeClusterStore, 'start' | 'stop'>;

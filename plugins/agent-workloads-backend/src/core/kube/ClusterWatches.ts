@@ -33,9 +33,9 @@ interface NamespacedWatchFactory {
 /** All watches of a cluster: one per kind and namespace, or one per kind for all namespaces. */
 export class ClusterWatches {
   readonly #options: ClusterWatchesOptions;
-  readonly #found: NamespaceWatcher | undefined;
-  readonly #views: NamespacedWatchFactory[] = [];
-  readonly #everywhere: Watch[] = [];
+  readonly #namespaceWatcher: NamespaceWatcher | undefined;
+  readonly #factories: NamespacedWatchFactory[] = [];
+  readonly #staticWatches: Watch[] = [];
   readonly #watches = new Map<string, Watch[]>();
   readonly #stopping = new Set<Promise<unknown>>();
   readonly #listeners = new Set<(namespace: string) => void>();
@@ -44,7 +44,7 @@ export class ClusterWatches {
     this.#options = options;
     const { namespaceSelector: labelSelector } = options;
     if (labelSelector === undefined) return;
-    this.#found = new NamespaceWatcher({
+    this.#namespaceWatcher = new NamespaceWatcher({
       source: listWatch<Namespace>(
         options.http,
         { ...KINDS.namespaces, labelSelector },
@@ -58,15 +58,15 @@ export class ClusterWatches {
   }
 
   get all(): boolean {
-    return !this.#found && this.#options.namespaces.length === 0;
+    return !this.#namespaceWatcher && this.#options.namespaces.length === 0;
   }
 
   get names(): readonly string[] {
-    return this.#found?.names ?? this.#options.namespaces;
+    return this.#namespaceWatcher?.names ?? this.#options.namespaces;
   }
 
   has(namespace: string): boolean {
-    if (this.#found) return this.#found.has(namespace);
+    if (this.#namespaceWatcher) return this.#namespaceWatcher.has(namespace);
     return this.all || this.#options.namespaces.includes(namespace);
   }
 
@@ -80,8 +80,8 @@ export class ClusterWatches {
     kind: KindInfo,
   ): ObjectCache<T> {
     if (this.all) return this.clusterWide(kind);
-    const cache = new MultiNamespaceCache<T>(this.#found);
-    const view: NamespacedWatchFactory = {
+    const cache = new MultiNamespaceCache<T>(this.#namespaceWatcher);
+    const factory: NamespacedWatchFactory = {
       open: namespace => {
         const reflector = this.#createReflector<T>(kind, namespace);
         cache.add(namespace, reflector);
@@ -89,11 +89,11 @@ export class ClusterWatches {
       },
       close: namespace => cache.remove(namespace),
     };
-    this.#views.push(view);
-    // Before the start: `synced` must be false until all are listed.
-    if (!this.#found)
+    this.#factories.push(factory);
+    // Register before starting: `synced` must be false until all namespaces are listed.
+    if (!this.#namespaceWatcher)
       for (const namespace of this.#options.namespaces)
-        this.#everywhere.push(view.open(namespace));
+        this.#staticWatches.push(factory.open(namespace));
     return cache;
   }
 
@@ -102,19 +102,19 @@ export class ClusterWatches {
     kind: KindInfo,
   ): ObjectCache<T> {
     const reflector = this.#createReflector<T>(kind, undefined);
-    this.#everywhere.push(reflector);
+    this.#staticWatches.push(reflector);
     return reflector;
   }
 
   start(): void {
-    this.#everywhere.forEach(watch => watch.start());
-    this.#found?.start();
+    this.#staticWatches.forEach(watch => watch.start());
+    this.#namespaceWatcher?.start();
   }
 
   async stop(): Promise<void> {
-    await this.#found?.stop();
+    await this.#namespaceWatcher?.stop();
     const watches = [
-      ...this.#everywhere,
+      ...this.#staticWatches,
       ...[...this.#watches.values()].flat(),
     ];
     await Promise.all([
@@ -124,7 +124,7 @@ export class ClusterWatches {
   }
 
   #addNamespace(namespace: string): void {
-    const watches = this.#views.map(view => view.open(namespace));
+    const watches = this.#factories.map(factory => factory.open(namespace));
     this.#watches.set(namespace, watches);
     watches.forEach(watch => watch.start());
     this.#notifyListeners(namespace);
@@ -137,7 +137,7 @@ export class ClusterWatches {
     const stopped = Promise.all(watches.map(watch => watch.stop()));
     this.#stopping.add(stopped);
     void stopped.finally(() => this.#stopping.delete(stopped));
-    this.#views.forEach(view => view.close(namespace));
+    this.#factories.forEach(factory => factory.close(namespace));
     this.#notifyListeners(namespace);
   }
 
@@ -161,10 +161,15 @@ export class ClusterWatches {
     let lastError = '';
     return (problem: unknown, retryInMs: number) => {
       const error = String(problem);
-      // An older installation may stay for months, and its other kinds work.
+      // An older installation may lack this kind for months while its other kinds work.
       const level = isNew && error === lastError ? 'debug' : 'warn';
       lastError = error;
-      logger[level]('watch failed', { kind, namespace, retryInMs, error });
+      logger[level]('Failed to watch resources', {
+        kind,
+        namespace,
+        retryInMs,
+        error,
+      });
     };
   }
 }

@@ -50,6 +50,6 @@ export function isReachable({
   workflows,
 }: ClusterStore): boolean {
   return [problem, workloads.problem, workflows.problem].every(
-    one => one === undefined,
+    error => error === undefined,
   );
 }

@@ -35,12 +35,12 @@ export class EventRecorder {
     this.#logger = logger;
   }
 
-  /** Returns at once. Writes Events in order, and only logs those that it can't write. */
-  record(about: EventTarget, event: NewEvent): void {
+  /** Returns immediately. Writes Events in order, and only logs failures. */
+  record(target: EventTarget, event: NewEvent): void {
     this.#queue = this.#queue
-      .then(() => this.#write(about, event))
+      .then(() => this.#write(target, event))
       .catch(error =>
-        this.#logger.warn('event was not written', {
+        this.#logger.warn('Failed to record event', {
           reason: event.reason,
           error: String(error),
         }),
@@ -52,8 +52,8 @@ export class EventRecorder {
     await this.#queue;
   }
 
-  async #write(about: EventTarget, event: NewEvent): Promise<void> {
-    const body = this.#buildEvent(about, event);
+  async #write(target: EventTarget, event: NewEvent): Promise<void> {
+    const body = this.#buildEvent(target, event);
     const { namespace, name } = body.metadata;
     try {
       await this.#http.request({
@@ -62,16 +62,17 @@ export class EventRecorder {
         body,
       });
     } catch (error) {
-      const again = error instanceof KubeApiError && error.statusCode === 409;
-      if (!again) throw error;
+      const alreadyExists =
+        error instanceof KubeApiError && error.statusCode === 409;
+      if (!alreadyExists) throw error;
       const path = buildResourcePath(KINDS.events, { namespace, name });
-      const before = await this.#http.request<KubeEvent>({ path });
+      const existing = await this.#http.request<KubeEvent>({ path });
       await this.#http.request({
         method: 'PUT',
         path,
         body: {
-          ...before,
-          count: (before.count ?? 1) + 1,
+          ...existing,
+          count: (existing.count ?? 1) + 1,
           lastTimestamp: body.lastTimestamp,
         },
       });
@@ -79,8 +80,8 @@ export class EventRecorder {
   }
 
   /** The name contains a hash of the event, so a repeated event finds its earlier Event. */
-  #buildEvent(about: EventTarget, { type, reason, message }: NewEvent) {
-    const { uid, name, namespace, resourceVersion } = about.metadata;
+  #buildEvent(target: EventTarget, { type, reason, message }: NewEvent) {
+    const { uid, name, namespace, resourceVersion } = target.metadata;
     const hash = createHash('sha256')
       .update(JSON.stringify([uid, type, reason, message]))
       .digest('hex')
@@ -91,8 +92,8 @@ export class EventRecorder {
       kind: 'Event',
       metadata: { name: `${name}.${hash}`, namespace },
       involvedObject: {
-        apiVersion: about.apiVersion,
-        kind: about.kind,
+        apiVersion: target.apiVersion,
+        kind: target.kind,
         name,
         namespace,
         uid,

@@ -5,7 +5,7 @@ const EXECUTOR_LINE_PREFIXES = ['time=', '{"time":'];
 /** The executor marks each of its lines. */
 const EXECUTOR_LINE_PATTERN =
   /^(?:time=.* argo=true(?: |$)|\{"time":.*"argo":true[,}])/;
-/** The executor writes no longer lines. */
+/** The executor never writes longer lines. */
 const MAX_EXECUTOR_LINE_LENGTH = 4096;
 
 /** Argo's executor writes to the log of the main container too. Leaves only what the step has written. */

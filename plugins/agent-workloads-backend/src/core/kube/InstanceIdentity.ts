@@ -3,10 +3,13 @@ import {
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** What a portal writes on its Lease. Other portals read it to see whether they may use the same cluster. */
+/**
+ * What an installation writes on its Lease. Other installations read it to see whether they may use
+ * the same cluster.
+ */
 export interface InstanceIdentity {
   instance: string;
-  /** Differs between portals with different integrity keys. */
+  /** Differs between installations with different integrity keys. */
   keyFingerprint: string;
   /** The address of the portal. */
   url: string;
@@ -33,7 +36,10 @@ export interface Lease {
 
 const ALL_NAMESPACES = '*';
 
-/** The namespaces that a portal watches as one text: all, a selector or names. Only selectors contain `=`. */
+/**
+ * Formats the watched namespaces as one string: all, a selector or names. Only selectors contain
+ * `=`.
+ */
 export function formatWatchScope(options: {
   namespaces: readonly string[];
   namespaceSelector?: string;
@@ -43,54 +49,56 @@ export function formatWatchScope(options: {
   return namespaces.join(',') || ALL_NAMESPACES;
 }
 
-export function toLeaseMetadata(mark: InstanceIdentity) {
+export function toLeaseMetadata(identity: InstanceIdentity) {
   return {
-    labels: { [LABELS.instance]: mark.instance },
+    labels: { [LABELS.instance]: identity.instance },
     annotations: {
-      [ANNOTATIONS.keyFingerprint]: mark.keyFingerprint,
-      [ANNOTATIONS.portal]: mark.url,
-      [ANNOTATIONS.watches]: mark.watches,
+      [ANNOTATIONS.keyFingerprint]: identity.keyFingerprint,
+      [ANNOTATIONS.portal]: identity.url,
+      [ANNOTATIONS.watches]: identity.watches,
     },
   };
 }
 
 /**
- * Finds the Lease of a portal that watches the same namespaces with another key. Such portals would treat each other's
- * seals as forged. Ignores Leases without a fingerprint: older versions wrote none.
+ * Finds the Lease of an installation that watches the same namespaces with another key. Such
+ * installations would treat each other's seals as forged. Ignores Leases without a fingerprint:
+ * older versions wrote none.
  */
 export function findConflictingLease(
   leases: readonly Lease[],
-  mark: InstanceIdentity,
+  identity: InstanceIdentity,
   name: string,
 ): Lease | undefined {
   const own = leases.find(({ metadata }) => metadata.name === name);
   const isHeld =
     own &&
-    getAnnotation(own, 'keyFingerprint') === mark.keyFingerprint &&
-    getAnnotation(own, 'watches') === mark.watches;
+    getAnnotation(own, 'keyFingerprint') === identity.keyFingerprint &&
+    getAnnotation(own, 'watches') === identity.watches;
   return leases.find(lease => {
     const key = getAnnotation(lease, 'keyFingerprint');
-    if (key === undefined || key === mark.keyFingerprint) return false;
+    if (key === undefined || key === identity.keyFingerprint) return false;
     if (lease === own) return true;
     return (
       doScopesOverlap(
-        mark.watches,
+        identity.watches,
         getAnnotation(lease, 'watches') ?? ALL_NAMESPACES,
       ) && !(isHeld && toAgeSortKey(own) < toAgeSortKey(lease))
     );
   });
 }
 
-/** Tells people which portal holds the cluster, since when, and what to do. */
+/** Describes which installation holds the cluster, since when, and what to do. */
 export function describeLeaseConflict(
-  rival: Lease,
+  conflicting: Lease,
   { cluster, namespace }: { cluster: string; namespace: string },
 ): string {
-  const { name, labels, creationTimestamp } = rival.metadata;
-  const lastRenewal = rival.spec?.renewTime?.replace(/\.\d+Z$/, 'Z') ?? 'never';
+  const { name, labels, creationTimestamp } = conflicting.metadata;
+  const lastRenewal =
+    conflicting.spec?.renewTime?.replace(/\.\d+Z$/, 'Z') ?? 'never';
   return [
     `Another portal runs the workloads of cluster "${cluster}": ${getAnnotation(
-      rival,
+      conflicting,
       'portal',
     )}, instance "${
       labels?.[LABELS.instance]
@@ -107,7 +115,7 @@ function getAnnotation(lease: Lease, annotation: keyof typeof ANNOTATIONS) {
 }
 
 /**
- * Whether two portals may watch a common namespace. Assumes that different selectors match different namespaces: their
+ * Whether two installations may watch a common namespace. Assumes that different selectors match different namespaces: their
  * authors must ensure that.
  */
 function doScopesOverlap(a: string, b: string): boolean {

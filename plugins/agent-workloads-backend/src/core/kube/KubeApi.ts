@@ -8,24 +8,24 @@ import { KINDS, buildResourcePath, type KindInfo } from './kinds';
 const METADATA_ONLY_ACCEPT =
   'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, application/json';
 
-/** Words for people. Other kinds have the names of Kubernetes. */
+/** Display names for messages. Other kinds keep their Kubernetes names. */
 const KIND_DISPLAY_NAMES: Record<string, string | undefined> = {
   AgentWorkload: 'workload',
   AgentWorkloadSchedule: 'schedule',
 };
 
-/** Names an object. Those of the whole cluster have no namespace. */
+/** Identifies an object. Cluster-scoped objects have no namespace. */
 type PartialObjectRef = Partial<ObjectRef>;
 
 /** Requests about single objects of any kind. */
 export class KubeApi {
   readonly #http: Pick<KubeHttp, 'request'>;
-  readonly #explain: (error: unknown, doing: string) => Error;
+  readonly #explain: (error: unknown, operation: string) => Error;
 
-  /** `explain` makes the errors that callers get. Default: those of Backstage. */
+  /** `explain` maps errors for callers. By default, to Backstage errors. */
   constructor(
     http: Pick<KubeHttp, 'request'>,
-    explain: (error: unknown, doing: string) => Error = translateError,
+    explain: (error: unknown, operation: string) => Error = translateError,
   ) {
     this.#http = http;
     this.#explain = explain;
@@ -46,16 +46,21 @@ export class KubeApi {
   }
 
   /** Undefined if there is no such object. */
-  async read<T>(kind: KindInfo, at: PartialObjectRef): Promise<T | undefined> {
+  async read<T>(kind: KindInfo, ref: PartialObjectRef): Promise<T | undefined> {
     try {
-      return await this.#http.request<T>({ path: buildResourcePath(kind, at) });
+      return await this.#http.request<T>({
+        path: buildResourcePath(kind, ref),
+      });
     } catch (error) {
-      if (await this.#isMissing(error, at)) return undefined;
-      throw this.#explain(error, `reading ${formatObjectName(kind, at)}`);
+      if (await this.#isMissing(error, ref)) return undefined;
+      throw this.#explain(error, `reading ${formatObjectName(kind, ref)}`);
     }
   }
 
-  /** Names of objects in a namespace. Empty if the account may not list them: the page Setup names missing rights. */
+  /**
+   * Names of objects in a namespace. Empty if the service account may not list them: the Setup page
+   * reports missing permissions.
+   */
   async listNames(
     kind: KindInfo,
     namespace: string,
@@ -113,13 +118,13 @@ export class KubeApi {
   /** JSON merge patch. If it contains a resourceVersion, conflict after any other write. */
   merge<T>(
     kind: KindInfo,
-    at: PartialObjectRef,
+    ref: PartialObjectRef,
     patch: object,
     options?: Partial<WriteOptions>,
   ): Promise<T> {
-    return this.call(`changing ${formatObjectName(kind, at)}`, {
+    return this.call(`changing ${formatObjectName(kind, ref)}`, {
       method: 'PATCH',
-      path: buildResourcePath(kind, at),
+      path: buildResourcePath(kind, ref),
       query: toWriteQuery(options),
       contentType: 'application/merge-patch+json',
       body: patch,
@@ -129,32 +134,35 @@ export class KubeApi {
   /** Does nothing if the object is gone or has another uid. */
   async remove(
     kind: KindInfo,
-    at: PartialObjectRef,
+    ref: PartialObjectRef,
     uid: string,
   ): Promise<void> {
     try {
       await this.#http.request({
         method: 'DELETE',
-        path: buildResourcePath(kind, at),
+        path: buildResourcePath(kind, ref),
         body: { preconditions: { uid }, propagationPolicy: 'Background' },
       });
     } catch (error) {
       // Deleted, or recreated under the same name.
       if (!hasStatus(error, 404, 409))
-        throw this.#explain(error, `deleting ${formatObjectName(kind, at)}`);
+        throw this.#explain(error, `deleting ${formatObjectName(kind, ref)}`);
     }
   }
 
-  /** `doing` says in errors what failed. */
-  protected async call<T>(doing: string, request: KubeRequest): Promise<T> {
+  /** `operation` describes the request in error messages. */
+  protected async call<T>(operation: string, request: KubeRequest): Promise<T> {
     try {
       return await this.#http.request<T>(request);
     } catch (error) {
-      throw this.#explain(error, doing);
+      throw this.#explain(error, operation);
     }
   }
 
-  /** Rights in a namespace are deleted with it. Then the API server answers 403 instead of 404. */
+  /**
+   * RBAC bindings are deleted with their namespace, after which the API server returns 403 instead
+   * of 404.
+   */
   async #isMissing(
     error: unknown,
     { namespace }: PartialObjectRef,
@@ -172,7 +180,7 @@ export function hasStatus(error: unknown, ...codes: number[]): boolean {
   return error instanceof KubeApiError && codes.includes(error.statusCode);
 }
 
-/** The query of a write. The API server refuses unknown fields of a field manager. */
+/** The query of a write. Writes with a field manager use strict field validation. */
 export function toWriteQuery({
   fieldManager,
   dryRun,

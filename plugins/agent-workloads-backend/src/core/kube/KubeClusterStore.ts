@@ -78,16 +78,16 @@ const ARGO_CONTAINERS: ReadonlySet<string> = new Set(['init', 'wait']);
 const EXECUTOR_TRAILING_LINES = 200;
 
 /**
- * One cluster: cached reads, and the few writes that the portal needs. All writes are conditional.
- * Errors are those of `@backstage/errors`: NotFoundError, ConflictError (somebody wrote first, or the name is taken),
- * InputError (400 and 422, with the API server's text and field paths), ServiceUnavailableError, and ForwardedError
- * (the portal's own account lacks a permission).
+ * One cluster: cached reads, and the few writes that the backend needs. All writes are conditional.
+ * Errors are those of `@backstage/errors`: NotFoundError, ConflictError (somebody wrote first, or
+ * the name is taken), InputError (400 and 422, with the API server's text and field paths),
+ * ServiceUnavailableError, and ForwardedError (the backend's service account lacks a permission).
  */
 export class KubeClusterStore {
   /** The cluster's name in config. */
   readonly name: string;
   readonly workloads: ObjectCache<AgentWorkload>;
-  /** Only Workflows with the portal's labels. */
+  /** Only Workflows with this plugin's labels. */
   readonly workflows: ObjectCache<Workflow>;
   readonly templates: ObjectCache<WorkflowTemplate>;
   /** Only if config allows ClusterWorkflowTemplates. */
@@ -139,7 +139,7 @@ export class KubeClusterStore {
     return this.#problem;
   }
 
-  /** Why the portal may not write to this cluster, e.g. because another portal holds it. */
+  /** Why the backend may not write to this cluster, e.g. because another installation holds it. */
   get writeProblem(): string | undefined {
     return this.#options.lease.problem;
   }
@@ -149,7 +149,7 @@ export class KubeClusterStore {
     return this.#watches.names;
   }
 
-  /** Whether the portal watches all namespaces. */
+  /** Whether the backend watches all namespaces. */
   get watchesAll(): boolean {
     return this.#watches.all;
   }
@@ -158,7 +158,7 @@ export class KubeClusterStore {
     return this.#watches.has(namespace);
   }
 
-  /** Called when the portal starts or stops watching a namespace. Unwatched objects are not cached, but may exist. */
+  /** Called when the backend starts or stops watching a namespace. Unwatched objects are not cached, but may exist. */
   onNamespaceChange(listener: (namespace: string) => void): () => void {
     return this.#watches.onNamespaceChange(listener);
   }
@@ -190,7 +190,7 @@ export class KubeClusterStore {
     return this.#api.namespaceExists(namespace);
   }
 
-  /** The credentials of an environment's steps for its object store. NotFoundError says what is missing. */
+  /** The S3 credentials of an environment's steps. NotFoundError says what is missing. */
   async readObjectStoreCredentials(
     namespace: string,
   ): Promise<ObjectStoreCredentials> {
@@ -218,9 +218,9 @@ export class KubeClusterStore {
     { container, follow, tail, signal }: PodLogOptions,
   ): Promise<Readable> {
     const isFiltered = !ARGO_CONTAINERS.has(container);
-    // A step that still runs has no lines of Argo at its end.
-    const isCut = isFiltered && !follow && tail !== undefined;
-    const lines = isCut ? tail + EXECUTOR_TRAILING_LINES : tail;
+    // The log of a running step has no trailing executor lines yet.
+    const needsTail = isFiltered && !follow && tail !== undefined;
+    const lines = needsTail ? tail + EXECUTOR_TRAILING_LINES : tail;
     const query = {
       container,
       follow: String(follow),
@@ -230,7 +230,7 @@ export class KubeClusterStore {
     try {
       const log = await this.#http.open({ path, query, signal });
       if (!isFiltered) return log;
-      const end = isCut ? new TailStream(tail) : new PassThrough();
+      const end = needsTail ? new TailStream(tail) : new PassThrough();
       // The reader gets the error.
       return pipeline(log, new ExecutorLogFilter(), end, () => {});
     } catch (error) {
@@ -239,7 +239,10 @@ export class KubeClusterStore {
     }
   }
 
-  /** What Kubernetes and Argo reported about these objects, in no order. In a busy namespace, only about the first ones. */
+  /**
+   * The Events about these objects, unordered. In a busy namespace, only those about the first few
+   * objects.
+   */
   listEvents(
     namespace: string,
     about: readonly EventTarget[],
@@ -281,7 +284,7 @@ export class KubeClusterStore {
     } catch (error) {
       if (!ConflictError.is(error)) throw error;
       const existing = await this.#api.read<ConfigMap>(KINDS.configMaps, ref);
-      // A full quota answers in the same way. The next pass tries again.
+      // An exceeded quota is a conflict too. The next reconcile retries.
       if (!existing) throw error;
       return [text, legacyText].some(accepted =>
         isDeepStrictEqual(existing.data, { [name]: accepted }),
@@ -301,10 +304,13 @@ export class KubeClusterStore {
     };
   }
 
-  /** Policies in ConfigMaps with a longer name, as Kustomize makes them. Nobody reads them as policies. */
+  /**
+   * Policies in ConfigMaps with a name suffix, as Kustomize generates them. They are never
+   * evaluated.
+   */
   async findPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
     const names = await this.#api.listNames(KINDS.configMaps, namespace, {
-      // Without the files of runs.
+      // Excludes the ConfigMaps that hold run files.
       labelSelector: `!${LABELS.workload}`,
     });
     const copies = names.filter(name =>
@@ -327,21 +333,21 @@ export class KubeClusterStore {
     files: Record<string, string | null>,
     version: string,
   ): Promise<void> {
-    const at = { namespace, name: POLICIES_CONFIGMAP };
+    const ref = { namespace, name: POLICIES_CONFIGMAP };
     if (version === '') {
       // Only a merge patch may contain null.
       const texts = Object.entries(files).filter(([, text]) => text !== null);
       const data = Object.fromEntries(texts);
-      await this.#api.create(KINDS.configMaps, { metadata: at, data });
+      await this.#api.create(KINDS.configMaps, { metadata: ref, data });
       return;
     }
-    // No ConfigMap has the same file twice.
+    // A key can't be in both `data` and `binaryData`.
     const binaryData = Object.fromEntries(
       Object.keys(files).map(file => [file, null]),
     );
     const metadata = { resourceVersion: version };
     const patch = { metadata, data: files, binaryData };
-    await this.#api.merge(KINDS.configMaps, at, patch);
+    await this.#api.merge(KINDS.configMaps, ref, patch);
   }
 
   /** ConflictError if the name exists. */
@@ -349,21 +355,25 @@ export class KubeClusterStore {
     return this.#api.create(KINDS.workflows, manifest as Workflow);
   }
 
-  /** Replaces the status if the resourceVersion is still that of `seen`. */
+  /** Replaces the status if the resourceVersion is still that of `observed`. */
   replaceStatus(
-    seen: AgentWorkload,
+    observed: AgentWorkload,
     status: AgentWorkloadStatus,
   ): Promise<AgentWorkload> {
-    return this.#api.replace(KINDS.workloads, { ...seen, status }, 'status');
+    return this.#api.replace(
+      KINDS.workloads,
+      { ...observed, status },
+      'status',
+    );
   }
 
-  /** Appends to `status.gates[…].decisions` if the resourceVersion is still that of `seen`. */
+  /** Appends to `status.gates[…].decisions` if the resourceVersion is still that of `observed`. */
   async appendDecision(
-    seen: AgentWorkload,
+    observed: AgentWorkload,
     gate: { workflowUid: string; nodeId: string },
     decision: GateDecision,
   ): Promise<AgentWorkload> {
-    return this.replaceStatus(seen, withDecision(seen, gate, decision));
+    return this.replaceStatus(observed, withDecision(observed, gate, decision));
   }
 
   /** JSON Patch (RFC 6902) on a Workflow. Put `test` operations first. A failed test is a ConflictError. */
@@ -392,13 +402,13 @@ export class KubeClusterStore {
 
   async setFinalizers(
     kind: 'AgentWorkload' | 'Workflow',
-    seen: { metadata: ObjectMeta },
+    observed: { metadata: ObjectMeta },
     finalizers: readonly string[],
   ): Promise<void> {
-    const { uid, resourceVersion } = seen.metadata;
+    const { uid, resourceVersion } = observed.metadata;
     const info = kind === 'Workflow' ? KINDS.workflows : KINDS.workloads;
     const patch = { metadata: { uid, resourceVersion, finalizers } };
-    await this.#api.merge(info, seen.metadata, patch);
+    await this.#api.merge(info, observed.metadata, patch);
   }
 
   deleteWorkload(ref: ObjectRef, uid: string): Promise<void> {
@@ -422,7 +432,7 @@ export class KubeClusterStore {
       read,
       clock,
       onError: (workflow, error, retryInMs) =>
-        logger.warn('nodes were not read from the Argo server', {
+        logger.warn('Failed to read workflow nodes from the Argo server', {
           workflow,
           error,
           retryInMs,
@@ -445,9 +455,9 @@ export class KubeClusterStore {
       const problem = `The cluster does not answer: ${describeFetchError(
         error,
       )}. The portal tries again. An administrator can check agentWorkloads.clusters`;
-      // It tries every few seconds.
+      // Retries happen every few seconds, so log only when the problem changes.
       if (problem !== this.#problem)
-        logger.warn('cluster does not answer', { cluster: name, problem });
+        logger.warn('Failed to connect to cluster', { cluster: name, problem });
       this.#problem = problem;
       if (!this.#stopped)
         this.#cancel = clock.schedule(

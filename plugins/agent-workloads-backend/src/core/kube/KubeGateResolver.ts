@@ -80,7 +80,7 @@ export class KubeGateResolver implements GateResolver {
   }
 }
 
-/** Throws if the Workflow changed after its gate was judged. */
+/** Throws if the Workflow changed after its gate was evaluated. */
 export function assertWorkflowUnchanged(
   { workflowName, resourceVersion }: GateAddress,
   { metadata }: Workflow,

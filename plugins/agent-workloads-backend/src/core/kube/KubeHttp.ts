@@ -24,12 +24,12 @@ type Dispatcher = NonNullable<ReturnType<RequestContext['getDispatcher']>>;
 const TIMEOUT_MS = 20_000;
 /** Certificates on disk may be renewed. */
 const DISPATCHER_TTL_MS = 10 * 60_000;
-/** Credentials that the server refuses are loaded again at most this often. */
+/** After a 401, credentials are reloaded at most this often. */
 const MIN_RELOAD_INTERVAL_MS = 30_000;
 
 /**
  * Sends and receives plain JSON with client-node's connection and credentials. The generated clients would convert
- * times to Date and drop unknown fields, but the portal must write back exactly what it read.
+ * times to Date and drop unknown fields, but the backend must write back exactly what it read.
  */
 export class KubeHttp {
   readonly #load: () => KubeConfig;
@@ -40,8 +40,8 @@ export class KubeHttp {
   #dispatcher: { value: Dispatcher; until: number } | undefined;
 
   /**
-   * `load` runs before the first request, and again when it failed or when the server refuses the credentials:
-   * client-node keeps those of a plugin that names no end.
+   * `load` runs before the first request, and again after it failed or the server rejects the
+   * credentials: client-node caches a plugin's credentials forever if they have no expiry.
    * `beforeWrite` runs before each write. If it rejects, the write is not sent.
    */
   constructor(
@@ -64,7 +64,7 @@ export class KubeHttp {
     return JSON.parse(text);
   }
 
-  /** Opens an answer that may have any length or never end. Only the caller's signal ends it. */
+  /** Opens a response that may have any length or never end. Only the caller's signal ends it. */
   async open(
     request: KubeRequest & { signal: AbortSignal },
   ): Promise<Readable> {
@@ -113,8 +113,12 @@ export class KubeHttp {
     try {
       return await this.#sendOnce(request);
     } catch (error) {
-      const refused = error instanceof KubeApiError && error.statusCode === 401;
-      if (!refused || Date.now() - this.#reloadedAt < MIN_RELOAD_INTERVAL_MS)
+      const isUnauthorized =
+        error instanceof KubeApiError && error.statusCode === 401;
+      if (
+        !isUnauthorized ||
+        Date.now() - this.#reloadedAt < MIN_RELOAD_INTERVAL_MS
+      )
         throw error;
       this.#reloadedAt = Date.now();
       this.#config = this.#load();
@@ -156,11 +160,11 @@ export class KubeHttp {
    * silent for five minutes. Each request has a limit of its own.
    */
   #shareDispatcher(context: RequestContext): void {
-    const made = context.getDispatcher();
-    if (!made) return;
+    const dispatcher = context.getDispatcher();
+    if (!dispatcher) return;
     if (!this.#dispatcher || this.#dispatcher.until < Date.now())
       this.#dispatcher = {
-        value: made.compose(
+        value: dispatcher.compose(
           dispatch => (options, handler) =>
             dispatch(
               { ...options, bodyTimeout: 0, headersTimeout: 0 },

@@ -16,7 +16,7 @@ export interface KubeLeaseOptions {
   http: Pick<KubeHttp, 'request'>;
   cluster: string;
   at: { namespace: string; name: string };
-  /** Without it, the portal may take any Lease. */
+  /** Without it, the controller may take any Lease. */
   mark: InstanceIdentity | undefined;
   logger: LoggerService;
 }
@@ -24,26 +24,29 @@ export interface KubeLeaseOptions {
 /** A leader steps down after 10 s. With this limit, a call that hangs ends before the Lease does (15 s). */
 const TIMEOUT_MS = 4_000;
 
-/** The portal's Lease in one cluster. Elects a replica, and keeps portals with different keys apart. */
+/**
+ * This installation's Lease in one cluster. Elects a leader among the replicas, and keeps
+ * installations with different keys apart.
+ */
 export class KubeLease implements LeaseLock {
   readonly #options: KubeLeaseOptions;
   #wasRead = false;
-  #rival: string | undefined;
-  #refusal: string | undefined;
+  #conflict: string | undefined;
+  #accessProblem: string | undefined;
 
   constructor(options: KubeLeaseOptions) {
     this.#options = options;
   }
 
-  /** Why the portal runs nothing in this cluster, as of the last read. */
+  /** Why the controller runs nothing in this cluster, as of the last read. */
   get problem(): string | undefined {
-    return this.#rival ?? this.#refusal;
+    return this.#conflict ?? this.#accessProblem;
   }
 
-  /** Rejects while another portal holds the cluster. */
+  /** Rejects while another installation holds the cluster. */
   async assertMayWrite(): Promise<void> {
-    if (!this.#wasRead || this.#rival) await this.read();
-    if (this.#rival) throw new ServiceUnavailableError(this.#rival);
+    if (!this.#wasRead || this.#conflict) await this.read();
+    if (this.#conflict) throw new ServiceUnavailableError(this.#conflict);
   }
 
   async read(): Promise<LeaseRecord | 'foreign' | undefined> {
@@ -51,13 +54,13 @@ export class KubeLease implements LeaseLock {
     const { items } = await this.#request<{ items: Lease[] }>({
       path: buildResourcePath(KINDS.leases, { namespace: at.namespace }),
     });
-    const rival = mark && findConflictingLease(items, mark, at.name);
-    this.#setConflictingLease(rival);
+    const conflicting = mark && findConflictingLease(items, mark, at.name);
+    this.#setConflictingLease(conflicting);
     this.#wasRead = true;
-    if (rival) return 'foreign';
+    if (conflicting) return 'foreign';
     const own = items.find(({ metadata }) => metadata.name === at.name);
     if (!own) return undefined;
-    this.#refusal = undefined;
+    this.#accessProblem = undefined;
     return toLeaseRecord(own);
   }
 
@@ -76,15 +79,17 @@ export class KubeLease implements LeaseLock {
     });
   }
 
-  #setConflictingLease(rival: Lease | undefined): void {
+  #setConflictingLease(conflicting: Lease | undefined): void {
     const { cluster, at, logger } = this.#options;
-    const before = this.#rival;
-    this.#rival =
-      rival &&
-      describeLeaseConflict(rival, { cluster, namespace: at.namespace });
-    if (this.#rival && !before) logger.error(this.#rival);
-    if (before && !this.#rival)
-      logger.info('no other portal holds the cluster any more');
+    const before = this.#conflict;
+    this.#conflict =
+      conflicting &&
+      describeLeaseConflict(conflicting, { cluster, namespace: at.namespace });
+    if (this.#conflict && !before) logger.error(this.#conflict);
+    if (before && !this.#conflict)
+      logger.info(
+        'Lease conflict resolved: no other installation holds the cluster',
+      );
   }
 
   async #write(
@@ -107,7 +112,7 @@ export class KubeLease implements LeaseLock {
     };
     try {
       await this.#request({ ...request, body });
-      this.#refusal = undefined;
+      this.#accessProblem = undefined;
       return true;
     } catch (error) {
       if (error instanceof KubeApiError && error.statusCode === 409)
@@ -122,12 +127,12 @@ export class KubeLease implements LeaseLock {
       const signal = AbortSignal.timeout(TIMEOUT_MS);
       return await http.request<T>({ ...request, signal });
     } catch (error) {
-      // Without rights or the namespace, a retry does not help.
+      // If permissions or the namespace are missing, a retry does not help.
       if (
         error instanceof KubeApiError &&
         [403, 404].includes(error.statusCode)
       )
-        this.#refusal = `The portal can't run workloads in cluster "${cluster}", because it can't write its Lease in namespace ${at.namespace}: ${error.message}. Apply install/ to the cluster, or set agentWorkloads.reconciler.leaseNamespace to another namespace`;
+        this.#accessProblem = `The portal can't run workloads in cluster "${cluster}", because it can't write its Lease in namespace ${at.namespace}: ${error.message}. Apply install/ to the cluster, or set agentWorkloads.reconciler.leaseNamespace to another namespace`;
       throw error;
     }
   }

@@ -18,7 +18,10 @@ interface ResourceList {
 interface Options {
   http: KubeHttp;
   cluster: string;
-  /** The identity of the portal's cluster. The provisioner's account must belong to the same cluster. */
+  /**
+   * The uid of the backend's cluster. The provisioner's service account must belong to the same
+   * cluster.
+   */
   clusterUid: () => string;
   clock: Clock;
 }
@@ -171,7 +174,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
   }
 }
 
-/** Sends nothing to another cluster than the portal's. */
+/** Sends no request until the client is verified to point at the backend's cluster. */
 function withClusterUidCheck({ http, cluster, clusterUid }: Options) {
   let isVerified = false;
   return {

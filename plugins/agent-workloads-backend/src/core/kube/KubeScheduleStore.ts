@@ -35,12 +35,16 @@ export class KubeScheduleStore {
     return this.#api.replace(KINDS.schedules, changed);
   }
 
-  /** Replaces the status if the resourceVersion is still that of `seen`. */
+  /** Replaces the status if the resourceVersion is still that of `observed`. */
   replaceStatus(
-    seen: AgentWorkloadSchedule,
+    observed: AgentWorkloadSchedule,
     status: AgentWorkloadScheduleStatus,
   ): Promise<AgentWorkloadSchedule> {
-    return this.#api.replace(KINDS.schedules, { ...seen, status }, 'status');
+    return this.#api.replace(
+      KINDS.schedules,
+      { ...observed, status },
+      'status',
+    );
   }
 
   delete(ref: ObjectRef, uid: string): Promise<void> {

@@ -3,7 +3,7 @@ import type { ObjectCache, ObjectRef } from './storedObjects';
 
 type Listener<T> = (object: T, deleted: boolean) => void;
 
-/** The state of the search for namespaces. */
+/** The state of namespace discovery. */
 export interface NamespaceDiscoveryState {
   readonly synced: boolean;
   readonly problem: string | undefined;
@@ -11,13 +11,13 @@ export interface NamespaceDiscoveryState {
 
 /**
  * Combines the caches of several namespaces. With namespaces from config, all must be readable. With a selector,
- * anybody who labels a namespace could block the others. So each namespace then reports its own state in `listed` and
- * `problemIn`.
+ * anybody who labels a namespace could block the others. So each namespace then reports its own state in `hasSynced`
+ * and `getNamespaceProblem`.
  */
 export class MultiNamespaceCache<T extends { metadata: ObjectMeta }>
   implements ObjectCache<T>
 {
-  readonly #finding: NamespaceDiscoveryState | undefined;
+  readonly #discovery: NamespaceDiscoveryState | undefined;
   readonly #parts = new Map<
     string,
     { cache: ObjectCache<T>; unsubscribe: () => void }
@@ -25,22 +25,22 @@ export class MultiNamespaceCache<T extends { metadata: ObjectMeta }>
   readonly #listeners = new Set<Listener<T>>();
   #synced = false;
 
-  constructor(finding?: NamespaceDiscoveryState) {
-    this.#finding = finding;
+  constructor(discovery?: NamespaceDiscoveryState) {
+    this.#discovery = discovery;
   }
 
   get synced(): boolean {
     const caches = [...this.#parts.values()].map(({ cache }) => cache);
-    if (!this.#finding) return caches.every(cache => cache.synced);
+    if (!this.#discovery) return caches.every(cache => cache.synced);
     // Stays true: a later namespace reports its objects with its first list.
     this.#synced ||=
-      this.#finding.synced &&
+      this.#discovery.synced &&
       caches.every(cache => cache.synced || cache.problem !== undefined);
     return this.#synced;
   }
 
   get problem(): string | undefined {
-    if (this.#finding) return this.#finding.problem;
+    if (this.#discovery) return this.#discovery.problem;
     return [...this.#parts.values()]
       .map(({ cache }) => cache.problem)
       .find(Boolean);

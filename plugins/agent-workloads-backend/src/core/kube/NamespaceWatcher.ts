@@ -13,8 +13,8 @@ export interface NamespaceWatcherOptions {
 }
 
 /**
- * The namespaces that match a selector. A namespace in deletion matches until it is gone: the portal must still archive
- * its workloads.
+ * The namespaces that match a selector. A terminating namespace matches until it is gone, because
+ * the controller must still archive its workloads.
  */
 export class NamespaceWatcher {
   readonly #options: NamespaceWatcherOptions;

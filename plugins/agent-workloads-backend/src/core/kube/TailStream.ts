@@ -1,6 +1,6 @@
 import { Transform, type TransformCallback } from 'node:stream';
 
-/** Lines can be long, and the memory of the portal is not. */
+/** Bounds memory use, because lines can be long. */
 const MAX_BYTES = 8 * 1024 * 1024;
 const NEWLINE = 10;
 

@@ -14,8 +14,8 @@ interface CompactableObject {
 }
 
 /**
- * Takes from a new object what no cache needs: who wrote which field, and copies of what many runs have. An API server
- * keeps `managedFields` if an update does not have them.
+ * Strips what no cache needs from a new object: `managedFields`, and duplicates of values that many
+ * runs share. The API server keeps `managedFields` if an update omits them.
  */
 export function compactForCache<T extends { metadata: object }>(object: T): T {
   const { metadata, status = {} }: CompactableObject = object;

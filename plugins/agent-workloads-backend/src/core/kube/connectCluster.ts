@@ -19,7 +19,7 @@ export interface ClusterConnection {
   /** Elects the replica that reconciles this cluster. */
   lease: KubeLease;
   marker: KubeRestoreMarker;
-  /** Asks the API server. Changes nothing, so it needs no lease. */
+  /** Queries the API server. Changes nothing, so it needs no lease. */
   ask: ReturnType<typeof createApiServerFetch>;
 }
 
@@ -32,13 +32,19 @@ export interface ConnectOptions {
   clusterTemplates: boolean;
   /** Name and namespace of the Lease. */
   lease: { namespace: string; name: string };
-  /** Keeps the portal out of a cluster that another portal holds. Without it, the portal does not check. */
+  /**
+   * Keeps the backend out of a cluster that another installation holds. Without it, there is no
+   * such check.
+   */
   mark?: Omit<InstanceIdentity, 'watches'>;
   clock: Clock;
   logger: LoggerService;
 }
 
-/** Does not connect yet. If the portal can't read the credentials, the cluster does not answer until it can. */
+/**
+ * Does not connect yet. If the credentials can't be read, the cluster is unavailable until they
+ * can.
+ */
 export function connectCluster(options: ConnectOptions): ClusterConnection {
   const { cluster, mark, ...rest } = options;
   const { name, argoServer } = cluster;

@@ -35,7 +35,10 @@ export function connectProvisioner(
   });
 }
 
-/** The provisioner's account. Tokens are for the API server of the portal's account. */
+/**
+ * The provisioner's service account. A token is used with the same API server as the backend's own
+ * account.
+ */
 function buildProvisionerKubeConfig(
   cluster: ClusterConfig,
   access: ProvisionerAccess,

@@ -1,6 +1,8 @@
 import { ForwardedError } from '@backstage/errors';
 
-/** Says which role of install/ lacks a right in an environment, e.g. after an update of the portal. */
+/**
+ * Says which role of install/ lacks a permission in an environment, e.g. after a plugin upgrade.
+ */
 export function createRbacError(
   { doing, needs }: { doing: string; needs: string },
   namespace: string,

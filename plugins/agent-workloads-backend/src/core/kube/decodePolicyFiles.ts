@@ -1,7 +1,10 @@
 import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ConfigMap, PolicyFiles } from './storedObjects';
 
-/** The texts of a ConfigMap with policies. A file whose text is not certain must not look as if there were none. */
+/**
+ * Decodes a ConfigMap with policies. A file that can't be decoded exactly is reported, so that it
+ * does not look absent.
+ */
 export function decodePolicyFiles({
   data = {},
   binaryData = {},

@@ -48,19 +48,22 @@ export function readStatus(text: string): KubeStatus {
   return { message: text.slice(0, 300) || undefined };
 }
 
-/** Translates to Backstage errors. 401 and 403 are faults of the portal's account, so users must not get them. */
+/**
+ * Translates to Backstage errors. 401 and 403 concern the backend's service account, so they must
+ * not reach users as such.
+ */
 export function translateError(
   error: unknown,
-  doing: string,
-  who = 'The Kubernetes API',
+  operation: string,
+  server = 'The Kubernetes API',
 ): Error {
   if (ServiceUnavailableError.is(error)) return error;
   if (!(error instanceof KubeApiError))
     return new ServiceUnavailableError(
-      `${who} did not answer while ${doing}`,
+      `${server} did not answer while ${operation}`,
       error,
     );
-  const explanation = `${doing}: ${formatKubeApiError(error)}`;
+  const explanation = `${operation}: ${formatKubeApiError(error)}`;
   switch (error.statusCode) {
     case 404:
       return new NotFoundError(explanation, error);

@@ -8,7 +8,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { KubeApiError } from './errors';
 
-/** Where a kind is in the API, and which of its objects the portal watches. */
+/** Where a kind is in the API, and which of its objects the backend watches. */
 export interface KindInfo {
   apiVersion: string;
   kind: string;

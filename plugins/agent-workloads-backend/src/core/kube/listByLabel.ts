@@ -7,7 +7,10 @@ type Index = Map<string, Set<string>>;
 /** Each cache has an index for each label that somebody asked for. It lives as long as the cache. */
 const indexes = new WeakMap<object, Map<string, Index>>();
 
-/** The cached objects of a namespace with this label. Does not look at the others, so a pass takes as long in a full cluster. */
+/**
+ * The cached objects of a namespace with this label. Uses an index, so a reconcile takes no longer
+ * in a full cluster.
+ */
 export function listByLabel<T extends { metadata: ObjectMeta }>(
   cache: ObjectCache<T>,
   { namespace, label, value }: Record<'namespace' | 'label' | 'value', string>,

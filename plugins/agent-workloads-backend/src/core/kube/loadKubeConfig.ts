@@ -8,7 +8,7 @@ interface TokenFiles {
 }
 
 /**
- * Loads a cluster's address and the portal's credentials. Reads token files again every minute, because their issuer
+ * Loads a cluster's address and the backend's credentials. Reads token files again every minute, because their issuer
  * renews them. `podRoot` is the root folder of a pod's own files.
  */
 export function loadKubeConfig(

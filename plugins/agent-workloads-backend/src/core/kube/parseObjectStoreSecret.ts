@@ -1,7 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
 import type { ObjectRef, ObjectStoreCredentials } from './storedObjects';
 
-/** The Secret with which an environment's steps access its object store. */
+/** The Secret with which an environment's steps access its S3 bucket. */
 export const OBJECT_STORE_SECRET = 'agent-workloads-s3';
 
 export interface Secret {

@@ -16,7 +16,7 @@ export interface ObjectCache<T extends { metadata: ObjectMeta }> {
   list(namespace?: string): readonly T[];
   /**
    * True once all watched namespaces were listed. With a namespace selector, a failed list counts too. Stays true while
-   * a watch reconnects. To decide about objects in one namespace, use `listed`.
+   * a watch reconnects. To decide about objects in one namespace, use `hasSynced`.
    */
   readonly synced: boolean;
   /** Why the cache may be stale: the error of its watch. */
@@ -29,7 +29,7 @@ export interface ObjectCache<T extends { metadata: ObjectMeta }> {
   onChange(listener: (object: T, deleted: boolean) => void): () => void;
 }
 
-/** The fields of a Namespace that the portal reads. */
+/** The fields of a Namespace that the backend reads. */
 export interface Namespace {
   metadata: ObjectMeta;
 }
@@ -39,14 +39,14 @@ export interface ConfigMap {
   kind: 'ConfigMap';
   metadata: ObjectMeta;
   data?: Record<string, string>;
-  /** Files that are not UTF-8, in base64. `kubectl create configmap --from-file` puts them here without a word. */
+  /** Files that are not UTF-8, in base64. `kubectl create configmap --from-file` puts them here silently. */
   binaryData?: Record<string, string>;
 }
 
 /** The files of the ConfigMap with an environment's policies. */
 export interface PolicyFiles {
   files: Readonly<Record<string, string>>;
-  /** Files without a certain text, and why. */
+  /** Files that can't be decoded exactly, and why. */
   unreadable: Readonly<Record<string, string>>;
   /** Empty if there is no ConfigMap yet. */
   version: string;

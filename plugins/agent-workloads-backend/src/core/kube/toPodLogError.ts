@@ -8,7 +8,7 @@ const REQUIRED_PERMISSION = {
   needs: '"get" on "pods/log"',
 };
 
-/** Says why there is no log, and for a missing right, which role lacks it. */
+/** Explains why there is no log, and for a missing permission, which role lacks it. */
 export function toPodLogError(error: unknown, pod: ObjectRef): Error {
   const { statusCode, message = '' } =
     error instanceof KubeApiError ? error : {};

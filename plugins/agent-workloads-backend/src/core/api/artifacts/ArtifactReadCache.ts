@@ -1,17 +1,17 @@
 import type { Clock } from '../../runtime/Clock';
 
-/** A page asks for the list of files, and then for each picture in it. */
+/** A page requests the list of files, and then each image in it. */
 const CACHE_TTL_MS = 60_000;
 /** A read has at most 256 KiB of text, or a list of 1,000 files. */
 const MAX_CACHE_ENTRIES = 200;
 
 /**
- * Remembers what the object store answered, because pages ask again and again. The files of an ended run don't change any
- * more. Decisions and signed records don't depend on it.
+ * Caches S3 reads, because pages repeat them. The files of a finished run no longer change.
+ * Decisions and signed records don't depend on this cache.
  */
 export class ArtifactReadCache {
   readonly #clock: Clock;
-  readonly #kept = new Map<
+  readonly #entries = new Map<
     string,
     { until: number; answer: Promise<unknown> }
   >();
@@ -27,16 +27,16 @@ export class ArtifactReadCache {
     read: () => Promise<T>,
   ): Promise<T> {
     const now = this.#clock.now().getTime();
-    const known = this.#kept.get(key);
-    if (known && now < known.until) return known.answer as Promise<T>;
+    const cached = this.#entries.get(key);
+    if (cached && now < cached.until) return cached.answer as Promise<T>;
     const answer = read();
-    this.#kept.delete(key);
+    this.#entries.delete(key);
     const until = isEnded ? Infinity : now + CACHE_TTL_MS;
-    this.#kept.set(key, { until, answer });
-    answer.catch(() => this.#kept.delete(key));
-    const [oldest] = this.#kept.keys();
-    if (this.#kept.size > MAX_CACHE_ENTRIES && oldest)
-      this.#kept.delete(oldest);
+    this.#entries.set(key, { until, answer });
+    answer.catch(() => this.#entries.delete(key));
+    const [oldest] = this.#entries.keys();
+    if (this.#entries.size > MAX_CACHE_ENTRIES && oldest)
+      this.#entries.delete(oldest);
     return answer;
   }
 }

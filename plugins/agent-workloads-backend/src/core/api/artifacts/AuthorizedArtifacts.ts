@@ -35,7 +35,7 @@ import { assertDigest, VerifyingStream } from './VerifyingStream';
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
 /** File lists that one request reads at the same time: a run may have hundreds of steps. */
 const READ_CONCURRENCY = 8;
-/** Somebody waits for the answer. */
+/** A user is waiting for the response. */
 const TIMEOUT_MS = 30_000;
 
 /** Identifies an attempt. */
@@ -66,13 +66,13 @@ export interface OpenFile {
 interface Options {
   workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
   permissions: Pick<WorkloadPermissions, 'authorize'>;
-  /** The object store of an environment. Undefined if none is configured. */
+  /** The S3 store of an environment. Undefined if none is configured. */
   storeOf(ref: WorkloadRef): ArtifactStore | undefined;
   execution: Pick<ExecutionServices, 'requests' | 'work'>;
   clock: Clock;
 }
 
-/** Who reads, and until when. */
+/** The caller's credentials and abort signal. */
 export interface ReadOptions {
   credentials: BackstageCredentials;
   signal: AbortSignal;
@@ -93,24 +93,24 @@ export function assertCanReadArtifacts(
 /** Serves files to callers who may read the workload and its artifacts. */
 export class AuthorizedArtifacts {
   readonly #options: Options;
-  readonly #recent: ArtifactReadCache;
+  readonly #cache: ArtifactReadCache;
 
   constructor(options: Options) {
     this.#options = options;
-    this.#recent = new ArtifactReadCache(options.clock);
+    this.#cache = new ArtifactReadCache(options.clock);
   }
 
   async list(ref: AttemptRef, options: ReadOptions): Promise<ArtifactView[]> {
-    const seen = await this.getReadableAttempt(ref, options.credentials);
-    if (!seen.files) {
+    const attempt = await this.getReadableAttempt(ref, options.credentials);
+    if (!attempt.files) {
       return [];
     }
-    const store = this.#getStore(seen, options.signal);
-    const nodeIds = seen.files.artifacts.map(({ nodeId }) => nodeId);
+    const store = this.#getStore(attempt, options.signal);
+    const nodeIds = attempt.files.artifacts.map(({ nodeId }) => nodeId);
     const perStep = await mapLimited(
       [...new Set(nodeIds)],
       READ_CONCURRENCY,
-      nodeId => this.#listStep(store, seen, nodeId),
+      nodeId => this.#listStep(store, attempt, nodeId),
     );
     return perStep.flat().map(toArtifactView);
   }
@@ -120,9 +120,9 @@ export class AuthorizedArtifacts {
     ref: FileRef,
     options: ReadOptions & { range?: string },
   ): Promise<OpenFile> {
-    const seen = await this.getReadableAttempt(ref, options.credentials);
-    const store = this.#getStore(seen, options.signal);
-    const found = await this.#listStep(store, seen, ref.nodeId);
+    const attempt = await this.getReadableAttempt(ref, options.credentials);
+    const store = this.#getStore(attempt, options.signal);
+    const found = await this.#listStep(store, attempt, ref.nodeId);
     const file = found.find(
       entry => entry.artifact === ref.artifact && entry.file === ref.file,
     );
@@ -146,35 +146,43 @@ export class AuthorizedArtifacts {
 
   #listStep(
     store: ArtifactStore,
-    seen: AttemptSnapshot,
+    attempt: AttemptSnapshot,
     nodeId: string,
   ): Promise<BrowsableFile[]> {
     // A list is outdated as soon as the Workflow's status names other locations.
-    const locations = seen.files?.artifacts
+    const locations = attempt.files?.artifacts
       .filter(artifact => artifact.nodeId === nodeId)
       .map(artifact => artifact.key);
-    const key = `list ${seen.view.workflowUid}/${nodeId} ${locations}`;
-    return this.#recent.get(key, toCacheOptions(seen), () =>
-      listBrowsableFiles(store, seen, nodeId, AbortSignal.timeout(TIMEOUT_MS)),
+    const key = `list ${attempt.view.workflowUid}/${nodeId} ${locations}`;
+    return this.#cache.get(key, toCacheOptions(attempt), () =>
+      listBrowsableFiles(
+        store,
+        attempt,
+        nodeId,
+        AbortSignal.timeout(TIMEOUT_MS),
+      ),
     );
   }
 
-  /** What the steps of an attempt stored for the portal. */
+  /** The files that an attempt's steps stored for the backend. */
   async read(
     ref: AttemptRef,
     { credentials, signal }: ReadOptions,
   ): Promise<{ seen: AttemptSnapshot; files: RunFiles }> {
-    const seen = await this.getReadableAttempt(ref, credentials);
-    return { seen, files: this.getRunFiles(seen, signal, this.#recent) };
+    const attempt = await this.getReadableAttempt(ref, credentials);
+    return {
+      seen: attempt,
+      files: this.getRunFiles(attempt, signal, this.#cache),
+    };
   }
 
-  /** The same, of an attempt that the request has already found. */
+  /** Like `read`, for an attempt that the request has already loaded. */
   getRunFiles(
-    seen: AttemptSnapshot,
+    attempt: AttemptSnapshot,
     signal: AbortSignal,
-    recent?: ArtifactReadCache,
+    cache?: ArtifactReadCache,
   ): RunFiles {
-    const { view, files, resource } = seen;
+    const { view, files, resource } = attempt;
     const { workflowUid = '' } = view;
     const run = toStoredRun({
       ...view,
@@ -185,11 +193,11 @@ export class AuthorizedArtifacts {
     });
     const options = {
       ...{ signal, timeoutMs: TIMEOUT_MS, execution: this.#options.execution },
-      ...(recent && {
-        // Others may wait for the same answer when this caller gives up.
+      ...(cache && {
+        // Other callers may share this read, so it must not abort with this one.
         signal: AbortSignal.timeout(TIMEOUT_MS),
         recall: <T>(key: string, read: () => Promise<T>) =>
-          recent.get(key, toCacheOptions(seen), read),
+          cache.get(key, toCacheOptions(attempt), read),
       }),
     };
     return new RunFiles(this.#options.storeOf(resource), run, options);
@@ -205,9 +213,9 @@ export class AuthorizedArtifacts {
       readable: agentWorkloadReadPermission,
       permitted: agentWorkloadArtifactReadPermission,
     });
-    const seen = await workloads.loadAttempt(ref, { credentials, readable });
-    assertCanReadArtifacts(permitted, seen.resource);
-    return seen;
+    const attempt = await workloads.loadAttempt(ref, { credentials, readable });
+    assertCanReadArtifacts(permitted, attempt.resource);
+    return attempt;
   }
 
   /**
@@ -242,8 +250,8 @@ export class AuthorizedArtifacts {
     return body.pipe(verified);
   }
 
-  #getStore(seen: AttemptSnapshot, signal: AbortSignal): ArtifactStore {
-    const { store } = this.getRunFiles(seen, signal);
+  #getStore(attempt: AttemptSnapshot, signal: AbortSignal): ArtifactStore {
+    const { store } = this.getRunFiles(attempt, signal);
     if (!store) {
       throw new ServiceUnavailableError(
         'The portal has no object store. Set agentWorkloads.artifacts.s3 in the config of the portal',

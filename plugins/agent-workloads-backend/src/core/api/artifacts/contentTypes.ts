@@ -22,11 +22,11 @@ const serveInline = (
 /** Uses the content type that the step reports, if that is safe. */
 export function getServeOptions(stated: string): ServeOptions {
   const [type = ''] = stated.toLowerCase().split(';');
-  const plain = type.trim();
-  if (IMAGES.includes(plain)) {
-    return serveInline(plain, 'image');
+  const mediaType = type.trim();
+  if (IMAGES.includes(mediaType)) {
+    return serveInline(mediaType, 'image');
   }
-  switch (plain) {
+  switch (mediaType) {
     case 'text/markdown':
       return serveInline('text/markdown; charset=utf-8', 'markdown');
     case 'application/json':
@@ -40,7 +40,7 @@ export function getServeOptions(stated: string): ServeOptions {
       return serveInline(TEXT, 'html');
     default:
       // An SVG can contain scripts, so it is no exception.
-      return plain.startsWith('text/')
+      return mediaType.startsWith('text/')
         ? serveInline(TEXT, 'text')
         : {
             contentType: 'application/octet-stream',
@@ -76,8 +76,10 @@ const TYPES_BY_EXTENSION: Readonly<Record<string, string>> = {
   yml: 'text/plain',
 };
 
-/** The content type that a file's name promises. */
+/** The content type that a file's extension implies. */
 export function guessContentType(name: string): string {
-  const [, ending = ''] = /\.([a-z]+)$/i.exec(name) ?? [];
-  return TYPES_BY_EXTENSION[ending.toLowerCase()] ?? 'application/octet-stream';
+  const [, extension = ''] = /\.([a-z]+)$/i.exec(name) ?? [];
+  return (
+    TYPES_BY_EXTENSION[extension.toLowerCase()] ?? 'application/octet-stream'
+  );
 }

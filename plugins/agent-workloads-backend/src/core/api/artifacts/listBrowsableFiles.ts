@@ -10,7 +10,7 @@ import { guessContentType } from './contentTypes';
 export interface BrowsableFile extends StoredFile {
   bucket: string;
   contentType: string;
-  /** Why the portal does not read it. People must see that it is there. */
+  /** Why the backend does not read it. The file is still listed, so that users know it exists. */
   problem?: string;
 }
 
@@ -19,7 +19,7 @@ const MAX_FILES = 1000;
 const ILLEGAL_NAME =
   'The portal does not read files with such a name. Remove invisible characters, backslashes, ".." and percent signs from it';
 
-/** The files of a step, as the pages list them. Rejects if the store does not answer. */
+/** Lists the files of a step for the UI. Rejects if the store is unavailable. */
 export async function listBrowsableFiles(
   store: ArtifactStore,
   { files }: AttemptSnapshot,
@@ -31,10 +31,10 @@ export async function listBrowsableFiles(
   const found = await readStepFiles(store, {
     bucket,
     artifacts: artifacts.filter(
-      one =>
-        one.nodeId === nodeId &&
-        !isLogArtifact(one) &&
-        isSafeKey(one.key, prefix),
+      artifact =>
+        artifact.nodeId === nodeId &&
+        !isLogArtifact(artifact) &&
+        isSafeKey(artifact.key, prefix),
     ),
     limit: MAX_FILES,
     version: DIGEST_VERSION,

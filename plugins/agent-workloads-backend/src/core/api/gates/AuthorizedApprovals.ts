@@ -102,8 +102,8 @@ const PERMISSIONS = {
 };
 
 /**
- * Records people's decisions. Appends them, sealed, to the gate in the custom resource, with optimistic locking. The
- * reconciler decides if and when the run goes on.
+ * Records users' decisions. Appends them, sealed, to the gate in the custom resource, with
+ * optimistic locking. The reconciler decides whether and when the run resumes.
  */
 export class AuthorizedApprovals {
   readonly #options: Options;
@@ -146,13 +146,16 @@ export class AuthorizedApprovals {
       }
       const permitted = caller.decidable.includes(workload.resource);
       const viewer = { ...person, permitted };
-      const place = { workload, gate, viewer, now: clock.now() };
-      const lends = await this.#check(place, request, { ...options, caller });
-      const decision = buildSealedDecision(place, id, request);
+      const context = { workload, gate, viewer, now: clock.now() };
+      const needsCredentials = await this.#check(context, request, {
+        ...options,
+        caller,
+      });
+      const decision = buildSealedDecision(context, id, request);
       try {
         await workload.store.appendDecision(workload.stored, gate, decision);
         const { credentials } = options;
-        if (lends)
+        if (needsCredentials)
           approverCredentials.set(toGateKey(gate), {
             user: decision.by,
             credentials,
@@ -168,31 +171,34 @@ export class AuthorizedApprovals {
     }
   }
 
-  /** Throws unless everything about the decision is right. True if the portal may need the person's rights afterwards. */
+  /**
+   * Throws unless the decision is valid. Returns true if the action runner may need the user's
+   * credentials afterwards.
+   */
   async #check(
-    place: DecisionContext,
+    context: DecisionContext,
     request: DecisionRequest,
     options: CallOptions & { caller: CallerWith<'artifacts'> },
   ): Promise<boolean> {
-    const { workload, gate } = place;
+    const { workload, gate } = context;
     checkRecordLimit(workload.stored, request);
     if (request.decision === 'claim' && request.assignee) {
       await this.#checkAssignee(gate, request.assignee);
     }
-    assertCanDecide(place, request);
+    assertCanDecide(context, request);
     if (request.decision === 'sendBack') {
       assertSendBackLimit(workload);
     }
     checkEvidence(gate, request);
     checkSelection(gate, request);
     if (request.decision === 'approve')
-      return this.#checkProposal(place, request, options);
+      return this.#checkProposal(context, request, options);
     if (serializeSelection(request.selection ?? {}) !== undefined)
-      await this.#checkProposal(place, request, options);
+      await this.#checkProposal(context, request, options);
     return false;
   }
 
-  /** People can only name somebody who can decide. */
+  /** A gate can only be assigned to a user who may decide it. */
   async #checkAssignee(gate: WorkloadGate, assignee: string): Promise<void> {
     const { clock, members } = this.#options;
     const ownershipEntityRefs = await members.getOwnershipRefs(assignee, {
@@ -216,7 +222,10 @@ export class AuthorizedApprovals {
     }
   }
 
-  /** The acting step gets only what fits the proposal, and every answer that the agent needs. True if the portal runs actions. */
+  /**
+   * Ensures that the acting step gets only a selection that fits the proposal, and every answer
+   * that the agent needs. Returns true if the backend runs actions itself.
+   */
   async #checkProposal(
     { workload, gate }: DecisionContext,
     { decision, selection = {} }: DecisionRequest,
@@ -252,18 +261,20 @@ export class AuthorizedApprovals {
 }
 
 function getTrustedGate(workload: LiveWorkload, ref: GateRef): WorkloadGate {
-  const seen = workload.gates().find(({ gate }) => gate.nodeId === ref.nodeId);
-  if (!seen) {
+  const snapshot = workload
+    .gates()
+    .find(({ gate }) => gate.nodeId === ref.nodeId);
+  if (!snapshot) {
     throw new NotFoundError(
       `The workload ${ref.name} has no gate ${ref.nodeId} in its current attempt`,
     );
   }
-  if (!seen.trusted) {
+  if (!snapshot.trusted) {
     throw new ConflictError(
       'Somebody other than the portal changed the record of this gate, so nobody can decide here. Launch the workload again',
     );
   }
-  return seen.trusted;
+  return snapshot.trusted;
 }
 
 function assertCanDecide(
@@ -276,21 +287,21 @@ function assertCanDecide(
     }
     return;
   }
-  const rights = workload.stopping
+  const permissions = workload.stopping
     ? RUN_STOPPING_DENIAL
     : getViewerPermissions(gate, viewer, now);
-  if (!rights.mayDecide) {
-    throw toDenialError(rights);
+  if (!permissions.mayDecide) {
+    throw toDenialError(permissions);
   }
 }
 
 /** A conflict, because the action may have begun after the person opened the page. */
 function assertEarlyActionsUnchanged(
-  work: readonly ActionRecord[] | undefined,
+  actionRecords: readonly ActionRecord[] | undefined,
   selection: Selection,
 ): void {
-  const item = listStartedEarlyActions(work).find(one =>
-    isChangedBySelection(selection, one),
+  const item = listStartedEarlyActions(actionRecords).find(record =>
+    isChangedBySelection(selection, record),
   );
   if (item) {
     throw new ConflictError(

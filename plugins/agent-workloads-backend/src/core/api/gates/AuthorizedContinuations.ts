@@ -29,7 +29,7 @@ interface Options {
   approverCredentials: ApproverCredentials;
 }
 
-/** Lets approvers lend their rights to approved actions that wait. */
+/** Lets approvers continue paused actions with their own credentials. */
 export class AuthorizedContinuations {
   readonly #options: Options;
 
@@ -62,11 +62,13 @@ export class AuthorizedContinuations {
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS, {
       fresh: true,
     });
-    const only = 'Only people may continue at gates';
-    const person = assertPerson(caller, only);
+    const peopleOnlyMessage = 'Only people may continue at gates';
+    const person = assertPerson(caller, peopleOnlyMessage);
     const { userEntityRef: user, actor } = person;
     if (actor)
-      throw new NotAllowedError(`${only}. ${actor} may not do it for ${user}`);
+      throw new NotAllowedError(
+        `${peopleOnlyMessage}. ${actor} may not do it for ${user}`,
+      );
     assertInteractive(person, 'continue');
     const workload = await live.readUncached(ref, caller);
     const gate = workload
@@ -76,17 +78,18 @@ export class AuthorizedContinuations {
       throw new NotFoundError(
         `The workload ${ref.name} has no gate ${ref.nodeId} in its current attempt`,
       );
-    const refusal = findContinueDenial(
+    const denial = findContinueDenial(
       gate,
       toGateViewer(caller, workload.resource),
     );
-    if (refusal) throw new NotAllowedError(refusal);
+    if (denial) throw new NotAllowedError(denial);
     if (!canRunAction(workload, gate))
       throw new ConflictError(
         'The gate is not approved, or its run has ended. So nothing can continue',
       );
     const key = toGateKey(gate);
-    // Afterwards, so that whoever comes second does not replace the sign-in that is at work.
+    // Store the credentials afterwards, so that a second caller does not replace those already in
+    // use.
     const changed = await execution.work.continue(key, user);
     if (changed) approverCredentials.set(key, { user, credentials });
     return {

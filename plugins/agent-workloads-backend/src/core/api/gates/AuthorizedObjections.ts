@@ -79,7 +79,7 @@ export class AuthorizedObjections {
       const scope = { ...gate, ...ref, clusterUid };
       return await objections.find(scope, keys, gate.resolution?.at);
     } catch (error) {
-      // The gate's verdict says so too, and people must still be able to decide.
+      // The gate's verdict reports this too, and approvers must still be able to decide.
       logger.warn('Failed to read objections', {
         error: stringifyError(error),
       });

@@ -11,12 +11,12 @@ import {
 import type { CatalogService } from '@backstage/plugin-catalog-node';
 import type { Clock } from '../../runtime/Clock';
 
-/** Groups of groups of groups. More levels are a mistake. */
+/** Deeper nesting of groups is assumed to be a mistake. */
 const MAX_GROUP_DEPTH = 8;
-/** Pages may know a change of the catalog this much later. Decisions and refusals ask again. */
+/** How stale the catalog data on pages may be. Decisions and denials bypass the cache. */
 const CACHE_TTL_MS = 60_000;
 const MAX_CACHE_ENTRIES = 20_000;
-/** Nobody should wait longer for the catalog. */
+/** The longest that a request waits for the catalog. */
 const CATALOG_TIMEOUT_MS = 2_000;
 
 interface Options {
@@ -26,9 +26,9 @@ interface Options {
 }
 
 interface CacheEntry {
-  /** Undefined if the catalog does not have it. All who ask meanwhile wait for the same answer. */
+  /** Undefined if the catalog does not have it. Concurrent callers share one request. */
   entity: Promise<Entity | undefined>;
-  /** In milliseconds of the clock. */
+  /** Expiry time, in epoch milliseconds. */
   until: number;
 }
 
@@ -43,20 +43,20 @@ const getRelationTargets = (entity: Entity | undefined, type: string) =>
 const isUser = (ref: string) => parseEntityRef(ref).kind === 'user';
 
 /**
- * Who belongs to which group, as the catalog says. A member of a group also belongs to the groups above it. Checks before
- * a launch, notifications, pages and decisions all ask here, so that they agree.
+ * Resolves group membership from the catalog, including parent groups. Launch checks,
+ * notifications, pages and decisions all use it, so that they agree.
  */
 export class GroupMembership {
   readonly #options: Options;
-  readonly #known = new Map<string, CacheEntry>();
+  readonly #cache = new Map<string, CacheEntry>();
 
   constructor(options: Options) {
     this.#options = options;
   }
 
   /**
-   * The users behind each ref. Undefined for a ref that the catalog does not know. Rejects if it does not answer. `fresh`
-   * asks it in any case.
+   * Expands each ref to its users, or to undefined if the catalog does not have it. Rejects if the
+   * catalog is unavailable. `fresh` bypasses the cache.
    */
   async expandToUsers(
     refs: readonly string[],
@@ -77,7 +77,7 @@ export class GroupMembership {
           ...getRelationTargets(entity, RELATION_PARENT_OF),
         ])
         .filter(
-          (ref, at, all) => !entities.has(ref) && all.indexOf(ref) === at,
+          (ref, index, all) => !entities.has(ref) && all.indexOf(ref) === index,
         );
     }
     return new Map(
@@ -89,8 +89,8 @@ export class GroupMembership {
   }
 
   /**
-   * Everything to which a person belongs: what the sign-in and the catalog say, and all groups above. Undefined if neither
-   * knows the person. `fresh` asks the catalog in any case.
+   * The user's ownership refs from sign-in and from the catalog, with all parent groups. Undefined
+   * if neither knows the user. `fresh` bypasses the cache.
    */
   async getOwnershipRefs(
     user: string,
@@ -109,17 +109,17 @@ export class GroupMembership {
       const entities = await this.#read(next, fresh);
       if (level === 0 && !signedIn && !entities.get(lower(user)))
         return undefined;
-      const above = [...entities.values()].flatMap(entity => [
+      const parents = [...entities.values()].flatMap(entity => [
         ...getRelationTargets(entity, RELATION_MEMBER_OF),
         ...getRelationTargets(entity, RELATION_CHILD_OF),
       ]);
-      next = [...new Set(above)].filter(ref => !found.has(ref));
+      next = [...new Set(parents)].filter(ref => !found.has(ref));
       next.forEach(ref => found.add(ref));
     }
     return [...found];
   }
 
-  /** What people call a person. Without a name in the catalog, the last part of the ref. */
+  /** Loads display names. Falls back to the last part of the ref if the catalog has none. */
   async loadDisplayNames(
     people: readonly string[],
   ): Promise<(ref: string) => string> {
@@ -136,26 +136,26 @@ export class GroupMembership {
     refs: readonly string[],
     fresh = false,
   ): Promise<Map<string, Entity | undefined>> {
-    if (this.#known.size > MAX_CACHE_ENTRIES) this.#known.clear();
+    if (this.#cache.size > MAX_CACHE_ENTRIES) this.#cache.clear();
     const now = this.#options.clock.now().getTime();
-    const unknown = refs.filter(ref => {
-      const known = this.#known.get(ref);
-      return fresh || !known || known.until <= now;
+    const uncached = refs.filter(ref => {
+      const cached = this.#cache.get(ref);
+      return fresh || !cached || cached.until <= now;
     });
-    if (unknown.length > 0) {
-      const asking = this.#fetchEntities(unknown);
-      unknown.forEach((ref, at) =>
-        this.#known.set(ref, {
-          entity: asking.then(items => items[at]),
+    if (uncached.length > 0) {
+      const pending = this.#fetchEntities(uncached);
+      uncached.forEach((ref, index) =>
+        this.#cache.set(ref, {
+          entity: pending.then(items => items[index]),
           until: now + CACHE_TTL_MS,
         }),
       );
-      asking.catch(() => unknown.forEach(ref => this.#known.delete(ref)));
+      pending.catch(() => uncached.forEach(ref => this.#cache.delete(ref)));
     }
     return new Map(
       await Promise.all(
         refs.map(
-          async ref => [ref, await this.#known.get(ref)?.entity] as const,
+          async ref => [ref, await this.#cache.get(ref)?.entity] as const,
         ),
       ),
     );
@@ -172,19 +172,19 @@ export class GroupMembership {
       'relations',
       'spec.profile.displayName',
     ];
-    let stop = () => {};
-    const late = new Promise<never>((_, reject) => {
+    let cancelTimeout = () => {};
+    const timeout = new Promise<never>((_, reject) => {
       const error = new Error(`no answer within ${CATALOG_TIMEOUT_MS} ms`);
-      stop = clock.schedule(() => reject(error), CATALOG_TIMEOUT_MS);
+      cancelTimeout = clock.schedule(() => reject(error), CATALOG_TIMEOUT_MS);
     });
-    const answer = catalog.getEntitiesByRefs(
+    const response = catalog.getEntitiesByRefs(
       { entityRefs, fields },
       { credentials },
     );
     try {
-      return (await Promise.race([answer, late])).items;
+      return (await Promise.race([response, timeout])).items;
     } finally {
-      stop();
+      cancelTimeout();
     }
   }
 }
@@ -195,15 +195,15 @@ function collectUsers(
   entities: ReadonlyMap<string, Entity | undefined>,
 ): Set<string> {
   const users = new Set<string>();
-  const seen = new Set([ref]);
-  for (const one of seen) {
-    const entity = entities.get(one);
-    if (entity && isUser(one)) users.add(one);
+  const visited = new Set([ref]);
+  for (const current of visited) {
+    const entity = entities.get(current);
+    if (entity && isUser(current)) users.add(current);
     getRelationTargets(entity, RELATION_HAS_MEMBER).forEach(user =>
-      seen.add(user),
+      visited.add(user),
     );
     getRelationTargets(entity, RELATION_PARENT_OF).forEach(group =>
-      seen.add(group),
+      visited.add(group),
     );
   }
   return users;

@@ -23,7 +23,7 @@ import {
 const DAY_MS = 86_400_000;
 /** Enough for a busy month. More would take long to add up. */
 const MAX_REPORT_GATES = 10_000;
-/** Rows that a page reads at most to find what the caller may see. */
+/** The most rows that one request scans for gates that the caller may read. */
 const MAX_SCANNED_ROWS = 1_000;
 const PAGE_SIZE = 25;
 
@@ -67,7 +67,7 @@ export class PastGates {
 
   /** A page of the gates that ended, the newest first. */
   async list(
-    { cursor, cluster: wanted, ...place }: PastGatesQuery,
+    { cursor, cluster: clusterFilter, ...scope }: PastGatesQuery,
     { credentials }: { credentials: BackstageCredentials },
   ): Promise<{ items: DecidedGate[]; nextCursor?: string }> {
     const { readable } = await this.#options.permissions.authorize(
@@ -78,12 +78,12 @@ export class PastGates {
     );
     const names = this.#clusterNames();
     const clusters = [...names].flatMap(([uid, name]) =>
-      wanted === undefined || wanted === name ? [uid] : [],
+      clusterFilter === undefined || clusterFilter === name ? [uid] : [],
     );
     const items: DecidedGate[] = [];
     let last = decodeGateCursor(cursor);
     for (let read = 0; read < MAX_SCANNED_ROWS; read += PAGE_SIZE) {
-      const rows = await this.#listRowsAfter(last, clusters, place);
+      const rows = await this.#listRowsAfter(last, clusters, scope);
       for (const { cluster_uid: clusterUid, pipeline, record } of rows) {
         const { input, ...gate }: GateEvaluation = JSON.parse(record);
         last = gate;
@@ -132,7 +132,7 @@ export class PastGates {
         ...(['cluster_uid', 'namespace', 'pipeline', 'opened_at'] as const),
         ...(['at', 'outcome', 'by_policy', 'approvers', 'rule'] as const),
       );
-    const ends = rows.flatMap(row => {
+    const endedGates = rows.flatMap(row => {
       const { cluster_uid: uid, namespace, opened_at: openedAt } = row;
       const cluster = names.get(uid);
       if (cluster === undefined || !visible.includes({ cluster, namespace }))
@@ -141,10 +141,10 @@ export class PastGates {
       return [{ ...row, openedAt, byPolicy: Boolean(row.by_policy) }];
     });
     return {
-      all: computeGateStatistics('', ends),
-      pipelines: groupGateStatistics(ends, ({ pipeline }) => pipeline),
-      approvers: groupGateStatistics(ends, ({ approvers }) => approvers),
-      rules: groupGateStatistics(ends, ({ rule }) => rule),
+      all: computeGateStatistics('', endedGates),
+      pipelines: groupGateStatistics(endedGates, ({ pipeline }) => pipeline),
+      approvers: groupGateStatistics(endedGates, ({ approvers }) => approvers),
+      rules: groupGateStatistics(endedGates, ({ rule }) => rule),
     };
   }
 
@@ -152,7 +152,7 @@ export class PastGates {
   async #listRowsAfter(
     last: Position | undefined,
     clusters: string[],
-    place: { namespace?: string; pipeline?: string },
+    scope: { namespace?: string; pipeline?: string },
   ): Promise<GateEvaluationRow[]> {
     const rows = this.#options
       .db<GateEvaluationRow>('gate_cases')
@@ -160,7 +160,7 @@ export class PastGates {
       .orderBy(NEWEST_FIRST)
       .limit(PAGE_SIZE);
     for (const column of ['namespace', 'pipeline'] as const)
-      if (place[column] !== undefined) rows.where(column, place[column]);
+      if (scope[column] !== undefined) rows.where(column, scope[column]);
     if (last)
       rows.whereRaw(AFTER_CURSOR_SQL, [last.at, last.workflowUid, last.nodeId]);
     return rows;

@@ -6,7 +6,7 @@ import type { LiveWorkload, LiveWorkloads } from '../workloads/LiveWorkloads';
 import type { GateId } from '../../storage/ActionStore';
 import type { ActionStartRequest } from '../../execution/ActionRunner';
 
-/** True if approved actions of this gate may still start, or this early one. */
+/** True if this gate's approved actions, or the given early action, may still start. */
 export function canRunAction(
   workload: LiveWorkload,
   id: GateId,
@@ -30,16 +30,19 @@ export function canRunAction(
   );
 }
 
-/** The same, as the cluster says it now. A cache may not know yet that somebody has stopped the run. */
+/**
+ * Like `canRunAction`, but reads from the API server: the cache may not know yet that the run was
+ * stopped.
+ */
 export async function canRunActionNow(
   live: Pick<LiveWorkloads, 'readUncached'>,
-  { workloadUid: uid, early, ...place }: ActionStartRequest,
+  { workloadUid: uid, early, ...gateRef }: ActionStartRequest,
 ): Promise<boolean> {
   const readable = { includes: () => true };
   try {
     return canRunAction(
-      await live.readUncached({ ...place, uid }, { readable }),
-      place,
+      await live.readUncached({ ...gateRef, uid }, { readable }),
+      gateRef,
       early,
     );
   } catch (error) {

@@ -16,7 +16,10 @@ const ID_LENGTH = 32;
 const MAX_SELECTION_BYTES = 8 * 1024;
 const MAX_TOTAL_SELECTION_BYTES = 64 * 1024;
 
-/** Records of a workload before which each decision is possible. The CRD's schema allows 32. */
+/**
+ * Each kind of decision is accepted only while the workload has fewer records than this. The CRD's
+ * schema allows 32.
+ */
 const RECORD_LIMITS: Record<DecisionRequest['decision'], number> = {
   claim: 16,
   release: 16,
@@ -39,7 +42,7 @@ export function computeDecisionId(
   );
 }
 
-/** Where somebody decided is no part of the decision. */
+/** Where the user decided is not part of the decision. */
 type UserDecisionField = Exclude<keyof DecisionRequest, 'onPage'>;
 
 /** The part of a decision's record that the person chose. */
@@ -114,7 +117,9 @@ export function checkSelection(
       `Your changes have ${bytes} bytes. At most ${MAX_SELECTION_BYTES} are allowed. Reject, and ask for a smaller proposal`,
     );
   }
-  const all = (gate.decisions ?? []).map(one => one.selection ?? '').join('');
+  const all = (gate.decisions ?? [])
+    .map(record => record.selection ?? '')
+    .join('');
   if (Buffer.byteLength(all, 'utf8') + bytes > MAX_TOTAL_SELECTION_BYTES) {
     throw new InputError(
       'The approvers of this gate have changed too much. Confirm the last selection, or reject',
@@ -122,7 +127,10 @@ export function checkSelection(
   }
 }
 
-/** Keeps room for what ends a gate: a workload has a fixed number of records. */
+/**
+ * Reserves room for the decisions that close a gate, because a workload can hold only a fixed
+ * number of records.
+ */
 export function checkRecordLimit(
   { status }: Pick<AgentWorkload, 'status'>,
   { decision }: DecisionRequest,

@@ -48,12 +48,12 @@ export function getViewerPermissions(
   viewer: Viewer | undefined,
   now: Date,
 ): ViewerPermissions {
-  const refusal = findDecisionDenial(gate, viewer, now);
-  if (!refusal) return { mayDecide: true };
+  const denial = findDecisionDenial(gate, viewer, now);
+  if (!denial) return { mayDecide: true };
   const canWithdraw = viewer !== undefined && mayWithdraw(gate, viewer, now);
   return {
     mayDecide: false,
-    ...refusal,
+    ...denial,
     ...(canWithdraw && { mayWithdraw: true }),
   };
 }
@@ -70,17 +70,17 @@ export function findTokenDenial(
 }
 
 /**
- * Removes the rights that the viewer's token can't use. This is separate from `getViewerPermissions`, so that an MCP client can
+ * Removes the permissions that the viewer's token can't use. This is separate from `getViewerPermissions`, so that an MCP client can
  * still list the gates that wait for its user.
  */
 export function limitToToken(
-  rights: ViewerPermissions,
+  permissions: ViewerPermissions,
   viewer: Viewer | undefined,
 ): ViewerPermissions {
   const reason = viewer && findTokenDenial(viewer, 'decide');
-  return reason && (rights.mayDecide || rights.mayWithdraw)
+  return reason && (permissions.mayDecide || permissions.mayWithdraw)
     ? { mayDecide: false, reason }
-    : rights;
+    : permissions;
 }
 
 function findDecisionDenial(
@@ -120,7 +120,10 @@ function findGateDenial(
       };
 }
 
-/** Whoever could have approved may let approved actions run with their rights. Undefined if this person may. */
+/**
+ * Anyone who could have approved may continue approved actions with their credentials. Undefined if
+ * this user may.
+ */
 export function findContinueDenial(
   gate: WorkloadGate,
   viewer: Viewer | undefined,
@@ -183,9 +186,9 @@ function hasDecided(gate: WorkloadGate, viewer: Viewer): boolean {
     ...gate,
     decisions: gate.decisions ?? [],
   });
-  const counting =
+  const validApprovals =
     gate.evidenceChanged || gate.policy?.deniedEdit ? [] : approvals;
-  return [...(veto ? [veto] : []), ...counting].some(({ by }) =>
+  return [...(veto ? [veto] : []), ...validApprovals].some(({ by }) =>
     isSameRef(by, viewer.userEntityRef),
   );
 }
@@ -196,8 +199,10 @@ function findNonApproverDenial(
   viewer: Viewer,
 ): ViewerDenial | undefined {
   const approvers = getCurrentApprovers(gate);
-  const mine = [viewer.userEntityRef, ...viewer.ownershipEntityRefs];
-  if (approvers.some(approver => mine.some(ref => isSameRef(ref, approver)))) {
+  const ownRefs = [viewer.userEntityRef, ...viewer.ownershipEntityRefs];
+  if (
+    approvers.some(approver => ownRefs.some(ref => isSameRef(ref, approver)))
+  ) {
     return undefined;
   }
   return {

@@ -31,15 +31,15 @@ export class InventoryEvents {
   start(): void {
     this.#unsubscribe = [...this.#options.clusters.values()].flatMap(store => {
       const { templates, environments, clusterTemplates } = store;
-      const hint = ({ metadata }: { metadata: ObjectMeta }) =>
+      const notify = ({ metadata }: { metadata: ObjectMeta }) =>
         this.#scheduleEvent(store.name, metadata.namespace ?? '');
       return [
-        templates.onChange(hint),
-        environments.onChange(hint),
+        templates.onChange(notify),
+        environments.onChange(notify),
         store.onNamespaceChange(namespace =>
           this.#scheduleEvent(store.name, namespace),
         ),
-        ...(clusterTemplates ? [clusterTemplates.onChange(hint)] : []),
+        ...(clusterTemplates ? [clusterTemplates.onChange(notify)] : []),
       ];
     });
   }
@@ -64,7 +64,7 @@ export class InventoryEvents {
           eventPayload: { cluster, namespace },
         })
         .catch(error =>
-          logger.warn('An event was not published', {
+          logger.warn('Failed to publish event', {
             topic: INVENTORY_TOPIC,
             error: stringifyError(error),
           }),

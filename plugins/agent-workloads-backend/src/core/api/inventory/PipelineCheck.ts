@@ -1,9 +1,9 @@
 import type { WorkflowTemplate } from '../../domain/run/argo';
 import type { ClusterStore } from '../../kube/ClusterStore';
 
-/** Finds warnings about a pipeline in an environment. They never refuse anything. */
+/** Finds warnings about a pipeline in an environment. They never block anything. */
 export interface PipelineCheck {
-  /** The name of the rule in the linter's answer. */
+  /** The rule's name in lint results. */
   rule: string;
   /** True if the dry run of a launch shows the warnings too. */
   appliesToLaunch: boolean;

@@ -44,7 +44,7 @@ const SPEC_FIELD_BY_PARAMETER = new Map<
   ['prefix', 'targetPrefix'],
 ]);
 
-/** What launches get that ask for nothing else. */
+/** The defaults for launches that override nothing. */
 interface LaunchDefaults {
   settings: TermsSettings;
   gateSeconds: number;
@@ -70,7 +70,7 @@ export function listPipelines(
             namespace,
           })),
         ),
-      ].map(place => ({ ...place, store })),
+      ].map(entry => ({ ...entry, store })),
     )
     .filter(
       ({ store, template, namespace }) =>
@@ -119,7 +119,7 @@ function toPipelineViewSafely(
   }
 }
 
-/** The namespaces that may launch. If the portal watches all namespaces, only environments may. */
+/** The namespaces that may launch. If the backend watches all namespaces, only environments may. */
 function listLaunchNamespaces(store: ClusterStore): readonly string[] {
   return !store.watchesAll
     ? store.namespaces
@@ -158,7 +158,7 @@ function toPipelineView(
   };
 }
 
-/** The terms of its gates if a workload asks for nothing else. */
+/** The default terms of the pipeline's gates. */
 function computeDefaultTerms(
   template: WorkflowTemplate,
   settings: TermsSettings,
@@ -173,17 +173,18 @@ function computeDefaultTerms(
     settings,
     requester: '',
   });
-  const { requester: _, ...shown } = terms;
-  return shown;
+  const { requester: _, ...publicTerms } = terms;
+  return publicTerms;
 }
 
 /** The parameters that people may set, and those that the workload's own fields fill. */
 function listParameterViews(template: WorkflowTemplate): PipelineParameter[] {
-  const open = listUserParameters(template);
+  const userParameters = listUserParameters(template);
   const types = readParameterTypes(template);
   return (template.spec.arguments?.parameters ?? [])
     .filter(
-      ({ name }) => open.includes(name) || SPEC_FIELD_BY_PARAMETER.has(name),
+      ({ name }) =>
+        userParameters.includes(name) || SPEC_FIELD_BY_PARAMETER.has(name),
     )
     .map(parameter => toParameterView(parameter, types.get(parameter.name)));
 }
@@ -192,12 +193,12 @@ function listParameterViews(template: WorkflowTemplate): PipelineParameter[] {
 function listFixedParameters(template: WorkflowTemplate): string[] {
   const { annotations = {} } = template.metadata;
   if (annotations[ANNOTATIONS.userParameters] !== undefined) return [];
-  const open = listUserParameters(template);
+  const userParameters = listUserParameters(template);
   return (template.spec.arguments?.parameters ?? [])
     .map(({ name }) => name)
     .filter(
       name =>
-        !open.includes(name) &&
+        !userParameters.includes(name) &&
         !isPlatformParameter(name) &&
         !isBuiltInParameter(name) &&
         !isResourceParameter(name),

@@ -8,7 +8,7 @@ type WatchedCaches = Record<
   Pick<ObjectCache<never>, 'synced' | 'problem' | 'getNamespaceProblem'>
 >;
 
-/** Everything that the portal watches in namespaces. The keys appear in messages. */
+/** Everything that the backend watches in namespaces. The keys appear in messages. */
 export function getWatchedCaches(store: ClusterStore): WatchedCaches {
   const { workloads, workflows, templates, environments } = store;
   return { workloads, workflows, templates, environments };
@@ -25,15 +25,18 @@ export function listVisibleNamespaces(
   );
 }
 
-/** Why data may be old or incomplete. Callers who don't see all namespaces get no details: these may name them. */
+/**
+ * Why data may be stale or incomplete. Callers who can't see all namespaces get no details, because
+ * the details may name them.
+ */
 export function findClusterProblem(
   store: ClusterStore,
   watched: WatchedCaches,
   visible: AllowedNamespaces,
 ): string | undefined {
-  const isSeen =
+  const seesAllNamespaces =
     listVisibleNamespaces(store, visible).length === store.namespaces.length;
-  if (store.problem && isSeen) return store.problem;
+  if (store.problem && seesAllNamespaces) return store.problem;
   const problems = Object.entries(watched).flatMap(
     ([kind, { synced, problem }]) => {
       if (problem) {
@@ -45,12 +48,12 @@ export function findClusterProblem(
   if (problems.length === 0) {
     return undefined;
   }
-  return isSeen
+  return seesAllNamespaces
     ? problems.join('; ')
     : "The portal can't read this cluster now. An administrator can find the reason in the log of the portal";
 }
 
-/** Namespaces that the portal can't read, while others work. */
+/** Namespaces that the backend can't read, while others work. */
 export function findNamespaceGaps(
   store: ClusterStore,
   watched: WatchedCaches,

@@ -4,7 +4,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { splitCommaList } from '../../domain/text';
 
-/** An object's place in the catalog. Anybody who can edit the object can set it, so readers must check it. */
+/**
+ * An object's catalog relations. Anybody who can edit the object can set them, so readers must
+ * validate them.
+ */
 export interface CatalogMetadata {
   owner?: string;
   system?: string;

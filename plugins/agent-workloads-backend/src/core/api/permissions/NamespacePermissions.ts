@@ -68,13 +68,18 @@ export class NamespacePermissions {
   /** The namespaces for which the caller has each of the permissions. */
   authorize<Name extends string>(
     credentials: BackstageCredentials,
-    asked: Record<Name, NamespacePermission>,
+    requested: Record<Name, NamespacePermission>,
   ): Promise<Record<Name, AllowedNamespaces>> {
-    return authorizeBatch(this.#permissions, credentials, asked, decision => ({
-      isDenied: decision.result === AuthorizeResult.DENY,
-      includes: ref =>
-        this.#isAllowed(decision, getNamespaceResource(this.#clusters, ref)),
-    }));
+    return authorizeBatch(
+      this.#permissions,
+      credentials,
+      requested,
+      decision => ({
+        isDenied: decision.result === AuthorizeResult.DENY,
+        includes: ref =>
+          this.#isAllowed(decision, getNamespaceResource(this.#clusters, ref)),
+      }),
+    );
   }
 
   async getVisible(
@@ -110,10 +115,10 @@ export function assertNamespacesAllowed(
   allowed: AllowedNamespaces,
   { name }: NamespacePermission,
 ): void {
-  const refused = namespaces.filter(namespace => !allowed.includes(namespace));
-  if (refused.length > 0)
+  const denied = namespaces.filter(namespace => !allowed.includes(namespace));
+  if (denied.length > 0)
     throw new NotAllowedError(
-      `You may not do this in ${refused
+      `You may not do this in ${denied
         .map(toNamespaceRef)
         .join(', ')}: the permission ${name} is missing there`,
     );

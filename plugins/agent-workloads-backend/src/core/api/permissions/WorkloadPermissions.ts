@@ -20,7 +20,7 @@ import { toResourceRef, type WorkloadResource } from './resource';
 /** A permission for workloads. */
 export type WorkloadPermission = ResourcePermission<'agent-workload'>;
 
-/** The workloads for which a caller has a permission: as a test, and as a filter for the archive. */
+/** The workloads for which a caller has a permission: as a predicate, and as a filter for the archive. */
 export interface AllowedWorkloads {
   includes(workload: WorkloadResource): boolean;
   /** Undefined if all are allowed. */
@@ -51,19 +51,24 @@ export class WorkloadPermissions {
   /** The workloads for which the caller has each of the permissions. */
   authorize<Name extends string>(
     credentials: BackstageCredentials,
-    asked: Record<Name, WorkloadPermission>,
+    requested: Record<Name, WorkloadPermission>,
   ): Promise<Record<Name, AllowedWorkloads>> {
-    return authorizeBatch(this.#permissions, credentials, asked, decision => {
-      const judge = (workload: WorkloadResource) =>
-        this.#isAllowed(decision, workload);
-      return {
-        includes:
-          decision.result === AuthorizeResult.CONDITIONAL
-            ? memoizeByWorkload(judge)
-            : judge,
-        filter: this.#toFilter(decision),
-      };
-    });
+    return authorizeBatch(
+      this.#permissions,
+      credentials,
+      requested,
+      decision => {
+        const isAllowed = (workload: WorkloadResource) =>
+          this.#isAllowed(decision, workload);
+        return {
+          includes:
+            decision.result === AuthorizeResult.CONDITIONAL
+              ? memoizeByWorkload(isAllowed)
+              : isAllowed,
+          filter: this.#toFilter(decision),
+        };
+      },
+    );
   }
 
   #toFilter(decision: PolicyDecision): HistoryFilter | undefined {
@@ -78,13 +83,13 @@ export class WorkloadPermissions {
   }
 }
 
-/** Caches the answers of a request: a list asks several times about each workload. */
-function memoizeByWorkload(judge: (workload: WorkloadResource) => boolean) {
-  const answers = new WeakMap<WorkloadResource, boolean>();
+/** Caches results for one request, because a list checks each workload several times. */
+function memoizeByWorkload(isAllowed: (workload: WorkloadResource) => boolean) {
+  const results = new WeakMap<WorkloadResource, boolean>();
   return (workload: WorkloadResource): boolean => {
-    const answer = answers.get(workload) ?? judge(workload);
-    answers.set(workload, answer);
-    return answer;
+    const result = results.get(workload) ?? isAllowed(workload);
+    results.set(workload, result);
+    return result;
   };
 }
 

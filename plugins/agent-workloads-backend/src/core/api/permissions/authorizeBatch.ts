@@ -12,19 +12,19 @@ import type {
 export async function authorizeBatch<Name extends string, Allowed>(
   permissions: PermissionsService,
   credentials: BackstageCredentials,
-  asked: Record<Name, ResourcePermission>,
-  allowedBy: (decision: PolicyDecision) => Allowed,
+  requested: Record<Name, ResourcePermission>,
+  toAllowed: (decision: PolicyDecision) => Allowed,
 ): Promise<Record<Name, Allowed>> {
-  const names = Object.keys(asked) as Name[];
+  const names = Object.keys(requested) as Name[];
   const decisions = await permissions.authorizeConditional(
-    names.map(name => ({ permission: asked[name] })),
+    names.map(name => ({ permission: requested[name] })),
     { credentials },
   );
-  const answers = names.map((name, index) => {
+  const entries = names.map((name, index) => {
     const decision = decisions[index];
     if (!decision)
-      throw new NotAllowedError(`No decision on ${asked[name].name}`);
-    return [name, allowedBy(decision)];
+      throw new NotAllowedError(`No decision on ${requested[name].name}`);
+    return [name, toAllowed(decision)];
   });
-  return Object.fromEntries(answers);
+  return Object.fromEntries(entries);
 }

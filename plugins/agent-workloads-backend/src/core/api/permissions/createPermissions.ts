@@ -14,7 +14,7 @@ import { agentWorkloadResourceRef, type WorkloadResource } from './resource';
 import { agentWorkloadRules } from './rules';
 import { WorkloadPermissions } from './WorkloadPermissions';
 
-/** Registers the permissions and rules of the plugin, and returns what asks for them. */
+/** Registers the plugin's permissions and rules, and returns the services that check them. */
 export function createPermissions(options: {
   permissions: PermissionsService;
   permissionsRegistry: PermissionsRegistryService;

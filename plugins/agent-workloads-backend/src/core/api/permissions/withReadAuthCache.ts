@@ -10,15 +10,15 @@ import {
 import type { Clock } from '../../runtime/Clock';
 import { computeDigest } from '../../domain/digest';
 
-/** Who loses a right can still read for this long. */
+/** A user who loses a permission can still read for this long. */
 const CACHE_TTL_MS = 10_000;
 const MAX_TOKENS = 10_000;
 
 const DENIED = { result: AuthorizeResult.DENY } as const;
 
-/** What Backstage answered about one token. */
+/** The cached results for one token. */
 interface TokenCacheEntry {
-  /** In milliseconds of the clock. */
+  /** Expiry time, in epoch milliseconds. */
   until: number;
   /** By permission. */
   decisions: Map<string, Promise<PolicyDecision>>;
@@ -32,8 +32,9 @@ interface Services {
 }
 
 /**
- * The same services, but GET requests with the same token share the answers of some seconds: a page asks many times.
- * Everything else asks again. The token of each request is checked before, so an answer never outlives it.
+ * Wraps the services so that GET requests with the same token share results for a few seconds,
+ * because a page makes many requests. Other requests are not cached. Each request's token is
+ * verified first, so a result never outlives it.
  */
 export function withReadAuthCache({
   httpAuth,
@@ -41,25 +42,25 @@ export function withReadAuthCache({
   userInfo,
   clock,
 }: Services & { clock: Clock }): Services {
-  const readers = new WeakMap<object, string>();
+  const cacheKeys = new WeakMap<object, string>();
   /** The oldest first. */
-  const answersByReader = new Map<string, TokenCacheEntry>();
+  const cache = new Map<string, TokenCacheEntry>();
 
-  function answersFor(
+  function getCacheEntry(
     credentials: object | undefined,
   ): TokenCacheEntry | undefined {
-    const reader = credentials && readers.get(credentials);
-    if (reader === undefined) return undefined;
+    const cacheKey = credentials && cacheKeys.get(credentials);
+    if (cacheKey === undefined) return undefined;
     const now = clock.now().getTime();
-    for (const [old, { until }] of answersByReader) {
-      if (until > now && answersByReader.size <= MAX_TOKENS) break;
-      answersByReader.delete(old);
+    for (const [key, { until }] of cache) {
+      if (until > now && cache.size <= MAX_TOKENS) break;
+      cache.delete(key);
     }
-    const answers = answersByReader.get(reader) ?? {
+    const answers = cache.get(cacheKey) ?? {
       until: now + CACHE_TTL_MS,
       decisions: new Map(),
     };
-    answersByReader.set(reader, answers);
+    cache.set(cacheKey, answers);
     return answers;
   }
 
@@ -69,7 +70,7 @@ export function withReadAuthCache({
         const credentials = await httpAuth.credentials(req, options);
         const { authorization, cookie } = req.headers;
         if (req.method === 'GET')
-          readers.set(
+          cacheKeys.set(
             credentials,
             computeDigest([credentials.principal, authorization, cookie]),
           );
@@ -80,22 +81,22 @@ export function withReadAuthCache({
       authorize: (requests, options) =>
         permissions.authorize(requests, options),
       async authorizeConditional(requests, options) {
-        const decisions = answersFor(options?.credentials)?.decisions;
+        const decisions = getCacheEntry(options?.credentials)?.decisions;
         if (!decisions)
           return permissions.authorizeConditional(requests, options);
-        const unknown = requests.filter(
-          one => !decisions.has(one.permission.name),
+        const uncached = requests.filter(
+          request => !decisions.has(request.permission.name),
         );
-        if (unknown.length > 0) {
-          const asking = permissions.authorizeConditional(unknown, options);
-          unknown.forEach((request, at) =>
+        if (uncached.length > 0) {
+          const pending = permissions.authorizeConditional(uncached, options);
+          uncached.forEach((request, index) =>
             decisions.set(
               request.permission.name,
-              asking.then(answers => answers[at] ?? DENIED),
+              pending.then(answers => answers[index] ?? DENIED),
             ),
           );
-          asking.catch(() =>
-            unknown.forEach(request =>
+          pending.catch(() =>
+            uncached.forEach(request =>
               decisions.delete(request.permission.name),
             ),
           );
@@ -109,7 +110,7 @@ export function withReadAuthCache({
     },
     userInfo: {
       async getUserInfo(credentials) {
-        const answers = answersFor(credentials);
+        const answers = getCacheEntry(credentials);
         if (!answers) return userInfo.getUserInfo(credentials);
         answers.user ??= userInfo.getUserInfo(credentials);
         answers.user.catch(() => delete answers.user);

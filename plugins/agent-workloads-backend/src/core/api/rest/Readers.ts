@@ -15,24 +15,24 @@ class TooManyRequestsError extends CustomErrorBase {
   readonly statusCode = 429;
 }
 
-/** The callers that read files now, one entry per file. */
+/** Limits concurrent downloads. Tracks one entry per open file. */
 export class DownloadLimiter {
   readonly #names: string[] = [];
   readonly #all: number;
 
-  /** `all` is how many may read at a time. */
+  /** `all` is the limit across all callers. */
   constructor({ all = MAX_TOTAL_DOWNLOADS }: { all?: number } = {}) {
     this.#all = all;
   }
 
-  /** Counts a reader until the response is closed. Throws if there are too many. */
+  /** Holds a slot until the response closes. Throws if a limit is reached. */
   acquire(
     {
       principal,
     }: BackstageCredentials<BackstageUserPrincipal | BackstageServicePrincipal>,
     res: Response,
   ): void {
-    // It does not emit `close` again.
+    // A closed response does not emit `close` again.
     if (res.closed) return;
     const name =
       principal.type === 'user' ? principal.userEntityRef : principal.subject;

@@ -13,11 +13,11 @@ export function addArtifactRoutes(
   router: Router,
   { artifacts, openRecorded, read }: CoreRouteOptions,
 ): void {
-  const readers = new DownloadLimiter();
-  const readFiles = (answer: (req: Request, caller: HttpCaller) => unknown) =>
+  const limiter = new DownloadLimiter();
+  const readFiles = (handler: (req: Request, caller: HttpCaller) => unknown) =>
     read((req, caller, res) => {
-      readers.acquire(caller.credentials, res);
-      return answer(req, caller);
+      limiter.acquire(caller.credentials, res);
+      return handler(req, caller);
     });
 
   router.get(
@@ -52,7 +52,10 @@ export function addArtifactRoutes(
       const { files } = await artifacts.read(parseAttemptParams(req), caller);
       const results = await files.readResults();
       return {
-        items: results.map(({ result, ...at }) => ({ ...at, ...result })),
+        items: results.map(({ result, ...location }) => ({
+          ...location,
+          ...result,
+        })),
       };
     }),
   );
@@ -71,7 +74,7 @@ export function addArtifactRoutes(
         meta: { ...ref, file: file ?? '' },
       };
       const opened = await openRecorded([req, res], event, caller => {
-        readers.acquire(caller.credentials, res);
+        limiter.acquire(caller.credentials, res);
         return artifacts.open(ref, { ...caller, range: req.get('Range') });
       });
       await sendFile(res, opened, { download });

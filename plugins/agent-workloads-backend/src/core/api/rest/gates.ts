@@ -19,15 +19,15 @@ import type { CoreRouteOptions } from './CoreRouteOptions';
 import { DownloadLimiter } from './Readers';
 import { parseAttemptParams, parseWorkloadParams } from './requestParams';
 
-/** Shows gates, and takes decisions of people. */
+/** Routes to read gates and to submit decisions. */
 export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
   const { approvals, artifacts, continuations, workloads } = routes;
   const { gateEvaluations, change, objections, read } = routes;
-  const readers = new DownloadLimiter();
+  const limiter = new DownloadLimiter();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
     read(async (req, caller, res) => {
-      readers.acquire(caller.credentials, res);
+      limiter.acquire(caller.credentials, res);
       const { nodeId } = req.params;
       const ref = parseAttemptParams(req);
       const { seen, files } = await artifacts.read(ref, caller);
@@ -72,7 +72,8 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
         act: async caller => {
           const request = { ...body, idempotencyKey };
           const decision = await approvals.decide(gate, request, caller);
-          // The decision counts already. Without the mark, it is only no example for a rule.
+          // The decision is already recorded. Without the mark, it just can't serve as an example
+          // for a rule.
           if (body.onPage && body.decision === 'approve')
             await gateEvaluations.markApprovedInUi(decision).catch(() => {});
           return toDecisionView(decision);
@@ -138,16 +139,18 @@ function toBackendActionView(
   { uses = {}, work = [], otherGates = [] }: Dossier,
   run: { isEnded: boolean },
 ): { portal?: PortalAction } {
-  const use = findActionDescriptor(action, uses);
-  if (!use) return {};
-  const item = work.find(one => one.action.id === action.id);
-  const sharing = otherGates.filter(({ indexes }) => indexes.has(index));
+  const descriptor = findActionDescriptor(action, uses);
+  if (!descriptor) return {};
+  const item = work.find(entry => entry.action.id === action.id);
+  const sharingGates = otherGates.filter(({ indexes }) => indexes.has(index));
   return {
     portal: {
-      title: use.title,
-      ...(use.template && { template: use.template }),
-      ...(use.readsUser && { readsUser: true }),
-      ...(sharing.length > 0 && { otherGates: sharing.map(one => one.name) }),
+      title: descriptor.title,
+      ...(descriptor.template && { template: descriptor.template }),
+      ...(descriptor.readsUser && { readsUser: true }),
+      ...(sharingGates.length > 0 && {
+        otherGates: sharingGates.map(entry => entry.name),
+      }),
       ...(item && { result: toPortalResult(item, run) }),
       ...(item?.isEarly && item.state !== 'notDone' && { isEarly: true }),
     },

@@ -22,21 +22,23 @@ export interface HttpCaller<
 type HttpUserCaller = HttpCaller<BackstageUserPrincipal>;
 type Handler = (req: Request, res: Response) => Promise<void>;
 
-/** Something that only people do. The audit log has it with the parameters of its path, also if it fails. */
+/**
+ * A mutation that only users may perform. It is audited with its path parameters, even if it fails.
+ */
 interface AuditedMutation<T> {
   eventId: string;
   /** Default: medium. */
   severityLevel?: AuditorServiceEventSeverityLevel;
-  /** What else the audit log says about the request. */
+  /** Additional audit metadata about the request. */
   meta?: JsonObject;
   act(caller: HttpUserCaller): Promise<T>;
-  /** What the audit log says about the result. */
+  /** Audit metadata about the result. */
   resultMeta?(result: T): JsonObject;
   /** Default: 200. */
   status?: number;
 }
 
-/** What all routes share: they find out who the caller is, and record what must be recorded. */
+/** Helpers that all routes share, to authenticate the caller and write audit events. */
 export function createHandlers({
   httpAuth,
   auditor,
@@ -44,12 +46,15 @@ export function createHandlers({
   httpAuth: Pick<HttpAuthService, 'credentials'>;
   auditor: AuditorService;
 }) {
-  const callerOf = async (req: Request, res: Response): Promise<HttpCaller> => {
+  const authenticate = async (
+    req: Request,
+    res: Response,
+  ): Promise<HttpCaller> => {
     const allow = ['user' as const, 'service' as const];
     const credentials = await httpAuth.credentials(req, { allow });
     return { credentials, signal: createDisconnectSignal(res) };
   };
-  const personOf = async (
+  const authenticateUser = async (
     req: Request,
     res: Response,
   ): Promise<HttpUserCaller> => {
@@ -57,21 +62,21 @@ export function createHandlers({
     return { credentials, signal: createDisconnectSignal(res) };
   };
   return {
-    /** Answers people and programs. */
+    /** Handles a read by a user or a service. */
     read:
       (
-        answer: (req: Request, caller: HttpCaller, res: Response) => unknown,
+        handler: (req: Request, caller: HttpCaller, res: Response) => unknown,
       ): Handler =>
       async (req, res) => {
-        res.json(await answer(req, await callerOf(req, res), res));
+        res.json(await handler(req, await authenticate(req, res), res));
       },
-    /** Answers only people, and programs that act for them. */
+    /** Handles a read by a user, or by a service on a user's behalf. */
     readAsPerson:
-      (answer: (req: Request, caller: HttpUserCaller) => unknown): Handler =>
+      (handler: (req: Request, caller: HttpUserCaller) => unknown): Handler =>
       async (req, res) => {
-        res.json(await answer(req, await personOf(req, res)));
+        res.json(await handler(req, await authenticateUser(req, res)));
       },
-    /** Opens something for people and programs, and records who reads it. */
+    /** Opens a resource for a user or a service, and audits the read. */
     openRecorded: <T>(
       [req, res]: [Request, Response],
       event: { eventId: string; meta: JsonObject },
@@ -80,18 +85,22 @@ export function createHandlers({
       withAuditEvent(
         auditor,
         { ...event, severityLevel: 'low', request: req },
-        async () => open(await callerOf(req, res)),
+        async () => open(await authenticate(req, res)),
       ),
     change:
       <T>(describe: (req: Request) => AuditedMutation<T>): Handler =>
       async (req, res) => {
-        const { eventId, severityLevel = 'medium', ...wanted } = describe(req);
-        const { act, resultMeta, status = 200 } = wanted;
-        const meta = { ...req.params, ...wanted.meta };
+        const {
+          eventId,
+          severityLevel = 'medium',
+          ...mutation
+        } = describe(req);
+        const { act, resultMeta, status = 200 } = mutation;
+        const meta = { ...req.params, ...mutation.meta };
         const result = await withAuditEvent(
           auditor,
           { eventId, severityLevel, request: req, meta },
-          async () => act(await personOf(req, res)),
+          async () => act(await authenticateUser(req, res)),
           resultMeta,
         );
         res.status(status).json(result);

@@ -6,8 +6,8 @@ import type { WorkflowTemplate } from '../../domain/run/argo';
 import type { CoreRouteOptions } from './CoreRouteOptions';
 
 /**
- * Lints a WorkflowTemplate. All signed-in callers may use it. With a namespace, the linter looks up templates there, and
- * what runs would lack. This needs the permission to apply pipelines in it.
+ * Lints a WorkflowTemplate, for any authenticated caller. With a namespace, also resolves templates
+ * there and reports missing prerequisites, which requires the permission to apply pipelines in it.
  */
 export function addLintRoutes(
   router: Router,

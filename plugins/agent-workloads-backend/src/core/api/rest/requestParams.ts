@@ -11,7 +11,7 @@ export function parseObjectRefParams({
   return { cluster, namespace, name };
 }
 
-/** Names a workload. One of an older time can have the same name, but not the same uid. */
+/** Identifies a workload. An earlier workload can have the same name, but not the same uid. */
 export function parseWorkloadParams(
   req: Pick<Request, 'params' | 'query'>,
 ): WorkloadRef {
@@ -38,11 +38,12 @@ export function parseListQuery(
   req: Pick<Request, 'query'>,
 ): ListWorkloadsQuery {
   const query = getValidatedQuery<ListWorkloadsQuery>(req);
-  const timeOf = (text?: string) => text && toKubeTimestamp(new Date(text));
+  const toTimestamp = (text?: string) =>
+    text && toKubeTimestamp(new Date(text));
   return {
     ...query,
-    createdSince: timeOf(query.createdSince),
-    createdUntil: timeOf(query.createdUntil),
-    finishedSince: timeOf(query.finishedSince),
+    createdSince: toTimestamp(query.createdSince),
+    createdUntil: toTimestamp(query.createdUntil),
+    finishedSince: toTimestamp(query.finishedSince),
   };
 }

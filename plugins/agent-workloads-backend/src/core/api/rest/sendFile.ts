@@ -2,7 +2,7 @@ import { pipeline } from 'node:stream/promises';
 import type { Response } from 'express';
 import type { OpenFile } from '../artifacts/AuthorizedArtifacts';
 
-/** How long a client may read nothing. Node may need twice as long to notice. */
+/** How long a download may be idle. Node may need twice as long to notice. */
 const IDLE_TIMEOUT_MS = 30_000;
 
 /** Sends a file so that no browser runs it. */
@@ -38,13 +38,13 @@ export async function sendFile(
   }
 }
 
-/** Both forms of a file's name: old programs know only the first one. */
+/** Both forms of the filename parameter: old clients understand only the first. */
 function formatFilenameParams(name: string): string {
   const plain = name.replace(/[^-A-Za-z0-9._]/g, '_');
   if (plain === name) return `filename="${name}"`;
   const exact = encodeURIComponent(name).replace(
     /['()*]/g,
-    sign => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
+    char => `%${char.charCodeAt(0).toString(16).toUpperCase()}`,
   );
   return `filename="${plain}"; filename*=UTF-8''${exact}`;
 }

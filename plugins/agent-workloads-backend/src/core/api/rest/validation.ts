@@ -6,8 +6,8 @@ import { spec } from '../../../schema/openapi.generated';
 export const BODY_LIMIT = '2mb';
 
 /**
- * Refuses requests that do not match openapi.yaml, and serves that document. It takes a quarter of a second to make, so
- * tests share one.
+ * Rejects requests that do not match openapi.yaml, and serves that document. Creating it takes a
+ * quarter of a second, so tests share one.
  */
 export function createValidationRouter({ responses = false } = {}): Router {
   // No route uses the types that Backstage derives from the document, and they triple the time of a type check.
@@ -17,7 +17,7 @@ export function createValidationRouter({ responses = false } = {}): Router {
     middleware: [
       json({
         limit: BODY_LIMIT,
-        // Programs that cut a text can leave half an emoji, which no digest can have.
+        // Clients that truncate text can leave a lone surrogate, which can't be digested.
         reviver: (_key, value) =>
           typeof value === 'string'
             ? value.replace(/\p{Cs}/gu, '\ufffd')

@@ -2,14 +2,17 @@ import type { Clock } from '../../runtime/Clock';
 import type { WorkloadResource } from '../permissions/resource';
 import type { Caller } from './CallerResolver';
 
-/** Open pages ask at least every 15 seconds. */
+/** Open pages poll at least every 15 seconds. */
 const VIEWER_TTL_MS = 60_000;
 
-/** The people who look at workloads now. Their last requests say what each of them may read. */
+/**
+ * The users who are currently viewing workloads. Each user's latest request determines what they
+ * may read.
+ */
 export class ActiveViewers {
   readonly #clock: Clock;
-  /** By entity ref. Who asked last comes last. */
-  readonly #looks = new Map<
+  /** By entity ref, ordered from the oldest request to the newest. */
+  readonly #viewers = new Map<
     string,
     Pick<Caller, 'readable'> & { until: number }
   >();
@@ -21,23 +24,23 @@ export class ActiveViewers {
   add({ person, readable }: Caller): void {
     if (!person) return;
     const until = this.#clock.now().getTime() + VIEWER_TTL_MS;
-    this.#looks.delete(person.userEntityRef);
-    this.#looks.set(person.userEntityRef, { readable, until });
+    this.#viewers.delete(person.userEntityRef);
+    this.#viewers.set(person.userEntityRef, { readable, until });
   }
 
   get isEmpty(): boolean {
     const now = this.#clock.now().getTime();
-    for (const [person, { until }] of this.#looks) {
+    for (const [person, { until }] of this.#viewers) {
       if (until > now) break;
-      this.#looks.delete(person);
+      this.#viewers.delete(person);
     }
-    return this.#looks.size === 0;
+    return this.#viewers.size === 0;
   }
 
-  /** Those who may read the workload. */
+  /** The active viewers who may read the workload. */
   listReaders(workload: WorkloadResource): string[] {
     if (this.isEmpty) return [];
-    return [...this.#looks]
+    return [...this.#viewers]
       .filter(([, { readable }]) => readable.includes(workload))
       .map(([person]) => person);
   }

@@ -19,7 +19,7 @@ export interface ApproverCheck {
   problems: string[];
   /** False when the gate could never get its approvals. */
   anybody: boolean;
-  /** True if too few people can approve today. A group can still get members. */
+  /** True if too few people can approve right now. A group may still gain members. */
   areTooFew?: true;
 }
 
@@ -40,22 +40,25 @@ export class ApproverValidator {
   }
 
   /**
-   * Returns one check for each item. If the catalog does not answer, assumes that all approvers exist. `fresh` asks it in
-   * any case.
+   * Returns one check for each item. If the catalog is unavailable, assumes that all approvers
+   * exist. `fresh` bypasses the cache.
    */
-  async check(all: readonly Terms[], fresh = false): Promise<ApproverCheck[]> {
-    const named = all.flatMap(({ approvers = [], mustInclude = [] }) => [
+  async check(
+    termsList: readonly Terms[],
+    fresh = false,
+  ): Promise<ApproverCheck[]> {
+    const refs = termsList.flatMap(({ approvers = [], mustInclude = [] }) => [
       ...approvers,
       ...mustInclude,
     ]);
     try {
-      const users = await this.#options.members.expandToUsers(named, fresh);
-      return all.map(terms => checkApproverTerms(terms, users));
+      const users = await this.#options.members.expandToUsers(refs, fresh);
+      return termsList.map(terms => checkApproverTerms(terms, users));
     } catch (error) {
       this.#options.logger.warn(
-        `The catalog does not say whether approvers exist: ${error}`,
+        `Failed to look up approvers in the catalog: ${error}`,
       );
-      return all.map(() => ({ problems: [], anybody: true }));
+      return termsList.map(() => ({ problems: [], anybody: true }));
     }
   }
 }
@@ -84,21 +87,21 @@ function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
   absent.forEach(ref =>
     problems.push(`A member of ${ref} must approve, but none may`),
   );
-  const able = [...people].filter(mayApprove).length;
+  const eligibleCount = [...people].filter(mayApprove).length;
   const needed = terms.requiredApprovals ?? 1;
-  if (people.size > 0 && able === 0)
+  if (people.size > 0 && eligibleCount === 0)
     problems.push(
       `Nobody could approve but ${requester}, who launched the workload`,
     );
-  else if (people.size > 0 && able < needed)
+  else if (people.size > 0 && eligibleCount < needed)
     problems.push(
-      `The gate needs ${needed} approvals, but only ${able} ${
-        able === 1 ? 'person' : 'people'
+      `The gate needs ${needed} approvals, but only ${eligibleCount} ${
+        eligibleCount === 1 ? 'person' : 'people'
       } can approve`,
     );
   return {
     problems,
     anybody: people.size > 0 && absent.length === 0,
-    ...(people.size > 0 && able < needed && { areTooFew: true }),
+    ...(people.size > 0 && eligibleCount < needed && { areTooFew: true }),
   };
 }

@@ -34,14 +34,14 @@ import {
 } from './WorkloadSnapshot';
 import { findWorkloadTemplate } from '../../kube/templates';
 
-/** The location of a run's files. Computed by the portal, never read from the run. */
+/** The location of a run's files. Computed by the backend, never read from the run. */
 export interface RunFolder {
   /** Undefined if the namespace is not an environment. */
   bucket: string | undefined;
   /** All keys start with it. It ends with a slash. */
   prefix: string;
   artifacts: ArchivedArtifact[];
-  /** Set if the portal holds the files. */
+  /** Set if the backend stores the files itself. */
   request?: RequestKey;
 }
 
@@ -51,7 +51,7 @@ export interface AttemptSnapshot {
   workloadUid: string;
   view: AttemptView;
   files: RunFolder | undefined;
-  /** Few callers need them, so nobody checks their seals before. */
+  /** Lazy, because few callers need the gates and verifying their seals is expensive. */
   gates(): GateSnapshot[];
 }
 
@@ -112,8 +112,8 @@ export function listAttemptSummaries(
   ].sort((a, b) => b.attempt - a.attempt);
 }
 
-function toAttemptSummary(of: AttemptSummary): AttemptSummary {
-  const { attempt, phase, state, standing, startedAt, finishedAt } = of;
+function toAttemptSummary(summary: AttemptSummary): AttemptSummary {
+  const { attempt, phase, state, standing, startedAt, finishedAt } = summary;
   return {
     attempt,
     phase,
@@ -124,14 +124,14 @@ function toAttemptSummary(of: AttemptSummary): AttemptSummary {
   };
 }
 
-/** If somebody removes a run, Argo does not finish its steps. */
+/** Argo does not finish the steps of a run that was deleted. */
 function withFinishTime(
   node: NodeView,
   { finishedAt }: AttemptRecord,
 ): NodeView {
   if (!finishedAt || !node.startedAt || node.finishedAt) return node;
-  const isCut = node.type === 'Pod' && node.phase === 'Running';
-  return { ...node, finishedAt, ...(isCut && { phase: 'Failed' }) };
+  const wasInterrupted = node.type === 'Pod' && node.phase === 'Running';
+  return { ...node, finishedAt, ...(wasInterrupted && { phase: 'Failed' }) };
 }
 
 function summarizeRecord(record: AttemptRecord): AttemptSummary {

@@ -85,7 +85,7 @@ export class AuthorizedWorkloads {
     );
     audience.add(context.caller);
     const toItems = (items: WorkloadSnapshot[]) =>
-      items.map(seen => toWorkloadSummary(seen, context));
+      items.map(snapshot => toWorkloadSummary(snapshot, context));
     if (!query.archived) {
       const page = queryLiveWorkloads(live.list, query, context);
       return { ...page, items: toItems(page.items) };
@@ -96,7 +96,7 @@ export class AuthorizedWorkloads {
     const finishedSince = oneDayBefore(context.now);
     const [page, failures] = await Promise.all([
       find(query),
-      // The archive also knows the runs that somebody has deleted.
+      // The archive also includes deleted runs.
       find({ shown: ['Failed'], finishedSince, limit: 1 }),
     ]);
     return {
@@ -118,15 +118,15 @@ export class AuthorizedWorkloads {
       await callers.resolve(credentials, VIEW_PERMISSIONS),
     );
     const { filter } = buildArchiveQuery({}, context.caller);
-    const places = archived
+    const scopes = archived
       ? await history.listRunScopes({ filter, limit: MAX_FILTER_SCOPES })
       : listLiveScopes(live.list.read(context.now), context.caller);
-    return collectFilterValues(places, context.titleOf);
+    return collectFilterValues(scopes, context.titleOf);
   }
 
-  /** Without `attempt`, the current one. */
+  /** Returns the current attempt unless `attempt` is set. */
   async get(
-    { attempt: earlier, ...ref }: WorkloadRef & { attempt?: number },
+    { attempt: requestedAttempt, ...ref }: WorkloadRef & { attempt?: number },
     { credentials }: CallOptions,
   ): Promise<WorkloadDetail> {
     const { audience, callers, history, live } = this.#options;
@@ -138,8 +138,8 @@ export class AuthorizedWorkloads {
       found.kind === 'live'
         ? found.live
         : live.getArchivedSnapshot(found.record);
-    if (earlier !== undefined && earlier !== newest.attempt)
-      return this.#getEarlierAttempt(newest, earlier, caller);
+    if (requestedAttempt !== undefined && requestedAttempt !== newest.attempt)
+      return this.#getEarlierAttempt(newest, requestedAttempt, caller);
     const { attempt, status, uid, clusterUid } = newest;
     const archived = await history.listAttempts({
       clusterUid,
@@ -151,11 +151,11 @@ export class AuthorizedWorkloads {
       startedAt: status.startedAt,
       finishedAt: status.finishedAt,
     });
-    const ran = archived.find(record => record.attempt === attempt);
+    const currentRecord = archived.find(record => record.attempt === attempt);
     return this.#withApproverProblems({
       ...toWorkloadDetail(newest, attempts, this.#buildViewContext(caller)),
       ...(found.kind === 'live' && {
-        controls: buildRunControls(found.live, caller, ran?.spec),
+        controls: buildRunControls(found.live, caller, currentRecord?.spec),
       }),
     });
   }
@@ -203,10 +203,10 @@ export class AuthorizedWorkloads {
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS, {
       person,
     });
-    const seen = live.getSnapshot(store, workload);
-    const { attempt, status } = seen;
+    const snapshot = live.getSnapshot(store, workload);
+    const { attempt, status } = snapshot;
     const attempts = [{ attempt, ...computeStanding(status) }];
-    return toWorkloadDetail(seen, attempts, this.#buildViewContext(caller));
+    return toWorkloadDetail(snapshot, attempts, this.#buildViewContext(caller));
   }
 
   async getAttempt(
@@ -220,19 +220,19 @@ export class AuthorizedWorkloads {
     return (await this.loadAttempt(ref, { ...caller, credentials })).view;
   }
 
-  /** Returns an attempt with the location of its files, if it is of a readable workload. */
+  /** Returns an attempt with the location of its files, if the caller may read the workload. */
   async loadAttempt(
     ref: WorkloadRef & { attempt: number },
     caller: CallOptions & { readable: AllowedWorkloads },
   ): Promise<AttemptSnapshot> {
     const found = await this.#find(ref, caller, caller.credentials);
     const { attempts } = this.#options;
-    const seen =
+    const snapshot =
       found.kind === 'live'
         ? await attempts.getLive(found.live, ref.attempt)
         : await attempts.getArchived(found.record, ref.attempt);
-    if (!seen) throw attemptNotFoundError(ref.name, ref.attempt);
-    return seen;
+    if (!snapshot) throw attemptNotFoundError(ref.name, ref.attempt);
+    return snapshot;
   }
 
   async #find(
@@ -257,7 +257,7 @@ export class AuthorizedWorkloads {
     return { kind: 'archived', record };
   }
 
-  /** Only callers who may see the namespace learn that the portal can't read it. */
+  /** Only callers who may see the namespace learn that the backend can't read it. */
   async #assertMissing(
     ref: WorkloadRef,
     credentials: BackstageCredentials,
@@ -274,12 +274,12 @@ export class AuthorizedWorkloads {
     return {
       caller,
       now: clock.now(),
-      titleOf: place => live.getPipelineTitle(place),
+      titleOf: scope => live.getPipelineTitle(scope),
     };
   }
 }
 
-/** Where the live workloads are that the caller may read. */
+/** The scopes of the live workloads that the caller may read. */
 function listLiveScopes(
   { groups }: ReturnType<LiveWorkloads['list']['read']>,
   { readable }: Caller,

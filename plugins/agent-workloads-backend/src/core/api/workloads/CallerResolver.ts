@@ -26,19 +26,19 @@ export interface CallOptions {
   credentials: BackstageCredentials;
 }
 
-/** The person who makes a request, as the credentials and the catalog say. */
+/** The user behind a request, according to the credentials and the catalog. */
 export interface Person extends Omit<Viewer, 'permitted'> {
-  /** The program that acts on behalf of the person. Undefined if the person acts alone. */
+  /** The service that acts on behalf of the user. Undefined if the user calls directly. */
   actor?: string;
 }
 
-/** What a caller needs to see gates. */
+/** The permissions that are needed to view gates. */
 export const VIEW_PERMISSIONS = {
   readable: agentWorkloadReadPermission,
   decidable: agentWorkloadGateDecidePermission,
 };
 
-/** A caller, and the workloads for which they have each of some permissions. */
+/** A caller and, for each named permission, the workloads that it covers. */
 export type CallerWith<Name extends string> = {
   /** Absent for services. */
   person?: Person;
@@ -55,7 +55,7 @@ interface Options {
   approvalsConfig: Pick<ApprovalsConfig, 'requiredClaim'>;
 }
 
-/** The only place that finds out who makes a request. Ask once for each request. */
+/** The only place that identifies the caller of a request. Call it once per request. */
 export class CallerResolver {
   readonly #options: Options;
 
@@ -63,7 +63,10 @@ export class CallerResolver {
     this.#options = options;
   }
 
-  /** `person` if the request knows them already. `fresh` for decisions: their groups may just have changed. */
+  /**
+   * Pass `person` if already resolved. Decisions pass `fresh`, because the user's groups may have
+   * just changed.
+   */
   async resolve<Name extends string>(
     credentials: BackstageCredentials,
     permissions: Record<Name, WorkloadPermission>,
@@ -117,7 +120,7 @@ export class CallerResolver {
     };
   }
 
-  /** Without the catalog, only what the sign-in says counts. */
+  /** Falls back to the ownership refs from sign-in if the catalog is unavailable. */
   async #resolveGroups(
     user: string,
     options: { signedIn: string[]; fresh: boolean },
@@ -128,7 +131,7 @@ export class CallerResolver {
         (await members.getOwnershipRefs(user, options)) ?? options.signedIn
       );
     } catch (error) {
-      logger.warn(`The catalog does not say who belongs to a group: ${error}`);
+      logger.warn(`Failed to read group membership from the catalog: ${error}`);
       return options.signedIn;
     }
   }

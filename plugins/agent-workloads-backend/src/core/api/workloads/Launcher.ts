@@ -52,7 +52,9 @@ export class Launcher {
     this.#options = options;
   }
 
-  /** Rejects a workload that can't run, with all reasons. The same person and key launch only once. */
+  /**
+   * Rejects a workload that can't run, listing all reasons. Idempotent for the same user and key.
+   */
   async launch(
     request: LaunchRequest,
     credentials: BackstageCredentials,
@@ -73,7 +75,7 @@ export class Launcher {
     key?: string,
   ): Promise<LaunchPreview> {
     const launch = await this.#prepare(request, credentials, key);
-    const [refused, lacking] = await Promise.all([
+    const [dryRunProblems, missingPrerequisites] = await Promise.all([
       this.#dryRun(launch),
       this.#findMissingPrerequisites(launch),
     ]);
@@ -89,9 +91,9 @@ export class Launcher {
       terms: launch.terms,
       problems: [
         ...launch.problems.map(({ field, message }) => ({ field, message })),
-        ...refused,
+        ...dryRunProblems,
       ],
-      warnings: [...launch.warnings, ...lacking],
+      warnings: [...launch.warnings, ...missingPrerequisites],
     };
   }
 
@@ -149,11 +151,11 @@ export class Launcher {
     if (annotations?.[ANNOTATIONS.launchId] !== id) {
       return false;
     }
-    const asked = { ...existing, spec: workload.spec };
+    const requested = { ...existing, spec: workload.spec };
     const requester = verifyLaunchRequester(
       this.#options.sealer,
       store.clusterUid,
-      asked,
+      requested,
     );
     if (requester.kind !== 'known' || requester.by !== by) {
       throw new ConflictError(

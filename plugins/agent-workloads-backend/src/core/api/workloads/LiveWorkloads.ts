@@ -44,23 +44,26 @@ export interface LiveWorkload extends WorkloadSnapshot, VerifiedRequests {
   stored: AgentWorkload;
   /** The Workflow of the current attempt, if Argo still has it. */
   workflow?: Workflow;
-  /** Seals what the portal writes to this workload. */
+  /** Seals what the backend writes to this workload. */
   seals: WorkloadSeals;
 }
 
 /**
- * Reads the workloads of all clusters, and proves what the portal recorded of them. The services behind the API trust
- * what they get here.
+ * Reads the workloads of all clusters and verifies the seals on what the backend recorded. The
+ * API's services trust the result.
  */
 export class LiveWorkloads {
   readonly #clusters: Clusters;
   readonly #sealer: Sealer;
-  /** Checking seals for each row costs more than the list, so keep the result. Cached objects never change. */
-  readonly #seen = new WeakMap<AgentWorkload, LiveWorkload>();
+  /**
+   * Verifying seals for each row would cost more than the list itself, so cache the result. Cached
+   * objects are immutable.
+   */
+  readonly #snapshots = new WeakMap<AgentWorkload, LiveWorkload>();
   readonly #history: Pick<History, 'get'>;
-  /** What ended runs started with, from the archive. */
-  readonly #started = new WeakMap<AgentWorkload, Promise<void>>();
-  /** All of them, for lists. */
+  /** Archive lookups of the specs that finished runs started with. */
+  readonly #startedSpecLoads = new WeakMap<AgentWorkload, Promise<void>>();
+  /** The index of all live workloads, for list queries. */
   readonly list: WorkloadIndex<LiveWorkload>;
 
   constructor(options: {
@@ -87,20 +90,20 @@ export class LiveWorkloads {
   }
 
   /**
-   * Like `find`, but asks the cluster if its cache has no such workload: it may be new. Does so only while the watch of
-   * the namespace works.
+   * Like `find`, but queries the API server on a cache miss, because the workload may be new. Does
+   * so only while the namespace's watch is healthy.
    */
   async read(ref: WorkloadRef): Promise<LiveWorkload | undefined> {
     const store = getClusterOrThrow(this.#clusters, ref.cluster);
     const found = this.find(ref);
-    const heard =
+    const isWatchHealthy =
       store.watches(ref.namespace) &&
       !store.workloads.getNamespaceProblem(ref.namespace);
     if (found) {
       await this.#loadStartedSpec(found);
       return this.find(ref);
     }
-    if (!heard) return undefined;
+    if (!isWatchHealthy) return undefined;
     const workload = await store.readWorkload(ref);
     return matchesRefUid(workload, ref)
       ? this.getSnapshot(store, workload)
@@ -156,11 +159,12 @@ export class LiveWorkloads {
 
   getSnapshot(store: ClusterStore, stored: AgentWorkload): LiveWorkload {
     const workflow = findCurrentWorkflow(store, stored);
-    const known = this.#seen.get(stored);
-    if (known && known.workflow === workflow) return known;
+    const cached = this.#snapshots.get(stored);
+    if (cached && cached.workflow === workflow) return cached;
     const live = this.#buildVerifiedSnapshot(store, stored, workflow);
-    this.#seen.set(stored, live);
-    // Somebody changed the spec for the next attempt. Lists know more a moment later.
+    this.#snapshots.set(stored, live);
+    // The spec was changed for the next attempt. Load the original in the background, so that lists
+    // catch up shortly.
     if (
       !live.resource.requester &&
       ANNOTATIONS.requestedBy in (stored.metadata.annotations ?? {})
@@ -169,17 +173,20 @@ export class LiveWorkloads {
     return live;
   }
 
-  /** Argo deletes ended runs, and with them what they started with. From then on, only the archive knows it. */
+  /**
+   * Argo deletes finished Workflows, and with them the spec that they started with. After that,
+   * only the archive has it.
+   */
   #loadStartedSpec(live: LiveWorkload): Promise<void> {
     const { stored, status, workflow, clusterUid, attempt } = live;
     if (workflow || !isFinalPhase(status.phase)) return Promise.resolve();
-    const known = this.#started.get(stored);
-    if (known) return known;
+    const cached = this.#startedSpecLoads.get(stored);
+    if (cached) return cached;
     const key = { clusterUid, workloadUid: live.uid, attempt };
-    const reading = this.#history.get(key).then(record => {
+    const loading = this.#history.get(key).then(record => {
       if (!record) return;
       const { spec, owner, requester } = record;
-      this.#seen.set(stored, {
+      this.#snapshots.set(stored, {
         ...live,
         spec,
         workload: { ...live.workload, spec },
@@ -187,9 +194,9 @@ export class LiveWorkloads {
       });
       this.list.invalidate(live.resource);
     });
-    this.#started.set(stored, reading);
-    reading.catch(() => this.#started.delete(stored));
-    return reading;
+    this.#startedSpecLoads.set(stored, loading);
+    loading.catch(() => this.#startedSpecLoads.delete(stored));
+    return loading;
   }
 
   getArchivedSnapshot(record: AttemptRecord): WorkloadSnapshot {
@@ -212,7 +219,7 @@ export class LiveWorkloads {
     const read = seals.readRequests(status);
     const { requests, stopRequest } = read;
     const attempt = status.attempt ?? stored.spec.attempt ?? 1;
-    const request = requests.find(one => one.attempt === attempt);
+    const request = requests.find(item => item.attempt === attempt);
     const start = workflow && seals.readStart(workflow, attempt);
     const spec = resolveStartedSpec(stored, start?.spec, request?.changes);
     const workload = { ...stored, spec };
@@ -244,14 +251,14 @@ export class LiveWorkloads {
         .map(gate => ({ gate, trusted: seals.getTrustedGate(gate) })),
       gates: () => toGateSnapshots(status, seals),
       feedback: request?.feedback,
-      nextAttempt: requests.find(one => one.attempt > attempt)?.attempt,
+      nextAttempt: requests.find(item => item.attempt > attempt)?.attempt,
       archived: false,
       clusterUid,
     };
   }
 }
 
-/** False if another workload has the name of the one that is meant. */
+/** False if the workload has the requested name but a different uid. */
 function matchesRefUid(
   workload: AgentWorkload | undefined,
   { uid }: WorkloadRef,
@@ -266,13 +273,13 @@ function findCurrentWorkflow(
   store: ClusterStore,
   { status }: AgentWorkload,
 ): Workflow | undefined {
-  const named = status?.argoWorkflow;
-  const workflow = named && store.workflows.get(named);
-  return workflow?.metadata.uid === named?.uid ? workflow : undefined;
+  const workflowRef = status?.argoWorkflow;
+  const workflow = workflowRef && store.workflows.get(workflowRef);
+  return workflow?.metadata.uid === workflowRef?.uid ? workflow : undefined;
 }
 
 /**
- * The spec that a run started with. People with edit rights can change the spec in the cluster later; approvers must see
+ * The spec that a run started with. Users with edit permissions can change the spec in the cluster later; approvers must see
  * what the steps received.
  */
 function resolveStartedSpec(

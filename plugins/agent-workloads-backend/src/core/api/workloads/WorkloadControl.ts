@@ -55,24 +55,26 @@ interface Options {
 
 type ControlOperation = keyof typeof CONTROL_PERMISSIONS;
 
-/** A person who wants to do something, and what they may do with workloads. */
+/** A user, the operation that they request, and their permissions on workloads. */
 interface ControlCaller extends CallerWith<'readable' | ControlOperation> {
   by: string;
   action: ControlOperation;
 }
 
-/** An answer, and the status that records it. */
+/** The outcome of a request, and the status that records it. */
 interface StatusUpdate {
   answer: AttemptRequestOutcome;
   status: AgentWorkloadStatus;
   message: string;
-  /** How to end the current run at once. If that fails, the reconciler does it a moment later. */
+  /**
+   * How to stop the current run immediately. If that fails, the reconciler stops it shortly after.
+   */
   end?: StopRunRequest['strategy'];
 }
 
 /**
- * Runs workloads again, stops and deletes them for people. Records sealed requests in the status, because a tool that
- * applies resources from Git would revert changes of the spec. The reconciler does the rest.
+ * Reruns, stops and deletes workloads for users. Records sealed requests in the status, because a
+ * GitOps tool would revert changes to the spec. The reconciler does the rest.
  */
 export class WorkloadControl {
   readonly #options: Options;
@@ -99,7 +101,7 @@ export class WorkloadControl {
         by: caller.by,
         attempt: answer.attempt,
       });
-      const current = requests.filter(one => one.attempt === status.attempt);
+      const current = requests.filter(item => item.attempt === status.attempt);
       status.runRequests = [...current, next];
       if (!answer.endsCurrent) return { answer, status, message };
       const end = 'Stop';
@@ -111,7 +113,10 @@ export class WorkloadControl {
     });
   }
 
-  /** Ends the Workflow itself too: an approval that is on its way then fails, because it is for an older version. */
+  /**
+   * Also stops the Workflow directly, so that an in-flight approval fails on its stale resource
+   * version.
+   */
   async stop(
     ref: WorkloadRef,
     request: StopRunRequest,
@@ -140,7 +145,7 @@ export class WorkloadControl {
     const by =
       service ??
       assertPerson(caller, 'Sign in to withdraw a request').userEntityRef;
-    let earlier: string | undefined;
+    let stoppedBy: string | undefined;
     const { changed } = await this.#updateStatus(
       () => live.readUncached(ref, caller),
       async found => {
@@ -152,12 +157,12 @@ export class WorkloadControl {
               CONTROL_PERMISSIONS.stop,
             )}, and somebody else made the request`,
           );
-        earlier = stopRequest?.by;
+        stoppedBy = stopRequest?.by;
         const request = { attempt: 1, strategy: 'Stop' } as const;
         return this.#prepareStop(found, { by }, request);
       },
     );
-    return changed ? by : earlier;
+    return changed ? by : stoppedBy;
   }
 
   #prepareStop(
@@ -197,7 +202,7 @@ export class WorkloadControl {
     if (stored.metadata.deletionTimestamp)
       return unchangedResult('The workload is being deleted already');
     await store.deleteWorkload(ref, uid);
-    // Tells this apart from a clean-up, which leaves the answer of an ended request as it is.
+    // Distinguishes this from a cleanup, which leaves the answer of a finished request unchanged.
     if (isRequestId(ref.name))
       await this.#options.execution?.requests.recordDeletion(
         ref.name,
@@ -209,7 +214,7 @@ export class WorkloadControl {
     return { changed: true, message };
   }
 
-  /** Finds the person, and what they may do. */
+  /** Resolves the user and their permissions. */
   async #resolveCaller(
     credentials: BackstageCredentials,
     action: ControlOperation,
@@ -274,18 +279,18 @@ export class WorkloadControl {
   ): Promise<RunRequest> {
     const { namespace, name } = stored.metadata;
     assertNotBeingRemoved(store, namespace);
-    const shown = getNextAttemptSpec(stored, requests);
-    if (computeSpecDigest(shown) !== request.specDigest)
+    const nextSpec = getNextAttemptSpec(stored, requests);
+    if (computeSpecDigest(nextSpec) !== request.specDigest)
       throw new ConflictError(
         'The spec of the workload was changed since you looked at it. Reload the page, and look at what would run',
       );
-    const spec = applyRunChanges(shown, request.changes);
+    const spec = applyRunChanges(nextSpec, request.changes);
     const workload = { metadata: { namespace, name }, spec };
     const template = findWorkloadTemplate(store, workload);
     const run = { store, by, workload, template };
     const { problems } = await validateRunStart(run, this.#options);
     assertNoProblems(problems, "The workload can't run again");
-    const last = requests.find(one => one.attempt === stored.status?.attempt);
+    const last = requests.find(item => item.attempt === stored.status?.attempt);
     const changes = { ...last?.changes, ...request.changes };
     const at = this.#options.clock.now().toISOString();
     return seals.sealRunRequest({

@@ -7,12 +7,12 @@ import { toResourceRef, type WorkloadRef } from '../permissions/resource';
 import { createRowComparator, type SortedRow } from './paginateRows';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
 
-/** Nobody notices how long fewer changes take. */
+/** Below this many changes, the delay in a list request is not noticeable. */
 const PREFETCH_THRESHOLD = 100;
 
 const newestFirst = createRowComparator('-created');
 
-/** Workloads in the same state, for which each person has the same rights. */
+/** Workloads in the same state, for which any given user has the same permissions. */
 export interface WorkloadGroup<T> {
   key: string;
   rows: Set<WorkloadIndexRow<T>>;
@@ -26,46 +26,49 @@ export interface WorkloadIndexRow<T> extends SortedRow {
 }
 
 /**
- * The workloads of all clusters, ready for lists: sorted, and in groups, so that a list asks once for all that are alike.
- * Works only for workloads that changed since the last list.
+ * The workloads of all clusters, sorted and grouped, so that a list checks permissions once per
+ * group. Reprocesses only the workloads that changed since the last list.
  */
 export class WorkloadIndex<T extends WorkloadSnapshot> {
   readonly #find: (ref: WorkloadRef) => T | undefined;
   readonly #changed = new Map<string, WorkloadRef>();
-  /** Those of them that nobody has read since. */
+  /** The changed workloads that have not been prefetched yet. */
   readonly #unread = new Map<string, WorkloadRef>();
-  readonly #known = new Map<string, WorkloadIndexRow<T>>();
+  readonly #rows = new Map<string, WorkloadIndexRow<T>>();
   readonly #groups = new Map<string, WorkloadGroup<T>>();
   #newestFirst: ReadonlyArray<WorkloadIndexRow<T>> = [];
-  #closes = Infinity;
-  #preparing: Promise<void> | undefined;
+  #nextClosingTime = Infinity;
+  #prefetching: Promise<void> | undefined;
 
   constructor(clusters: Clusters, find: (ref: WorkloadRef) => T | undefined) {
     this.#find = find;
     clusters.forEach(store => this.#watchCluster(store));
   }
 
-  /** The next list looks at this workload again. */
+  /** Marks the workload to be re-read by the next list. */
   invalidate(ref: WorkloadRef): void {
     const key = toResourceRef(ref);
     this.#changed.set(key, ref);
     this.#unread.set(key, ref);
     if (this.#unread.size < PREFETCH_THRESHOLD) return;
-    this.#preparing ??= this.#prefetch()
-      // Lists report it.
+    this.#prefetching ??= this.#prefetch()
+      // The next list request reports the error.
       .catch(() => {})
       .finally(() => {
-        this.#preparing = undefined;
+        this.#prefetching = undefined;
       });
   }
 
-  /** Checks seals one by one. Otherwise the first list after a start would do it for thousands, and block Backstage. */
+  /**
+   * Verifies seals one workload at a time. Otherwise the first list after startup would verify
+   * thousands and block the event loop.
+   */
   async #prefetch(): Promise<void> {
     await immediately();
     for (const [key, ref] of this.#unread) {
       this.#unread.delete(key);
-      // Nobody saw it in a list, and it is gone.
-      if (!this.#find(ref) && !this.#known.has(key)) this.#changed.delete(key);
+      // Deleted before it was ever listed.
+      if (!this.#find(ref) && !this.#rows.has(key)) this.#changed.delete(key);
       await immediately();
     }
   }
@@ -75,45 +78,52 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     groups: Iterable<WorkloadGroup<T>>;
   } {
     this.#applyChanges(now);
-    if (now.getTime() >= this.#closes) {
-      this.#closes = Infinity;
+    if (now.getTime() >= this.#nextClosingTime) {
+      this.#nextClosingTime = Infinity;
       for (const row of this.#newestFirst)
         if (now.getTime() >= row.closes) this.#assignGroup(row, now);
-        else this.#closes = Math.min(this.#closes, row.closes);
+        else
+          this.#nextClosingTime = Math.min(this.#nextClosingTime, row.closes);
     }
     return { newestFirst: this.#newestFirst, groups: this.#groups.values() };
   }
 
   #applyChanges(now: Date): void {
-    const gone = new Set<WorkloadIndexRow<T>>();
-    const came = new Array<WorkloadIndexRow<T>>();
+    const removedRows = new Set<WorkloadIndexRow<T>>();
+    const addedRows = new Array<WorkloadIndexRow<T>>();
     for (const [key, ref] of this.#changed) {
-      const seen = this.#find(ref);
-      const row = this.#known.get(key);
-      if (row && seen?.uid === row.seen.uid) {
-        row.seen = seen;
+      const snapshot = this.#find(ref);
+      const row = this.#rows.get(key);
+      if (row && snapshot?.uid === row.seen.uid) {
+        row.seen = snapshot;
         this.#assignGroup(row, now);
         continue;
       }
       if (row) {
-        gone.add(row);
+        removedRows.add(row);
         this.#removeFromGroup(row);
-        this.#known.delete(key);
+        this.#rows.delete(key);
       }
-      if (seen) {
-        const alike = { key: '', rows: new Set<WorkloadIndexRow<T>>() };
-        const id = `${key}/${seen.uid}`;
-        const added = { key: seen.createdAt, id, seen, alike, closes: 0 };
+      if (snapshot) {
+        const group = { key: '', rows: new Set<WorkloadIndexRow<T>>() };
+        const id = `${key}/${snapshot.uid}`;
+        const added = {
+          key: snapshot.createdAt,
+          id,
+          seen: snapshot,
+          alike: group,
+          closes: 0,
+        };
         this.#assignGroup(added, now);
-        this.#known.set(key, added);
-        came.push(added);
+        this.#rows.set(key, added);
+        addedRows.push(added);
       }
     }
     this.#changed.clear();
     this.#unread.clear();
-    if (gone.size + came.length > 0)
-      this.#newestFirst = came
-        .concat(this.#newestFirst.filter(row => !gone.has(row)))
+    if (removedRows.size + addedRows.length > 0)
+      this.#newestFirst = addedRows
+        .concat(this.#newestFirst.filter(row => !removedRows.has(row)))
         .sort(newestFirst);
   }
 
@@ -124,7 +134,7 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     row.alike.rows.add(row);
     this.#groups.set(key, row.alike);
     row.closes = closes;
-    this.#closes = Math.min(this.#closes, closes);
+    this.#nextClosingTime = Math.min(this.#nextClosingTime, closes);
   }
 
   #removeFromGroup(row: WorkloadIndexRow<T>): void {
@@ -147,24 +157,24 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
   }
 }
 
-/** Everything on which the rights of people and the counts of lists depend. */
+/** Everything that permissions and list counts depend on. */
 function computeGroupKey(
   { resource, uid, state, standing, openGates }: WorkloadSnapshot,
   now: Date,
 ): { key: string; closes: number } {
   const { cluster, namespace, owner, requester } = resource;
-  const ends = openGates.map(({ gate, trusted = gate }) =>
+  const closingTimes = openGates.map(({ gate, trusted = gate }) =>
     Number(getClosingTime(trusted) ?? Infinity),
   );
   const gates = openGates.map(
-    ({ trusted }, at) =>
+    ({ trusted }, index) =>
       trusted && [
         trusted.terms,
         trusted.state,
         trusted.resolution,
         trusted.escalation !== undefined,
-        Number(ends[at]) <= now.getTime(),
-        // Who has decided may not decide again.
+        Number(closingTimes[index]) <= now.getTime(),
+        // A user who has decided may not decide again.
         trusted.decisions?.length ? uid : '',
       ],
   );
@@ -178,6 +188,6 @@ function computeGroupKey(
       standing,
       gates,
     ]),
-    closes: Math.min(...ends.filter(end => end > now.getTime())),
+    closes: Math.min(...closingTimes.filter(end => end > now.getTime())),
   };
 }

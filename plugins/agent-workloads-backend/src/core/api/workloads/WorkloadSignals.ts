@@ -27,8 +27,8 @@ interface Options {
 }
 
 /**
- * Tells the browsers of those who may see a workload that it changed. Sends only the uid: they fetch the rest with their own
- * permissions.
+ * Signals a workload change to the browsers of users who may read it. Sends only the uid: they
+ * fetch the rest with their own permissions.
  */
 export class WorkloadSignals {
   readonly #options: Options;
@@ -43,19 +43,20 @@ export class WorkloadSignals {
     const { clusters, live } = this.#options;
     this.#unsubscribe = [...clusters.values()].flatMap(store => {
       const { workloads, workflows } = store;
-      const hint = (workload: AgentWorkload) =>
+      const notify = (workload: AgentWorkload) =>
         this.#scheduleSignal(workload.metadata.uid, () =>
           live.getSnapshot(store, workload),
         );
       return [
-        // The first list of a namespace is no news.
+        // The initial list of a namespace is not a change.
         workloads.onChange(workload => {
-          if (workloads.hasSynced(workload.metadata.namespace)) hint(workload);
+          if (workloads.hasSynced(workload.metadata.namespace))
+            notify(workload);
         }),
         workflows.onChange(({ metadata: { labels, namespace = '' } }) => {
           const name = labels?.[LABELS.workload];
           const workload = name && workloads.get({ namespace, name });
-          if (workload && workflows.hasSynced(namespace)) hint(workload);
+          if (workload && workflows.hasSynced(namespace)) notify(workload);
         }),
       ];
     });
@@ -71,7 +72,7 @@ export class WorkloadSignals {
   /** Throttled: one signal per workload and interval. */
   #scheduleSignal(
     uid: string,
-    see: () => { resource: WorkloadResource },
+    getSnapshot: () => { resource: WorkloadResource },
   ): void {
     const { audience, clock, logger, signals } = this.#options;
     if (this.#pending.has(uid) || audience.isEmpty) {
@@ -79,7 +80,7 @@ export class WorkloadSignals {
     }
     const message: WorkloadSignal = { uid };
     const publish = async () => {
-      const people = audience.listReaders(see().resource);
+      const people = audience.listReaders(getSnapshot().resource);
       if (people.length === 0) return;
       await signals.publish({
         recipients:
@@ -90,12 +91,12 @@ export class WorkloadSignals {
         message,
       });
     };
-    const hint = () => {
+    const notify = () => {
       this.#pending.delete(uid);
       publish().catch(error =>
-        logger.debug('A signal was not sent', { error }),
+        logger.debug('Failed to publish signal', { error }),
       );
     };
-    this.#pending.set(uid, clock.schedule(hint, THROTTLE_MS));
+    this.#pending.set(uid, clock.schedule(notify, THROTTLE_MS));
   }
 }

@@ -11,7 +11,7 @@ import type { AttemptRecord } from '../../storage/history/History';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { WorkloadResource } from '../permissions/resource';
 
-/** A gate. `trusted` has only what the portal recorded; it is missing if the gate was forged. */
+/** A gate. `trusted` has only what the backend recorded; it is missing if the gate was forged. */
 export interface GateSnapshot {
   gate: WorkloadGate;
   trusted?: WorkloadGate;
@@ -30,7 +30,7 @@ export interface WorkloadSnapshot {
   standing?: Standing;
   /** Always empty for archived workloads. */
   openGates: readonly GateSnapshot[];
-  /** All gates of the attempt. Lists don't need them, so nobody checks their seals before. */
+  /** All gates of the attempt. Lazy, so that lists don't pay for verifying their seals. */
   gates(): GateSnapshot[];
   /** What approvers wrote when they sent the workload back. */
   feedback?: string;
@@ -40,7 +40,7 @@ export interface WorkloadSnapshot {
   /** True if the current attempt must end early. */
   stopping: boolean;
   clusterUid: string;
-  /** The cluster of a live workload. Says whether the portal may write there. */
+  /** The cluster of a live workload. Says whether the backend may write there. */
   store?: Pick<ClusterStore, 'writeProblem'>;
 }
 
@@ -74,7 +74,7 @@ export function toArchivedSnapshot(
     ...computeStanding(status),
     openGates: [],
     gates: () => toGateSnapshots(status, seals),
-    feedback: requests.find(one => one.attempt === attempt)?.feedback,
+    feedback: requests.find(request => request.attempt === attempt)?.feedback,
     archived: true,
     stopping: false,
     clusterUid: record.clusterUid,

@@ -8,7 +8,7 @@ const MAX_WORKLOAD_NAME = 52;
 const SUFFIX_LENGTH = 5;
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** The id of a launch. The same person, place and key give the same id. */
+/** The id of a launch. The same user, cluster, namespace and key give the same id. */
 export function computeLaunchId(launch: {
   by: string;
   cluster: string;
@@ -36,7 +36,9 @@ export function generateWorkloadName(
   return `${base || 'workload'}-${suffix}`;
 }
 
-/** The resource wants two decimals, e.g. `0.90` for `0,9`. It refuses what is no such number. */
+/**
+ * The CRD requires two decimals, e.g. `0.90` for `0,9`. Other input is left for the CRD to reject.
+ */
 function withTwoDecimals(confidence: string): string {
   return /^(\d|\d?[.,]\d{1,2})$/.test(confidence)
     ? Number(confidence.replace(',', '.')).toFixed(2)
@@ -55,7 +57,7 @@ export function buildLaunchSpec(
     objective: request.objective,
     owner,
     jobId: request.jobId,
-    // Forms send an empty list for a pipeline without pages. The resource refuses it.
+    // Forms send an empty list for a pipeline without target URLs, which the CRD rejects.
     targetUrls: targetUrls?.length ? targetUrls : undefined,
     targetBucket: request.targetBucket,
     targetPrefix: request.targetPrefix,

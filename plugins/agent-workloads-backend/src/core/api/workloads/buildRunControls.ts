@@ -24,29 +24,32 @@ export const CONTROL_PERMISSIONS = {
   delete: agentWorkloadDeletePermission,
 };
 
-/** Says what the caller can do with a workload, with the reasons that the API would give. `ran`: what the attempt ran. */
+/**
+ * Computes what the caller can do with a workload, with the denial reasons that the API would give.
+ * `ran` is the spec that the attempt ran with.
+ */
 export function buildRunControls(
   live: LiveWorkload,
   caller: CallerWith<keyof typeof CONTROL_PERMISSIONS>,
   ran: AgentWorkloadSpec = live.spec,
 ): RunControls {
   const { store, stored, attempt, requests, stopRequest } = live;
-  const refuse = (
+  const findDenial = (
     action: keyof typeof CONTROL_PERMISSIONS,
     answer: AttemptRequestOutcome,
   ) => {
     if (store.writeProblem) return store.writeProblem;
-    const lacking = listRequiredPermissions(action, answer).find(
-      each => !caller[each].includes(live.resource),
+    const missing = listRequiredPermissions(action, answer).find(
+      permission => !caller[permission].includes(live.resource),
     );
-    if (lacking) return formatMissingPermission(CONTROL_PERMISSIONS[lacking]);
+    if (missing) return formatMissingPermission(CONTROL_PERMISSIONS[missing]);
     return answer.kind === 'record' ? undefined : answer.message;
   };
-  const runAgain = refuse(
+  const runAgain = findDenial(
     'runAgain',
     evaluateRunAgain(stored, requests, attempt),
   );
-  const stop = refuse(
+  const stop = findDenial(
     'stop',
     evaluateStopRequest(stored, requests, {
       seen: attempt,
@@ -54,7 +57,7 @@ export function buildRunControls(
       stop: getStopIntent(stored, attempt, stopRequest),
     }),
   );
-  const remove = refuse(
+  const remove = findDenial(
     'delete',
     stored.metadata.deletionTimestamp
       ? { kind: 'refused', message: 'The workload is being deleted' }
@@ -72,13 +75,13 @@ export function buildRunControls(
   };
 }
 
-/** The permissions for an action with this answer. */
+/** The permissions that an action with this outcome requires. */
 export function listRequiredPermissions(
   action: keyof typeof CONTROL_PERMISSIONS,
   answer?: AttemptRequestOutcome,
 ): Array<keyof typeof CONTROL_PERMISSIONS> {
-  const ends = answer?.kind === 'record' && answer.endsCurrent;
-  return ends ? [action, 'stop'] : [action];
+  const endsCurrent = answer?.kind === 'record' && answer.endsCurrent;
+  return endsCurrent ? [action, 'stop'] : [action];
 }
 
 export function formatMissingPermission({ name }: WorkloadPermission): string {

@@ -7,29 +7,32 @@ const MAX_VALUES = 500;
 /** Finds the title of a pipeline. */
 export type PipelineTitleLookup = (
   place: Pick<ArchivedRunScope, 'cluster' | 'namespace' | 'pipeline'> & {
-    /** When the run was made. A later pipeline of the same name is another one. */
+    /**
+     * When the run was created. A pipeline of the same name that was created later is a different
+     * pipeline.
+     */
     createdAt?: string;
   },
 ) => string | undefined;
 
-/** The values by which people can filter the runs in these places. */
+/** The filter values for the runs in these scopes. */
 export function collectFilterValues(
-  places: readonly ArchivedRunScope[],
+  scopes: readonly ArchivedRunScope[],
   titleOf: PipelineTitleLookup,
 ): WorkloadFilters {
-  const different = (values: Iterable<string | undefined>) =>
+  const distinct = (values: Iterable<string | undefined>) =>
     [...new Set(values)]
       .filter((value): value is string => Boolean(value))
       .sort()
       .slice(0, MAX_VALUES);
-  const byPipeline = new Map(places.map(place => [place.pipeline, place]));
+  const byPipeline = new Map(scopes.map(scope => [scope.pipeline, scope]));
   return {
-    clusters: different(places.map(({ cluster }) => cluster)),
-    namespaces: different(places.map(({ namespace }) => namespace)),
-    owners: different(places.map(({ owner }) => owner?.toLowerCase())),
-    pipelines: different(byPipeline.keys()).map(name => {
-      const place = byPipeline.get(name);
-      const title = place && titleOf(place);
+    clusters: distinct(scopes.map(({ cluster }) => cluster)),
+    namespaces: distinct(scopes.map(({ namespace }) => namespace)),
+    owners: distinct(scopes.map(({ owner }) => owner?.toLowerCase())),
+    pipelines: distinct(byPipeline.keys()).map(name => {
+      const scope = byPipeline.get(name);
+      const title = scope && titleOf(scope);
       return { name, ...(title && { title }) };
     }),
   };

@@ -8,7 +8,7 @@ import { sealLaunch } from '../../domain/seals/launch';
 import type { Sealer } from '../../domain/seals/Sealer';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 
-/** Creates a workload, with the sealed name of whoever asked for it. `by` is undefined if the portal knows nobody. */
+/** Creates a workload with its sealed requester. `by` is undefined if the requester is unknown. */
 export function createWorkload(
   store: ClusterStore,
   { metadata, spec }: NewWorkload,

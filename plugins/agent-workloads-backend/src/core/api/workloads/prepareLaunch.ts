@@ -41,12 +41,12 @@ export interface LaunchOptions {
 /** A workload that a person asked for, and the reasons why it would not run. */
 export interface PreparedLaunch extends RunStartValidation {
   store: ClusterStore;
-  /** Undefined if a service asks alone. */
+  /** Undefined if a service calls without a user. */
   by: string | undefined;
   workload: NewWorkload;
 }
 
-/** Checks what a person asks for. `name` is that of the workload. */
+/** Validates a launch request. `name` is the workload's name. */
 export async function prepareLaunch(
   options: LaunchOptions,
   request: LaunchRequest & { name: string },
@@ -67,14 +67,14 @@ export async function prepareLaunch(
   assertWatched(store, namespace);
   assertNotBeingRemoved(store, namespace);
   assertClusterWritable(store);
-  const asked: NewWorkload = {
+  const requested: NewWorkload = {
     metadata: { namespace, name },
     spec: buildLaunchSpec(request, owner),
   };
-  const template = findWorkloadTemplate(store, asked);
+  const template = findWorkloadTemplate(store, requested);
   const { defaults } = readPipelineApproval(template);
-  const spec = withPipelineDefaults(asked.spec, defaults);
-  const parts = { store, by, workload: { ...asked, spec }, template };
+  const spec = withPipelineDefaults(requested.spec, defaults);
+  const parts = { store, by, workload: { ...requested, spec }, template };
   const check = await validateRunStart(parts, options);
   return {
     ...parts,
@@ -89,15 +89,17 @@ function validateLaunchName(name: string): Problem[] {
 }
 
 function resolveOwner(
-  given: string | undefined,
+  requestedOwner: string | undefined,
   { userEntityRef, ownershipEntityRefs }: Person,
 ): string {
-  const owner = given || userEntityRef;
-  const mine = [userEntityRef, ...ownershipEntityRefs];
-  const known = mine.some(ref => ref.toLowerCase() === owner.toLowerCase());
-  if (!known) {
+  const owner = requestedOwner || userEntityRef;
+  const ownRefs = [userEntityRef, ...ownershipEntityRefs];
+  const isOwnRef = ownRefs.some(
+    ref => ref.toLowerCase() === owner.toLowerCase(),
+  );
+  if (!isOwnRef) {
     throw new NotAllowedError(
-      `You may not launch workloads for ${owner}. Choose yourself or one of your groups as owner: ${mine.join(
+      `You may not launch workloads for ${owner}. Choose yourself or one of your groups as owner: ${ownRefs.join(
         ', ',
       )}`,
     );

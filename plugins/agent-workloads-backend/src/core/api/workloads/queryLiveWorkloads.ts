@@ -26,8 +26,8 @@ export const oneDayBefore = (now: Date): string =>
 export const DEFAULT_SORT = '-created';
 
 /**
- * One page of the workloads that match, in a stable order, and counts over all that the caller may read. Asks once for all
- * that are alike, and in the default order it reads only the rows of the page.
+ * Returns one page of matching workloads in a stable order, and counts over all that the caller may
+ * read. Checks permissions once per group, and in the default order reads only the page's rows.
  */
 export function queryLiveWorkloads(
   live: Pick<WorkloadIndex<WorkloadSnapshot>, 'read'>,
@@ -50,10 +50,10 @@ export function queryLiveWorkloads(
   const filters = buildRowFilters(query);
   const matches = ({ seen }: WorkloadIndexRow<WorkloadSnapshot>) =>
     filters.every(filter => filter(seen));
-  const asked = new Set<WorkloadGroup<WorkloadSnapshot>>();
+  const matchingGroups = new Set<WorkloadGroup<WorkloadSnapshot>>();
   let [total, waitingGates] = [0, 0];
-  for (const alike of groups) {
-    const { rows } = alike;
+  for (const group of groups) {
+    const { rows } = group;
     const [{ seen } = {}] = rows;
     if (!seen || !context.caller.readable.includes(seen.resource)) continue;
     const { state, standing = state } = seen;
@@ -70,13 +70,13 @@ export function queryLiveWorkloads(
     const isWanted = query.waitingForMe === undefined || gates > 0;
     if (!isWanted || !matchesGroupFilters(seen, query, context)) continue;
     const size = filters.length > 0 ? count(rows, matches) : rows.size;
-    asked.add(alike);
+    matchingGroups.add(group);
     total += size;
     waitingGates += gates * size;
   }
   function* found() {
     for (const row of newestFirst)
-      if (asked.has(row.alike) && matches(row)) yield row;
+      if (matchingGroups.has(row.alike) && matches(row)) yield row;
   }
   const page =
     sort === DEFAULT_SORT
@@ -93,13 +93,13 @@ export function queryLiveWorkloads(
   return { ...page, items, waitingGates, counts };
 }
 
-function count<T>(all: Iterable<T>, matches: (one: T) => boolean): number {
+function count<T>(all: Iterable<T>, matches: (item: T) => boolean): number {
   let found = 0;
-  for (const one of all) if (matches(one)) found++;
+  for (const item of all) if (matches(item)) found++;
   return found;
 }
 
-/** How many waiting gates of a workload the query asks for. */
+/** How many of a workload's waiting gates match the query. */
 function countMatchingGates(
   { openGates }: WorkloadSnapshot,
   { waitingForMe }: ListWorkloadsQuery,
@@ -109,13 +109,13 @@ function countMatchingGates(
   return waitingForMe ? forCaller : openGates.length - forCaller;
 }
 
-/** What is the same for workloads that are alike. */
+/** Applies the filters on fields that all workloads of a group share. */
 function matchesGroupFilters(
-  seen: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   query: ListWorkloadsQuery,
   context: ViewContext,
 ): boolean {
-  const { resource, state, standing = state } = seen;
+  const { resource, state, standing = state } = snapshot;
   return (
     matchesOptional(query.cluster, resource.cluster) &&
     matchesOptional(query.namespace, resource.namespace) &&
@@ -129,7 +129,7 @@ function matchesGroupFilters(
     ) &&
     matchesStateFilter(state, query) &&
     (!query.shown?.length || query.shown.includes(standing)) &&
-    (!query.mine || isMine(seen, context))
+    (!query.mine || isMine(snapshot, context))
   );
 }
 
@@ -139,7 +139,7 @@ function matchesOptional<T>(value: T | undefined, actual: T): boolean {
 
 type Filter = (seen: WorkloadSnapshot) => boolean;
 
-/** What differs even between workloads that are alike. Only what the query asks for. */
+/** Builds the query's filters on fields that differ within a group. */
 function buildRowFilters(query: ListWorkloadsQuery): Filter[] {
   const { pipeline, schedule, createdSince, createdUntil } = query;
   const { finishedSince, q } = query;
@@ -149,8 +149,8 @@ function buildRowFilters(query: ListWorkloadsQuery): Filter[] {
     schedule && (({ resource }) => isScheduledRunName(schedule, resource.name)),
     createdSince && (({ createdAt }) => createdAt >= createdSince),
     createdUntil && (({ createdAt }) => createdAt <= createdUntil),
-    finishedSince && (seen => hasEndedSince(seen, finishedSince)),
-    q && (seen => hasText(seen, q)),
+    finishedSince && (snapshot => hasEndedSince(snapshot, finishedSince)),
+    q && (snapshot => hasText(snapshot, q)),
   ];
   return filters.flatMap(filter => filter || []);
 }
@@ -178,20 +178,20 @@ function isMine(
   );
 }
 
-function getSortKey(seen: WorkloadSnapshot, sort: string): string {
+function getSortKey(snapshot: WorkloadSnapshot, sort: string): string {
   switch (sort.replace('-', '')) {
     case 'name':
-      return seen.resource.name;
+      return snapshot.resource.name;
     case 'owner':
-      return seen.resource.owner?.toLowerCase() ?? '';
+      return snapshot.resource.owner?.toLowerCase() ?? '';
     case 'pipeline':
-      return seen.spec.orchestration.workflowTemplateRef.name;
+      return snapshot.spec.orchestration.workflowTemplateRef.name;
     case 'state':
-      return String(WORKLOAD_STATES.indexOf(seen.state));
+      return String(WORKLOAD_STATES.indexOf(snapshot.state));
     case 'deadline':
-      return getDeadlineSortKey(seen, sort.startsWith('-') ? '' : '~');
+      return getDeadlineSortKey(snapshot, sort.startsWith('-') ? '' : '~');
     default:
-      return seen.createdAt;
+      return snapshot.createdAt;
   }
 }
 

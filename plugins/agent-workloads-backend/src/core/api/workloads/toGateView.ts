@@ -31,7 +31,7 @@ import type { GateSnapshot } from './WorkloadSnapshot';
 export interface GateContext {
   viewer: Viewer | undefined;
   now: Date;
-  /** Why the portal may not write to the cluster. */
+  /** Why the backend may not write to the cluster. */
   writeProblem?: string;
   /** True if the run must end early. */
   stopping?: boolean;
@@ -43,7 +43,7 @@ const TAMPERED: ViewerPermissions = {
     'Somebody other than the portal changed the record of this gate, so nobody can decide here. Launch the workload again.',
 };
 
-/** A gate for the API, without decisions that the portal did not record. */
+/** A gate for the API, without decisions that the backend did not record. */
 export function toGateView(
   { gate, trusted }: GateSnapshot,
   context: GateContext,
@@ -56,11 +56,11 @@ export function toGateView(
     escalation: _escalation,
     nothingFound: _nothingFound,
     policy,
-    ...shown
+    ...publicFields
   } = gate;
   const claim = findActiveClaim(decisions);
   return {
-    ...shown,
+    ...publicFields,
     deadline: toKubeTimestamp(getCurrentDeadline(trusted ?? gate)),
     terms: { ...gate.terms, approvers: getCurrentApprovers(trusted ?? gate) },
     ...(trusted?.escalation && { escalatedAt: trusted.escalation.at }),
@@ -91,19 +91,19 @@ function toPolicyView(
     decisionId: _decisionId,
     shipped: _shipped,
     reasons = [],
-    ...shown
+    ...publicFields
   } = policy;
-  return { ...shown, reasons };
+  return { ...publicFields, reasons };
 }
 
 function toOutcomeView({
   at: _at,
   mac: _mac,
   selection,
-  ...shown
+  ...publicFields
 }: RecordedResolution): NonNullable<GateView['outcome']> {
   return {
-    ...shown,
+    ...publicFields,
     ...(selection && { selection: readSelection({ selection }) }),
   };
 }
@@ -129,20 +129,22 @@ function computeQuorum(
     // Only the reconciler reads evidence. It stores the result in the gate.
     const evidence = gate.evidenceChanged ? 'changed' : 'same';
     const { policy } = gate;
-    const isSilent = policy?.reasons?.some(
+    const isEngineUnavailable = policy?.reasons?.some(
       ({ code }) => code === ENGINE_UNAVAILABLE_CODE,
     );
-    const judgement = evaluateGate(
+    const outcome = evaluateGate(
       { ...gate, evidence },
-      policy && isSilent ? { kind: 'failed', report: policy } : undefined,
+      policy && isEngineUnavailable
+        ? { kind: 'failed', report: policy }
+        : undefined,
       now,
     );
-    if (judgement.kind === 'waiting')
+    if (outcome.kind === 'waiting')
       return {
-        given: judgement.given,
+        given: outcome.given,
         missing: policy?.deniedEdit
           ? [describeDeniedEdit(policy.deniedEdit)]
-          : judgement.missing,
+          : outcome.missing,
       };
   }
   const { approvals } = getEffectiveVotes(gate);

@@ -34,17 +34,17 @@ export interface RunStartValidation {
   warnings: string[];
 }
 
-/** A run that the portal is about to ask for. */
+/** A run that the backend is about to request. */
 export interface NextRun {
   store: ClusterStore;
   workload: NewWorkload;
   /** The workload's template. */
   template: WorkflowTemplate | undefined;
-  /** The requester, if the portal knows one. */
+  /** The requester, if known. */
   by: string | undefined;
 }
 
-/** Checks a run before the portal asks for it. */
+/** Validates a run before the backend requests it. */
 export async function validateRunStart(
   { store, workload, template, by }: NextRun,
   options: {
@@ -77,12 +77,13 @@ export async function validateRunStart(
     { template, lookup, terms },
     absentApprovers,
   );
-  const known = problems.map(({ message }) => message);
-  // A pipeline from `kubectl` was never checked, and the person who launches it must not expect a decision in vain.
+  const reported = problems.map(({ message }) => message);
+  // A pipeline applied with `kubectl` was never linted, so warn the requester about gates that may
+  // not work.
   const gates = template
     ? lintTemplate(template, { lookup }).filter(
         ({ rule, message }) =>
-          rule?.startsWith('gate-') && !known.includes(message),
+          rule?.startsWith('gate-') && !reported.includes(message),
       )
     : [];
   return {
@@ -106,13 +107,13 @@ async function checkApprovers(
   if (!hasGate || terms.mode === 'Policy')
     return { problems: [], warnings: [] };
   let [check] = await absentApprovers.check([terms]);
-  // Soon after a first start, the catalog may know more than a moment ago.
+  // Shortly after the first startup the catalog may still be ingesting, so retry without the cache.
   if (check && !check.anybody)
     [check] = await absentApprovers.check([terms], true);
   if (!check || check.anybody)
     return { problems: [], warnings: check?.problems ?? [] };
-  const why = check.problems.join(', ') || 'no approvers are named';
-  const message = `The gate could never get its approvals: ${why}. Name other approvers in the workload. If the approval floor of the pipeline names approvers, its owner must change them there`;
+  const reason = check.problems.join(', ') || 'no approvers are named';
+  const message = `The gate could never get its approvals: ${reason}. Name other approvers in the workload. If the approval floor of the pipeline names approvers, its owner must change them there`;
   const field = 'spec.approval.approvers';
   return { problems: [{ code: 'NoApprover', field, message }], warnings: [] };
 }

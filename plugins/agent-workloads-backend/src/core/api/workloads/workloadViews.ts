@@ -28,15 +28,15 @@ export interface ViewContext {
 
 /** A workload as a row of a list. */
 export function toWorkloadSummary(
-  seen: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   context: ViewContext,
 ): WorkloadSummary {
-  const { resource, spec, status } = seen;
+  const { resource, spec, status } = snapshot;
   const { name, kind = 'WorkflowTemplate' } =
     spec.orchestration.workflowTemplateRef;
   return withoutUndefined({
     ...resource,
-    uid: seen.uid,
+    uid: snapshot.uid,
     objective: truncateObjective(spec.objective),
     pipeline: withoutUndefined({
       name,
@@ -44,24 +44,27 @@ export function toWorkloadSummary(
       title: context.titleOf({
         ...resource,
         pipeline: name,
-        ...(seen.archived && { createdAt: seen.createdAt }),
+        ...(snapshot.archived && { createdAt: snapshot.createdAt }),
       }),
     }),
     ...computeStanding(status),
     argoPhase: status.argoPhase,
-    message: getStatusMessage(seen),
+    message: getStatusMessage(snapshot),
     progress: parseProgress(status.progress),
     blocked: findBlockedMessage(status),
-    attempt: seen.attempt,
-    createdAt: seen.createdAt,
+    attempt: snapshot.attempt,
+    createdAt: snapshot.createdAt,
     startedAt: status.startedAt,
     finishedAt: status.finishedAt,
-    gates: summarizeWaitingGates(seen, context),
-    archived: seen.archived,
+    gates: summarizeWaitingGates(snapshot, context),
+    archived: snapshot.archived,
   });
 }
 
-/** If the portal runs nothing in the cluster, the status is old, so this says why. */
+/**
+ * If the controller can't write to the cluster, the status is stale, so report that problem
+ * instead.
+ */
 function getStatusMessage({
   status,
   store,
@@ -81,30 +84,31 @@ export function truncateObjective(objective: string): string {
 
 /** Everything about one workload except the graph of its run. */
 export function toWorkloadDetail(
-  seen: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   attempts: AttemptSummary[],
   context: ViewContext,
 ): WorkloadDetail {
-  const { spec, status, feedback, nextAttempt } = seen;
+  const { spec, status, feedback, nextAttempt } = snapshot;
   return {
-    ...toWorkloadSummary(seen, context),
+    ...toWorkloadSummary(snapshot, context),
     objective: spec.objective,
     ...(feedback && { feedback }),
     ...(nextAttempt && { nextAttempt }),
     spec: { ...spec },
     conditions: status.conditions ?? [],
     attempts,
-    gateHistory: buildGateHistory(seen, context),
+    gateHistory: buildGateHistory(snapshot, context),
     workflowArtifacts: status.workflowArtifacts ?? {},
   };
 }
 
 /** How many gates of the workload the caller can decide. */
 export function countDecidableGates(
-  seen: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   context: ViewContext,
 ): number {
-  return seen.openGates.filter(createDecidableFilter(seen, context)).length;
+  return snapshot.openGates.filter(createDecidableFilter(snapshot, context))
+    .length;
 }
 
 function createDecidableFilter(
@@ -119,15 +123,15 @@ function createDecidableFilter(
 }
 
 function summarizeWaitingGates(
-  seen: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   context: ViewContext,
 ): WorkloadSummary['gates'] {
-  const forCaller = createDecidableFilter(seen, context);
-  return seen.openGates.map(open => ({
+  const isDecidable = createDecidableFilter(snapshot, context);
+  return snapshot.openGates.map(open => ({
     nodeId: open.gate.nodeId,
     name: open.gate.name,
     deadline: toKubeTimestamp(getCurrentDeadline(open.trusted ?? open.gate)),
-    waitingForMe: forCaller(open),
+    waitingForMe: isDecidable(open),
     ...countProposedActions(open.gate),
   }));
 }
@@ -137,24 +141,26 @@ function countProposedActions({ policy, doneBefore }: WorkloadGate): {
 } {
   const verdicts = policy?.actionVerdicts;
   if (verdicts === undefined) return {};
-  const asked = [...verdicts].filter((_, at) => !isDoneBefore(doneBefore, at));
-  return { actions: asked.length };
+  const remaining = [...verdicts].filter(
+    (_, index) => !isDoneBefore(doneBefore, index),
+  );
+  return { actions: remaining.length };
 }
 
 function buildGateHistory(
-  seen: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   context: ViewContext,
 ): GateView[] {
-  const forGates = {
-    viewer: toGateViewer(context.caller, seen.resource),
+  const gateContext = {
+    viewer: toGateViewer(context.caller, snapshot.resource),
     now: context.now,
-    writeProblem: seen.store?.writeProblem,
-    stopping: seen.stopping,
+    writeProblem: snapshot.store?.writeProblem,
+    stopping: snapshot.stopping,
   };
-  return seen
+  return snapshot
     .gates()
     .sort((a, b) => b.gate.openedAt.localeCompare(a.gate.openedAt))
-    .map(gate => toGateView(gate, forGates));
+    .map(gate => toGateView(gate, gateContext));
 }
 
 function parseProgress(
@@ -169,7 +175,7 @@ function parseProgress(
     : undefined;
 }
 
-/** Removes undefined fields, so that an answer matches its schema before and after JSON. */
+/** Removes undefined fields, so that a response matches its schema before and after JSON. */
 function withoutUndefined<T extends object>(object: T): T {
   return Object.fromEntries(
     Object.entries(object).filter(([, value]) => value !== undefined),

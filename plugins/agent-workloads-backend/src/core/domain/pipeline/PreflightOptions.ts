@@ -4,7 +4,7 @@ import { type TemplateLookup } from './walkPipeline';
 import type { Requester } from '../seals/launch';
 import type { DomainSettings } from '../workload/settings';
 
-/** What the portal knows before a run starts. */
+/** What the backend knows before a run starts. */
 export interface PreflightOptions {
   workload: Pick<AgentWorkload, 'spec' | 'metadata'>;
   template?: WorkflowTemplate;

@@ -15,7 +15,7 @@ export interface GateInPipeline {
   looped: boolean;
 }
 
-/** Says why a gate would not ask people exactly once. */
+/** Finds reasons why a gate would not ask its approvers exactly once. */
 export function findGateProblems({
   template,
   task,
@@ -63,7 +63,9 @@ export function findGateProblems({
       'has outputs, but nobody sets them. Remove the outputs. The steps after the gate read in/approved.json',
     ],
   ];
-  return rules.flatMap(([broke, code, rule, message]) =>
-    broke ? [{ code, rule, path: at, message: `Gate ${task} ${message}` }] : [],
+  return rules.flatMap(([isViolated, code, rule, message]) =>
+    isViolated
+      ? [{ code, rule, path: at, message: `Gate ${task} ${message}` }]
+      : [],
   );
 }

@@ -1,7 +1,7 @@
 const DNS_LABEL_PATTERN = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 /**
- * Returns the Service name of an environment's own object store. Undefined if the endpoint in its ConfigMap leads
+ * Returns the Service name of an environment's own S3 server. Undefined if the endpoint in its ConfigMap leads
  * anywhere else. Pods look up a name without dots in their own namespace.
  *
  * @see https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/

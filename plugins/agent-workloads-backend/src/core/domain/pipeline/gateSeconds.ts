@@ -1,7 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../run/argo';
 
-/** Limits of the resource. */
+/** Limits of the CRD's schema. */
 export const MIN_GATE_SECONDS = 30;
 export const MAX_GATE_SECONDS = 604_800;
 

@@ -11,8 +11,8 @@ const digestCache = new WeakMap<object, string>();
  * run's own spec with its arguments, which Argo may merge into it again.
  */
 export function computePipelineDigest(workflow: Workflow): string {
-  const before = digestCache.get(workflow);
-  if (before !== undefined) return before;
+  const cached = digestCache.get(workflow);
+  if (cached !== undefined) return cached;
   // Argo writes the whole Workflow at each change, and its versions differ in the fields that they write as `null`.
   const digest = computeDigest(withoutNulls(getDigestInput(workflow)));
   digestCache.set(workflow, digest);
@@ -28,7 +28,7 @@ export function hasSameSteps(
   // Gates of older versions counted each `null`. Argo 4.0 wrote one into each claim, and Argo 4.1 does not.
   const steps = getDigestInput(workflow);
   return [steps, addLegacyClaimTimestamps(withoutNulls(steps))].some(
-    each => computeDigest(each) === gate.pipelineDigest,
+    variant => computeDigest(variant) === gate.pipelineDigest,
   );
 }
 
@@ -64,7 +64,7 @@ function withoutNulls(object: unknown): unknown {
   );
 }
 
-/** Writes the time of creation into each claim, as Argo 4.0 did. */
+/** Adds `creationTimestamp: null` to each claim, as Argo 4.0 did. */
 function addLegacyClaimTimestamps(object: unknown): unknown {
   if (Array.isArray(object)) return object.map(addLegacyClaimTimestamps);
   if (!isRecord(object)) return object;

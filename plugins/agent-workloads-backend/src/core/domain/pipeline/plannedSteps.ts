@@ -59,22 +59,22 @@ export const isLoop = (task: ArgoTask): boolean =>
 
 class Planner {
   #count = 0;
-  readonly #templateOf: TaskTemplateResolver;
+  readonly #resolveTemplate: TaskTemplateResolver;
   /** What the tasks of each DAG wait for. Computed only once, even if a DAG is repeated. */
   readonly #waits = new Map<readonly ArgoTask[], Map<ArgoTask, string[]>>();
 
-  constructor(templateOf: TaskTemplateResolver) {
-    this.#templateOf = templateOf;
+  constructor(resolveTemplate: TaskTemplateResolver) {
+    this.#resolveTemplate = resolveTemplate;
   }
 
-  expand(task: ArgoTask, place: StepLocation): Expansion {
+  expand(task: ArgoTask, location: StepLocation): Expansion {
     if (!this.#consumeTaskBudget() || hasLongName(task)) return EMPTY_EXPANSION;
-    const template = this.#templateOf(task);
+    const template = this.#resolveTemplate(task);
     const group = template?.dag ?? template?.steps;
     const loop = isLoop(task);
-    if (!group || loop) return this.#expandLeaf(task, template, place, loop);
-    if (place.groups.length >= MAX_DEPTH) return EMPTY_EXPANSION;
-    const inside = { ...place, groups: [...place.groups, place.path] };
+    if (!group || loop) return this.#expandLeaf(task, template, location, loop);
+    if (location.groups.length >= MAX_DEPTH) return EMPTY_EXPANSION;
+    const inside = { ...location, groups: [...location.groups, location.path] };
     return template?.dag
       ? this.#expandDag(template.dag.tasks, inside)
       : this.#expandSteps(template?.steps ?? [], inside);
@@ -169,12 +169,12 @@ class Planner {
 /** Lists every step and gate of a pipeline with what comes before it. Leaves out groups. */
 export function planSteps(
   spec: ArgoWorkflowSpec | undefined,
-  templateOf: TaskTemplateResolver = createLocalResolver(spec),
+  resolveTemplate: TaskTemplateResolver = createLocalResolver(spec),
 ): PlannedStep[] {
-  const entry = templateOf({ name: '', template: spec?.entrypoint });
+  const entry = resolveTemplate({ name: '', template: spec?.entrypoint });
   if (!entry) return [];
   const task = { name: '', template: entry.name };
-  const planner = new Planner(templateOf);
+  const planner = new Planner(resolveTemplate);
   return planner.expand(task, { path: '', groups: [] }).steps;
 }
 

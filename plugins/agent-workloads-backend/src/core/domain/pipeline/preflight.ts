@@ -9,7 +9,7 @@ import { checkPipeline } from './preflightPipeline';
 import type { PreflightOptions } from './PreflightOptions';
 import type { Problem } from './problem';
 
-/** Checks a workload before the portal creates anything. The run may start if the list is empty. */
+/** Checks a workload before the backend creates anything. The run may start if the list is empty. */
 export function preflight(options: PreflightOptions): Problem[] {
   const { workload, template, requester, settings } = options;
   const { shutdown, orchestration } = workload.spec;

@@ -32,7 +32,7 @@ const BUILT_IN_FIELDS: Record<
 /** True if the environment's ConfigMap supplies the parameter. */
 export const isPlatformParameter = (name: string) =>
   PLATFORM_PARAMETERS.some(known => known === name);
-/** True if the portal fills the parameter from the workload's own fields. */
+/** True if the backend fills the parameter from the workload's own fields. */
 export const isBuiltInParameter = (
   name: string,
 ): name is keyof typeof BUILT_IN_FIELDS => Object.hasOwn(BUILT_IN_FIELDS, name);
@@ -66,7 +66,7 @@ function checkSuppliedParameter(
   { name, value }: { name: string; value: string },
   template: WorkflowTemplate,
 ): Problem[] {
-  const open = listUserParameters(template);
+  const userParameters = listUserParameters(template);
   const problem = (code: string, message: string): Problem[] => [
     { code, field: `spec.orchestration.parameters.${name}`, message },
   ];
@@ -83,11 +83,11 @@ function checkSuppliedParameter(
   const parameter = template.spec.arguments?.parameters?.find(
     other => other.name === name,
   );
-  if (!parameter || !open.includes(name))
+  if (!parameter || !userParameters.includes(name))
     return problem(
       'ParameterUnknown',
       `${name} is not a parameter of this pipeline that you can set. You can set: ${
-        open.join(', ') || 'none'
+        userParameters.join(', ') || 'none'
       }`,
     );
   const [control] = /(?![\t\n\r\u0080-\u009f])\p{Cc}/u.exec(value) ?? [];
@@ -121,7 +121,7 @@ function isReadFromRequestFile(
   return listMountedFiles(spec).has('request') && !usesParameter(spec, name);
 }
 
-/** Without this check, the portal would silently ignore fields that the pipeline does not take. */
+/** Without this check, the backend would silently ignore fields that the pipeline does not take. */
 function checkBuiltIns(
   { spec }: ParameterOptions['workload'],
   declared: readonly ArgoParameter[],

@@ -38,17 +38,17 @@ export function checkTaskOrder(template: ArgoTemplate): OrderProblem[] {
       });
     seen.add(name);
   });
-  const circle = findCycle(tasks, names);
-  if (circle)
+  const cycle = findCycle(tasks, names);
+  if (cycle)
     problems.push({
       rule: 'cycle',
-      field: `dag.tasks[${tasks.findIndex(({ name }) => name === circle[0])}]`,
+      field: `dag.tasks[${tasks.findIndex(({ name }) => name === cycle[0])}]`,
       message:
-        circle.length === 1
-          ? `Task ${circle[0]} of ${template.name} depends on itself. Remove this dependency`
+        cycle.length === 1
+          ? `Task ${cycle[0]} of ${template.name} depends on itself. Remove this dependency`
           : `The tasks of ${template.name} wait for each other: ${[
-              ...circle,
-              circle[0],
+              ...cycle,
+              cycle[0],
             ].join(' → ')}. Remove one of these dependencies`,
     });
   return problems;
@@ -61,12 +61,12 @@ function checkTask(
   names: ReadonlySet<string>,
 ): OrderProblem[] {
   const problems: OrderProblem[] = [];
-  const add = (rule: OrderProblem['rule'], at: string, message: string) =>
-    problems.push({ rule, field: `${field}.${at}`, message });
-  const missing = (at: string, name: string) =>
+  const add = (rule: OrderProblem['rule'], subfield: string, message: string) =>
+    problems.push({ rule, field: `${field}.${subfield}`, message });
+  const missing = (subfield: string, name: string) =>
     add(
       'unknown-dependency',
-      at,
+      subfield,
       `Task ${task.name} of ${owner} depends on ${name}, but there is no such task. Correct the name, or add the task`,
     );
   (task.dependencies ?? []).forEach((name, index) => {
@@ -102,7 +102,7 @@ function checkTask(
   return problems;
 }
 
-/** Finds tasks that wait for each other in a circle. Undefined if there are none. */
+/** Finds a dependency cycle among the tasks. Undefined if there is none. */
 function findCycle(
   tasks: readonly ArgoTask[],
   names: ReadonlySet<string>,
@@ -113,19 +113,19 @@ function findCycle(
   );
   const ended = new Set<string>();
   for (const start of before.keys()) {
-    const way = ended.has(start) ? [] : [start];
-    const onWay = new Set(way);
-    for (let last = way.at(-1); last !== undefined; last = way.at(-1)) {
+    const stack = ended.has(start) ? [] : [start];
+    const onStack = new Set(stack);
+    for (let last = stack.at(-1); last !== undefined; last = stack.at(-1)) {
       const next = before.get(last)?.next().value;
       if (next === undefined) {
-        way.pop();
-        onWay.delete(last);
+        stack.pop();
+        onStack.delete(last);
         ended.add(last);
-      } else if (onWay.has(next)) {
-        return way.slice(way.indexOf(next));
+      } else if (onStack.has(next)) {
+        return stack.slice(stack.indexOf(next));
       } else if (!ended.has(next)) {
-        way.push(next);
-        onWay.add(next);
+        stack.push(next);
+        onStack.add(next);
       }
     }
   }

@@ -30,7 +30,7 @@ export interface PipelineWalkResult {
   templates: Set<ArgoTemplate>;
 }
 
-/** A template and its field in its WorkflowTemplate. */
+/** A template and its field path in its WorkflowTemplate. */
 interface FoundTemplate {
   template: ArgoTemplate;
   path: string;

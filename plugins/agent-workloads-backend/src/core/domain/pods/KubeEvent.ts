@@ -1,4 +1,4 @@
-/** The fields of an Event that the portal reads. Kubernetes has two ways to say when it happened, and how often. */
+/** The fields of an Event that the backend reads. Kubernetes has two ways to say when it happened, and how often. */
 export interface KubeEvent {
   metadata: {
     resourceVersion?: string;
@@ -28,7 +28,7 @@ export function getLastEventTime(event: KubeEvent): Date {
   return new Date(Date.parse(time ?? '') || 0);
 }
 
-/** Orders events, also those of the same second: Kubernetes counts versions up. */
+/** Orders events, even within one second, because resource versions increase. */
 export function getEventVersion({ metadata }: KubeEvent): number {
   return Number(metadata.resourceVersion) || 0;
 }

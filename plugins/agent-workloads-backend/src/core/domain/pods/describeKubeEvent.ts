@@ -31,7 +31,7 @@ const EVENT_MESSAGES: Record<
   WorkflowNodeError: [NODE_MESSAGE, 'The step failed: $1'],
 };
 
-/** An event in plain words, or as Kubernetes reported it if the portal does not know it. */
+/** Describes an event in plain words. Unknown events keep the text that Kubernetes reported. */
 export function describeKubeEvent(event: KubeEvent): string {
   const original = formatRawEvent(event);
   const problem =
@@ -39,11 +39,13 @@ export function describeKubeEvent(event: KubeEvent): string {
   if (problem) return formatBlockedStep(problem);
   const { reason = '' } = event;
   // Anybody can write an event with the reason `constructor`.
-  const [pattern, words] = Object.hasOwn(EVENT_MESSAGES, reason)
+  const [pattern, template] = Object.hasOwn(EVENT_MESSAGES, reason)
     ? EVENT_MESSAGES[reason] ?? []
     : [];
   const groups = pattern?.exec(event.message?.trim() ?? '');
-  if (!words || !groups) return original;
+  if (!template || !groups) return original;
   const [, detail] = groups;
-  return detail ? words.replace('$1', () => detail) : words.replace(': $1', '');
+  return detail
+    ? template.replace('$1', () => detail)
+    : template.replace(': $1', '');
 }

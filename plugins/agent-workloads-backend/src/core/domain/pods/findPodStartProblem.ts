@@ -106,16 +106,16 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Says in plain words why a pod can't start. `text` is a reason and a message of Kubernetes, joined by a colon, or what
- * Argo writes on the node of a step. The answer stays the same while Kubernetes tries again. Undefined if the pod waits
- * as every pod does.
+ * Explains why a pod can't start. `text` is a Kubernetes reason and message, joined by a colon, or
+ * the message on a step's Argo node. The result is stable while Kubernetes retries. Undefined if
+ * the pod is waiting normally.
  */
 export function findPodStartProblem(text: string): BlockedStep | undefined {
   if (NORMAL_WAIT_PATTERN.test(text)) return undefined;
   return findKnownPodProblem(text) ?? { message: truncateMessage(text) };
 }
 
-/** Like {@link findPodStartProblem}, but undefined if the portal does not know the text. */
+/** Like {@link findPodStartProblem}, but undefined if the text is not recognized. */
 export function findKnownPodProblem(text: string): BlockedStep | undefined {
   const found =
     findImageProblem(text) ??

@@ -49,22 +49,22 @@ const REASONS: ReadonlyArray<readonly [RegExp, string, string]> = [
 ];
 
 /**
- * Why no node takes a pod. Leaves out the numbers of nodes, because they change while nothing else does. Undefined if
- * the text is about something else.
+ * Why a pod can't be scheduled. Omits node counts, because they change while nothing else does.
+ * Undefined if the text is about something else.
  */
 export function findSchedulingProblem(text: string): BlockedStep | undefined {
   if (/no nodes available to schedule pods/.test(text))
     return { message: 'The cluster has no nodes', suggestion: 'Add nodes' };
-  const [, said] =
+  const [, schedulerMessage] =
     /(?:Unschedulable|FailedScheduling): ?(.*)/s.exec(
       text.replace(/\d+\/\d+ nodes are available: /, ''),
     ) ?? [];
-  if (said === undefined) return undefined;
-  // The rest is about pods that could make room.
-  const [nodes = ''] = said.split(/\. |\.? preemption:/);
-  const found = REASONS.flatMap(([pattern, words, suggestion]) =>
+  if (schedulerMessage === undefined) return undefined;
+  // The rest of the message is about preemption.
+  const [nodes = ''] = schedulerMessage.split(/\. |\.? preemption:/);
+  const found = REASONS.flatMap(([pattern, template, suggestion]) =>
     [...nodes.matchAll(pattern)]
-      .map(([, name = '']) => words.replace('$1', () => name.trim()))
+      .map(([, name = '']) => template.replace('$1', () => name.trim()))
       .sort()
       .map(reason => ({ reason, suggestion })),
   );

@@ -14,7 +14,7 @@ export interface NodeValues {
 /** Argo's ids: `<workflow>` or `<workflow>-<hash>`. Other characters could change the meaning of the selector. */
 const NODE_ID = /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/;
 
-/** The few calls to Argo's own server that the portal needs (server/workflow/workflow_server.go). */
+/** The few Argo server calls that the backend needs (server/workflow/workflow_server.go). */
 export class ArgoServer {
   readonly #http: KubeHttp;
 
@@ -70,11 +70,11 @@ export class ArgoServer {
     });
   }
 
-  async #call<T>(doing: string, request: KubeRequest): Promise<T> {
+  async #call<T>(operation: string, request: KubeRequest): Promise<T> {
     try {
       return await this.#http.request<T>(request);
     } catch (error) {
-      throw translateError(error, doing, 'The Argo server');
+      throw translateError(error, operation, 'The Argo server');
     }
   }
 }

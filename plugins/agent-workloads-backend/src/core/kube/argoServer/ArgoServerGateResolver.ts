@@ -17,7 +17,7 @@ type ResolveResult = Awaited<ReturnType<GateResolver['resolveGate']>>;
  * - It compares the run's uid before and after the write, not in it. Node ids repeat in a run with the same name. If a
  *   run is deleted, recreated and at its gate within these milliseconds, the write hits the new run and the resolver
  *   throws.
- * - It compares the judged version before the write, not in it. The next pass finds a change within these milliseconds
+ * - It compares the evaluated version before the write, not in it. The next reconcile finds a change within these milliseconds
  *   and ends the run.
  * - A rejection is two calls, `set` and `stop`. Other branches may start in between. The reconciler stops rejected runs
  *   that go on, so a crash in between only delays the stop.
@@ -64,11 +64,13 @@ export class ArgoServerGateResolver implements GateResolver {
       const values = { nodeId, phase, message };
       written = await this.#server.set(toWorkflowRef(gate), values, signal);
     } catch (error) {
-      // The server answers only 500 if the node no longer waits.
-      const now = await this.#find(gate, signal);
-      if (!now) return 'gone';
-      if (isWaiting(now.node)) throw error;
-      return matchesResolution(now.node, resolution) ? 'resolved' : 'already';
+      // The server returns a generic 500 if the node is no longer waiting.
+      const latest = await this.#find(gate, signal);
+      if (!latest) return 'gone';
+      if (isWaiting(latest.node)) throw error;
+      return matchesResolution(latest.node, resolution)
+        ? 'resolved'
+        : 'already';
     }
     if (written.metadata.uid !== gate.workflowUid)
       throw new ConflictError(
@@ -89,8 +91,8 @@ export class ArgoServerGateResolver implements GateResolver {
     try {
       await this.#server.stop(toWorkflowRef(gate), signal);
     } catch (error) {
-      const now = await this.#find(gate, signal);
-      if (now && !hasEnded(now.workflow)) throw error;
+      const latest = await this.#find(gate, signal);
+      if (latest && !hasEnded(latest.workflow)) throw error;
     }
   }
 

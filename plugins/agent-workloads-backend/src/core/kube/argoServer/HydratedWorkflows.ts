@@ -38,7 +38,7 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
   readonly #entries = new Map<string, Entry>();
   readonly #timers = new Map<string, () => void>();
   /** Namespaces whose first list was read with its nodes. '' stands for all. */
-  readonly #filled = new Set<string>();
+  readonly #hydratedNamespaces = new Set<string>();
   #stopped = false;
 
   constructor(options: HydratedWorkflowsOptions) {
@@ -56,7 +56,7 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
   hasSynced(namespace: string): boolean {
     if (this.#options.workflows.hasSynced(namespace))
       return this.#isHydrated(namespace);
-    this.#filled.delete(namespace);
+    this.#hydratedNamespaces.delete(namespace);
     return false;
   }
 
@@ -93,14 +93,14 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
 
   /** Only the first list counts: later runs without nodes are shown as they are. */
   #isHydrated(namespace: string): boolean {
-    if (this.#filled.has(namespace)) return true;
+    if (this.#hydratedNamespaces.has(namespace)) return true;
     const filled = [...this.#entries].every(
       ([key, { whole, failures }]) =>
         whole ||
         failures > 0 ||
         (namespace !== '' && !key.startsWith(`${namespace}/`)),
     );
-    if (filled) this.#filled.add(namespace);
+    if (filled) this.#hydratedNamespaces.add(namespace);
     return filled;
   }
 
@@ -144,10 +144,10 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     } finally {
       entry.reading = false;
     }
-    const now = this.#options.workflows.get(metadata);
-    if (!now || this.#entries.get(key) !== entry) return;
-    this.#notifyListeners(now, false);
-    if (now.metadata.resourceVersion !== version) await this.#read(now);
+    const latest = this.#options.workflows.get(metadata);
+    if (!latest || this.#entries.get(key) !== entry) return;
+    this.#notifyListeners(latest, false);
+    if (latest.metadata.resourceVersion !== version) await this.#read(latest);
   }
 
   #getOrCreateEntry({ uid, ...metadata }: ObjectMeta): Entry {
@@ -165,18 +165,18 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     const delay = Math.min(MAX_DELAY_MS, BASE_DELAY_MS * 2 ** entry.failures);
     entry.failures += 1;
     this.#options.onError(key, stringifyError(error), delay);
-    const again = () => {
-      const now = this.#options.workflows.get(metadata);
-      if (now && isOffloaded(now)) void this.#read(now);
+    const retry = () => {
+      const latest = this.#options.workflows.get(metadata);
+      if (latest && isOffloaded(latest)) void this.#read(latest);
     };
-    this.#timers.set(key, this.#options.clock.schedule(again, delay));
-    const now = this.#options.workflows.get(metadata);
-    if (now) this.#notifyListeners(now, false);
+    this.#timers.set(key, this.#options.clock.schedule(retry, delay));
+    const latest = this.#options.workflows.get(metadata);
+    if (latest) this.#notifyListeners(latest, false);
   }
 
   #notifyListeners(workflow: Workflow, deleted: boolean): void {
-    const shown = deleted ? workflow : this.#hydrate(workflow);
-    for (const listener of this.#listeners) listener(shown, deleted);
+    const hydrated = deleted ? workflow : this.#hydrate(workflow);
+    for (const listener of this.#listeners) listener(hydrated, deleted);
   }
 }
 

@@ -4,17 +4,17 @@ import { KubeHttp } from '../KubeHttp';
 import { ArgoServer } from './ArgoServer';
 
 /**
- * Connects to Argo's server with its own token or with that of the portal's account. The server passes a bearer token
- * on to the API server (`--auth-mode=client`). It can't pass on a client certificate.
+ * Connects to the Argo server with a dedicated token or the backend's own. The server forwards a
+ * bearer token to the API server (`--auth-mode=client`), but can't forward a client certificate.
  */
 export function connectArgoServer(
   clusterName: string,
   argoServer: ArgoServerConfig,
-  loadPortal: () => KubeConfig,
+  loadBackendConfig: () => KubeConfig,
 ): ArgoServer {
   return new ArgoServer(
     new KubeHttp(() =>
-      buildArgoKubeConfig(clusterName, argoServer, loadPortal()),
+      buildArgoKubeConfig(clusterName, argoServer, loadBackendConfig()),
     ),
   );
 }
@@ -22,9 +22,9 @@ export function connectArgoServer(
 function buildArgoKubeConfig(
   clusterName: string,
   argoServer: ArgoServerConfig,
-  portal: KubeConfig,
+  backendConfig: KubeConfig,
 ): KubeConfig {
-  const user = getArgoUser(argoServer, portal);
+  const user = getArgoUser(argoServer, backendConfig);
   if (!user)
     throw new Error(
       `The portal has no bearer token for the Argo server of cluster ${clusterName}. Set token or tokenFile in agentWorkloads.clusters[].argoServer`,
@@ -49,10 +49,10 @@ function buildArgoKubeConfig(
 
 function getArgoUser(
   { token }: ArgoServerConfig,
-  portal: KubeConfig,
+  backendConfig: KubeConfig,
 ): User | undefined {
   const name = 'portal';
-  if (!token) return toBearerUser(portal.getCurrentUser());
+  if (!token) return toBearerUser(backendConfig.getCurrentUser());
   if ('value' in token) return { name, token: token.value };
   const config = { tokenFile: token.file };
   return { name, authProvider: { name: 'tokenFile', config } };

@@ -11,7 +11,7 @@ import { endsAtGate, listIndexedTemplates } from './parts';
 import type { TemplateResolver } from './references';
 import { asWorkflowTemplate, type Pipeline } from './shape';
 
-/** Names of output artifacts that the portal reads itself. */
+/** Names of output artifacts that the backend reads itself. */
 const RESERVED_ARTIFACT_NAMES = [
   PROPOSAL_ARTIFACT,
   EVIDENCE_ARTIFACT,
@@ -28,39 +28,39 @@ const VOLUME_EXAMPLE = `spec.volumes:
         - configMap: { name: '{{workflow.name}}-request', optional: true }
         - configMap: { name: '{{workflow.name}}-approved', optional: true }`;
 
-/** Finds proposals and evidence that the portal can't show, and approvals that no step can read. */
+/** Finds proposals and evidence that the UI can't show, and approvals that no step can read. */
 export function checkAgentFiles(
   pipeline: Pipeline,
   { templates, gates }: Pick<PipelineWalkResult, 'templates' | 'gates'>,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
   const { spec } = asWorkflowTemplate(pipeline);
   const mounted = listMountedFiles(spec, templates);
   const isRead = readsApprovals(mounted) || endsAtGate(pipeline);
   const wrongMount = findApprovalMountProblem(mounted, gates);
-  const hasAlternative = hasConditionalProposal(pipeline, targetOf);
+  const hasAlternative = hasConditionalProposal(pipeline, resolveTemplate);
   return listIndexedTemplates(pipeline).flatMap(({ template, path }) =>
     (template.outputs?.artifacts ?? []).flatMap((artifact, index) => {
-      const at = `${path}.outputs.artifacts[${index}]`;
+      const artifactPath = `${path}.outputs.artifacts[${index}]`;
       const { archive } = artifact as { archive?: { none?: unknown } };
-      const meant = RESERVED_ARTIFACT_NAMES.find(
+      const intendedName = RESERVED_ARTIFACT_NAMES.find(
         name =>
           name !== artifact.name &&
           normalizeArtifactName(artifact.name) === name,
       );
-      if (meant)
+      if (intendedName)
         return [
           warning(
             'artifact-name',
-            at,
-            `The portal shows the artifact "${artifact.name}" as a file. Only "proposal", "evidence" and "result" have a meaning. Do you mean "${meant}"?`,
+            artifactPath,
+            `The portal shows the artifact "${artifact.name}" as a file. Only "proposal", "evidence" and "result" have a meaning. Do you mean "${intendedName}"?`,
           ),
         ];
       if (artifact.name === EVIDENCE_ARTIFACT && archive?.none === undefined)
         return [
           warning(
             'evidence-packed',
-            at,
+            artifactPath,
             'Argo packs the evidence, and the gate page only offers to download it. Add archive: { none: {} }',
           ),
         ];
@@ -70,7 +70,7 @@ export function checkAgentFiles(
           ? [
               error(
                 'proposal-optional',
-                at,
+                artifactPath,
                 `If the step ${template.name} writes no proposal, people would approve nothing at the gate. Remove optional: true, and write "actions": [] if there is nothing to do`,
               ),
             ]
@@ -79,18 +79,20 @@ export function checkAgentFiles(
           ? [
               error(
                 'proposal-packed',
-                at,
+                artifactPath,
                 "Argo packs the proposal, and the portal can't read it. Add archive: { none: {} }",
               ),
             ]
           : []),
-        ...(wrongMount ? [error('gate-approval-unnamed', at, wrongMount)] : []),
+        ...(wrongMount
+          ? [error('gate-approval-unnamed', artifactPath, wrongMount)]
+          : []),
         ...(isRead
           ? []
           : [
               error(
                 'approval-not-read',
-                at,
+                artifactPath,
                 `Template ${template.name} proposes actions, but no step can read what is approved. Mount this volume at /agent/in in the steps after the gate. ${VOLUME_EXAMPLE}`,
               ),
             ]),
@@ -102,12 +104,13 @@ export function checkAgentFiles(
 /** True if a task with a condition writes the proposal whenever it runs. The step that it replaces must then be able to write none. */
 function hasConditionalProposal(
   pipeline: Pipeline,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): boolean {
   return listIndexedTemplates(pipeline)
     .flatMap(({ template }) => listTemplateTasks(template))
     .some(({ task }) => {
-      const target = task.when === undefined ? undefined : targetOf(task);
+      const target =
+        task.when === undefined ? undefined : resolveTemplate(task);
       return (
         typeof target === 'object' &&
         target.outputs?.artifacts?.some(

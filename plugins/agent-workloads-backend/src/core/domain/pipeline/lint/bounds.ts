@@ -5,10 +5,10 @@ const MAX_TOTAL_CHARACTERS = 1_500_000;
 
 /** Returns why a value is too large or too deep to check. Undefined if it is not. Never reads beyond these limits. */
 export function findExceededLimit(value: unknown): string | undefined {
-  const open: Array<{ value: unknown; depth: number }> = [{ value, depth: 0 }];
+  const stack: Array<{ value: unknown; depth: number }> = [{ value, depth: 0 }];
   let values = 0;
   let text = 0;
-  for (let next = open.pop(); next; next = open.pop()) {
+  for (let next = stack.pop(); next; next = stack.pop()) {
     values += 1;
     if (typeof next.value === 'string') text += next.value.length;
     if (values > MAX_VALUES) return `has more than ${MAX_VALUES} values`;
@@ -17,9 +17,10 @@ export function findExceededLimit(value: unknown): string | undefined {
     if (typeof next.value !== 'object' || next.value === null) continue;
     if (next.depth >= MAX_DEPTH) return `is nested deeper than ${MAX_DEPTH}`;
     const inner: unknown[] = Object.values(next.value);
-    if (values + open.length + inner.length > MAX_VALUES)
+    if (values + stack.length + inner.length > MAX_VALUES)
       return `has more than ${MAX_VALUES} values`;
-    for (const each of inner) open.push({ value: each, depth: next.depth + 1 });
+    for (const child of inner)
+      stack.push({ value: child, depth: next.depth + 1 });
   }
   return undefined;
 }

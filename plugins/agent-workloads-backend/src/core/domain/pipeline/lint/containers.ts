@@ -15,8 +15,8 @@ export function checkContainers(pipeline: Pipeline): LintFinding[] {
     ...checkVolumes(spec.volumes, 'spec.volumes'),
     ...checkPod(spec, 'spec'),
     ...listIndexedTemplates(pipeline)
-      .map(placed => withDefaults(placed, spec.templateDefaults))
-      .flatMap(placed => checkTemplate(placed, pipeline)),
+      .map(indexed => withDefaults(indexed, spec.templateDefaults))
+      .flatMap(indexed => checkTemplate(indexed, pipeline)),
   ];
 }
 
@@ -48,19 +48,19 @@ function isFields(value: unknown): value is Fields {
 }
 
 function checkTemplate(
-  placed: IndexedTemplate,
+  indexed: IndexedTemplate,
   { spec }: Pipeline,
 ): LintFinding[] {
-  const { template, path } = placed;
-  const containers = listContainers(placed);
+  const { template, path } = indexed;
+  const containers = listContainers(indexed);
   const pod = template.securityContext ?? spec.securityContext ?? {};
   const problems = [
     ...checkVolumes(template.volumes, `${path}.volumes`),
     ...checkPod(template, path),
-    ...containers.flatMap(each => [
-      ...checkImage(each.container, each.path),
-      ...checkResources(each.container, each.path),
-      ...checkSecurity(each.container, each.path, pod),
+    ...containers.flatMap(entry => [
+      ...checkImage(entry.container, entry.path),
+      ...checkResources(entry.container, entry.path),
+      ...checkSecurity(entry.container, entry.path, pod),
     ]),
   ];
   if (
@@ -200,14 +200,14 @@ function checkSecurity(
       ? []
       : ['seccompProfile.type: RuntimeDefault'],
   ].flat();
-  const at = `${path}.securityContext`;
+  const contextPath = `${path}.securityContext`;
   const rules: Array<[boolean, () => LintFinding]> = [
     [
       own.privileged === true,
       () =>
         error(
           'privileged',
-          `${at}.privileged`,
+          `${contextPath}.privileged`,
           'A privileged container controls the node, and environments do not allow this. Remove the field',
         ),
     ],
@@ -216,7 +216,7 @@ function checkSecurity(
       () =>
         error(
           'root-user',
-          `${at}.runAsUser`,
+          `${contextPath}.runAsUser`,
           'The container runs as root, and environments do not allow this. Use another user, e.g. 65532',
         ),
     ],
@@ -225,7 +225,7 @@ function checkSecurity(
       () =>
         error(
           'capabilities',
-          `${at}.capabilities.add`,
+          `${contextPath}.capabilities.add`,
           `Environments do not allow the capabilities ${added.join(
             ', ',
           )}. Remove them`,
@@ -236,7 +236,7 @@ function checkSecurity(
       () =>
         error(
           'security-context',
-          at,
+          contextPath,
           `Pod Security "restricted" refuses the container. Set ${missing.join(
             ', ',
           )}`,
@@ -247,10 +247,12 @@ function checkSecurity(
       () =>
         warning(
           'writable-root',
-          at,
+          contextPath,
           'The container can change its own files. Set readOnlyRootFilesystem: true, and mount emptyDir volumes where it writes',
         ),
     ],
   ];
-  return rules.flatMap(([broke, finding]) => (broke ? [finding()] : []));
+  return rules.flatMap(([isViolated, finding]) =>
+    isViolated ? [finding()] : [],
+  );
 }

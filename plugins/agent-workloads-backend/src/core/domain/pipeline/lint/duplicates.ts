@@ -12,15 +12,17 @@ const NAMED_LIST_KINDS = new Map([
 /** Finds names that a list has twice, anywhere in a part of a pipeline. */
 export function checkDuplicates(part: unknown, path: string): LintFinding[] {
   if (Array.isArray(part))
-    return part.flatMap((item, at) => checkDuplicates(item, `${path}[${at}]`));
+    return part.flatMap((item, index) =>
+      checkDuplicates(item, `${path}[${index}]`),
+    );
   if (!isRecord(part)) return [];
   return Object.entries(part).flatMap(([key, value]) => {
-    const below = `${path}.${key}`;
+    const childPath = `${path}.${key}`;
     const kind = NAMED_LIST_KINDS.get(key);
     const items = kind && Array.isArray(value) ? value : [];
     const seen = new Set<unknown>();
     return [
-      ...items.flatMap((item, at) => {
+      ...items.flatMap((item, index) => {
         const name = isRecord(item) ? item.name : undefined;
         const isNew = name === undefined || !seen.has(name);
         seen.add(name);
@@ -28,11 +30,11 @@ export function checkDuplicates(part: unknown, path: string): LintFinding[] {
           ? []
           : error(
               `duplicate-${kind}`,
-              `${below}[${at}].name`,
+              `${childPath}[${index}].name`,
               `There are two ${kind}s with the name ${name}. Rename one of them`,
             );
       }),
-      ...checkDuplicates(value, below),
+      ...checkDuplicates(value, childPath),
     ];
   });
 }

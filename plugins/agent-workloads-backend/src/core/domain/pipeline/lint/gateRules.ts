@@ -27,20 +27,20 @@ const MAX_DEPTH = 32;
 export function checkGates(
   pipeline: Pipeline,
   walk: PipelineWalkResult,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
   const templates = listIndexedTemplates(pipeline);
-  const holds = createGatePredicate(targetOf);
+  const containsGate = createGatePredicate(resolveTemplate);
   return [
     ...checkGatesReachable(templates, walk),
-    ...checkHooks(pipeline, holds),
-    ...templates.flatMap(placed => [
-      ...listTemplateTasks(placed.template).flatMap(({ task, field }) =>
-        checkTask(task, `${placed.path}.${field}`, holds(task)),
+    ...checkHooks(pipeline, containsGate),
+    ...templates.flatMap(indexed => [
+      ...listTemplateTasks(indexed.template).flatMap(({ task, field }) =>
+        checkTask(task, `${indexed.path}.${field}`, containsGate(task)),
       ),
-      ...checkDownstreamTasks(placed, holds),
+      ...checkDownstreamTasks(indexed, containsGate),
     ]),
-    ...checkTrailingGates(pipeline, templates, holds),
+    ...checkTrailingGates(pipeline, templates, containsGate),
   ];
 }
 
@@ -49,23 +49,25 @@ export type GatePredicate = (
 ) => boolean;
 
 /** Tells if a task is a gate, or a group with a gate inside. */
-export function createGatePredicate(targetOf: TemplateResolver): GatePredicate {
-  const known = new Map<PipelineTemplate, boolean>();
+export function createGatePredicate(
+  resolveTemplate: TemplateResolver,
+): GatePredicate {
+  const cache = new Map<PipelineTemplate, boolean>();
   const inside = (template: PipelineTemplate, depth: number): boolean => {
-    const before = known.get(template);
-    if (before !== undefined) return before;
+    const cached = cache.get(template);
+    if (cached !== undefined) return cached;
     if (template.suspend) return true;
     if (depth >= MAX_DEPTH) return false;
-    known.set(template, false); // stops at cycles
+    cache.set(template, false); // stops at cycles
     const found = listTemplateTasks(template).some(({ task }) => {
-      const target = targetOf(task);
+      const target = resolveTemplate(task);
       return typeof target === 'object' && inside(target, depth + 1);
     });
-    known.set(template, found);
+    cache.set(template, found);
     return found;
   };
   return call => {
-    const target = targetOf(call);
+    const target = resolveTemplate(call);
     return typeof target === 'object' && inside(target, 0);
   };
 }
@@ -74,11 +76,11 @@ function checkGatesReachable(
   templates: IndexedTemplate[],
   walk: PipelineWalkResult,
 ): LintFinding[] {
-  const dead = templates.filter(
+  const unreachable = templates.filter(
     ({ template, path }) => template.suspend && !walk.reached.has(path),
   );
-  if (dead.length > 0)
-    return dead.map(({ template, path }) =>
+  if (unreachable.length > 0)
+    return unreachable.map(({ template, path }) =>
       error(
         'gate-unreachable',
         path,
@@ -97,9 +99,12 @@ function checkGatesReachable(
 }
 
 /** Hooks run in parallel to the tasks. A workload does not know the gates in them. */
-function checkHooks(pipeline: Pipeline, holds: GatePredicate): LintFinding[] {
+function checkHooks(
+  pipeline: Pipeline,
+  containsGate: GatePredicate,
+): LintFinding[] {
   return listAllHooks(pipeline).flatMap(({ call, path }) =>
-    holds(call)
+    containsGate(call)
       ? [
           error(
             'gate-in-hook',
@@ -146,10 +151,10 @@ function checkTask(
 /** Finds tasks that run even if a gate was not approved. */
 function checkDownstreamTasks(
   { template, path }: IndexedTemplate,
-  holds: GatePredicate,
+  containsGate: GatePredicate,
 ): LintFinding[] {
   const tasks = template.dag?.tasks ?? [];
-  const gates = new Set(tasks.filter(holds).map(({ name }) => name));
+  const gates = new Set(tasks.filter(containsGate).map(({ name }) => name));
   return tasks.flatMap((task, index) =>
     parseDepends(task.depends ?? '')
       .waits.filter(
@@ -172,7 +177,7 @@ function checkDownstreamTasks(
 function checkTrailingGates(
   pipeline: Pipeline,
   templates: IndexedTemplate[],
-  holds: GatePredicate,
+  containsGate: GatePredicate,
 ): LintFinding[] {
   const { spec } = pipeline;
   if (endsAtGate(pipeline)) return [];
@@ -188,7 +193,7 @@ function checkTrailingGates(
   const last =
     dag?.tasks.filter(({ name }) => !awaited.has(name)) ?? steps?.at(-1) ?? [];
   return last
-    .filter(holds)
+    .filter(containsGate)
     .map(({ name }) =>
       warning(
         'gate-guards-nothing',

@@ -43,7 +43,7 @@ const MAX_NAMES = 50;
 /** Finds inputs without a value, and arguments that no template takes. */
 export function checkInputs(
   pipeline: Pipeline,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
   const { entrypoint, onExit, arguments: given } = pipeline.spec;
   const roots = [
@@ -53,16 +53,20 @@ export function checkInputs(
   return [
     ...checkArguments(pipeline),
     ...roots.flatMap(({ template, path }) =>
-      checkRequiredInputs({ template, arguments: given }, path, targetOf),
+      checkRequiredInputs(
+        { template, arguments: given },
+        path,
+        resolveTemplate,
+      ),
     ),
     ...listHooks({ hooks: pipeline.spec.hooks }, 'spec').flatMap(
-      ({ call, path }) => checkCall(call, path, targetOf),
+      ({ call, path }) => checkCall(call, path, resolveTemplate),
     ),
     ...listIndexedTemplates(pipeline).flatMap(({ template, path }) =>
       listTemplateTasks(template).flatMap(({ task, field }) => [
-        ...checkCall(task, `${path}.${field}`, targetOf),
+        ...checkCall(task, `${path}.${field}`, resolveTemplate),
         ...listHooks(task, `${path}.${field}`).flatMap(hook =>
-          checkCall(hook.call, hook.path, targetOf),
+          checkCall(hook.call, hook.path, resolveTemplate),
         ),
       ]),
     ),
@@ -71,7 +75,7 @@ export function checkInputs(
 
 /** Checks the pipeline's own parameters: each needs a value, or somebody who sets it. */
 function checkArguments(pipeline: Pipeline): LintFinding[] {
-  const open = listUserParameters(asWorkflowTemplate(pipeline));
+  const userParameters = listUserParameters(asWorkflowTemplate(pipeline));
   const declared = pipeline.spec.arguments?.parameters ?? [];
   return declared.flatMap((parameter, index) => {
     const { name, value, default: preset } = parameter;
@@ -88,7 +92,7 @@ function checkArguments(pipeline: Pipeline): LintFinding[] {
       hasDefault(parameter) ||
       isBuiltInParameter(name) ||
       isResourceParameter(name) ||
-      open.includes(name)
+      userParameters.includes(name)
     )
       return [];
     return [
@@ -106,7 +110,7 @@ function checkArguments(pipeline: Pipeline): LintFinding[] {
 function checkCall(
   call: TemplateCall,
   path: string,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
   const given = call.arguments;
   const empty = (name: string, field: string) =>
@@ -124,25 +128,25 @@ function checkCall(
     ...(given?.artifacts ?? []).flatMap((artifact, index) =>
       hasSource(artifact) ? [] : [empty(artifact.name, `artifacts[${index}]`)],
     ),
-    ...checkRequiredInputs(call, path, targetOf),
-    ...checkUnknownArguments(call, path, targetOf),
+    ...checkRequiredInputs(call, path, resolveTemplate),
+    ...checkUnknownArguments(call, path, resolveTemplate),
   ];
 }
 
 function resolveKnownTemplate(
   call: TemplateCall,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): PipelineTemplate | undefined {
-  const target = targetOf(call);
+  const target = resolveTemplate(call);
   return target === 'unknown' ? undefined : target;
 }
 
 function checkRequiredInputs(
   call: TemplateCall,
   path: string,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
-  const target = resolveKnownTemplate(call, targetOf);
+  const target = resolveKnownTemplate(call, resolveTemplate);
   if (!target) return [];
   const { parameters = [], artifacts = [] } = target.inputs ?? {};
   const given = call.arguments ?? {};
@@ -184,9 +188,9 @@ function listMissingInputs<T extends { name: string }>(
 function checkUnknownArguments(
   call: TemplateCall,
   path: string,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
-  const target = resolveKnownTemplate(call, targetOf);
+  const target = resolveKnownTemplate(call, resolveTemplate);
   if (!target) return [];
   return (['parameters', 'artifacts'] as const).flatMap(kind => {
     const taken = target.inputs?.[kind] ?? [];

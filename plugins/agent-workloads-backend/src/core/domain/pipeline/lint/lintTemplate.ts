@@ -32,8 +32,8 @@ const MAX_TASKS = 200;
 const SEVERITY_ORDER = { error: 0, warning: 1 };
 
 /**
- * Checks a WorkflowTemplate by the rules of the portal and of Argo. Returns each problem once, errors first. Accepts
- * any value and limits the work that it can cause.
+ * Checks a WorkflowTemplate against this plugin's rules and Argo's. Returns each problem once,
+ * errors first. Accepts any value and limits the work that it can cause.
  */
 export function lintTemplate(
   manifest: unknown,
@@ -56,11 +56,11 @@ export function lintTemplate(
   return normalizeFindings(lintPipeline(pipeline, options));
 }
 
-function buildTooLargeFinding(why: string): LintFinding {
+function buildTooLargeFinding(reason: string): LintFinding {
   return error(
     'too-large',
     '',
-    `The manifest ${why}, so the portal did not check it. Make it smaller`,
+    `The manifest ${reason}, so the portal did not check it. Make it smaller`,
   );
 }
 
@@ -71,7 +71,7 @@ function lintPipeline(
   const others = createReferenceLoader(lookup);
   const template = asWorkflowTemplate(pipeline);
   const walk = walkPipeline(template, others.find);
-  const targetOf = createTemplateResolver(pipeline, others);
+  const resolveTemplate = createTemplateResolver(pipeline, others);
   const walked = [...checkPipelineMetadata(template), ...walk.problems].map(
     ({ rule, path, message }) => {
       if (rule !== 'unknown-reference' || lookup)
@@ -88,18 +88,18 @@ function lintPipeline(
     ...others.problems,
     ...checkNamespaced(pipeline),
     ...checkDuplicates(pipeline.spec, 'spec'),
-    ...checkStructure(pipeline, targetOf),
-    ...checkReferences(pipeline, targetOf),
-    ...checkSkippedOutputs(pipeline, targetOf),
-    ...checkInputs(pipeline, targetOf),
-    ...checkGates(pipeline, walk, targetOf),
+    ...checkStructure(pipeline, resolveTemplate),
+    ...checkReferences(pipeline, resolveTemplate),
+    ...checkSkippedOutputs(pipeline, resolveTemplate),
+    ...checkInputs(pipeline, resolveTemplate),
+    ...checkGates(pipeline, walk, resolveTemplate),
     ...checkSecrets(pipeline, {
       safeSecrets,
       read: others.read,
       targetsIn: owner => createTemplateResolver(owner, others),
     }),
-    ...checkAgentFiles(pipeline, walk, targetOf),
-    ...checkSeveralGates(pipeline, walk, targetOf),
+    ...checkAgentFiles(pipeline, walk, resolveTemplate),
+    ...checkSeveralGates(pipeline, walk, resolveTemplate),
     ...checkContainers(pipeline),
     ...checkAnnotations(pipeline),
   ];
@@ -130,13 +130,13 @@ export function createReferenceLoader(
   lookup: TemplateLookup | undefined,
 ): ReferencedTemplates {
   const problems: LintFinding[] = [];
-  const known = new Map<
+  const cache = new Map<
     string,
     { pipeline: Pipeline; template: WorkflowTemplate } | undefined
   >();
-  const look = (name: string, clusterScope: boolean) => {
+  const load = (name: string, clusterScope: boolean) => {
     const key = `${clusterScope}/${name}`;
-    if (known.has(key)) return known.get(key);
+    if (cache.has(key)) return cache.get(key);
     const found = lookup?.(name, clusterScope);
     const read =
       found && findExceededLimit(found) === undefined
@@ -157,13 +157,13 @@ export function createReferenceLoader(
           `The pipeline refers to the template ${name}, but the portal can't read it. Lint that template to see its problems`,
         ),
       );
-    known.set(key, other);
+    cache.set(key, other);
     return other;
   };
   return {
     problems,
-    find: (name, clusterScope) => look(name, clusterScope)?.template,
-    read: (name, clusterScope) => look(name, clusterScope)?.pipeline,
+    find: (name, clusterScope) => load(name, clusterScope)?.template,
+    read: (name, clusterScope) => load(name, clusterScope)?.pipeline,
   };
 }
 

@@ -18,7 +18,7 @@ export interface StepRequirements {
   size: Record<string, number>;
 }
 
-/** What the steps of a pipeline need. Undefined if the portal can't read all of it. */
+/** What the steps of a pipeline need. Undefined if any part of it can't be read. */
 export function listStepRequirements(
   manifest: unknown,
   lookup: TemplateLookup,
@@ -26,10 +26,10 @@ export function listStepRequirements(
   const read = findExceededLimit(manifest) ? undefined : readPipeline(manifest);
   if (!read || 'problems' in read) return undefined;
   const others = createReferenceLoader(lookup);
-  const steps = listReachableSteps(read.pipeline, others).map(placed => ({
-    step: placed.template.name,
-    secrets: listStepSecrets(placed, read.pipeline),
-    size: sumStepResources(placed),
+  const steps = listReachableSteps(read.pipeline, others).map(indexed => ({
+    step: indexed.template.name,
+    secrets: listStepSecrets(indexed, read.pipeline),
+    size: sumStepResources(indexed),
   }));
   return others.problems.length > 0 ? undefined : steps;
 }
@@ -47,7 +47,7 @@ function sumStepResources({
         // Without a request, Kubernetes requests the limit.
         readQuantity(resources[kind]?.[name] ?? resources.limits?.[name] ?? ''),
       )
-      .reduce<number>((all, each = 0) => all + each, 0);
+      .reduce<number>((all, quantity = 0) => all + quantity, 0);
     return Math.round(sum * 1000) / 1000;
   };
   return {

@@ -10,7 +10,7 @@ import type {
   PipelineTemplate,
 } from './shape';
 
-/** A template and its field. */
+/** A template and its field path. */
 export interface IndexedTemplate {
   template: PipelineTemplate;
   path: string;
@@ -99,7 +99,7 @@ export function mapUpstreamTasks(
   );
 }
 
-/** True if the author says that no step does what is approved. */
+/** True if the author declares that no step executes the approved actions. */
 export function endsAtGate({ metadata }: Pipeline): boolean {
   return metadata.annotations?.[ANNOTATIONS.endsAtGate] === 'true';
 }

@@ -49,7 +49,7 @@ export function checkReferences(
   pipeline: Pipeline,
   targetOf: TemplateResolver,
 ): LintFinding[] {
-  const outside: Scope = {
+  const workflowScope: Scope = {
     pipeline,
     siblings: new Map(),
     loop: false,
@@ -58,20 +58,20 @@ export function checkReferences(
   };
   const { templates: _, templateDefaults: __, ...rest } = pipeline.spec;
   return [
-    ...checkTemplateTags(rest, 'spec', outside),
-    ...listIndexedTemplates(pipeline).flatMap(placed =>
-      checkTemplateReferences(placed, outside),
+    ...checkTemplateTags(rest, 'spec', workflowScope),
+    ...listIndexedTemplates(pipeline).flatMap(indexed =>
+      checkTemplateReferences(indexed, workflowScope),
     ),
   ];
 }
 
 function checkTemplateReferences(
   { template, path }: IndexedTemplate,
-  outside: Scope,
+  workflowScope: Scope,
 ): LintFinding[] {
   const tasks = listTemplateTasks(template);
   const scope: Scope = {
-    ...outside,
+    ...workflowScope,
     template,
     siblings: new Map(tasks.map(({ task }) => [task.name, task])),
   };

@@ -60,40 +60,40 @@ export function listReachableSteps(
   }: Pick<SecretOptions, 'read'> & Partial<Pick<SecretOptions, 'targetsIn'>>,
 ): IndexedTemplate[] {
   const { entrypoint, onExit, hooks } = pipeline.spec;
-  const open: Array<IndexedTemplate & { owner: Pipeline }> = [];
-  const follow = (call: TemplateCall, owner: Pipeline, at: string) => {
+  const pending: Array<IndexedTemplate & { owner: Pipeline }> = [];
+  const follow = (call: TemplateCall, owner: Pipeline, fieldPath: string) => {
     const { templateRef: ref } = call;
     const next = ref ? read(ref.name, ref.clusterScope === true) : owner;
     const name = ref ? ref.template : call.template;
     const templates = next?.spec.templates ?? [];
-    const index = templates.findIndex(each => each.name === name);
+    const index = templates.findIndex(item => item.name === name);
     const template = templates[index];
     if (next && template)
-      open.push({
+      pending.push({
         owner: next,
         template,
-        path: next === pipeline ? `spec.templates[${index}]` : at,
+        path: next === pipeline ? `spec.templates[${index}]` : fieldPath,
       });
   };
   follow({ template: entrypoint }, pipeline, 'spec');
   for (const { call, path } of listHooks({ onExit, hooks }, 'spec'))
     follow(call, pipeline, path);
-  const holders = new Map<Pipeline, GatePredicate>();
+  const gatePredicates = new Map<Pipeline, GatePredicate>();
   const reached = new Map<PipelineTemplate, IndexedTemplate>();
-  for (let step = open.pop(); step; step = open.pop()) {
+  for (let step = pending.pop(); step; step = pending.pop()) {
     const { owner, template, path } = step;
     if (reached.has(template)) continue;
     reached.set(template, step);
-    const holds =
-      holders.get(owner) ??
+    const containsGate =
+      gatePredicates.get(owner) ??
       (targetsIn ? createGatePredicate(targetsIn(owner)) : () => false);
-    holders.set(owner, holds);
-    const approved = listGatedTasks(template, holds);
+    gatePredicates.set(owner, containsGate);
+    const approved = listGatedTasks(template, containsGate);
     for (const { task, field } of listTemplateTasks(template)) {
       if (approved.has(task)) continue;
-      const at = owner === pipeline ? `${path}.${field}` : path;
-      follow(task, owner, at);
-      for (const hook of listHooks(task, at))
+      const fieldPath = owner === pipeline ? `${path}.${field}` : path;
+      follow(task, owner, fieldPath);
+      for (const hook of listHooks(task, fieldPath))
         follow(hook.call, owner, hook.path);
     }
   }
@@ -103,12 +103,13 @@ export function listReachableSteps(
 /** The tasks that run only after somebody approved. A gate with a condition may be skipped. */
 function listGatedTasks(
   { dag, steps = [] }: PipelineTemplate,
-  holds: GatePredicate,
+  containsGate: GatePredicate,
 ): ReadonlySet<PipelineTask> {
-  const isGate = (task: PipelineTask) => task.when === undefined && holds(task);
+  const isGate = (task: PipelineTask) =>
+    task.when === undefined && containsGate(task);
   if (!dag) return listStepsAfterGate(steps, isGate);
   const gates = new Set(dag.tasks.filter(isGate).map(({ name }) => name));
-  const open = dag.tasks.map(task => ({
+  const pending = dag.tasks.map(task => ({
     task,
     waits: task.dependencies?.length
       ? task.dependencies.map(name => ({ name, result: undefined }))
@@ -118,7 +119,7 @@ function listGatedTasks(
   let before: number;
   do {
     before = approved.size;
-    for (const { task, waits } of open)
+    for (const { task, waits } of pending)
       if (
         !approved.has(task.name) &&
         waits.some(({ name, result = '' }) =>
@@ -178,11 +179,15 @@ export function findSecretReferences(
 ): SecretReference[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => {
-    const at = Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`;
-    const use = SECRET_FIELD_PATTERN.test(key)
+    const fieldPath = Array.isArray(value)
+      ? `${path}[${key}]`
+      : `${path}.${key}`;
+    const reference = SECRET_FIELD_PATTERN.test(key)
       ? parseSecretReference(inner)
       : undefined;
-    return use ? [{ ...use, path: at }] : findSecretReferences(inner, at);
+    return reference
+      ? [{ ...reference, path: fieldPath }]
+      : findSecretReferences(inner, fieldPath);
   });
 }
 
@@ -195,7 +200,7 @@ function parseSecretReference(
   const keys = [
     key,
     ...(Array.isArray(items) ? items.map(getItemKey) : []),
-  ].filter(each => typeof each === 'string');
+  ].filter(item => typeof item === 'string');
   return { name: secretName, keys, optional: optional === true };
 }
 

@@ -14,14 +14,14 @@ const ONE_GATE =
 export function checkSeveralGates(
   pipeline: Pipeline,
   { gates: names, templates }: Pick<PipelineWalkResult, 'gates' | 'templates'>,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
   if (names.length < 2) return [];
   const { spec } = asWorkflowTemplate(pipeline);
   const all = [...templates];
   const plan = planSteps(spec, ({ template, templateRef }) => {
-    const target: unknown = targetOf({ template, templateRef });
-    return all.find(one => one === target);
+    const target: unknown = resolveTemplate({ template, templateRef });
+    return all.find(candidate => candidate === target);
   });
   const byPath = new Map(plan.map(step => [step.path, step]));
   const before = ({ after }: PlannedStep) =>
@@ -55,8 +55,8 @@ export function checkSeveralGates(
     const { name, shows } = gate;
     const warn = (rule: string, message: string) =>
       warning(rule, 'spec.templates', message);
-    const isRead = (one: { name: string }) =>
-      mounted.has(`approved-${one.name}`);
+    const isRead = (candidate: { name: string }) =>
+      mounted.has(`approved-${candidate.name}`);
     const earlier = gates.slice(0, index);
     if (isRead(gate) && earlier.some(other => other.name === name))
       return warn(

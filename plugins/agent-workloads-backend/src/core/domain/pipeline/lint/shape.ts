@@ -185,7 +185,10 @@ export function readPipeline(
   };
 }
 
-/** Converts a pipeline for the rules that launches use, too. They need only the fields that `splitPipelineSpec` checked. */
+/**
+ * Converts a pipeline for the rules that launches use, too. They need only the fields that
+ * `readPipeline` checked.
+ */
 export function asWorkflowTemplate(read: Pipeline): WorkflowTemplate {
   const { metadata } = read;
   return {

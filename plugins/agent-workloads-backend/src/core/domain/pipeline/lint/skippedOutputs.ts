@@ -19,7 +19,7 @@ const DEFAULT_VALUE_FIELDS = ['value', 'default', 'valueFrom'];
  */
 export function checkSkippedOutputs(
   pipeline: Pipeline,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
   return listIndexedTemplates(pipeline).flatMap(({ template, path }) => {
     const tasks = listTemplateTasks(template);
@@ -32,14 +32,18 @@ export function checkSkippedOutputs(
             OUTPUT_REFERENCE_PATTERN.exec(text) ?? [];
           const source = tasks.find(other => other.task.name === name)?.task;
           if (!source?.when || isLoop(source) || argument.optional) return [];
-          const [made, taken] = [targetOf(source), targetOf(task)];
-          if (typeof made !== 'object' || typeof taken !== 'object') return [];
+          const [producer, consumer] = [
+            resolveTemplate(source),
+            resolveTemplate(task),
+          ];
+          if (typeof producer !== 'object' || typeof consumer !== 'object')
+            return [];
           const hasValue =
-            made.outputs?.parameters?.some(
+            producer.outputs?.parameters?.some(
               other =>
                 other.name === output && other.valueFrom?.default !== undefined,
             ) ||
-            taken.inputs?.[kind]?.some(
+            consumer.inputs?.[kind]?.some(
               input =>
                 input.name === argument.name &&
                 DEFAULT_VALUE_FIELDS.some(key => input[key] !== undefined),

@@ -24,16 +24,16 @@ const TEMPLATE_TYPES = [
 /** Checks what each template does, and if anything runs it. */
 export function checkStructure(
   pipeline: Pipeline,
-  targetOf: TemplateResolver,
+  resolveTemplate: TemplateResolver,
 ): LintFinding[] {
-  // Templates of others never lead back to these.
+  // Templates of other WorkflowTemplates never lead back to these.
   const used = listReachableSteps(pipeline, { read: () => undefined });
   const usedPaths = used.map(({ path }) => path);
   return [
-    ...listIndexedTemplates(pipeline).flatMap(placed => {
-      const { template, path } = placed;
+    ...listIndexedTemplates(pipeline).flatMap(indexed => {
+      const { template, path } = indexed;
       return [
-        ...checkTemplateType(placed),
+        ...checkTemplateType(indexed),
         // Gates have their own rule for this.
         ...(usedPaths.includes(path) || template.suspend
           ? []
@@ -47,7 +47,7 @@ export function checkStructure(
       ];
     }),
     ...listAllHooks(pipeline).flatMap(({ call, path }) =>
-      targetOf(call) === undefined
+      resolveTemplate(call) === undefined
         ? [
             error(
               'unknown-template',

@@ -6,16 +6,20 @@ export type Tag =
 /** All `{{…}}` in a text, in order. */
 export function parseTemplateTags(text: string): Tag[] {
   const tags: Tag[] = [];
-  for (let at = text.indexOf('{{'); at >= 0; at = text.indexOf('{{', at)) {
-    const end = text.indexOf('}}', at);
+  for (
+    let index = text.indexOf('{{');
+    index >= 0;
+    index = text.indexOf('{{', index)
+  ) {
+    const end = text.indexOf('}}', index);
     if (end < 0) return tags;
-    const inner = text.slice(at + 2, end).trim();
+    const inner = text.slice(index + 2, end).trim();
     tags.push(
       inner.startsWith('=')
         ? { kind: 'expression', text: inner.slice(1) }
         : { kind: 'variable', name: inner },
     );
-    at = end + 2;
+    index = end + 2;
   }
   return tags;
 }
@@ -30,8 +34,8 @@ const REFERENCE = new RegExp(
 /** Names of the variables that an expression refers to. */
 export function listExpressionVariables(text: string): string[] {
   return [...text.matchAll(REFERENCE)].map(
-    ([, what, dotted, quoted, kind, dottedOutput, quotedOutput]) => {
-      const name = `${what}.${dotted ?? quoted}`;
+    ([, prefix, dotted, quoted, kind, dottedOutput, quotedOutput]) => {
+      const name = `${prefix}.${dotted ?? quoted}`;
       return kind
         ? `${name}.outputs.${kind}.${dottedOutput ?? quotedOutput}`
         : name;
@@ -45,14 +49,14 @@ export function collectStrings(
   path: string,
 ): Array<{ text: string; path: string }> {
   const found: Array<{ text: string; path: string }> = [];
-  const open = [{ value, path }];
-  for (let next = open.pop(); next; next = open.pop()) {
+  const stack = [{ value, path }];
+  for (let next = stack.pop(); next; next = stack.pop()) {
     if (typeof next.value === 'string')
       found.push({ text: next.value, path: next.path });
     if (typeof next.value !== 'object' || next.value === null) continue;
     const isList = Array.isArray(next.value);
     for (const [key, inner] of Object.entries(next.value))
-      open.push({
+      stack.push({
         value: inner,
         path: isList ? `${next.path}[${key}]` : `${next.path}.${key}`,
       });
