@@ -15,7 +15,7 @@ import { setupFeature } from './setup/feature';
 /** A trial evaluates many gates at once. */
 const TRIAL_TIMEOUT_MS = 30_000;
 
-/** The features of the backend plugin. Throws if the config of one is wrong. */
+/** The features of the backend plugin. Throws if a feature's config is invalid. */
 export function createFeatures(
   config: AgentWorkloadsConfig,
   unknownKeys: readonly string[],

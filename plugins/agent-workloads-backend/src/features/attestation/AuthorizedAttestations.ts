@@ -49,22 +49,22 @@ export class AuthorizedAttestations {
     return this.#options.signer?.keys ?? [];
   }
 
-  /** Throws a ConflictError if the portal can't prove all of the record. */
+  /** Throws a ConflictError if the backend can't verify the whole record. */
   async sign(
     ref: AttemptRef & { nodeId: string },
     { credentials, signal }: ReadOptions,
   ): Promise<SignedRecord> {
     const { artifacts, clock, signer } = this.#options;
-    const seen = await artifacts.getReadableAttempt(ref, credentials);
+    const snapshot = await artifacts.getReadableAttempt(ref, credentials);
     if (!signer)
       throw new ServiceUnavailableError(
         'The portal has no key to sign records with. Set agentWorkloads.signing in the config of the portal',
       );
-    const { gate, resolution } = getDecidedGate(seen, ref);
-    const stored = artifacts.getRunFiles(seen, signal);
-    const proven = await this.#verifyAndHashEvidence(
+    const { gate, resolution } = getDecidedGate(snapshot, ref);
+    const stored = artifacts.getRunFiles(snapshot, signal);
+    const verified = await this.#verifyAndHashEvidence(
       stored,
-      seen,
+      snapshot,
       gate,
       signal,
     );
@@ -73,19 +73,19 @@ export class AuthorizedAttestations {
     const { work: items = own } = await stored.loadDossier(gate);
     const early = listStartedEarlyActions(items).map(({ action }) => action.id);
     const nodes = Object.fromEntries(
-      seen.view.nodes.map(node => [node.id, node]),
+      snapshot.view.nodes.map(node => [node.id, node]),
     );
-    const { cluster, namespace, name } = seen.resource;
+    const { cluster, namespace, name } = snapshot.resource;
     return signer.sign(
       buildGateStatement({
-        workload: { cluster, namespace, name, uid: seen.workloadUid },
+        workload: { cluster, namespace, name, uid: snapshot.workloadUid },
         gate,
         resolution,
-        ...proven,
+        ...verified,
         work: items,
         reported: {
           at: toKubeTimestamp(clock.now()),
-          runFinishedAt: seen.view.finishedAt,
+          runFinishedAt: snapshot.view.finishedAt,
           results: results
             .filter(
               ({ nodeId }) =>
@@ -101,48 +101,51 @@ export class AuthorizedAttestations {
 
   async #verifyAndHashEvidence(
     stored: RunFiles,
-    seen: AttemptSnapshot,
+    snapshot: AttemptSnapshot,
     gate: WorkloadGate,
     signal: AbortSignal,
   ): Promise<VerifiedGateEvidence & { files: Subject[] }> {
     const { store } = stored;
-    const source = { files: stored, attempt: seen, gate };
-    const proven = await verifyGateEvidence(source);
-    if (!proven.evidence) return { ...proven, files: [] };
-    const { bucket, prefix = '' } = seen.files ?? {};
+    const source = { files: stored, attempt: snapshot, gate };
+    const verified = await verifyGateEvidence(source);
+    if (!verified.evidence) return { ...verified, files: [] };
+    const { bucket, prefix = '' } = snapshot.files ?? {};
     const from = { store, bucket, prefix, signal };
-    const { files, hasRead } = await hashFiles(proven.evidence, from);
-    // Somebody may have replaced a file before the portal read it.
-    return { ...(hasRead ? await verifyGateEvidence(source) : proven), files };
+    const { files, hasRead } = await hashFiles(verified.evidence, from);
+    // A file may have been replaced before the backend read it.
+    return {
+      ...(hasRead ? await verifyGateEvidence(source) : verified),
+      files,
+    };
   }
 }
 
-/** Throws unless the portal recorded the outcome, and nobody changed a part of the record. */
+/** Throws unless the backend sealed the outcome and no part of the record was tampered with. */
 function getDecidedGate(
-  seen: AttemptSnapshot,
+  snapshot: AttemptSnapshot,
   { nodeId, attempt }: { nodeId: string; attempt: number },
 ): { gate: WorkloadGate; resolution: RecordedResolution } {
-  const found = seen
+  const found = snapshot
     .gates()
     .find(({ gate }) => gate.nodeId === nodeId && gate.attempt === attempt);
   if (!found)
     throw new NotFoundError(
-      `The attempt ${attempt} of ${seen.resource.name} has no gate ${nodeId}`,
+      `The attempt ${attempt} of ${snapshot.resource.name} has no gate ${nodeId}`,
     );
   const { gate: stored, trusted: gate } = found;
-  const refuse = (why: string) =>
+  const refuse = (reason: string) =>
     new ConflictError(
-      `The portal can't sign the record of the gate ${stored.name}, because ${why}`,
+      `The portal can't sign the record of the gate ${stored.name}, because ${reason}`,
     );
   if (stored.state === 'Waiting')
     throw refuse('it still waits. Try again when it is decided');
   const { decisions = [], resolution } = gate ?? {};
   const voters = new Set([POLICY_ACTOR, ...decisions.map(({ by }) => by)]);
-  const isWhole =
+  const isIntact =
     decisions.length === (stored.decisions ?? []).length &&
     Boolean(resolution) === Boolean(stored.resolution) &&
     resolution?.by.every(by => voters.has(by)) !== false;
-  if (!gate || !isWhole)
+  if (!gate || !isIntact)
     throw refuse('somebody other than the portal changed the record');
   if (resolution?.state !== stored.state)
     throw refuse(

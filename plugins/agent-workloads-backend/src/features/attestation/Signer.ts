@@ -92,7 +92,7 @@ function readPem(
   try {
     key = read(pem);
   } catch {
-    // Says below what is expected.
+    // The check below reports the expected format.
   }
   if (key?.asymmetricKeyDetails?.namedCurve !== 'prime256v1')
     throw new InputError(

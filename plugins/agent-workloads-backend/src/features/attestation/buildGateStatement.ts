@@ -23,25 +23,25 @@ export interface Subject {
   digest: { sha256: string };
 }
 
-/** What the portal can prove about a gate that was decided. */
+/** What the backend can prove about a decided gate. */
 export interface GateStatementInput {
   workload: { cluster: string; namespace: string; name: string; uid: string };
-  /** With only what the portal recorded. */
+  /** Contains only what the backend sealed. */
   gate: WorkloadGate;
   resolution: RecordedResolution;
   proposal?: Proposal;
-  /** What the portal ran itself. `approved.json` says how that ended. */
+  /** The actions that the action runner ran. `approved.json` has their results. */
   work?: readonly ActionRecord[];
-  /** Missing if the archive has not all of it. Its digest is always known. */
+  /** Undefined if the archive has only part of it. Its digest is always known. */
   evidence?: Evidence;
   /** The files of the evidence. */
   files: readonly Subject[];
-  /** What nobody sealed: the portal read it when it signed. */
+  /** Unsealed data, as the backend read it at signing time. */
   reported: {
     at: string;
     runFinishedAt?: string;
     results: readonly StepResult[];
-    /** Ids of the actions that the rules allowed, and that the portal began before the outcome. */
+    /** Ids of the actions that the rules allowed, and that the action runner started before the outcome. */
     early?: readonly string[];
   };
 }
@@ -50,7 +50,11 @@ export interface GateStatementInput {
 export function buildGateStatement(facts: GateStatementInput) {
   const { workload, gate, resolution, evidence, files, reported } = facts;
   const { mac: _mac, ...outcome } = resolution;
-  const { selection: _selection, actionVerdicts: _verdicts, ...said } = outcome;
+  const {
+    selection: _selection,
+    actionVerdicts: _verdicts,
+    ...publicOutcome
+  } = outcome;
   const { proposal, work } = facts;
   const text =
     resolution.state === 'Approved'
@@ -83,10 +87,10 @@ export function buildGateStatement(facts: GateStatementInput) {
       },
       ...(evidence && { evidence }),
       decisions: (gate.decisions ?? []).map(toDecisionView),
-      outcome: said,
+      outcome: publicOutcome,
       // With the keys in the order of the file, because older guides build the file from this.
       ...(text && { approved: JSON.parse(text) }),
-      // Other programs write the same numbers differently, so people need the text itself.
+      // Other JSON serializers format numbers differently, so verifiers need the exact text.
       files: {
         ...(text && { 'approved.json': text }),
         ...(evidence && { 'evidence.json': canonicalJson(evidence) }),

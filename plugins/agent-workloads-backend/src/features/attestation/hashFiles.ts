@@ -6,12 +6,12 @@ import type { Evidence } from '../../core/domain/gate/evidence';
 import { toStatementSubject, type Subject } from './buildGateStatement';
 
 const HASH_CONCURRENCY = 8;
-/** Files without a checksum are read for one. More would take minutes. */
+/** The total size of files without a checksum that are read to compute one. More would take minutes. */
 const MAX_HASHED_BYTES = 64 * 1024 * 1024;
 
 /**
- * The files of the evidence with their checksums. If a step has no file list, the portal reads its files. The caller then
- * has to check that they are still those of the evidence.
+ * The files of the evidence with their checksums. If a step has no file list, the backend reads its files, and the
+ * caller must then check that they still match the evidence.
  */
 export async function hashFiles(
   { artifacts }: Evidence,
@@ -24,7 +24,7 @@ export async function hashFiles(
   },
 ): Promise<{ files: Subject[]; hasRead: boolean }> {
   const { store, bucket, prefix, signal } = from;
-  let left = MAX_HASHED_BYTES;
+  let remainingBytes = MAX_HASHED_BYTES;
   let hasRead = false;
   const all = artifacts.flatMap(({ key, files }) =>
     files.map(({ file, ...rest }) => ({
@@ -36,8 +36,8 @@ export async function hashFiles(
     const { key, bytes, sha256 } = entry;
     const name = key.startsWith(prefix) ? key.slice(prefix.length) : key;
     if (sha256) return [toStatementSubject(name, sha256)];
-    if (!store || bucket === undefined || bytes > left) return [];
-    left -= bytes;
+    if (!store || bucket === undefined || bytes > remainingBytes) return [];
+    remainingBytes -= bytes;
     hasRead = true;
     const hash = createHash('sha256');
     try {

@@ -14,13 +14,13 @@ import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
 
 export interface VerifiedGateEvidence {
   proposal?: Proposal;
-  /** Missing if the portal kept only the start of a long output, or could not read the proposal. */
+  /** Undefined if the backend kept only the start of a long output, or could not read the proposal. */
   evidence?: Evidence;
 }
 
 /**
- * Reads again what people saw at a gate. The gate's seal covers its digest, so this is the same or the function throws a
- * ConflictError.
+ * Re-reads the evidence that people saw at a gate. The gate's seal covers its digest, so this returns the same evidence
+ * or throws a ConflictError.
  */
 export async function verifyGateEvidence({
   files,
@@ -33,8 +33,10 @@ export async function verifyGateEvidence({
 }): Promise<VerifiedGateEvidence> {
   const { nodeId, proposalDigest } = gate;
   const proposal = await files.readVerifiedProposal(gate);
-  const { seen, hasProposal } = await files.readVerifiedEvidence(gate);
-  if (seen) return { proposal, evidence: seen.evidence };
+  const { seen: verified, hasProposal } = await files.readVerifiedEvidence(
+    gate,
+  );
+  if (verified) return { proposal, evidence: verified.evidence };
   if (await files.isRequestLost())
     throw new ConflictError(
       `The portal can't sign the record of the gate ${gate.name}. ${REQUEST_LOST_MESSAGE}`,
@@ -43,18 +45,18 @@ export async function verifyGateEvidence({
     throw new ConflictError(
       `The portal can't sign the record of the gate ${gate.name}, because its proposal is not there any more. Somebody changed or deleted proposal.json in the object store`,
     );
-  // The gate opened while the object store did not answer.
+  // The gate may have opened while S3 was unavailable.
   const { pipelineDigest = '' } = gate;
   const run = { ...files.run, pipelineDigest };
-  const alone = buildEvidence(run, nodeId, []);
-  if (computeEvidenceDigest(alone) === gate.evidenceDigest)
-    return { evidence: alone };
-  const before = listUpstreamNodes(run, nodeId);
-  const isCut = attempt.view.nodes.some(
-    node => before.has(node.id) && hasTruncatedOutput(node),
+  const withoutFiles = buildEvidence(run, nodeId, []);
+  if (computeEvidenceDigest(withoutFiles) === gate.evidenceDigest)
+    return { evidence: withoutFiles };
+  const upstream = listUpstreamNodes(run, nodeId);
+  const isTruncated = attempt.view.nodes.some(
+    node => upstream.has(node.id) && hasTruncatedOutput(node),
   );
-  // This version may read the same proposal, or have other words for the problem.
-  if (isCut || (hasProposal && !proposalDigest)) return { proposal };
+  // This version of the backend may be able to parse the same proposal, or may word the problem differently.
+  if (isTruncated || (hasProposal && !proposalDigest)) return { proposal };
   throw new ConflictError(
     `The portal can't sign the record of the gate ${gate.name}, because its evidence is not what people saw. Somebody changed or deleted files in the object store`,
   );

@@ -22,7 +22,7 @@ interface Options {
   secretsOf(ref: WorkloadRef): Promise<string[]>;
 }
 
-/** Tells callers who may read a workload what Kubernetes and Argo reported about an attempt. */
+/** Lists the Kubernetes and Argo events of an attempt, for callers who may read its workload. */
 export class AuthorizedEvents {
   readonly #options: Options;
 
@@ -55,7 +55,7 @@ export class AuthorizedEvents {
   }
 }
 
-/** The latest pods come first, because a busy cluster tells only about the first objects. */
+/** The latest pods come first, because on a busy cluster only the events of the first objects are returned. */
 function listEventTargets(
   { name }: AttemptRef,
   { view, workloadUid }: AttemptSnapshot,

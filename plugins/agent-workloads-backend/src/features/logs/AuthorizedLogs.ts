@@ -19,7 +19,7 @@ import { LogMask } from './LogMask';
 import { readPodLog } from './readPodLog';
 import { openStoredLog } from './openStoredLog';
 
-/** A silent step sends no headers. People must not wait for them. */
+/** A step without output sends no response headers, so the API does not wait for them indefinitely. */
 const HEADER_WAIT_MS = 2_000;
 
 /** Identifies the log of a step. */
@@ -55,13 +55,13 @@ export class AuthorizedLogs {
 
   /** Rejects with NotFoundError if the step has no log. */
   async open(ref: LogRef, options: LogOptions): Promise<Readable> {
-    const { seen, step } = await this.#loadAuthorizedStep(
+    const { seen: snapshot, step } = await this.#loadAuthorizedStep(
       ref,
       options.credentials,
     );
     const secrets = await this.#options.secretsOf(ref);
-    const log = await this.#openRaw(ref, seen, step, options);
-    // The reader gets the error.
+    const log = await this.#openRaw(ref, snapshot, step, options);
+    // The error reaches the reader through the returned stream.
     return pipeline(log, new LogMask(secrets), () => {});
   }
 
@@ -92,22 +92,22 @@ export class AuthorizedLogs {
   /** The stored log of an ended step is complete. Kubernetes keeps only the last megabytes of a pod's log. */
   async #openRaw(
     ref: LogRef,
-    seen: AttemptSnapshot,
+    snapshot: AttemptSnapshot,
     step: StepTry,
     options: LogOptions,
   ): Promise<Readable> {
-    const stored = this.#findStoredLog(ref, seen, step, options);
-    const pod = seen.view.archived
+    const stored = this.#findStoredLog(ref, snapshot, step, options);
+    const pod = snapshot.view.archived
       ? undefined
       : () => this.#openPod(ref, step, options);
-    const ways = step.ended ? [stored, pod] : [pod, stored];
-    const [first, second] = ways.filter(way => way !== undefined);
+    const sources = step.ended ? [stored, pod] : [pod, stored];
+    const [first, second] = sources.filter(source => source !== undefined);
     if (!first) throw logNotFoundError(step);
     try {
       return await first();
     } catch (error) {
       options.signal.throwIfAborted();
-      // The first error says more: the second way is only a fallback.
+      // The first error is more informative: the second source is only a fallback.
       const fallback = await second?.().catch(() => undefined);
       if (fallback) return fallback;
       throw NotFoundError.is(error) && step.ended
@@ -145,9 +145,9 @@ export class AuthorizedLogs {
     const follow = options.follow && !ended;
     const cluster = this.#options.clusters.get(ref.cluster);
     if (!cluster) throw new NotFoundError(`No cluster ${ref.cluster}`);
-    const place = { namespace: ref.namespace, name: podName };
-    const read = { ...options, follow, container: ref.container };
-    const log = cluster.openPodLog(place, read);
+    const podRef = { namespace: ref.namespace, name: podName };
+    const readOptions = { ...options, follow, container: ref.container };
+    const log = cluster.openPodLog(podRef, readOptions);
     await (follow
       ? Promise.race([
           log,
@@ -159,8 +159,8 @@ export class AuthorizedLogs {
       signal,
       podExists: async () => {
         try {
-          const end = { ...read, follow: false, tail: 1 };
-          (await cluster.openPodLog(place, end)).destroy();
+          const end = { ...readOptions, follow: false, tail: 1 };
+          (await cluster.openPodLog(podRef, end)).destroy();
           return true;
         } catch (error) {
           if (NotFoundError.is(error)) return false;
@@ -168,11 +168,11 @@ export class AuthorizedLogs {
         }
       },
       openStored: async () => {
-        const { seen, step } = await this.#loadAuthorizedStep(
+        const { seen: snapshot, step } = await this.#loadAuthorizedStep(
           ref,
           options.credentials,
         );
-        const stored = this.#findStoredLog(ref, seen, step, { signal });
+        const stored = this.#findStoredLog(ref, snapshot, step, { signal });
         return stored?.();
       },
     });

@@ -1,7 +1,7 @@
-/** Enough to find the place again, even if many lines are the same. */
+/** Enough to find the position again, even if many lines are identical. */
 const MAX_TAIL_BYTES = 4096;
 
-/** Remembers where the reader of a log is, to go on in a copy of the log. */
+/** Tracks a reader's position in a log, so that it can resume in a copy of the log. */
 export class LogCursor {
   #bytes = 0;
   #end: Buffer = Buffer.alloc(0);
@@ -16,8 +16,8 @@ export class LogCursor {
   }
 
   /**
-   * Yields the part of the copy that was not read yet. Returns false if the copy lacks what was read. The reader may have
-   * started in the middle, so the place can be later in the copy, but not earlier.
+   * Yields the part of the copy that has not been read yet. Returns false if the copy lacks what was read. The reader
+   * may have started in the middle, so the position can be later in the copy, but not earlier.
    */
   async *resumeFrom(
     copy: AsyncIterable<Buffer>,
@@ -34,11 +34,11 @@ export class LogCursor {
       const part = chunk.subarray(skip);
       skip = Math.max(0, skip - chunk.length);
       window = Buffer.concat([window, part]);
-      const at = window.indexOf(wanted);
-      found = at >= 0;
+      const index = window.indexOf(wanted);
+      found = index >= 0;
       window = window.subarray(
         found
-          ? at + wanted.length
+          ? index + wanted.length
           : Math.max(0, window.length - wanted.length + 1),
       );
       if (found && window.length > 0) yield window;

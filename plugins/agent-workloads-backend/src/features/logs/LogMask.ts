@@ -5,7 +5,7 @@ import { createSecretMask } from './createSecretMask';
 const MAX_LINE_LENGTH = 256 * 1024;
 /** Read beyond the cut, so that a secret at the cut is found too. */
 const LOOKAHEAD_LENGTH = 4096;
-/** Without its end, a key must not hide the rest of the log. */
+/** A private key without an END marker must not hide the rest of the log. */
 const MAX_PRIVATE_KEY_LENGTH = 16 * 1024;
 const PRIVATE_KEY_MARKER = 'PRIVATE KEY-----';
 const KEY_BEGIN = /-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----/;
@@ -17,14 +17,14 @@ const KEY_END = /-----END [A-Z ]{0,40}PRIVATE KEY-----/;
  */
 export class LogMask extends Transform {
   readonly #mask: (text: string) => string;
-  /** The start of a line whose end has not come yet. */
+  /** The start of a line that is still incomplete. */
   #held = '';
   /** Characters of that line that were left out. */
   #cut = 0;
   /** Characters that may still belong to a private key. */
   #keyLeft = 0;
 
-  /** `secrets` are values that the portal knows. */
+  /** `secrets` are the values that the backend knows. */
   constructor(secrets: readonly string[]) {
     super();
     this.#mask = createSecretMask(secrets);

@@ -19,20 +19,20 @@ export async function openStoredLog(
 ): Promise<Readable> {
   const whole = await store.read(location, { signal });
   if (tail === undefined) return whole.body;
-  const most = Math.min(
+  const maxBytes = Math.min(
     MAX_TAIL_BYTES,
     Math.max(MIN_TAIL_BYTES, tail * BYTES_PER_LINE),
   );
-  const first = Math.max(0, whole.totalLength - most);
+  const first = Math.max(0, whole.totalLength - maxBytes);
   if (first === 0) {
     return Readable.from([
-      takeLastLines(await readAll(whole.body, most), tail),
+      takeLastLines(await readAll(whole.body, maxBytes), tail),
     ]);
   }
   whole.body.on('error', () => {}).destroy();
   const range = `bytes=${first}-${whole.totalLength - 1}`;
   const { body } = await store.read(location, { signal, range });
-  const end = await readAll(body, most);
+  const end = await readAll(body, maxBytes);
   const lines = takeLastLines(end, tail);
   if (lines.length < end.length) return Readable.from([lines]);
   return Readable.from([

@@ -14,14 +14,14 @@ interface Options {
   openStored(): Promise<Readable | undefined>;
 }
 
-/** Reads the log of a pod. If the pod disappears before the end, goes on with the log that Argo stored. */
+/** Reads the log of a pod. If the pod disappears before the end, continues with the log that Argo stored. */
 export async function* readPodLog(options: Options): AsyncGenerator<Buffer> {
   const { log, signal, podExists } = options;
-  const read = new LogCursor();
+  const cursor = new LogCursor();
   let broken: { error: unknown } | undefined;
   try {
     for await (const chunk of await log) {
-      read.add(chunk);
+      cursor.add(chunk);
       yield chunk;
     }
   } catch (error) {
@@ -39,7 +39,7 @@ export async function* readPodLog(options: Options): AsyncGenerator<Buffer> {
     );
     return;
   }
-  if (!(yield* read.resumeFrom(stored)))
+  if (!(yield* cursor.resumeFrom(stored)))
     yield formatLogNote(
       'the pod is gone and its stored log differs; download the log to read all of it',
     );

@@ -12,7 +12,7 @@ interface Options extends RouteHelpers {
   logs: AuthorizedLogs;
 }
 
-/** A step may be silent for long. Browsers that are gone close their connection before. */
+/** A step may be silent for a long time. Browsers that leave close their connection sooner. */
 const IDLE_TIMEOUT_MS = 10 * 60_000;
 
 interface LogQuery {
@@ -45,7 +45,7 @@ export function addLogRoutes(
       });
       const name = `${ref.nodeId}.log`.replace(/[^-\w.]/g, '_');
       res.set({
-        // Backstage compresses answers and waits for full blocks, but new lines must arrive at once.
+        // Backstage compresses responses and buffers full blocks, but new lines must arrive immediately.
         'Cache-Control': 'private, no-store, no-transform',
         'X-Accel-Buffering': 'no',
         'Content-Disposition': `${
@@ -57,7 +57,7 @@ export function addLogRoutes(
       });
       res.flushHeaders();
       res.setTimeout(IDLE_TIMEOUT_MS);
-      // A cut connection shows that the log is incomplete.
+      // Aborting the connection signals that the log is incomplete.
       await pipeline(log, res).catch(() => res.destroy());
     },
   );

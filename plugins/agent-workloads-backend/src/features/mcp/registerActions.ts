@@ -21,8 +21,8 @@ export interface ActionsOptions {
 }
 
 /**
- * Registers actions for programs that act for people, e.g. a model over MCP. No action decides at a gate: only people
- * do. Callers choose the cluster and namespace, so each call gets the same checks as over HTTP.
+ * Registers actions for clients that act on behalf of people, e.g. a model over MCP. No action decides at a gate: only
+ * people do. Callers choose the cluster and namespace, so each call gets the same checks as over HTTP.
  */
 export function registerActions(options: ActionsOptions): void {
   registerListEnvironments(options);

@@ -9,7 +9,7 @@ export interface SentNotification {
   scope: string;
   workloadUid: string;
   attempt: number;
-  /** See `Notice`. */
+  /** See `NotificationDraft.content`. */
   content: string;
   /** Who was asked to decide, until the gate ends. */
   people: string[];
@@ -30,12 +30,12 @@ interface Row {
 
 type WorkloadKey = [clusterUid: string, namespace: string, name: string];
 
-/** Remembers what people were told, in the plugin's database. So a restart repeats and forgets nothing. */
+/** Records sent notifications in the plugin's database, so that a restart neither repeats nor drops any. */
 export class NotificationStore {
   readonly #db: Knex;
-  /** After a start, there are thousands of questions. Those of one moment share a query. */
+  /** Batches concurrent reads into one query, because there are thousands after startup. */
   readonly #reads = new DataLoader(
-    (places: readonly WorkloadKey[]) => this.#loadBatch(places),
+    (keys: readonly WorkloadKey[]) => this.#loadBatch(keys),
     { cache: false, maxBatchSize: 100, batchScheduleFn: setImmediate },
   );
 
@@ -43,7 +43,7 @@ export class NotificationStore {
     this.#db = db;
   }
 
-  /** Everything about the workloads with this name. */
+  /** Covers all workloads that have had this name. */
   listForWorkload(
     clusterUid: string,
     { namespace, name }: ObjectRef,
@@ -52,17 +52,17 @@ export class NotificationStore {
   }
 
   async #loadBatch(
-    places: readonly WorkloadKey[],
+    keys: readonly WorkloadKey[],
   ): Promise<SentNotification[][]> {
     const rows = await this.#db<Row>('notices').whereIn(
       ['cluster_uid', 'namespace', 'name'],
-      places,
+      keys,
     );
-    return places.map(place =>
+    return keys.map(key =>
       rows
         .filter(row =>
           [row.cluster_uid, row.namespace, row.name].every(
-            (part, at) => part === place[at],
+            (part, index) => part === key[index],
           ),
         )
         .map(row => ({
@@ -78,21 +78,21 @@ export class NotificationStore {
   async put(
     clusterUid: string,
     { namespace, name }: ObjectRef,
-    notice: SentNotification,
+    notification: SentNotification,
     at: Date,
   ): Promise<void> {
     await this.#db<Row>('notices')
       .insert(
         toStorableRow({
-          scope: notice.scope,
+          scope: notification.scope,
           cluster_uid: clusterUid,
           namespace,
           name,
-          workload_uid: notice.workloadUid,
-          attempt: notice.attempt,
-          said: notice.content,
-          people: JSON.stringify(notice.people),
-          open: notice.people.length > 0,
+          workload_uid: notification.workloadUid,
+          attempt: notification.attempt,
+          said: notification.content,
+          people: JSON.stringify(notification.people),
+          open: notification.people.length > 0,
           at: at.toISOString(),
         }),
       )
@@ -100,7 +100,7 @@ export class NotificationStore {
       .merge();
   }
 
-  /** Workloads with gates that have not ended, as far as the log knows. Some may be deleted. */
+  /** Workloads with gates that are still open according to this store. Some may have been deleted. */
   async listOpenWorkloads(clusterUid: string): Promise<ObjectRef[]> {
     return this.#db<Row>('notices')
       .where({ cluster_uid: clusterUid, open: true })

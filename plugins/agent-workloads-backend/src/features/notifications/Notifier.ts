@@ -72,20 +72,20 @@ export interface NotifierOptions {
   execution?: Pick<ExecutionServices, 'requests' | 'work'>;
 }
 
-/** The pages of the whole portal wait for its notifications, so few are sent at a time. */
+/** Pages throughout Backstage wait on its notifications backend, so few are sent at a time. */
 const CONCURRENCY = 2;
 const RECONCILE_TIMEOUT_MS = 60_000;
-/** Older ends are no news, e.g. after an update of the portal. */
+/** Older events are not notified, e.g. after an upgrade of Backstage. */
 const MAX_EVENT_AGE_MS = 24 * 60 * 60_000;
-/** A group without members can get some. */
+/** An empty group may gain members. */
 const RETRY_INTERVAL_MS = 5 * 60_000;
-/** The limits of Backstage's table and of a block in Slack. */
+/** The limits of Backstage's notifications table and of a Slack block. */
 const MAX_TITLE_LENGTH = 255;
 const MAX_DESCRIPTION_LENGTH = 3000;
 
 /**
- * Tells people about the gates and runs of one cluster while this replica leads. It compares the archive with what people were
- * told, so nothing gets lost when the process ends. It has its own queue, so no gate waits for it.
+ * Sends notifications about the gates and runs of one cluster while this replica is the leader. It compares the archive
+ * with the sent notifications, so none is lost when the process exits. It has its own queue, so it never delays a gate.
  */
 export class Notifier {
   readonly #store: ClusterStore;
@@ -113,9 +113,11 @@ export class Notifier {
     this.#unsubscribe = workloads.onChange(({ metadata }) =>
       controller.enqueue(toWorkloadQueueKey(metadata)),
     );
-    for (const one of workloads.list())
-      if (listAttemptsToNotify(one, [], this.#options.clock.now()).length > 0)
-        controller.enqueue(toWorkloadQueueKey(one.metadata));
+    for (const workload of workloads.list())
+      if (
+        listAttemptsToNotify(workload, [], this.#options.clock.now()).length > 0
+      )
+        controller.enqueue(toWorkloadQueueKey(workload.metadata));
     controller.start();
     void this.#resync(controller);
   }
@@ -125,14 +127,14 @@ export class Notifier {
     await this.#controller?.stop();
   }
 
-  /** Workloads can have been deleted while no replica led. */
+  /** Workloads may have been deleted while there was no leader. */
   async #resync(controller: Controller): Promise<void> {
     const { log, clock } = this.#options;
     const { clusterUid } = this.#store;
     try {
       for (const ref of await log.listOpenWorkloads(clusterUid))
         controller.enqueue(toWorkloadQueueKey(ref));
-      // Twice as long as needed, because clocks differ.
+      // Keeps them twice as long as needed, to allow for clock skew.
       await log.prune(
         clusterUid,
         subtractMs(clock.now(), 2 * MAX_EVENT_AGE_MS),
@@ -142,12 +144,12 @@ export class Notifier {
     }
   }
 
-  /** Once, and not for each gate. */
+  /** Logs once per outage, not for each gate. */
   #logFailureOnce(error: unknown): void {
     if (this.#failing) return;
     this.#failing = true;
     this.#options.logger.warn(
-      `People get no notifications about gates. The portal tries again. Is @backstage/plugin-notifications-backend installed? ${stringifyError(
+      `Failed to send notifications about gates, will retry. Is @backstage/plugin-notifications-backend installed? ${stringifyError(
         error,
       )}`,
       { cluster: this.#store.name },
@@ -171,7 +173,7 @@ export class Notifier {
     return times.length > 0 ? { recheckAt: new Date(Math.min(...times)) } : {};
   }
 
-  /** Returns when to look again. */
+  /** Returns the times at which to reconcile again. */
   async #notifyForAttempt(
     run: AttemptRecord,
     sent: readonly SentNotification[],
@@ -183,12 +185,12 @@ export class Notifier {
       const last = sent.find(
         ({ scope }) => scope === getGateNotificationScope(gate),
       );
-      // The archive learns a little later that somebody removed a workload by force.
+      // The archive only learns a little later that a workload was force-deleted.
       if (gate.state === 'Waiting' && !this.#workloadExists(run))
         times.push(this.#options.clock.now().getTime() + RETRY_INTERVAL_MS);
       else if (gate.state === 'Waiting')
         times.push(...(await this.#notifyApprovers(run, gate, last, signal)));
-      // Nobody needs news about it: the pages mark what asked people as read.
+      // No follow-up is needed: the UI marks the approval notification as read.
       else if (last && last.people.length > 0)
         await this.#recordSent(run, { ...last, content: 'over', people: [] });
     }
@@ -231,7 +233,7 @@ export class Notifier {
     const recipient = (run.owner ?? run.requester)?.toLowerCase();
     if (!workflow || !recipient) return [];
     const scope = buildNotificationScope('results', workflow.uid);
-    const state = sent.find(one => one.scope === scope)?.content;
+    const state = sent.find(entry => entry.scope === scope)?.content;
     if (state === 'read') return [];
     // An entry with people stays open, so the run is not forgotten if its workload is deleted or runs again.
     const pending = { scope, content: 'pending', people: [recipient] };
@@ -241,9 +243,9 @@ export class Notifier {
       return [];
     }
     const now = clock.now();
-    const isNews =
+    const isRecent =
       Date.parse(finishedAt) > subtractMs(now, MAX_EVENT_AGE_MS).getTime();
-    const artifacts = isNews ? listNotifiableResults(run, gates) : [];
+    const artifacts = isRecent ? listNotifiableResults(run, gates) : [];
     if (!state && artifacts.length === 0) return [];
     if (!state) await this.#recordSent(run, pending);
     const stored = { ...toArchivedRun(run, workflow.uid), artifacts };
@@ -259,11 +261,11 @@ export class Notifier {
       );
       return [now.getTime() + RETRY_INTERVAL_MS];
     }
-    for (const notice of reports.flatMap(
-      one => buildStepNotification(run, one) ?? [],
+    for (const draft of reports.flatMap(
+      report => buildStepNotification(run, report) ?? [],
     ))
-      if (sent.every(one => one.scope !== notice.scope))
-        await this.#send(run, notice, [recipient], [], signal);
+      if (sent.every(entry => entry.scope !== draft.scope))
+        await this.#send(run, draft, [recipient], [], signal);
     await this.#recordSent(run, { scope, content: 'read', people: [] });
     return [];
   }
@@ -297,14 +299,14 @@ export class Notifier {
   ): Promise<number[]> {
     const { clock, timeZone } = this.#options;
     const now = clock.now();
-    // At a deadline, the reconciler acts first. Its change brings another pass.
+    // At a deadline, the workload's reconciler acts first, and its update triggers another reconcile here.
     if (isOverdue(gate, now)) return [];
-    const notice = buildApproverNotification(run, gate, {
+    const buildDraft = buildApproverNotification(run, gate, {
       content: last?.content,
       now,
       timeZone,
     });
-    if (notice) {
+    if (buildDraft) {
       const people = await listEligibleApprovers(
         gate,
         this.#options.members,
@@ -318,13 +320,15 @@ export class Notifier {
         return [now.getTime() + RETRY_INTERVAL_MS];
       }
       const dossier = await this.#loadDossier(run, gate, signal);
-      await this.#send(run, notice(dossier), people, people, signal);
+      await this.#send(run, buildDraft(dossier), people, people, signal);
     }
     const reminder = getReminderTime(gate);
     return reminder && reminder > now ? [reminder.getTime()] : [];
   }
 
-  /** Tells those on whom somebody counts. The archive does not know it yet, because it changes nothing for the run. */
+  /**
+   * Notifies assignees. Reads the live workload, because an assignment does not affect the run and is not archived yet.
+   */
   async #notifyAssignees(
     run: AttemptRecord,
     sent: readonly SentNotification[],
@@ -337,14 +341,14 @@ export class Notifier {
       return;
     const current = { ...run, status };
     for (const gate of this.#getVerifiedGates(current)) {
-      const notice = buildAssigneeNotification(current, gate, timeZone);
+      const draft = buildAssigneeNotification(current, gate, timeZone);
       if (
-        notice &&
-        Date.parse(notice.at) > subtractMs(now, MAX_EVENT_AGE_MS).getTime() &&
-        canApproverDecide(gate, notice.person, now) &&
-        sent.every(({ content }) => content !== notice.content)
+        draft &&
+        Date.parse(draft.at) > subtractMs(now, MAX_EVENT_AGE_MS).getTime() &&
+        canApproverDecide(gate, draft.person, now) &&
+        sent.every(({ content }) => content !== draft.content)
       )
-        await this.#send(current, notice, [notice.person], [], signal);
+        await this.#send(current, draft, [draft.person], [], signal);
     }
   }
 
@@ -356,17 +360,18 @@ export class Notifier {
     signal: AbortSignal,
   ): Promise<void> {
     for (const gate of gates) {
-      const { items = [] } = work.find(one => one.nodeId === gate.nodeId) ?? {};
-      const notice = buildContinueNotification(run, gate, items);
-      const last = sent.find(({ scope }) => scope === notice?.scope);
-      if (!notice || last?.content === notice.content) continue;
+      const { items = [] } =
+        work.find(actions => actions.nodeId === gate.nodeId) ?? {};
+      const draft = buildContinueNotification(run, gate, items);
+      const last = sent.find(({ scope }) => scope === draft?.scope);
+      if (!draft || last?.content === draft.content) continue;
       const people = await listContinueRecipients(gate, this.#options.members);
       const all = [...people, ...(run.requester ? [run.requester] : [])];
-      if (all.length > 0) await this.#send(run, notice, all, [], signal);
+      if (all.length > 0) await this.#send(run, draft, all, [], signal);
     }
   }
 
-  /** The text is also useful without its proposal. */
+  /** Falls back to a dossier without the proposal, because the notification is still useful. */
   async #loadDossier(
     run: AttemptRecord,
     gate: WorkloadGate,
@@ -388,7 +393,10 @@ export class Notifier {
     return new RunFiles(store, stored, { timeoutMs, signal, execution });
   }
 
-  /** After a crash between the two steps, Backstage gets the notification again, and replaces it because of its scope. */
+  /**
+   * After a crash between sending and recording, the notification is sent again, and Backstage replaces it by its
+   * scope.
+   */
   async #send(
     run: AttemptRecord,
     { scope, content, payload }: NotificationDraft,
@@ -433,7 +441,7 @@ export class Notifier {
   }
 }
 
-/** The current attempt, if something happened lately, and those whose gates had not ended before. */
+/** The current attempt if it has recent activity, and attempts whose gates were last recorded as open. */
 function listAttemptsToNotify(
   workload: AgentWorkload | undefined,
   sent: readonly SentNotification[],
@@ -441,19 +449,19 @@ function listAttemptsToNotify(
 ): Array<Omit<AttemptKey, 'clusterUid'>> {
   const { gates = [], finishedAt, attempt = 1 } = workload?.status ?? {};
   const recent = subtractMs(now, MAX_EVENT_AGE_MS).getTime();
-  const isNews = (time: string | undefined) =>
+  const isRecent = (time: string | undefined) =>
     time !== undefined && Date.parse(time) > recent;
   const current =
     workload &&
-    (isNews(finishedAt) ||
-      gates.some(gate => gate.state === 'Waiting' || isNews(gate.resolvedAt)))
+    (isRecent(finishedAt) ||
+      gates.some(gate => gate.state === 'Waiting' || isRecent(gate.resolvedAt)))
       ? [{ workloadUid: workload.metadata.uid, attempt }]
       : [];
   const open = sent
     .filter(({ people }) => people.length > 0)
-    .map(one => ({ workloadUid: one.workloadUid, attempt: one.attempt }));
+    .map(entry => ({ workloadUid: entry.workloadUid, attempt: entry.attempt }));
   const all = [...current, ...open].map(
-    one => [`${one.workloadUid} ${one.attempt}`, one] as const,
+    key => [`${key.workloadUid} ${key.attempt}`, key] as const,
   );
   return [...new Map(all).values()];
 }

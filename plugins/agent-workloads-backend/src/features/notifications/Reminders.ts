@@ -55,7 +55,7 @@ export class Reminders {
     const { timeZone = 'UTC' } = this.#options.settings;
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS);
     const by = assertPerson(caller, 'Only people may remind').userEntityRef;
-    const seen = await live.readUncached(ref, caller);
+    const workload = await live.readUncached(ref, caller);
     const {
       resource,
       clusterUid,
@@ -63,13 +63,13 @@ export class Reminders {
       attempt,
       spec,
       status,
-    } = seen;
+    } = workload;
     if (resource.requester?.toLowerCase() !== by.toLowerCase())
       throw new NotAllowedError(
         'Only the requester of a run may remind its approvers',
       );
-    const gate = seen.openGates.find(
-      each => each.gate.nodeId === ref.nodeId,
+    const gate = workload.openGates.find(
+      open => open.gate.nodeId === ref.nodeId,
     )?.trusted;
     if (!gate) throw new ConflictError('This gate does not wait any more');
 
@@ -97,7 +97,7 @@ export class Reminders {
     await notifications.send({
       recipients: { type: 'entity', entityRef },
       payload: {
-        // It replaces the notification that asked them.
+        // Replaces the original approval notification.
         scope: getGateNotificationScope(gate),
         topic: TOPICS.reminder,
         severity: 'high',

@@ -13,7 +13,10 @@ import {
   type NotificationDraft,
 } from './gateNotifications';
 
-/** Says that approved actions wait for an approver. The reason can have words of an agent, so only the page shows it. */
+/**
+ * Reports that approved actions wait for an approver. The reason can contain agent output, so only the gate's page
+ * shows it.
+ */
 export function buildContinueNotification(
   run: AttemptRecord,
   gate: WorkloadGate,

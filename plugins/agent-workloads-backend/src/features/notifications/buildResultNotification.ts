@@ -30,16 +30,16 @@ import {
   type Payload,
 } from './gateNotifications';
 
-/** People still look at the page of a run that ends sooner. */
+/** If a run ends sooner, its requester is probably still watching its page. */
 const LONG_RUN_THRESHOLD_MS = 60_000;
 
-/** Words for how a run ended, if the state does not say it. */
+/** Titles for results whose state name is not self-explanatory. */
 const RESULT_TITLES: Partial<Record<ShownState, string>> = {
   Differs: 'Check the results',
   NothingFound: 'Nothing found',
 };
 
-/** Backstage shows a green tick beside what is normal. */
+/** Backstage shows a green tick for the severity `normal`. */
 const RESULT_SEVERITIES: Partial<Record<ShownState, Payload['severity']>> = {
   Completed: 'normal',
   Stopped: 'low',
@@ -50,7 +50,7 @@ export interface ScheduleHistory {
   before?: AttemptRecord;
 }
 
-/** `work` has the actions that the portal ran at the gates. */
+/** `work` has the actions that the action runner ran at the gates. */
 type RunWithActions = AttemptRecord & { work?: readonly GateActions[] };
 
 const hasActionRecords = ({ work = [] }: RunWithActions) =>
@@ -65,14 +65,14 @@ function getDisplayState({ status, phase }: AttemptRecord): ShownState {
 const hasFailed = (run: AttemptRecord) =>
   !['Completed', 'NothingFound'].includes(getDisplayState(run));
 
-/** A schedule tells only of its first failure, and of the next success. */
+/** A schedule notifies only about its first failure and the next success. */
 const hasOutcomeChanged = (run: AttemptRecord, { before }: ScheduleHistory) =>
   hasFailed(run) !== (before !== undefined && hasFailed(before));
 
 const isDecidedByPeople = ({ resolution }: WorkloadGate) =>
   (resolution?.by ?? []).some(by => by !== POLICY_ACTOR);
 
-/** The news for the requester: how a gate ended, and then how the run did. Undefined if they need none. */
+/** The notification for the requester: how a gate ended, and later how the run did. Undefined if none is needed. */
 export function buildResultNotification(
   run: RunWithActions,
   gates: readonly WorkloadGate[],
@@ -82,9 +82,9 @@ export function buildResultNotification(
   const [gate] = gates
     .filter(({ state }) => !['Waiting', 'Cancelled'].includes(state))
     .filter(
-      each =>
-        each.state !== 'Approved' ||
-        !each.resolution?.by.includes(POLICY_ACTOR),
+      candidate =>
+        candidate.state !== 'Approved' ||
+        !candidate.resolution?.by.includes(POLICY_ACTOR),
     )
     .sort((a, b) => (b.resolvedAt ?? '').localeCompare(a.resolvedAt ?? ''));
   const scope = buildNotificationScope(
@@ -94,13 +94,13 @@ export function buildResultNotification(
       `${run.workloadUid} ${run.attempt}`,
   );
   // A rejection already says that the run ends, and so does an approval that no step waits for.
-  const saysEnd =
+  const impliesEnd =
     gate &&
     (gate.state !== 'Approved' ||
       (!hasActionRecords(run) &&
         isFinalStep(run, gate) &&
         getDisplayState(run) === 'Completed'));
-  if (run.ended && !saysEnd)
+  if (run.ended && !impliesEnd)
     return shouldNotifyRequester(run, gate, series)
       ? {
           scope,
@@ -118,11 +118,12 @@ export function buildResultNotification(
   if (by.length === 1 && by[0] === run.requester) return undefined;
   if (series?.before && hasFailed(series.before) && !isDecidedByPeople(gate))
     return undefined;
-  // The next steps of a template need the rights of its requester, so the portal never selects Retry.
+  // The remaining steps of a template need its requester's permissions, so the backend never retries the task itself.
   const task =
     gate.state === 'Approved' &&
     waitingTaskOf(run.spec.orchestration.parameters);
-  const { items } = run.work?.find(one => one.nodeId === gate.nodeId) ?? {};
+  const { items } =
+    run.work?.find(actions => actions.nodeId === gate.nodeId) ?? {};
   return {
     scope,
     content: computeDigest([gate.nodeId, gate.state]).slice(-16),
@@ -140,7 +141,7 @@ export function buildResultNotification(
   };
 }
 
-/** Whether the requester hears of the end of a run. `approved` is the last gate at which people approved it. */
+/** Whether to notify the requester that a run ended. `approved` is the last gate at which people approved it. */
 function shouldNotifyRequester(
   run: RunWithActions,
   approved: WorkloadGate | undefined,
@@ -156,7 +157,7 @@ function shouldNotifyRequester(
   const shown = getDisplayState(run);
   if (shown === 'Stopped') {
     const by = status.stopRequest?.by;
-    // Whoever deletes a workload leaves no name, and is often its requester.
+    // A deletion does not record who did it, and it is often the requester.
     return by ? by !== requester : approved !== undefined;
   }
   if (differsFromApproval(run)) return true;
@@ -171,7 +172,7 @@ function shouldNotifyRequester(
   );
 }
 
-/** It replaces the notification about the approval, so it says that again. */
+/** Replaces the notification about the approval, so it repeats the approval. */
 function buildRunResultPayload(
   run: AttemptRecord,
   nameOf: DisplayNameLookup,
@@ -223,13 +224,13 @@ function describeGateResult(
     { person: nameOf, time: time => timeText(time, timeZone) },
   );
   const { excluded = [], edited = {} } = readSelection(gate.resolution ?? {});
-  const were = (count: number, what: string) =>
+  const formatCount = (count: number, what: string) =>
     count > 0 &&
     `${count} ${count === 1 ? 'action was' : 'actions were'} ${what}`;
   // A long comment is cut, so it comes last.
   return joinSentences([
-    were(excluded.length, 'left out'),
-    were(Object.keys(edited).length, 'changed'),
+    formatCount(excluded.length, 'left out'),
+    formatCount(Object.keys(edited).length, 'changed'),
     end,
   ]);
 }
@@ -240,7 +241,7 @@ function joinSentences(all: ReadonlyArray<string | false | undefined>): string {
     .reduce((text, next) => `${text.replace(/\.$/, '')}. ${next}`);
 }
 
-/** What a step did against the approval is in its own words, so only the page shows them. */
+/** A step describes deviations from the approval in its own text, so only the run's page shows them. */
 function describeRunResult(run: AttemptRecord): string {
   return differsFromApproval(run)
     ? 'The results differ from what was approved. The page of the run says more.'
@@ -249,6 +250,7 @@ function describeRunResult(run: AttemptRecord): string {
 
 function differsFromApproval({ status }: AttemptRecord): boolean {
   return (status.conditions ?? []).some(
-    each => each.reason === 'ResultDiffers' && each.status === 'True',
+    condition =>
+      condition.reason === 'ResultDiffers' && condition.status === 'True',
   );
 }

@@ -5,7 +5,7 @@ import type {
 } from '../../core/storage/history/History';
 import type { ScheduleHistory } from './buildResultNotification';
 
-/** Undefined unless a schedule launched the run. Later attempts are of a person, who waits for them. */
+/** Undefined unless a schedule launched the run. Later attempts are started by a person, who waits for the result. */
 export async function findPreviousScheduledRun(
   run: AttemptRecord,
   history: Pick<History, 'list'>,

@@ -15,13 +15,12 @@ import type { AttemptRecord } from '../../core/storage/history/History';
 
 export type Payload = NotificationSendOptions['payload'];
 
-/** Says what people call a person. */
+/** Maps a user's entity ref to their display name. */
 export type DisplayNameLookup = (ref: string) => string;
 
-/** A notification. */
 export interface NotificationDraft {
   scope: string;
-  /** A word for what it says. Nobody gets the same content twice. */
+  /** A key for deduplication: nobody gets the same content twice. */
   content: string;
   /** Only a notification that is sent needs the names. */
   payload(nameOf: DisplayNameLookup): Payload;
@@ -58,7 +57,10 @@ export function getReminderTime(
   return time < MIN_REMINDER_WINDOW_MS ? undefined : new Date(end - time / 5);
 }
 
-/** What to ask the approvers now. Undefined if the gate does not wait for people, or if they know. */
+/**
+ * The notification that is due for the approvers. Undefined if the gate does not wait for people, or if it was already
+ * sent.
+ */
 export function buildApproverNotification(
   run: AttemptRecord,
   gate: WorkloadGate,
@@ -72,7 +74,7 @@ export function buildApproverNotification(
   const reminder = getReminderTime(gate);
   const next = reminder && now >= reminder ? second : first;
   if (!waits || content === second || content === next) return undefined;
-  const reminds = content === first;
+  const isReminder = content === first;
   const until = timeText(getCurrentDeadline(gate), timeZone);
   const { requester } = gate.terms;
   return dossier => ({
@@ -80,13 +82,13 @@ export function buildApproverNotification(
     content: next,
     payload: nameOf => ({
       link: buildGateLink(run, gate),
-      topic: reminds ? TOPICS.reminder : TOPICS.waiting,
-      severity: reminds ? 'high' : 'normal',
-      // Backstage shows a green tick beside what is normal.
+      topic: isReminder ? TOPICS.reminder : TOPICS.waiting,
+      severity: isReminder ? 'high' : 'normal',
+      // Backstage would show a green tick for the severity `normal`.
       icon: 'help',
-      // It stays true when somebody has decided.
+      // The title stays accurate after someone has decided.
       title: formatNotificationTitle(
-        reminds ? 'Reminded you to decide' : 'Asked you to decide',
+        isReminder ? 'Reminded you to decide' : 'Asked you to decide',
         run,
         gate,
       ),
@@ -106,27 +108,27 @@ export function buildApproverNotification(
   });
 }
 
-/** Tells a person that somebody counts on them. Undefined if nobody asked for them. */
+/** Notifies the assignee of a gate. Undefined unless someone else assigned them. */
 export function buildAssigneeNotification(
   run: AttemptRecord,
   gate: WorkloadGate,
   timeZone: string,
 ): (NotificationDraft & { person: string; at: string }) | undefined {
-  const asked = findActiveClaim(gate.decisions ?? []);
-  const { assignee: person } = asked ?? {};
-  if (!asked || !person || person === asked.by) return undefined;
+  const claim = findActiveClaim(gate.decisions ?? []);
+  const { assignee: person } = claim ?? {};
+  if (!claim || !person || person === claim.by) return undefined;
   return {
     person,
-    at: asked.at,
+    at: claim.at,
     scope: buildNotificationScope('person', gate.workflowUid, gate.nodeId),
-    content: asked.id,
+    content: claim.id,
     payload: nameOf => ({
       link: buildGateLink(run, gate),
       topic: TOPICS.waiting,
       severity: 'high',
       icon: 'help',
       title: formatNotificationTitle(
-        `${nameOf(asked.by)} asked you to decide`,
+        `${nameOf(claim.by)} asked you to decide`,
         run,
         gate,
       ),
@@ -138,7 +140,7 @@ export function buildAssigneeNotification(
   };
 }
 
-/** Tells the requester that a gate waits for nobody. */
+/** Notifies the requester that a gate has no eligible approver. */
 export function buildNoApproverNotification(
   run: AttemptRecord,
   gate: WorkloadGate,
@@ -196,20 +198,21 @@ export function buildWorkloadLink(
   return `${page}?${new URLSearchParams({ ...query, uid })}`;
 }
 
-/** If a run has several gates, the title of a notice about one ends with its name. */
+/** If a run has several gates, the title of a notification about one ends with the gate's name. */
 export function formatNotificationTitle(
-  what: string,
+  prefix: string,
   { spec, status: { gates = [] } }: Pick<AttemptRecord, 'spec' | 'status'>,
   gate?: Pick<WorkloadGate, 'name'>,
 ): string {
-  const where = gate && gates.length > 1 ? ` (${truncate(gate.name, 40)})` : '';
+  const suffix =
+    gate && gates.length > 1 ? ` (${truncate(gate.name, 40)})` : '';
   return `${truncate(
-    `${what}: ${spec.objective}`,
-    MAX_TITLE_LENGTH - where.length,
-  )}${where}`;
+    `${prefix}: ${spec.objective}`,
+    MAX_TITLE_LENGTH - suffix.length,
+  )}${suffix}`;
 }
 
-/** Everybody whose name a notification can have. */
+/** Every user whom a notification can mention. */
 export function listMentionedUsers({
   requester,
   status,
@@ -222,13 +225,15 @@ export function listMentionedUsers({
   );
 }
 
-/** Agents write titles and summaries. A mail from the portal must not carry their links, so it has only numbers. */
+/**
+ * Agents write titles and summaries. An email from Backstage must not carry their links, so this contains only numbers.
+ */
 function summarizeProposal(dossier: Dossier): string {
-  const begun = listStartedEarlyActions(dossier.work ?? []).map(
+  const startedIds = listStartedEarlyActions(dossier.work ?? []).map(
     ({ action }) => action.id,
   );
   const actions = listActionsToRun(dossier).filter(
-    ({ id }) => !begun.includes(id),
+    ({ id }) => !startedIds.includes(id),
   );
   const { sums, unreadable } = addAmounts(actions);
   const total =

@@ -1,4 +1,4 @@
-/** Signs that look the same and mean nothing. Most fonts have them, but not the wide ones such as `＜`. */
+/** Look-alike characters with no meaning as markup. Most fonts have these, unlike full-width forms such as `＜`. */
 const LOOK_ALIKES: Record<string, string> = {
   '<': '‹',
   '>': '›',
@@ -7,14 +7,14 @@ const LOOK_ALIKES: Record<string, string> = {
   '~': '∼',
   '`': 'ˋ',
 };
-const lookAlike = (sign: string) => LOOK_ALIKES[sign] ?? sign;
+const lookAlike = (character: string) => LOOK_ALIKES[character] ?? character;
 
-/** Nobody sees it, and nothing breaks a line there. */
+/** Invisible, and does not allow a line break. */
 const WORD_JOINER = '\u2060';
 
 /**
- * Writes a text so that people read the same words on the page of the notifications, in mails and in Slack. All three get
- * the same text: Backstage escapes nothing, mails have it as HTML, and Slack formats it.
+ * Makes a text read the same on the notifications page, in emails and in Slack. All three receive the same string:
+ * Backstage escapes nothing, emails treat it as HTML, and Slack formats it.
  */
 export function neutralizeMarkup(text: string): string {
   return (
@@ -23,7 +23,7 @@ export function neutralizeMarkup(text: string): string {
       .replace(/[<>`]/g, lookAlike)
       // Between letters or digits, as in `2*100` and `max_cpu`, they mean nothing.
       .replace(/(?<![\p{L}\p{N}])[*_~]|[*_~](?![\p{L}\p{N}])/gu, lookAlike)
-      // `&lt`, `@here`, `#general`, `http://`, `:100:` and `evil.test` would become signs, links and pictures.
+      // `&lt`, `@here`, `#general`, `http://`, `:100:` and `evil.test` would become entities, links and emoji.
       .replace(
         /(?<=[&@#])(?=\S)|(?<=:)(?=\/\/|[\w+'-]+:)|(?<=\S)(?=\.\p{L})/gu,
         WORD_JOINER,

@@ -3,7 +3,7 @@ import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import { getViewerPermissions } from '../../core/api/gates/viewer';
 import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
 
-/** The service of Backstage does not take a longer list at once. */
+/** Backstage's notification service accepts no more recipients per call. */
 export const MAX_NOTIFICATION_RECIPIENTS = 1_000;
 
 /** Everybody who could decide on the gate's page now. */
@@ -17,7 +17,7 @@ export async function listEligibleApprovers(
     .slice(0, MAX_NOTIFICATION_RECIPIENTS);
 }
 
-/** Everybody who could let approved actions go on, with room for the requester. */
+/** Everyone who could continue the approved actions, leaving room for the requester. */
 export async function listContinueRecipients(
   gate: WorkloadGate,
   members: Pick<GroupMembership, 'expandToUsers'>,
@@ -32,11 +32,13 @@ async function listApproverUsers(
   members: Pick<GroupMembership, 'expandToUsers'>,
 ): Promise<string[]> {
   const approvers = getCurrentApprovers(gate);
-  const behind = await members.expandToUsers(approvers);
-  return [...new Set(approvers.flatMap(ref => [...(behind.get(ref) ?? [])]))];
+  const usersByRef = await members.expandToUsers(approvers);
+  return [
+    ...new Set(approvers.flatMap(ref => [...(usersByRef.get(ref) ?? [])])),
+  ];
 }
 
-/** Of somebody who is one of the approvers. */
+/** Assumes that the user is one of the gate's approvers. */
 export function canApproverDecide(
   gate: WorkloadGate,
   userEntityRef: string,

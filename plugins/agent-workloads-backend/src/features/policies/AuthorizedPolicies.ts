@@ -51,10 +51,10 @@ import {
 } from './authorizePipelineRead';
 import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
 
-/** Past gates that a trial judges if the caller asks for no number. */
+/** How many past gates a trial evaluates by default. */
 const DEFAULT_TRIAL_GATES = 200;
 
-/** What everything about the policies of pipelines needs. */
+/** Dependencies shared by the classes of this feature. */
 export interface PolicyOptions extends PipelineAccessOptions {
   callers: Pick<CallerResolver, 'assertPerson' | 'resolve'>;
   settings: Pick<TermsSettings, 'unknownRequester'> & { timeZone?: string };
@@ -68,7 +68,7 @@ export interface PolicyOptions extends PipelineAccessOptions {
   clock: Clock;
 }
 
-/** Shows, tries and changes the policies of pipelines. */
+/** Reads, dry-runs and saves pipeline policies for a caller. */
 export class AuthorizedPolicies {
   readonly #options: PolicyOptions;
 
@@ -80,8 +80,8 @@ export class AuthorizedPolicies {
     ref: PipelineRef,
     { credentials, signal }: PolicyCallOptions,
   ): Promise<PipelinePolicy> {
-    const seen = await authorizePipelineRead(this.#options, ref, credentials);
-    return this.#read(ref, seen, signal);
+    const access = await authorizePipelineRead(this.#options, ref, credentials);
+    return this.#read(ref, access, signal);
   }
 
   async #read(
@@ -126,8 +126,8 @@ export class AuthorizedPolicies {
   }
 
   /**
-   * Saves a valid policy. Without text, the pipeline has none any more. `replaces` names a pipeline that is gone, whose
-   * policy this is from now on.
+   * Saves a valid policy. Empty text removes the pipeline's policy. `replaces` names a deleted pipeline whose policy
+   * this one takes over.
    */
   async write(
     ref: PipelineRef,
@@ -137,25 +137,25 @@ export class AuthorizedPolicies {
       version,
       replaces,
     }: PolicyDraft & { version: string; replaces?: string },
-    asked: PolicyCallOptions,
+    options: PolicyCallOptions,
     {
       only,
       proposedBy = [],
     }: Pick<PolicyEdit, 'only'> & { proposedBy?: string[] } = {},
   ): Promise<PipelinePolicy> {
     const { callers, rego, clock, changes } = this.#options;
-    const { credentials, signal } = asked;
+    const { credentials, signal } = options;
     const person = await callers.assertPerson(
       credentials,
       'Only people may change policies',
     );
     assertInteractive(person, 'save policies or team rules');
     const { userEntityRef } = person;
-    const seen = await authorizePipelineRead(this.#options, ref, credentials);
-    const { store } = seen;
+    const access = await authorizePipelineRead(this.#options, ref, credentials);
+    const { store } = access;
     assertNamespacesAllowed(
       [ref],
-      seen.editable,
+      access.editable,
       agentWorkloadPipelineGovernPermission,
     );
     const keys = getPolicyFileNames(ref.name);
@@ -182,7 +182,7 @@ export class AuthorizedPolicies {
         people: [
           userEntityRef,
           ...proposedBy,
-          ...(await this.#listRuleAuthors(seen, ref, replaces)),
+          ...(await this.#listRuleAuthors(access, ref, replaces)),
         ],
       },
     );
@@ -194,10 +194,10 @@ export class AuthorizedPolicies {
       { at, author: userEntityRef, revision, policy: text },
       origins,
     );
-    return this.#read(ref, seen, signal);
+    return this.#read(ref, access, signal);
   }
 
-  /** Who is behind the rules of a pipeline that is gone. They stay behind them in the new one. */
+  /** The authors of a deleted pipeline's rules. They remain the authors in the pipeline that replaces it. */
   async #listRuleAuthors(
     { store }: PipelineAccess,
     { namespace }: PipelineRef,
@@ -222,7 +222,7 @@ export class AuthorizedPolicies {
     );
   }
 
-  /** What the team rules of a draft would need if the caller saved it. Undefined if none would count. */
+  /** The context that a draft's team rules would have if the caller saved it. Undefined if none would apply. */
   async loadTeamRuleContext(
     ref: PipelineRef,
     { text, only }: Pick<PolicyDraft, 'text'> & Pick<PolicyEdit, 'only'>,
@@ -238,14 +238,14 @@ export class AuthorizedPolicies {
     const names = await this.#check(policy, signal);
     if (names.length === 0) return undefined;
     const now = clock.now();
-    const frame = await readTeamRuleLimits(platform, ref, {
+    const platformLimits = await readTeamRuleLimits(platform, ref, {
       now,
       timeZone,
       signal,
     });
-    // What a program tries comes from Git, and such rules never count.
+    // A draft from a service comes from Git, and team rules from Git never apply.
     const { person } = await callers.resolve(credentials, {});
-    if (!frame || !person) return undefined;
+    if (!platformLimits || !person) return undefined;
     const { files } = await store.readPolicies(ref.namespace);
     const origins = updateRuleOrigins(
       await changes.getLatest(store.clusterUid, toPipelineKey(ref)),
@@ -260,7 +260,11 @@ export class AuthorizedPolicies {
         at: now.toISOString(),
       },
     );
-    return { frame, origins, trustsUnknown: unknownRequester === 'allow' };
+    return {
+      frame: platformLimits,
+      origins,
+      trustsUnknown: unknownRequester === 'allow',
+    };
   }
 
   async #assertTestsPass(
@@ -285,13 +289,13 @@ export class AuthorizedPolicies {
     }
   }
 
-  /** Runs the tests of a draft, and judges past gates or a pasted proposal with it. Changes nothing. */
+  /** Runs the tests of a draft, and evaluates past gates or a pasted proposal against it. Changes nothing. */
   async dryRun(
     ref: PipelineRef,
     draft: PolicyDraft & { proposal?: string; gates?: number },
-    asked: PolicyCallOptions,
+    options: PolicyCallOptions,
   ): Promise<PolicyTrial> {
-    const { credentials, signal } = asked;
+    const { credentials, signal } = options;
     const { rego, cases, platform } = this.#options;
     const { store, editable } = await authorizePipelineRead(
       this.#options,
@@ -309,7 +313,7 @@ export class AuthorizedPolicies {
     try {
       const decision = await rego.check(policy, signal);
       const team = await this.loadTeamRuleContext(ref, draft, {
-        ...asked,
+        ...options,
         store,
       });
       return {
@@ -343,7 +347,7 @@ export class AuthorizedPolicies {
     }
   }
 
-  /** Judges a proposal as if the last gate had it now. */
+  /** Evaluates a proposal as if it were submitted to the most recent gate now. */
   async #evaluateProposal(
     policy: PolicyText,
     text: string,
@@ -360,39 +364,39 @@ export class AuthorizedPolicies {
     const { actions, confidence, confidenceBasis } = reading.proposal;
     const { rego, platform, cases, passes, clock, settings } = this.#options;
     const last = cases.listRecent(pipeline.clusterUid, pipeline, 1);
-    const { value: [known] = [] } = await last.next();
-    if (!known) {
+    const { value: [latest] = [] } = await last.next();
+    if (!latest) {
       throw new InputError(
         'No gate of this pipeline has ended yet. Run it once, so that the portal knows what a policy sees',
       );
     }
     const now = toLocalTime(clock.now(), settings.timeZone ?? 'UTC');
     const input = {
-      ...known.input,
+      ...latest.input,
       now,
       actions: toPolicyActions(actions),
       confidence,
       confidenceBasis,
     };
-    const said = await platform.evaluate(input, { signal });
+    const platformVerdict = await platform.evaluate(input, { signal });
     const gate = {
-      ...known,
+      ...latest,
       input,
-      platform: said,
+      platform: platformVerdict,
       forPeople: [],
       at: now.iso,
     };
     const today = toLocalDay(now.iso, now.timeZone);
     const spent =
       team && (await passes.getSpentBetween(pipeline, [today, today]));
-    const again = reevaluateGates(rego, policy, [[gate]], {
+    const results = reevaluateGates(rego, policy, [[gate]], {
       signal,
       team,
       spent,
     });
-    const { value: judged } = await again.next();
-    if (!judged) return undefined;
-    const { verdict, actionVerdicts = '', reasons } = judged.joined;
+    const { value: result } = await results.next();
+    if (!result) return undefined;
+    const { verdict, actionVerdicts = '', reasons } = result.joined;
     return { verdict, actionVerdicts, reasons, notes: proposalNotes(text) };
   }
 }

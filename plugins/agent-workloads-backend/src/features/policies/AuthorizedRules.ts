@@ -43,10 +43,10 @@ interface Options extends PolicyOptions {
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
 }
 
-/** Gates whose reasons stand for rules without a title. */
+/** How many recent gates supply the reasons that describe untitled rules. */
 const MAX_RECENT_GATES = 50;
 
-/** Shows the rules of a pipeline in words. Renews and removes team rules. */
+/** Describes the rules of a pipeline, and renews and removes team rules. */
 export class AuthorizedRules {
   readonly #options: Options;
 
@@ -56,65 +56,70 @@ export class AuthorizedRules {
 
   async read(
     ref: PipelineRef,
-    asked: PolicyCallOptions,
+    options: PolicyCallOptions,
   ): Promise<PipelineRules> {
     const { platform, callers, clock, settings, passes } = this.#options;
-    const { credentials, signal } = asked;
-    const seen = await authorizePipelineRead(this.#options, ref, credentials);
+    const { credentials, signal } = options;
+    const access = await authorizePipelineRead(this.#options, ref, credentials);
     const { person, readable } = await callers.resolve(credentials, {
       readable: agentWorkloadReadPermission,
     });
     const problems = new Set<string>();
-    const note = (error: unknown) => void problems.add(getErrorMessage(error));
+    const addProblem = (error: unknown) =>
+      void problems.add(getErrorMessage(error));
     const { timeZone = 'UTC' } = settings;
     const now = clock.now();
-    const [ofPlatform, frame, { found }, gates] = await Promise.all([
-      listPlatformRules(platform).catch(note),
-      readTeamRuleLimits(platform, ref, { now, timeZone, signal }).catch(note),
-      readPolicy(seen.store, toPipelineKey(ref)),
-      this.#listRecentEvaluations(ref, seen, readable),
+    const [platformPolicy, frame, { found }, gates] = await Promise.all([
+      listPlatformRules(platform).catch(addProblem),
+      readTeamRuleLimits(platform, ref, { now, timeZone, signal }).catch(
+        addProblem,
+      ),
+      readPolicy(access.store, toPipelineKey(ref)),
+      this.#listRecentEvaluations(ref, access, readable),
     ]);
     if (found && 'problem' in found) problems.add(found.problem);
     const policy = found && 'text' in found ? found : undefined;
-    const own = splitByUsage(policy?.text ?? '').used;
-    const written = ofPlatform?.rules ?? [];
+    const pipelineRules = splitByUsage(policy?.text ?? '').used;
+    const platformRules = platformPolicy?.rules ?? [];
     const viewer = person?.userEntityRef.toLowerCase();
     const teamRules =
       policy &&
-      (await this.#listTeamRules(ref, seen, {
+      (await this.#listTeamRules(ref, access, {
         policy,
         frame,
         viewer,
         signal,
-      }).catch(note));
+      }).catch(addProblem));
     const ownReasons =
       teamRules &&
-      (await this.#collectPipelineReasons(policy, gates, signal).catch(note));
+      (await this.#collectPipelineReasons(policy, gates, signal).catch(
+        addProblem,
+      ));
     const today = toLocalDay(now, timeZone);
-    const id = { clusterUid: seen.store.clusterUid, ...toPipelineKey(ref) };
+    const id = { clusterUid: access.store.clusterUid, ...toPipelineKey(ref) };
     const spent = await passes.getSpentBetween(id, [today, today]);
     return {
-      mayEdit: seen.editable.includes(ref),
-      server: ofPlatform?.server,
+      mayEdit: access.editable.includes(ref),
+      server: platformPolicy?.server,
       problems: [
         ...problems,
-        ...written.flatMap(one =>
-          one.problem ? `The platform's policy: ${one.problem}` : [],
+        ...platformRules.flatMap(rule =>
+          rule.problem ? `The platform's policy: ${rule.problem}` : [],
         ),
-        ...own.flatMap(one =>
-          one.problem ? `${policy?.name}: ${one.problem}` : [],
+        ...pipelineRules.flatMap(rule =>
+          rule.problem ? `${policy?.name}: ${rule.problem}` : [],
         ),
       ],
       rules: [
         ...describePolicyRules({
           source: 'platform',
-          written,
+          written: platformRules,
           reasons: gates.flatMap(listPlatformReasons),
           frame,
         }),
         ...describePolicyRules({
           source: 'pipeline',
-          written: own,
+          written: pipelineRules,
           reasons: ownReasons ?? [],
         }),
       ],
@@ -129,11 +134,11 @@ export class AuthorizedRules {
   async change(
     ref: PipelineRef,
     { rule, change }: { rule: string; change: 'renew' | 'remove' },
-    asked: PolicyCallOptions,
+    options: PolicyCallOptions,
   ): Promise<PipelineRules> {
     const { policies } = this.#options;
-    const saved = await policies.read(ref, asked);
-    const { teamRules } = await this.read(ref, asked);
+    const saved = await policies.read(ref, options);
+    const { teamRules } = await this.read(ref, options);
     const { state, until = '' } =
       teamRules.find(({ name }) => name === rule) ?? {};
     if (!state)
@@ -150,7 +155,7 @@ export class AuthorizedRules {
         ? removeTeamRule(saved, rule)
         : setRuleExpiry(saved, rule, lastDay);
     const isWritten = parseRegoRules(saved.text).some(
-      one => one.teamRule === rule,
+      parsed => parsed.teamRule === rule,
     );
     if (
       !draft ||
@@ -160,10 +165,10 @@ export class AuthorizedRules {
       throw new ConflictError(
         `The portal can't ${change} ${rule} by itself. Change the text of the policy, and save it`,
       );
-    await policies.write(ref, { ...draft, version: saved.version }, asked, {
+    await policies.write(ref, { ...draft, version: saved.version }, options, {
       only: { name: rule },
     });
-    return this.read(ref, asked);
+    return this.read(ref, options);
   }
 
   #today(): string {
@@ -171,7 +176,7 @@ export class AuthorizedRules {
     return toLocalDay(clock.now(), settings.timeZone ?? 'UTC');
   }
 
-  /** A reason can quote a run, so only those gates count that the caller may read. */
+  /** A reason can quote a run, so this returns only gates that the caller may read. */
   async #listRecentEvaluations(
     ref: PipelineRef,
     { store }: PipelineAccess,
@@ -190,17 +195,18 @@ export class AuthorizedRules {
     );
   }
 
-  /** With today's text, because an older one can have had other limits. */
+  /** Re-evaluates with the current policy, because an older version may have had other limits. */
   async #collectPipelineReasons(
     policy: PolicyText,
     gates: readonly GateEvaluation[],
     signal: AbortSignal,
   ): Promise<PolicyReason[]> {
-    const again = reevaluateGates(this.#options.rego, policy, [gates], {
+    const results = reevaluateGates(this.#options.rego, policy, [gates], {
       signal,
     });
     const reasons: PolicyReason[] = [];
-    for await (const { own } of again) reasons.push(...listVerdictReasons(own));
+    for await (const { own } of results)
+      reasons.push(...listVerdictReasons(own));
     return reasons;
   }
 
@@ -252,7 +258,7 @@ function getTeamRuleState(
   return until !== undefined && until < today ? 'ended' : 'counts';
 }
 
-/** The verdict of a case also has the portal's own reasons, and old rows don't say which. */
+/** A stored verdict also includes the backend's own reasons, and old rows don't record which those are. */
 function listPlatformReasons({
   platform,
   forPeople,

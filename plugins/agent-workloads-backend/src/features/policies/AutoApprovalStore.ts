@@ -29,13 +29,13 @@ interface Row {
 }
 
 const MAX_EXAMPLES = 5;
-/** SQLite takes few values in one statement. */
+/** SQLite limits the number of variables in a statement. */
 const INSERT_BATCH_SIZE = 50;
 
 const computePipelineKey = ({ clusterUid, namespace, pipeline }: PipelineId) =>
   computeDigest([clusterUid, namespace, pipeline]);
 
-/** What team rules passed, in the plugin's database. So limits hold across restarts and replicas. */
+/** Records auto-approvals by team rules in the plugin's database, so that limits hold across restarts and replicas. */
 export class AutoApprovalStore implements AutoApprovalLedger {
   readonly #db: Knex;
   readonly #restores: Restores | undefined;
@@ -45,26 +45,26 @@ export class AutoApprovalStore implements AutoApprovalLedger {
     this.#restores = restores;
   }
 
-  async getUsage(place: AutoApprovalScope): Promise<AutoApprovalUsage> {
-    if (place.cluster) await this.#restores?.check(place.cluster);
-    return this.#readUsage(place, this.#db);
+  async getUsage(scope: AutoApprovalScope): Promise<AutoApprovalUsage> {
+    if (scope.cluster) await this.#restores?.check(scope.cluster);
+    return this.#readUsage(scope, this.#db);
   }
 
   async #readUsage(
-    place: AutoApprovalScope,
+    scope: AutoApprovalScope,
     db: Knex,
   ): Promise<AutoApprovalUsage> {
     const own = await db<Row>('rule_passes')
-      .where({ gate: toGateKey(place) })
+      .where({ gate: toGateKey(scope) })
       .select('place');
     return {
-      spent: await this.getSpentBetween(place, [place.day, place.day], db),
+      spent: await this.getSpentBetween(scope, [scope.day, scope.day], db),
       counted: new Set(own.map(row => row.place)),
-      restoredAt: await this.#restores?.restoredAt(place.clusterUid, db),
+      restoredAt: await this.#restores?.restoredAt(scope.clusterUid, db),
     };
   }
 
-  /** From the first day to the last one. */
+  /** Both days are inclusive. */
   async getSpentBetween(
     pipeline: PipelineId,
     days: [string, string],
@@ -84,7 +84,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
     );
   }
 
-  /** The newest gates at which a rule passed something. */
+  /** The newest gates at which the rule auto-approved an action. */
   async listExamples(
     pipeline: PipelineId,
     days: [string, string],
@@ -99,22 +99,22 @@ export class AutoApprovalStore implements AutoApprovalLedger {
   }
 
   /**
-   * Counts passes, each one once. Nobody else counts in this pipeline meanwhile, so `stillFit` sees what all others have
-   * counted. False if it says no.
+   * Records auto-approvals, each once. Locks the pipeline meanwhile, so `fitsLimits` sees everything that others have
+   * recorded. Returns false if that check fails.
    */
   async record(
-    place: AutoApprovalScope,
+    scope: AutoApprovalScope,
     { passes, link }: { passes: readonly AutoApproval[]; link: GateLink },
-    stillFit: (account: AutoApprovalUsage) => boolean = () => true,
+    fitsLimits: (usage: AutoApprovalUsage) => boolean = () => true,
   ): Promise<boolean> {
-    const { day } = place;
-    const pipeline = computePipelineKey(place);
+    const { day } = scope;
+    const pipeline = computePipelineKey(scope);
     const { at, ...rest } = link;
-    const rows = passes.map(({ place: inProposal, rule, amount }) => ({
-      ...{ gate: toGateKey(place), place: inProposal, pipeline, day, rule },
+    const rows = passes.map(({ place: index, rule, amount }) => ({
+      ...{ gate: toGateKey(scope), place: index, pipeline, day, rule },
       amount: amount?.value ?? null,
       currency: amount?.currency ?? null,
-      // The time comes first, so the texts sort by it.
+      // The timestamp comes first, so that the JSON strings sort by it.
       link: JSON.stringify({ at, ...rest }),
     }));
     const write = async (transaction: Knex) => {
@@ -122,7 +122,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
         .insert({ pipeline, day })
         .onConflict('pipeline')
         .merge();
-      if (!stillFit(await this.#readUsage(place, transaction))) return false;
+      if (!fitsLimits(await this.#readUsage(scope, transaction))) return false;
       for (let first = 0; first < rows.length; first += INSERT_BATCH_SIZE)
         await transaction<Row>('rule_passes')
           .insert(rows.slice(first, first + INSERT_BATCH_SIZE))
@@ -130,12 +130,12 @@ export class AutoApprovalStore implements AutoApprovalLedger {
           .ignore();
       return true;
     };
-    return this.#restores && place.cluster
-      ? this.#restores.record(place.cluster, write)
+    return this.#restores && scope.cluster
+      ? this.#restores.record(scope.cluster, write)
       : this.#db.transaction(write);
   }
 
-  /** For a gate that ended without an approval. What the portal has begun there stays counted. */
+  /** For a gate that ended without an approval. Actions that the action runner has started there stay counted. */
   async release(gate: GateId): Promise<void> {
     await this.#db('rule_passes')
       .where({ gate: toGateKey(gate) })
@@ -149,7 +149,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
       .delete();
   }
 
-  /** Leaves out what the portal provably never started. */
+  /** Excludes actions that the action runner provably never started. */
   #queryBetween(pipeline: PipelineId, days: [string, string], db = this.#db) {
     return db<Row>('rule_passes')
       .where({ pipeline: computePipelineKey(pipeline) })

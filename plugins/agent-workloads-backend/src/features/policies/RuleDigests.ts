@@ -46,10 +46,10 @@ interface Options {
   logger: LoggerService;
 }
 
-/** So people hear twice that a rule ends. */
+/** Two weeks, so that two digests announce a rule's expiry. */
 const EXPIRY_WARNING_DAYS = 14;
 
-/** Tells the people behind each team rule on Monday what it passed in the week before, and when it ends. */
+/** Sends the authors of each team rule a digest on Monday: what it auto-approved last week, and when it expires. */
 export class RuleDigests {
   readonly #options: Options;
 
@@ -57,11 +57,11 @@ export class RuleDigests {
     this.#options = options;
   }
 
-  /** Sends what is due. What fails is due again at the next look. */
+  /** Sends the digests that are due. Those that fail are retried on the next call. */
   async send(): Promise<void> {
     const { clusters, changes, logger } = this.#options;
     const warn = (error: unknown) =>
-      void logger.warn('people were not told what their rules passed', {
+      void logger.warn('Failed to send team rule digests', {
         error: stringifyError(error),
       });
     for (const store of clusters.values()) {
@@ -80,8 +80,10 @@ export class RuleDigests {
     const week = getWeekStart(today);
     const pipeline = computeDigest([clusterUid, key]);
     const last = await changes.getLatest(clusterUid, key);
-    const told = await db('rule_digests').where({ pipeline, week }).first();
-    if (!last || told) return;
+    const alreadySent = await db('rule_digests')
+      .where({ pipeline, week })
+      .first();
+    if (!last || alreadySent) return;
     const policy = {
       name: getPolicyFileNames(key.pipeline).text,
       text: last.policy,
@@ -95,12 +97,12 @@ export class RuleDigests {
     const id = { clusterUid, ...key };
     const spent = await passes.getSpentBetween(id, days);
     for (const [name, { people }] of Object.entries(last.origins)) {
-      const rule = rules.find(one => one.name === name);
-      const passed = spent.get(name) ?? EMPTY_TOTALS;
+      const rule = rules.find(candidate => candidate.name === name);
+      const usage = spent.get(name) ?? EMPTY_TOTALS;
       const { until = '' } = rule ?? {};
       const endsSoon =
         until >= today && until <= addDays(today, EXPIRY_WARNING_DAYS);
-      if (passed.actions === 0 && !endsSoon) continue;
+      if (usage.actions === 0 && !endsSoon) continue;
       const examples = await passes.listExamples(id, days, name);
       await this.#options.notifications.send({
         recipients: { type: 'entity', entityRef: [...people] },
@@ -110,7 +112,7 @@ export class RuleDigests {
           topic: TOPICS.rules,
           link: buildPolicyPageLink(store, key),
           title: neutralizeMarkup(
-            `A rule of ${key.pipeline} passed ${formatUsage(passed)} last week`,
+            `A rule of ${key.pipeline} passed ${formatUsage(usage)} last week`,
           ),
           description: neutralizeMarkup(
             formatDigestText(

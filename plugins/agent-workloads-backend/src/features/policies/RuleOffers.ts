@@ -59,16 +59,16 @@ interface PreparedOffer {
   rule: NewRule;
 }
 
-/** How far the portal looks back. */
+/** How far back the search for a rule looks. */
 export const LOOKBACK_DAYS = 90;
 const MAX_GATES = 2_000;
 const MAX_ACTIONS = 10_000;
-/** Of the actions at the gate. */
+/** How many kinds of action at the gate are considered. */
 const MAX_ACTION_KINDS = 4;
-/** That a rule names as its origin. */
+/** How many gates a rule links to as its origin. */
 const MAX_ORIGIN_LINKS = 25;
 
-/** Offers a rule to somebody who approved, if it agrees with what people decided. */
+/** Offers an approver a team rule that is consistent with past decisions. */
 export class RuleOffers {
   readonly #options: Options;
 
@@ -78,48 +78,58 @@ export class RuleOffers {
 
   async getOffer(
     ref: PipelineRef,
-    at: GateId,
-    asked: PolicyCallOptions,
+    gateId: GateId,
+    options: PolicyCallOptions,
   ): Promise<{ isKnown: boolean; offer?: RuleOffer }> {
-    const { isKnown, made } = await this.#prepareOffer(ref, at, asked);
-    return { isKnown, offer: made?.offer };
+    const { isKnown, made: prepared } = await this.#prepareOffer(
+      ref,
+      gateId,
+      options,
+    );
+    return { isKnown, offer: prepared?.offer };
   }
 
   async accept(
     ref: PipelineRef,
-    { id, ...at }: GateId & { id: string },
-    asked: PolicyCallOptions,
+    { id, ...gateId }: GateId & { id: string },
+    options: PolicyCallOptions,
   ): Promise<{ request?: AskedApproval }> {
     const { policies, ruleRequests } = this.#options;
-    const { made } = await this.#prepareOffer(ref, at, asked);
-    if (made?.offer.id !== id)
+    const { made: prepared } = await this.#prepareOffer(ref, gateId, options);
+    if (prepared?.offer.id !== id)
       throw new ConflictError(
         'The portal does not offer this rule any more: people have decided at other gates, or the policy has changed',
       );
-    if (!made.offer.mayTake)
-      return { request: await ruleRequests.submit({ ref, ...made }, asked) };
-    await addRule(policies, ref, { rule: made.rule }, asked);
+    if (!prepared.offer.mayTake)
+      return {
+        request: await ruleRequests.submit({ ref, ...prepared }, options),
+      };
+    await addRule(policies, ref, { rule: prepared.rule }, options);
     return {};
   }
 
   async #prepareOffer(
     ref: PipelineRef,
-    at: GateId,
-    asked: PolicyCallOptions,
+    gateId: GateId,
+    options: PolicyCallOptions,
   ): Promise<{ isKnown: boolean; made?: PreparedOffer }> {
     const { callers, cases, platform, clock, settings } = this.#options;
-    const { credentials, signal } = asked;
-    const seen = await authorizePipelineRead(this.#options, ref, credentials);
+    const { credentials, signal } = options;
+    const access = await authorizePipelineRead(this.#options, ref, credentials);
     const person = await callers.assertPerson(
       credentials,
       'Only people get offers',
     );
-    const gate = await cases.get(seen.store.clusterUid, toPipelineKey(ref), at);
+    const gate = await cases.get(
+      access.store.clusterUid,
+      toPipelineKey(ref),
+      gateId,
+    );
     if (!gate) return { isKnown: false };
-    const me = person.userEntityRef.toLowerCase();
+    const viewer = person.userEntityRef.toLowerCase();
     if (
       gate.outcome !== 'Approved' ||
-      gate.by.every(by => by.toLowerCase() !== me)
+      gate.by.every(by => by.toLowerCase() !== viewer)
     )
       return { isKnown: true };
     const { timeZone = 'UTC' } = settings;
@@ -132,14 +142,14 @@ export class RuleOffers {
     const today = toLocalDay(now, timeZone);
     const made =
       frame &&
-      (await this.#search({ ...asked, ...seen, ref, gate, frame, today }));
+      (await this.#search({ ...options, ...access, ref, gate, frame, today }));
     return { isKnown: true, made };
   }
 
   async #search(search: OfferSearch): Promise<PreparedOffer | undefined> {
     const { frame, today } = search;
     const saved = await this.#options.policies.read(search.ref, search);
-    // A new text would hide that something is wrong with the old one.
+    // Saving a new version would hide a problem with the current policy.
     if (saved.problem || saved.leftOvers?.some(({ isAsked }) => isAsked))
       return undefined;
     const open = await this.#listUncoveredActions(search, saved.text);
@@ -185,14 +195,14 @@ export class RuleOffers {
       )
       .flatMap(({ actions }) => actions);
     return input.actions.filter(
-      ({ id }, place) =>
-        getActionVerdict(actionVerdicts, place) === 'review' &&
+      ({ id }, index) =>
+        getActionVerdict(actionVerdicts, index) === 'review' &&
         !covered.includes(id) &&
         !objected.includes(id),
     );
   }
 
-  /** What people did about actions with the same fields, and at how many of the last gates the portal looked. */
+  /** Past decisions on actions of the same shape, and how many recent gates were scanned. */
   async #loadPastDecisions(
     { ref, store, today }: OfferSearch,
     actions: readonly PolicyAction[],
@@ -209,17 +219,17 @@ export class RuleOffers {
       toPipelineKey(ref),
       MAX_GATES,
     )) {
-      const onPage = await cases.listUiApprovalIds(page);
-      for (const one of page) {
+      const uiApprovalIds = await cases.listUiApprovalIds(page);
+      for (const evaluation of page) {
         if (
-          toLocalDay(one.at, one.input.now.timeZone) <= first ||
+          toLocalDay(evaluation.at, evaluation.input.now.timeZone) <= first ||
           past.length >= MAX_ACTIONS
         )
           return { past, gates };
         gates += 1;
         past.push(
-          ...listDecidedActions(one, onPage).filter(each =>
-            wanted.has(getActionShapeKey(each)),
+          ...listDecidedActions(evaluation, uiApprovalIds).filter(decided =>
+            wanted.has(getActionShapeKey(decided)),
           ),
         );
       }
@@ -227,7 +237,10 @@ export class RuleOffers {
     return { past, gates };
   }
 
-  /** What the new text would have done. Undefined if it would not have helped at this gate, or spared none. */
+  /**
+   * Replays past gates with the new rule. Undefined if it would not have helped at this gate, or spared no gate a
+   * review.
+   */
   async #simulateRule(
     search: OfferSearch,
     { name, text }: Pick<GeneratedRule, 'name' | 'text'>,
@@ -241,11 +254,11 @@ export class RuleOffers {
       search,
     );
     const policy = { name: getPolicyFileNames(ref.name).text, text };
-    const { value: here } = await reevaluateGates(rego, policy, [[gate]], {
+    const { value: current } = await reevaluateGates(rego, policy, [[gate]], {
       signal,
       team,
     }).next();
-    const helps = here?.passes.some(
+    const helps = current?.passes.some(
       ({ rule, place }) =>
         rule === name &&
         open.some(action => action === gate.input.actions[place]),
@@ -253,15 +266,15 @@ export class RuleOffers {
     if (!helps) return undefined;
     const pages = cases.listRecent(store.clusterUid, toPipelineKey(ref), gates);
     const effect = { gates: 0, spared: 0, first: search.today };
-    for await (const { one, joined, passes } of reevaluateGates(
+    for await (const { one: evaluation, joined, passes } of reevaluateGates(
       rego,
       policy,
       pages,
       { signal, team },
     )) {
-      if (one.byPolicy) continue;
+      if (evaluation.byPolicy) continue;
       effect.gates += 1;
-      effect.first = toLocalDay(one.at, one.input.now.timeZone);
+      effect.first = toLocalDay(evaluation.at, evaluation.input.now.timeZone);
       if (
         joined.verdict === 'allow' &&
         passes.some(({ rule }) => rule === name)
@@ -282,10 +295,10 @@ interface RuleImpact {
 function toPreparedOffer(
   { ref, editable, today }: OfferSearch,
   { approved, limit, conditions, free }: InferredRule,
-  written: GeneratedRule & { until: string },
+  generated: GeneratedRule & { until: string },
   { gates, spared, first }: RuleImpact,
 ): PreparedOffer {
-  const { name, title, kind, limits, until, text, tests } = written;
+  const { name, title, kind, limits, until, text, tests } = generated;
   const links = new Map(
     approved.map(({ gate }) => [canonicalJson(gate), gate]),
   );

@@ -28,7 +28,7 @@ interface Options {
   callers: Pick<CallerResolver, 'assertPerson'>;
   requests: Pick<ApprovalRequests, 'submit'>;
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
-  /** Who is asked. Empty: the usual approvers of requests. */
+  /** Who approves rule requests. If empty, the default approvers of requests do. */
   governors: readonly string[];
 }
 
@@ -46,8 +46,8 @@ const WRITE_TIMEOUT_MS = 60_000;
 const RETENTION_MS = 90 * 86_400_000;
 
 /**
- * Asks those who may govern a pipeline for an offered rule. The action at their gate names only a stored request. So nobody
- * can put another text into it, or leave out who proposed it.
+ * Asks those who may govern a pipeline to approve an offered rule. The action at their gate only references a stored
+ * request, so nobody can substitute another rule or omit who proposed it.
  */
 export class RuleRequests {
   readonly #options: Options;
@@ -73,11 +73,11 @@ export class RuleRequests {
         offer.until
       }`,
     };
-    // The same person asks for the same rule once, also after further approvals.
+    // Idempotent per person and rule, even after further approvals.
     const id = computeDigest([by, ref, offer.id]).slice(-32);
     const now = clock.now();
-    const old = new Date(now.getTime() - RETENTION_MS).toISOString();
-    await db('rule_requests').where('at', '<', old).delete();
+    const cutoff = new Date(now.getTime() - RETENTION_MS).toISOString();
+    await db('rule_requests').where('at', '<', cutoff).delete();
     await db('rule_requests')
       .insert({
         ...{ id, at: now.toISOString() },
@@ -114,7 +114,7 @@ export class RuleRequests {
     );
   }
 
-  /** The portal runs this action with the rights of the approver. */
+  /** The action runner runs this action with the approver's permissions. */
   register(): void {
     const { actionsRegistry, auditor, policies } = this.#options;
     actionsRegistry.register({
@@ -138,7 +138,7 @@ export class RuleRequests {
           throw new InputError(
             `The request is for another rule than this action says: ${stored.shown.rule}, in ${stored.shown.pipeline}`,
           );
-        const asked = {
+        const options = {
           credentials,
           signal: AbortSignal.timeout(WRITE_TIMEOUT_MS),
         };
@@ -149,7 +149,7 @@ export class RuleRequests {
             severityLevel: 'high',
             meta: { ...ref, rule: rule.name, proposedBy: by },
           },
-          () => addRule(policies, ref, { rule, proposedBy: [by] }, asked),
+          () => addRule(policies, ref, { rule, proposedBy: [by] }, options),
         );
         return { output: { rule: rule.name } };
       },

@@ -6,27 +6,27 @@ import { upsertTeamRule } from './domain/editRules';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
 import type { PolicyCallOptions, PipelineRef } from './authorizePipelineRead';
 
-/** A rule with its tests, and the gates that it was made from. */
+/** A rule with its tests, and the gates that it was inferred from. */
 export interface NewRule extends PolicyDraft {
   name: string;
   title: string;
   gates: GateLink[];
 }
 
-/** Saves the policy with the rule, with the rights of the caller. */
+/** Adds the rule to the policy and saves it with the caller's permissions. */
 export async function addRule(
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>,
   ref: PipelineRef,
   { rule, proposedBy }: { rule: NewRule; proposedBy?: string[] },
-  asked: PolicyCallOptions,
+  options: PolicyCallOptions,
 ): Promise<void> {
-  const saved = await policies.read(ref, asked);
+  const saved = await policies.read(ref, options);
   const { version, problem } = saved;
   if (problem) throw new Error(problem);
   await policies.write(
     ref,
     { ...upsertTeamRule(saved, rule), version },
-    asked,
+    options,
     {
       only: { name: rule.name, gates: rule.gates },
       proposedBy,

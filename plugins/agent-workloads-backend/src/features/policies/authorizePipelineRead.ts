@@ -16,7 +16,6 @@ import {
   type PipelineKey,
 } from '../../core/policy/findPolicy';
 
-/** A pipeline of a cluster. */
 export interface PipelineRef {
   cluster: string;
   namespace: string;
@@ -39,7 +38,7 @@ export interface PipelineAccessOptions {
   namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
 }
 
-/** Throws if there is no such pipeline for the caller. */
+/** Throws if the pipeline does not exist or the caller may not see it. */
 export async function authorizePipelineRead(
   { clusters, namespacePermissions }: PipelineAccessOptions,
   { cluster, namespace, name }: PipelineRef,
@@ -64,7 +63,7 @@ export async function authorizePipelineRead(
   return { store, editable };
 }
 
-/** The policy of a pipeline, as the environment has it. */
+/** The policy of a pipeline, from the environment's policy files. */
 export function getPolicyDraft(
   files: Readonly<Record<string, string>>,
   { name }: Pick<PipelineRef, 'name'>,

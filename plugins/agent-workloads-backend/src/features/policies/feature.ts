@@ -39,10 +39,10 @@ export function policiesFeature(rego: RegoEngine): Feature {
     ],
     init(services, extensions) {
       const { db, execution, scheduler } = services;
-      const passes = new AutoApprovalStore(db, execution.restores);
+      const autoApprovals = new AutoApprovalStore(db, execution.restores);
       const base = {
         ...services,
-        ...{ rego, passes, platform: services.policy },
+        ...{ rego, passes: autoApprovals, platform: services.policy },
         ...{ cases: services.gateEvaluations, changes: services.policyChanges },
       };
       const options = { ...base, policies: new AuthorizedPolicies(base) };
@@ -55,8 +55,8 @@ export function policiesFeature(rego: RegoEngine): Feature {
         }),
       });
       ruleRequests.register();
-      extensions.setAutoApprovalLedger(passes);
-      extensions.addPruner(before => passes.prune(before));
+      extensions.setAutoApprovalLedger(autoApprovals);
+      extensions.addPruner(before => autoApprovals.prune(before));
       extensions.addRoutes((router, helpers) =>
         addPolicyRoutes(router, {
           ...helpers,

@@ -7,31 +7,32 @@ import {
   type GateEvaluation,
 } from '../../core/policy/GateEvaluationStore';
 
-/** What people did about each action of a gate. `onPage` has the ids of the approvals that they gave on its page. */
+/** How people decided on each action of a gate. `uiApprovalIds` identifies the approvals given on the gate's page. */
 export function listDecidedActions(
-  one: GateEvaluation,
-  onPage: ReadonlySet<string>,
+  evaluation: GateEvaluation,
+  uiApprovalIds: ReadonlySet<string>,
 ): DecidedAction[] {
-  const { input, outcome, approvals = [], objected = [] } = one;
-  if (one.byPolicy) return [];
-  const gate = toGateLink(one);
-  const day = toLocalDay(one.at, input.now.timeZone);
+  const { input, outcome, approvals = [], objected = [] } = evaluation;
+  if (evaluation.byPolicy) return [];
+  const gate = toGateLink(evaluation);
+  const day = toLocalDay(evaluation.at, input.now.timeZone);
   const people = approvals
-    .filter(({ id }) => outcome === 'Approved' && onPage.has(id))
+    .filter(({ id }) => outcome === 'Approved' && uiApprovalIds.has(id))
     .map(({ by }) => by.toLowerCase());
   return input.actions.map(
-    ({ schema: _schema, ...action }: WithSchema, place) => {
+    ({ schema: _schema, ...action }: WithSchema, index) => {
       const isObjected = outcome === 'Rejected' || objected.includes(action.id);
-      const isAsked = getActionVerdict(one.actionVerdicts, place) === 'review';
+      const neededReview =
+        getActionVerdict(evaluation.actionVerdicts, index) === 'review';
       return {
         ...{ action, gate, day, isObjected },
-        approvedBy: isAsked && !isObjected ? people : [],
+        approvedBy: neededReview && !isObjected ? people : [],
       };
     },
   );
 }
 
-/** A schema can be large, and no rule asks about it. */
+/** A schema can be large, and no rule tests it. */
 type WithSchema = DecidedAction['action'] & { schema?: unknown };
 
 /** The same for actions with the same fields. */

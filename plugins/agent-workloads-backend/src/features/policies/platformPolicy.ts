@@ -16,7 +16,10 @@ const PLACEHOLDER_TERMS = {
   opaPolicy: 'strict',
 } as const;
 
-/** The frame for a pipeline. It is the policy's answer to a gate without actions, so it works with every engine. */
+/**
+ * The platform's limits on a pipeline's team rules. Read by evaluating a gate without actions, which works with every
+ * engine.
+ */
 export async function readTeamRuleLimits(
   platform: PolicyEvaluator,
   { cluster, namespace, name }: PipelineRef,
@@ -46,7 +49,7 @@ export async function readTeamRuleLimits(
   return teamsMayOverrule;
 }
 
-/** The rules that count in the platform's policy, or who has them. */
+/** The effective rules of the platform's policy, or the server that holds them. */
 export async function listPlatformRules(
   platform: PolicyEvaluator,
 ): Promise<{ rules: RegoRule[]; server?: string }> {

@@ -27,13 +27,13 @@ import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
 
 /** What team rules need besides their text. */
 export interface TeamRuleContext {
-  /** Today's, because past gates can be older than it. */
+  /** The platform's current limits, because past gates can predate them. */
   frame: TeamFrame;
   origins: RuleOrigins;
   trustsUnknown: boolean;
 }
 
-/** A past gate with another policy of the pipeline. */
+/** A past gate, evaluated against another version of the pipeline's policy. */
 export interface ReevaluatedGate {
   one: GateEvaluation;
   own: PipelineVerdict;
@@ -47,7 +47,7 @@ const MAX_ACTIONS_PER_BATCH = 2_000;
 /** Before every gate. */
 const EPOCH = new Date(0).toISOString();
 
-/** One call of the engine judges many inputs, because each call starts a new program. */
+/** Evaluates many inputs in one engine call, because each call starts a new program. */
 const REPLAY_MODULE: PolicyText = {
   name: 'replay.rego',
   text: `package agent_workloads.replay
@@ -59,7 +59,7 @@ answers := [[decisions, rules] |
 ]`,
 };
 
-/** Judges past gates as if the pipeline had always had this policy. The platform's verdicts stay as they were. */
+/** Evaluates past gates as if the pipeline had always had this policy. The platform's verdicts stay as they were. */
 export async function* reevaluateGates(
   rego: RegoEngine,
   policy: PolicyText,
@@ -89,28 +89,35 @@ export async function* reevaluateGates(
         inputs,
         signal,
       );
-      for (const [place, one] of cases.entries()) {
+      for (const [index, evaluation] of cases.entries()) {
         const own = parsePipelineVerdict(
-          getArrayItem(answers, place),
+          getArrayItem(answers, index),
           written,
           team,
         );
-        const day = team ? toLocalDay(one.at, one.input.now.timeZone) : '';
+        const day = team
+          ? toLocalDay(evaluation.at, evaluation.input.now.timeZone)
+          : '';
         const spent = byDay.get(day) ?? before;
-        const judged = computeFinalVerdict({
-          ...{ own, spent, input: one.input, openedAt: one.openedAt },
-          platform: { ...one.platform, teamsMayOverrule: team?.frame },
-          forPeople: one.forPeople ?? [],
+        const result = computeFinalVerdict({
+          ...{
+            own,
+            spent,
+            input: evaluation.input,
+            openedAt: evaluation.openedAt,
+          },
+          platform: { ...evaluation.platform, teamsMayOverrule: team?.frame },
+          forPeople: evaluation.forPeople ?? [],
           trustsUnknown: team?.trustsUnknown ?? false,
         });
-        byDay.set(day, addAutoApprovals(spent, judged.passes));
-        yield { one, own, ...judged };
+        byDay.set(day, addAutoApprovals(spent, result.passes));
+        yield { one: evaluation, own, ...result };
       }
     }
 }
 
-function getArrayItem(list: unknown, place: number): unknown {
-  return Array.isArray(list) ? list[place] : undefined;
+function getArrayItem(list: unknown, index: number): unknown {
+  return Array.isArray(list) ? list[index] : undefined;
 }
 
 function parsePipelineVerdict(
@@ -136,18 +143,18 @@ function parsePipelineVerdict(
 
 /** The engine limits the size of its answer, and that depends on the number of actions. */
 function splitIntoBatches(
-  cases: readonly GateEvaluation[],
+  evaluations: readonly GateEvaluation[],
 ): GateEvaluation[][] {
-  const parts: GateEvaluation[][] = [];
-  let room = 0;
-  for (const gateCase of cases) {
-    const size = 1 + gateCase.input.actions.length;
-    if (room < size) {
-      parts.push([]);
-      room = MAX_ACTIONS_PER_BATCH;
+  const batches: GateEvaluation[][] = [];
+  let capacity = 0;
+  for (const evaluation of evaluations) {
+    const size = 1 + evaluation.input.actions.length;
+    if (capacity < size) {
+      batches.push([]);
+      capacity = MAX_ACTIONS_PER_BATCH;
     }
-    parts.at(-1)?.push(gateCase);
-    room -= size;
+    batches.at(-1)?.push(evaluation);
+    capacity -= size;
   }
-  return parts;
+  return batches;
 }

@@ -34,7 +34,7 @@ const MANUAL_MODE_CAUSE: WaitingCause = {
   message: 'The terms of the gate leave every decision to people.',
 };
 
-/** Says what another policy of the pipeline would have done at past gates. */
+/** Reports what another version of the pipeline's policy would have done at past gates. */
 export async function replayPolicy(
   rego: RegoEngine,
   policy: PolicyText,
@@ -56,34 +56,35 @@ export async function replayPolicy(
   const { used } = splitByUsage(policy.text);
   const written = { platform, pipeline: used, portal: [] };
   const waiting = new Map<string, WaitingSummary>();
-  for await (const judged of reevaluateGates(rego, policy, pages, {
+  for await (const result of reevaluateGates(rego, policy, pages, {
     signal,
     team,
   })) {
-    const { one, joined } = judged;
-    const isManual = one.input.gate.terms.mode === 'Manual';
-    // Where people decide in any case, a policy approves nothing.
+    const { one: evaluation, joined } = result;
+    const isManual = evaluation.input.gate.terms.mode === 'Manual';
+    // In Manual mode, a policy approves nothing.
     const { verdict, reasons } =
       isManual && joined.verdict === 'allow'
         ? { verdict: 'review' as const, reasons: [] }
         : joined;
     total.gates += 1;
-    if (one.byPolicy && one.outcome === 'Approved') total.automatic += 1;
-    total.verdicts[verdict][one.outcome] += 1;
+    if (evaluation.byPolicy && evaluation.outcome === 'Approved')
+      total.automatic += 1;
+    total.verdicts[verdict][evaluation.outcome] += 1;
     if (
-      hasDifferentOutcome(one, verdict) &&
+      hasDifferentOutcome(evaluation, verdict) &&
       total.changed.length < MAX_CHANGED_GATES
     )
       total.changed.push({
-        ...toGateLink(one),
-        outcome: one.outcome,
+        ...toGateLink(evaluation),
+        outcome: evaluation.outcome,
         verdict,
         reasons: reasons.map(({ message }) => message),
       });
     if (verdict !== 'review') continue;
     for (const cause of isManual
       ? [MANUAL_MODE_CAUSE]
-      : listWaitingCauses(judged)) {
+      : listWaitingCauses(result)) {
       const { source, code, message } = cause;
       const rules: RegoRule[] = written[source];
       const title = rules.find(
@@ -94,7 +95,7 @@ export async function replayPolicy(
       waiting.set(key, {
         ...{ ...cause, message: title ?? message, ...first },
         count: count + 1,
-        gates: [...gates, toGateLink(one)].slice(0, MAX_EXAMPLES),
+        gates: [...gates, toGateLink(evaluation)].slice(0, MAX_EXAMPLES),
       });
     }
   }
@@ -104,28 +105,31 @@ export async function replayPolicy(
   return total;
 }
 
-/** Why a gate waits. An action that a policy denies needs a look, too. */
+/** Why a gate waits. An action that a policy denies needs review too. */
 function listWaitingCauses({
-  one,
+  one: evaluation,
   own,
   joined,
 }: ReevaluatedGate): WaitingCause[] {
-  const against = (verdict: PolicyVerdict) =>
+  const listObjections = (verdict: PolicyVerdict) =>
     listVerdictReasons({
       reasons: verdict.verdict === 'allow' ? [] : verdict.reasons,
-      actions: verdict.actions?.filter(each => each.verdict !== 'allow'),
+      actions: verdict.actions?.filter(action => action.verdict !== 'allow'),
     });
   const has = (reasons: readonly PolicyReason[], { code }: PolicyReason) =>
     reasons.some(reason => reason.code === code);
-  const { forPeople = [] } = one;
-  const [ofPipeline, ofPlatform] = [against(own), against(one.platform)];
+  const { forPeople = [] } = evaluation;
+  const [ofPipeline, ofPlatform] = [
+    listObjections(own),
+    listObjections(evaluation.platform),
+  ];
   const sourceOf = (reason: PolicyReason): WaitingCause['source'] => {
     if (has(ofPipeline, reason)) return 'pipeline';
     const isPlatforms = has(ofPlatform, reason) && !has(forPeople, reason);
     return isPlatforms ? 'platform' : 'portal';
   };
   const reasons = listVerdictReasons({
-    reasons: [...against(joined), ...forPeople],
+    reasons: [...listObjections(joined), ...forPeople],
   }).filter(({ code }) => !code.startsWith(RULE_REASON_PREFIX));
   const causes = reasons.map(reason => {
     const { code, message } = reason;
@@ -133,7 +137,7 @@ function listWaitingCauses({
   });
   const message = 'The policy leaves it to people, and gives no reason.';
   const isOwn = [own, ...(own.actions ?? [])].some(
-    each => each.verdict !== 'allow',
+    decision => decision.verdict !== 'allow',
   );
   return causes.length > 0
     ? causes

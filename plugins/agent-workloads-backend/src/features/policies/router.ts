@@ -14,7 +14,7 @@ interface Options extends RouteHelpers {
 const RULES_PATH = '/pipelines/:cluster/:namespace/:name/rules';
 const POLICY_PATH = '/pipelines/:cluster/:namespace/:name/policy';
 
-/** The policies that owners of pipelines write. */
+/** The routes for pipeline policies and team rules. */
 export function addPolicyRoutes(
   router: Router,
   { change, offers, policies, read, readAsPerson, rules }: Options,

@@ -13,14 +13,14 @@ export async function runTests(
   tests: PolicyText,
   signal: AbortSignal,
 ): Promise<PolicyTrial['tests']> {
-  const home = /^\s*package\s+([\w.]+)/m.exec(tests.text)?.[1];
+  const testPackage = /^\s*package\s+([\w.]+)/m.exec(tests.text)?.[1];
   const names = [
     ...new Set(
       [...tests.text.matchAll(/^(test_\w+)/gm)].map(([, name]) => name ?? ''),
     ),
   ];
   const rules = names.map(
-    name => `passed contains "${name}" if data.${home}.${name}`,
+    name => `passed contains "${name}" if data.${testPackage}.${name}`,
   );
   const runner = {
     name: 'tests_runner.rego',

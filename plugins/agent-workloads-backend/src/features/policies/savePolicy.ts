@@ -6,7 +6,7 @@ import { getPolicyFileNames } from '../../core/policy/findPolicy';
 import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
 import { getPolicyDraft, type PipelineRef } from './authorizePipelineRead';
 
-/** All pipelines of an environment share one ConfigMap. Each conflict means that another save has ended. */
+/** All pipelines of an environment share one ConfigMap. Each conflict means that another save has completed. */
 const MAX_TRIES = 20;
 
 /** Writes the policy of a pipeline into its environment, unless somebody has changed this policy. Returns the old one. */

@@ -6,7 +6,7 @@ import type { KindInfo } from '../../core/kube/kinds';
 import type { Manifest } from './manifests';
 import type { SecretPlan } from './secretValues';
 
-/** The caller, as the portal knows them. Never comes from the request. */
+/** The authenticated caller. Never comes from the request body. */
 export interface ManifestAuthor {
   /** Owns the applied fields, so that the API server protects them from others. */
   fieldManager: string;
@@ -19,7 +19,7 @@ export interface ApplyItem {
   manifest: Manifest;
   key: ObjectKey;
   kind: KindInfo;
-  /** The source of its values, if the portal sets them. */
+  /** The source of the Secret's values, if the provisioner sets them. */
   secret?: SecretPlan;
 }
 

@@ -82,7 +82,7 @@ export class AuthorizedEnvironments {
 
     const { namespace } = ref;
     const checks = checkEnvironment(provisioning?.objects, namespace, store);
-    // The checks say why the account can't read.
+    // If the provisioner account can't read the objects, the checks report why.
     const reading =
       provisioning &&
       (await tryKubeCall(() =>
@@ -151,7 +151,7 @@ function readQuotaLimits(
   );
 }
 
-/** From the caches of the portal, which know what it runs. */
+/** Read from the backend's caches, which have everything that it runs. */
 function summarizeContent(
   store: ClusterStore,
   namespace: string,

@@ -46,7 +46,7 @@ export interface ClusterProvisioning {
   sharedValues: SharedValues;
 }
 
-/** All clusters in config, by name. Some have no provisioner's account. */
+/** All configured clusters, by name. Some have no provisioner account. */
 type ProvisionedClusters = ReadonlyMap<
   string,
   {
@@ -55,7 +55,6 @@ type ProvisionedClusters = ReadonlyMap<
   }
 >;
 
-/** The caller. */
 interface CallerOptions {
   credentials: BackstageCredentials;
 }
@@ -107,16 +106,16 @@ export class AuthorizedProvisioning {
       by,
     );
     const { environments } = getClusterOrThrow(this.#clusters, cluster).store;
-    const given = findOwnerChanges(
+    const ownerChanges = findOwnerChanges(
       request,
-      at => environments.get(at)?.metadata,
+      ref => environments.get(ref)?.metadata,
     );
     const result = await this.#getProvisioning(cluster).provisioner.apply(
       request,
       author,
     );
     if (result.complete)
-      for (const environment of given)
+      for (const environment of ownerChanges)
         await this.#notices.notifyOwnerChange(
           { cluster, ...environment },
           by.credentials.principal.userEntityRef,
@@ -129,13 +128,13 @@ export class AuthorizedProvisioning {
     objects: readonly ObjectKey[],
     by: CallerOptions,
   ): Promise<ObjectReadiness[]> {
-    const places = objects.map(toManifestTarget);
+    const targets = objects.map(toManifestTarget);
     getClusterOrThrow(this.#clusters, cluster);
-    const permission = getRequiredPermission(places);
+    const permission = getRequiredPermission(targets);
     await this.#permissions.assertAllowed(
       by.credentials,
       permission,
-      listTargetNamespaces(cluster, places),
+      listTargetNamespaces(cluster, targets),
     );
     return this.#getProvisioning(cluster).provisioner.status(objects);
   }
@@ -163,7 +162,7 @@ export class AuthorizedProvisioning {
       },
     );
     if (removal.state !== 'Planned') return removal;
-    // The provisioner's account may not see schedules.
+    // The provisioner account may not be allowed to list schedules.
     const schedules = store.schedules.cache
       .list(ref.namespace)
       .map(({ apiVersion, kind, metadata }) =>
@@ -190,12 +189,12 @@ export class AuthorizedProvisioning {
   /** Checks what the caller may apply. Platform engineers share a field manager. All others have their own. */
   async #authorizeAuthor(
     cluster: string,
-    places: readonly ManifestTarget[],
+    targets: readonly ManifestTarget[],
     { credentials }: UserCallerOptions,
   ): Promise<ManifestAuthor> {
     getClusterOrThrow(this.#clusters, cluster);
-    const permission = getRequiredPermission(places);
-    const namespaces = listTargetNamespaces(cluster, places);
+    const permission = getRequiredPermission(targets);
+    const namespaces = listTargetNamespaces(cluster, targets);
     const { allowed, platform, governed } = await this.#permissions.authorize(
       credentials,
       {
@@ -234,22 +233,22 @@ interface ManifestTarget {
 }
 
 function getRequiredPermission(
-  places: readonly ManifestTarget[],
+  targets: readonly ManifestTarget[],
 ): NamespacePermission {
-  return containsOnlyPipelines(places)
+  return containsOnlyPipelines(targets)
     ? agentWorkloadPipelineApplyPermission
     : agentWorkloadManifestApplyPermission;
 }
 
 function listTargetNamespaces(
   cluster: string,
-  places: readonly ManifestTarget[],
+  targets: readonly ManifestTarget[],
 ): NamespaceRef[] {
-  const names = new Set(places.map(({ namespace }) => namespace));
+  const names = new Set(targets.map(({ namespace }) => namespace));
   return [...names].map(namespace => ({ cluster, namespace }));
 }
 
-/** Stands for a missing namespace: no namespace rule allows it. The provisioner names the object. */
+/** A placeholder for a missing namespace, which no namespace rule allows. The provisioner reports the object. */
 const NO_NAMESPACE = '(no namespace)';
 
 function listManifestTargets({
@@ -259,11 +258,11 @@ function listManifestTargets({
   return manifests.map(({ apiVersion, kind, metadata }) => {
     const meta = isRecord(metadata) ? metadata : {};
     const own = kind === 'Namespace' ? meta.name : meta.namespace;
-    const place = own ?? (kind === 'Namespace' ? undefined : namespace);
+    const target = own ?? (kind === 'Namespace' ? undefined : namespace);
     return {
       apiVersion,
       kind,
-      namespace: typeof place === 'string' && place ? place : NO_NAMESPACE,
+      namespace: typeof target === 'string' && target ? target : NO_NAMESPACE,
     };
   });
 }
@@ -274,6 +273,6 @@ function toManifestTarget({
   namespace,
   name,
 }: ObjectKey): ManifestTarget {
-  const place = kind === 'Namespace' ? name : namespace;
-  return { apiVersion, kind, namespace: place || NO_NAMESPACE };
+  const target = kind === 'Namespace' ? name : namespace;
+  return { apiVersion, kind, namespace: target || NO_NAMESPACE };
 }

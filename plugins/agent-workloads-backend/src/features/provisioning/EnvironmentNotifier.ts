@@ -31,7 +31,7 @@ interface Options {
   logger: LoggerService;
 }
 
-/** Something that ends with an environment. */
+/** A run or schedule that ends when its environment is removed. */
 interface AffectedResource extends WorkloadResource {
   kind: keyof typeof IMPACT_PHRASES;
 }
@@ -47,7 +47,10 @@ const IMPACT_PHRASES = {
 
 const MAX_NAME_LIST_LENGTH = 200;
 
-/** Tells people that they get an environment, and what they lose with one. Nothing fails because of a notification. */
+/**
+ * Notifies people when they get an environment, and of what they lose when one is removed. A failed notification fails
+ * no operation.
+ */
 export class EnvironmentNotifier {
   readonly #options: Options;
 
@@ -55,7 +58,7 @@ export class EnvironmentNotifier {
     this.#options = options;
   }
 
-  /** Tells the owner of a new environment, and both owners of one that changes hands. */
+  /** Notifies the owner of a new environment, or both owners when ownership changes. */
   async notifyOwnerChange(
     environment: NamespaceRef & {
       title: string;
@@ -108,7 +111,7 @@ export class EnvironmentNotifier {
       await send();
     } catch (error) {
       this.#options.logger.warn(
-        `People were not told what happened to their environment. ${stringifyError(
+        `Failed to send notifications about an environment: ${stringifyError(
           error,
         )}`,
         { ...ref },
@@ -122,26 +125,26 @@ export class EnvironmentNotifier {
     by: string,
   ): Promise<void> {
     const { members, notifications } = this.#options;
-    const at = { namespace, name: ENVIRONMENT_CONFIGMAP };
-    const configMap = store.environments.get(at);
+    const configMapRef = { namespace, name: ENVIRONMENT_CONFIGMAP };
+    const configMap = store.environments.get(configMapRef);
     const { title = namespace, owner: team } = configMap
       ? toEnvironmentView(store, configMap)
       : {};
-    const endings = this.#listAffectedResources(store, namespace);
+    const affected = this.#listAffectedResources(store, namespace);
     const refsOf = ({ owner, requester }: Partial<WorkloadResource>) =>
       [owner, requester].flatMap(ref => ref ?? []);
-    const behind = await members.expandToUsers(
-      [{ owner: team }, ...endings].flatMap(refsOf),
+    const usersByRef = await members.expandToUsers(
+      [{ owner: team }, ...affected].flatMap(refsOf),
     );
     const people = new Set(
-      [...behind.values()].flatMap(all => [...(all ?? [])]),
+      [...usersByRef.values()].flatMap(all => [...(all ?? [])]),
     );
     people.delete(by.toLowerCase());
     const byText = new Map<string, string[]>();
     for (const person of people) {
       const text = describeImpact(
-        endings.filter(each =>
-          refsOf(each).some(ref => behind.get(ref)?.has(person)),
+        affected.filter(resource =>
+          refsOf(resource).some(ref => usersByRef.get(ref)?.has(person)),
         ),
       );
       byText.set(text, [...(byText.get(text) ?? []), person]);
@@ -199,16 +202,16 @@ export class EnvironmentNotifier {
   }
 }
 
-function describeImpact(endings: readonly AffectedResource[]): string {
+function describeImpact(affected: readonly AffectedResource[]): string {
   const sentences = Object.entries(IMPACT_PHRASES).flatMap(
-    ([kind, [one, several]]) => {
-      const names = endings
-        .filter(each => each.kind === kind)
+    ([kind, [singular, plural]]) => {
+      const names = affected
+        .filter(resource => resource.kind === kind)
         .map(({ name }) => name);
-      const words = names.length === 1 ? one : several;
+      const phrase = names.length === 1 ? singular : plural;
       return names.length > 0
         ? [
-            `${names.length} ${words}: ${truncate(
+            `${names.length} ${phrase}: ${truncate(
               names.join(', '),
               MAX_NAME_LIST_LENGTH,
             )}.`,

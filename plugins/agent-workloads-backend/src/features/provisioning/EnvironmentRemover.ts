@@ -30,14 +30,14 @@ export interface RemovalRequest {
   dryRun: boolean;
   /** Entity ref of a person. */
   by?: string;
-  /** Tells people before anything ends. Happens again only after a crash. */
+  /** Notifies people before anything is stopped. Called again only after a crash. */
   tell?(by: string): Promise<void>;
 }
 
 /** Blocks new workloads while the old ones end. Deleted with the namespace. */
 export const REMOVAL_QUOTA = 'agent-workloads-removal';
 
-/** Field manager of what closes an environment. */
+/** The field manager of the objects that close an environment to launches. */
 export const REMOVAL_MANAGER = 'agent-workloads-removal';
 const MAX_REPORTED_OBJECTS = 50;
 /** If archiving takes longer than this, the message explains why. */
@@ -80,9 +80,9 @@ export class EnvironmentRemover {
       return this.#reportTerminating(environment);
 
     await this.#blockLaunches(namespace, request);
-    const held = await this.#deleteWorkloads(namespace);
-    if (held.length > 0) return this.#reportArchiving(held);
-    this.#logger.info('environment is empty of workloads; deleting it', {
+    const pending = await this.#deleteWorkloads(namespace);
+    if (pending.length > 0) return this.#reportArchiving(pending);
+    this.#logger.info('Deleting environment, no workloads are left', {
       namespace,
     });
     await this.#runStep(`deleting the Namespace ${namespace}`, () =>
@@ -110,8 +110,8 @@ export class EnvironmentRemover {
   }
 
   /**
-   * The portal watches the annotation and refuses launches. The quota blocks everybody else. Clients call this often
-   * while they wait, so write only what is missing. Without the quota, nobody was told yet.
+   * The backend watches the annotation and rejects launches. The quota blocks all other clients. Callers poll this
+   * while they wait, so it writes only what is missing. If the quota is missing, nobody has been notified yet.
    */
   async #blockLaunches(
     namespace: string,
@@ -119,10 +119,10 @@ export class EnvironmentRemover {
   ): Promise<void> {
     const options = { fieldManager: REMOVAL_MANAGER };
     const { configMaps, quotas } = KINDS;
-    const at = { namespace, name: ENVIRONMENT_CONFIGMAP };
-    const environment = await this.#objects.read(configMaps, at);
-    const marks = environment?.metadata.annotations ?? {};
-    const since = marks[ANNOTATIONS.removing];
+    const ref = { namespace, name: ENVIRONMENT_CONFIGMAP };
+    const environment = await this.#objects.read(configMaps, ref);
+    const existingAnnotations = environment?.metadata.annotations ?? {};
+    const since = existingAnnotations[ANNOTATIONS.removing];
     if (environment && !since) {
       const now = this.#clock.now().toISOString();
       const annotations = {
@@ -131,7 +131,7 @@ export class EnvironmentRemover {
       };
       const metadata = { annotations };
       await this.#runStep('closing the environment to launches', () =>
-        this.#objects.merge(configMaps, at, { metadata }, options),
+        this.#objects.merge(configMaps, ref, { metadata }, options),
       );
     }
     const quota = {
@@ -145,7 +145,7 @@ export class EnvironmentRemover {
       this.#objects.read(quotas, quota.metadata),
     );
     if (isDeepStrictEqual(present?.spec, quota.spec)) return;
-    const person = (since && marks[ANNOTATIONS.removedBy]) || by;
+    const person = (since && existingAnnotations[ANNOTATIONS.removedBy]) || by;
     if (!present && person) await tell?.(person);
     await this.#runStep(closing, () =>
       this.#objects.apply(quotas, quota, options),
@@ -171,9 +171,9 @@ export class EnvironmentRemover {
     ];
   }
 
-  #reportArchiving(held: readonly KubeObject[]): EnvironmentRemoval {
+  #reportArchiving(pending: readonly KubeObject[]): EnvironmentRemoval {
     const now = this.#clock.now().getTime();
-    const slow = held.filter(
+    const slow = pending.filter(
       ({ metadata: { deletionTimestamp } }) =>
         deletionTimestamp &&
         now - new Date(deletionTimestamp).getTime() > SLOW_ARCHIVE_THRESHOLD_MS,
@@ -195,27 +195,27 @@ export class EnvironmentRemover {
     return {
       state: 'Removing',
       message,
-      remaining: limitReportedObjects(held.map(toObjectKey)),
+      remaining: limitReportedObjects(pending.map(toObjectKey)),
     };
   }
 
   /** The cluster is deleting it. Its conditions say what blocks that. */
   async #reportTerminating(namespace: KubeObject): Promise<EnvironmentRemoval> {
     const { name } = namespace.metadata;
-    const why = (namespace.status?.conditions ?? [])
+    const blockers = (namespace.status?.conditions ?? [])
       .filter(({ status }) => status === 'True')
       .map(({ message }) => message)
       .filter(Boolean);
-    const left = await tryKubeCall(() => this.#listContent(name));
+    const content = await tryKubeCall(() => this.#listContent(name));
     return {
       state: 'Removing',
       message:
-        why.length > 0
-          ? why.join(' ')
+        blockers.length > 0
+          ? blockers.join(' ')
           : 'The cluster is deleting the namespace',
-      // The deletion may have removed the right to list.
+      // The deletion may have removed the permission to list.
       remaining: limitReportedObjects([
-        ...('refusal' in left ? [] : left.value),
+        ...('refusal' in content ? [] : content.value),
         toObjectKey(namespace),
       ]),
     };
@@ -244,16 +244,20 @@ export class EnvironmentRemover {
   }
 
   /** If the cluster refuses a step, throws a message for the administrator. The next call continues from there. */
-  async #runStep<T>(doing: string, act: () => Promise<T>): Promise<T> {
-    const done = await tryKubeCall(act);
-    if ('refusal' in done) throw removalFailedError(doing, done.refusal);
-    return done.value;
+  async #runStep<T>(description: string, act: () => Promise<T>): Promise<T> {
+    const result = await tryKubeCall(act);
+    if ('refusal' in result)
+      throw removalFailedError(description, result.refusal);
+    return result.value;
   }
 }
 
-function removalFailedError(doing: string, { message }: KubeFailure): Error {
+function removalFailedError(
+  description: string,
+  { message }: KubeFailure,
+): Error {
   return new ConflictError(
-    `The portal can't remove the environment: ${doing} failed. ${message}`,
+    `The portal can't remove the environment: ${description} failed. ${message}`,
   );
 }
 

@@ -62,13 +62,13 @@ export interface ProvisionerOptions {
 /** The results so far. */
 type Outcomes = Map<ApplyItem, ManifestOutcome>;
 
-/** Some tools create Secrets a moment after what needs them. Later, only a person can help. */
+/** Some tools create Secrets shortly after the objects that need them. After this period, a person must step in. */
 const MISSING_SECRET_GRACE_MS = 60_000;
 
 /** The most objects per response for which pods and events are read. */
 const MAX_EXPLAINED = 10;
 
-/** It never runs again. So applying it replaces it, because somebody may have removed the cause. */
+/** A failed Job never runs again, so applying it replaces it: the cause may have been fixed. */
 const isFailedJob = (object: KubeObject | undefined): boolean =>
   object?.kind === 'Job' && computeReadiness(object).state === 'Failed';
 
@@ -93,16 +93,16 @@ export class Provisioner {
     author: ManifestAuthor,
   ): Promise<ManifestResult> {
     const { objects, config } = this.#options;
-    const work = await buildApplyPlan(request, author, this.#options);
-    const access = await readNamespaceAccess(objects, work.namespaces);
+    const applyPlan = await buildApplyPlan(request, author, this.#options);
+    const access = await readNamespaceAccess(objects, applyPlan.namespaces);
     const outcomes: ManifestOutcome[] = [];
-    const checkable = work.items.filter(item => canDryRun(item, access));
-    for (const item of work.items) {
+    const checkable = applyPlan.items.filter(item => canDryRun(item, access));
+    for (const item of applyPlan.items) {
       outcomes.push(
         checkable.includes(item)
           ? (
               await captureOutcome(item, tryKubeCall, () =>
-                this.#dryRun(item, work),
+                this.#dryRun(item, applyPlan),
               )
             ).outcome
           : {
@@ -115,7 +115,7 @@ export class Provisioner {
     const options = { limits: config, access, dryRun: true };
     return toManifestResult([
       ...outcomes,
-      ...(await prune(objects, work, options)),
+      ...(await prune(objects, applyPlan, options)),
       ...(await cancelRemovals(objects, checkable, options)),
     ]);
   }
@@ -126,24 +126,28 @@ export class Provisioner {
     author: ManifestAuthor,
   ): Promise<ManifestResult> {
     const { objects, config, logger } = this.#options;
-    const work = await buildApplyPlan(request, author, this.#options);
-    const access = await readNamespaceAccess(objects, work.namespaces);
-    const done: Outcomes = new Map();
+    const applyPlan = await buildApplyPlan(request, author, this.#options);
+    const access = await readNamespaceAccess(objects, applyPlan.namespaces);
+    const outcomes: Outcomes = new Map();
     const cleanup: ManifestOutcome[] = [];
-    if (await this.#applyAll(work, access, done)) {
-      const newAccess = await readNamespaceAccess(objects, work.namespaces);
+    if (await this.#applyAll(applyPlan, access, outcomes)) {
+      const newAccess = await readNamespaceAccess(
+        objects,
+        applyPlan.namespaces,
+      );
       const options = { limits: config, access: newAccess, dryRun: false };
       cleanup.push(
-        ...(await prune(objects, work, options)),
-        ...(await cancelRemovals(objects, work.items, options)),
+        ...(await prune(objects, applyPlan, options)),
+        ...(await cancelRemovals(objects, applyPlan.items, options)),
       );
     }
-    const applied = work.items.map(
-      item => done.get(item) ?? { ...item.key, outcome: 'skipped' as const },
+    const applied = applyPlan.items.map(
+      item =>
+        outcomes.get(item) ?? { ...item.key, outcome: 'skipped' as const },
     );
     const result = toManifestResult([...applied, ...cleanup]);
-    logger.info('manifests applied', {
-      namespaces: work.namespaces.join(','),
+    logger.info('Applied manifests', {
+      namespaces: applyPlan.namespaces.join(','),
       fieldManager: author.fieldManager,
       objects: result.objects.length,
       complete: result.complete,
@@ -151,33 +155,32 @@ export class Provisioner {
     return result;
   }
 
-  /** Returns the readiness of objects. */
   async status(keys: readonly ObjectKey[]): Promise<ObjectReadiness[]> {
     const { objects } = this.#options;
-    const answers: ObjectReadiness[] = [];
+    const results: ObjectReadiness[] = [];
     let explained = 0;
     for (const { key, kind } of await resolveObjectKinds(keys, this.#options)) {
       const reading = await tryKubeCall(() => objects.read(kind, key));
       if ('refusal' in reading) {
         const { message } = reading.refusal;
-        answers.push({ ...key, state: 'Waiting', message });
+        results.push({ ...key, state: 'Waiting', message });
         continue;
       }
       const readiness = computeReadiness(reading.value);
-      const why =
+      const diagnosis =
         reading.value &&
         readiness.state !== 'Ready' &&
         explained < MAX_EXPLAINED
           ? await this.#diagnoseNotReady(reading.value)
           : undefined;
-      if (why) explained += 1;
-      const message = [readiness.message, why?.message]
+      if (diagnosis) explained += 1;
+      const message = [readiness.message, diagnosis?.message]
         .filter(Boolean)
         .join(': ');
-      const { state } = { ...readiness, ...why };
-      answers.push({ ...key, state, ...(message && { message }) });
+      const { state } = { ...readiness, ...diagnosis };
+      results.push({ ...key, state, ...(message && { message }) });
     }
-    return answers;
+    return results;
   }
 
   /** Best effort: gives no reason if the account may not read pods or events. */
@@ -221,31 +224,32 @@ export class Provisioner {
 
   /** True if all were applied. */
   async #applyAll(
-    work: ApplyPlan,
+    applyPlan: ApplyPlan,
     access: AccessByNamespace,
-    done: Outcomes,
+    outcomes: Outcomes,
   ): Promise<boolean> {
-    const checkable = work.items.filter(item => canDryRun(item, access));
-    if (!(await this.#dryRunAll(checkable, work, done))) return false;
+    const checkable = applyPlan.items.filter(item => canDryRun(item, access));
+    if (!(await this.#dryRunAll(checkable, applyPlan, outcomes))) return false;
 
-    // Apply the Namespace and its rights first: without them, the API server can't check the rest.
-    const opening = work.items.filter(item =>
+    // Apply the Namespace and its RBAC objects first: without them, the API server can't check the rest.
+    const prerequisites = applyPlan.items.filter(item =>
       isNamespacePrerequisite(item, access),
     );
-    if (!(await this.#writeAll(opening, work, done))) return false;
-    const opened = work.items.filter(
-      item => !checkable.includes(item) && !opening.includes(item),
+    if (!(await this.#writeAll(prerequisites, applyPlan, outcomes)))
+      return false;
+    const dependents = applyPlan.items.filter(
+      item => !checkable.includes(item) && !prerequisites.includes(item),
     );
-    if (!(await this.#waitForAccess(opened, done))) return false;
-    if (!(await this.#dryRunAll(opened, work, done))) return false;
+    if (!(await this.#waitForAccess(dependents, outcomes))) return false;
+    if (!(await this.#dryRunAll(dependents, applyPlan, outcomes))) return false;
 
-    const rest = work.items.filter(item => !opening.includes(item));
-    return this.#writeAll(rest, work, done);
+    const rest = applyPlan.items.filter(item => !prerequisites.includes(item));
+    return this.#writeAll(rest, applyPlan, outcomes);
   }
 
   async #waitForAccess(
     items: readonly ApplyItem[],
-    done: Outcomes,
+    outcomes: Outcomes,
   ): Promise<boolean> {
     const { objects, clock } = this.#options;
     const namespaces = new Set(
@@ -260,61 +264,63 @@ export class Provisioner {
         : waited.value && formatMissingRoleBinding(waited.value);
     const [first] = items;
     if (problem === undefined || !first) return true;
-    done.set(first, { ...first.key, outcome: 'failed', message: problem });
+    outcomes.set(first, { ...first.key, outcome: 'failed', message: problem });
     return false;
   }
 
   /** Dry-runs all items, so that the response has all problems at once. */
   async #dryRunAll(
     items: readonly ApplyItem[],
-    work: ApplyPlan,
-    done: Outcomes,
+    applyPlan: ApplyPlan,
+    outcomes: Outcomes,
   ): Promise<boolean> {
     // Nothing has changed yet, so an unreachable cluster is the only thing to report.
-    const judge = done.size === 0 ? tryKubeCall : tryKubeCallMidApply;
-    let good = true;
+    const tryCall = outcomes.size === 0 ? tryKubeCall : tryKubeCallMidApply;
+    let isValid = true;
     for (const item of items) {
-      const { outcome, unreachable } = await captureOutcome(item, judge, () =>
-        this.#dryRun(item, work),
+      const { outcome, unreachable } = await captureOutcome(item, tryCall, () =>
+        this.#dryRun(item, applyPlan),
       );
       if (outcome.outcome !== 'failed') continue;
-      done.set(item, outcome);
-      good = false;
+      outcomes.set(item, outcome);
+      isValid = false;
       if (unreachable) break;
     }
-    return good;
+    return isValid;
   }
 
   async #writeAll(
     items: readonly ApplyItem[],
-    work: ApplyPlan,
-    done: Outcomes,
+    applyPlan: ApplyPlan,
+    outcomes: Outcomes,
   ): Promise<boolean> {
     for (const item of items) {
       const { outcome } = await captureOutcome(item, tryKubeCallMidApply, () =>
-        this.#write(item, work),
+        this.#write(item, applyPlan),
       );
-      done.set(item, outcome);
+      outcomes.set(item, outcome);
       if (outcome.outcome === 'failed') return false;
     }
     return true;
   }
 
-  async #dryRun(item: ApplyItem, work: ApplyPlan): Promise<WriteResult> {
+  async #dryRun(item: ApplyItem, applyPlan: ApplyPlan): Promise<WriteResult> {
     const { manifest, key, kind, secret } = item;
-    const { author } = work;
+    const { author } = applyPlan;
     const before = await this.#options.objects.read(kind, key);
     const whole = secret
       ? withMissingValues(manifest, secret, before)
       : manifest;
-    const after = await this.#applyOne(kind, whole, work, { dryRun: true });
+    const after = await this.#applyOne(kind, whole, applyPlan, {
+      dryRun: true,
+    });
     if (before) assertGovernanceChangeAllowed(before, after, author);
     return isFailedJob(before) ? 'created' : classifyWrite(before, after);
   }
 
   async #write(
     { manifest, key, kind, secret }: ApplyItem,
-    work: ApplyPlan,
+    applyPlan: ApplyPlan,
   ): Promise<WriteResult> {
     const { objects } = this.#options;
     const before = await objects.read(kind, key);
@@ -322,11 +328,11 @@ export class Provisioner {
     if (before && isReplaced)
       await objects.remove(kind, key, before.metadata.uid);
     if (!before && key.name === ENVIRONMENT_CONFIGMAP)
-      // It says whose environment this is. Of two authors at the same time, the cluster refuses one here.
-      await objects.create(kind, toBareManifest(manifest), work.author);
+      // This ConfigMap records who owns the environment. If two authors race, the API server rejects one here.
+      await objects.create(kind, toBareManifest(manifest), applyPlan.author);
     if (secret)
-      await fillSecret(objects, kind, manifest, secret, work.replaceEdits);
-    const after = await this.#applyOne(kind, manifest, work, {});
+      await fillSecret(objects, kind, manifest, secret, applyPlan.replaceEdits);
+    const after = await this.#applyOne(kind, manifest, applyPlan, {});
     return isReplaced ? 'created' : classifyWrite(before, after);
   }
 

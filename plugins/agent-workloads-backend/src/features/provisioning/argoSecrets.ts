@@ -5,7 +5,7 @@ import { OBJECT_STORE_SECRET } from '../../core/kube/parseObjectStoreSecret';
 /** The ConfigMap that says where Argo stores the logs and files of an environment. */
 export const ARGO_CONFIGMAP = 'artifact-repositories';
 
-/** The keys that Argo reads from the Secret of the object store. Undefined if the ConfigMap has no YAML. */
+/** The keys that Argo reads from the S3 Secret. Undefined if the ConfigMap has no valid YAML. */
 export function listArgoSecretKeys(
   configMap: Record<string, unknown> | undefined,
 ): string[] | undefined {

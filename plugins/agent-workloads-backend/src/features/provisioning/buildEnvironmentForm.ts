@@ -71,18 +71,18 @@ const getImageRepository = (image: string) =>
   image.replace(/(:[^:/]*|@.*)$/, '');
 
 /**
- * An environment as answers of `templates/pipeline-environment`. `shared` has the values that the platform shares in its
- * cluster.
+ * Converts an environment to form values for `templates/pipeline-environment`. `shared` has the values that the
+ * platform shares in its cluster.
  */
 export function buildEnvironmentForm(
-  place: { cluster: string; namespace: string },
+  ref: { cluster: string; namespace: string },
   objects: readonly KubeObject[],
   shared: SharedValues,
 ): TemplateForm {
   const found = extractEnvironmentValues(objects);
   const answers = {
-    ...place,
-    ...buildFormAnswers(found, shared, place.namespace),
+    ...ref,
+    ...buildFormAnswers(found, shared, ref.namespace),
   };
   const images = selectImagesToKeep(found.images, shared);
   const values = buildHiddenValues({ ...found, images }, shared, answers);
@@ -95,7 +95,7 @@ export function buildEnvironmentForm(
     answers,
     values,
     basis: shortDigest(JSON.stringify([answers, values])),
-    // People create single objects with kubectl, too. Who owns this one owns the environment.
+    // People also create single objects with kubectl. The manager of this ConfigMap owns the environment.
     managers: listExternalManagers(own),
     notInForm: [
       ...describeCustomRequests(objects),
@@ -165,12 +165,15 @@ function describeCustomRequests(objects: readonly KubeObject[]): string[] {
 
 const LARGE_UNITS = /[MGT]i?$/;
 
-/** Kubernetes chooses the unit of a quantity, e.g. `1k` for 1000. In a unit that its field does not take, it is a plain number. */
+/**
+ * Kubernetes normalizes quantities, e.g. 1000 to `1k`. Converts to a plain number if the form field does not accept the
+ * unit.
+ */
 function normalizeQuantity(
   quantity: string | undefined,
-  taken: RegExp,
+  acceptedUnits: RegExp,
 ): string | undefined {
-  return quantity === undefined || taken.test(quantity)
+  return quantity === undefined || acceptedUnits.test(quantity)
     ? quantity
     : String(readQuantity(quantity) ?? quantity);
 }
@@ -216,7 +219,8 @@ function buildFormAnswers(
   answers.s3Size = storage.s3;
   answers.postgresSize = storage.postgres;
 
-  // The objects have one list of namespaces, and the template joins those of its form. So each may be anywhere.
+  // The objects have a single list of namespaces, into which the template merges the form's lists. So any service's
+  // field can hold them.
   let namespaces = getUnsharedValue(values, shared, 'serviceNamespaces') as
     | string[]
     | undefined;
@@ -253,7 +257,7 @@ function buildHiddenValues(
     postgresDsn: values.postgresDsn,
     agentImage: shared.agentImage ? undefined : values.agentImage,
     litellmModels: values.litellmModels,
-    // The form asks for the keys of brought services only.
+    // The form only asks for the keys of services that the user brings.
     secrets: Object.fromEntries(
       SERVICES.flatMap(({ name, install }) => {
         const source = values.secrets?.[name];

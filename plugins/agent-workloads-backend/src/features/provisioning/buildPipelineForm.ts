@@ -19,8 +19,8 @@ import { formatFieldManager } from './kubeFailures';
 import { readParameterTypes } from '../../core/api/inventory/readParameterTypes';
 
 /**
- * Digests of what `templates/new-pipeline/skeleton` writes besides the answers. Anything else is from somebody else, and
- * the template would replace it. After a change of the skeleton, a test names the parts with new digests.
+ * Digests of what `templates/new-pipeline/skeleton` writes besides the answers. Anything else was added by someone
+ * else, and the template would overwrite it. After a change to the skeleton, a test lists the parts with new digests.
  */
 const SKELETON_DIGESTS: readonly string[] = [
   '17360bac',
@@ -71,7 +71,7 @@ const secretSchema = z.tuple([
   z.strictObject({ secretRef: z.strictObject({ name: z.string() }) }),
 ]);
 
-/** A pipeline as answers of `templates/new-pipeline`. `fieldManager` is that of the user. */
+/** Converts a pipeline to form values for `templates/new-pipeline`. `fieldManager` is the user's. */
 export function buildPipelineForm(
   cluster: string,
   template: WorkflowTemplate & Pick<KubeObject, 'metadata'>,
@@ -128,7 +128,7 @@ const toDigestedPart = (title: string, value: unknown) => ({
   digest: shortDigest(canonicalJson([title, value])),
 });
 
-/** The spec of a pipeline: what the form asks, and what else the template would not write. */
+/** Splits a pipeline's spec into what the form asks for, and the parts that the template would not write. */
 export function splitPipelineSpec(template: WorkflowTemplate) {
   const { templates = [], arguments: given, ...settings } = template.spec;
   const steps = templates.map(readStep);
@@ -201,7 +201,7 @@ function readQuestions(
   }));
   return {
     answers: read.flatMap(({ question }) => question ?? []),
-    rest: read.flatMap(each => (each.question ? [] : each.parameter)),
+    rest: read.flatMap(entry => (entry.question ? [] : entry.parameter)),
   };
 }
 
@@ -216,7 +216,7 @@ function toFormQuestion(
   if (type !== 'string') return undefined;
   if (!choices) return { name, type: 'text', text: value };
   const [first = ''] = choices;
-  // The form takes a single line apart at its commas.
+  // The form splits a single line at its commas.
   const isPlain = choices.length > 1 || !first.includes(',');
   return value === first && isPlain
     ? { name, type: 'choice', choices: choices.join('\n') }

@@ -44,16 +44,16 @@ async function cancelRemoval(
   key: ObjectKey,
   dryRun: boolean,
 ): Promise<ManifestOutcome[]> {
-  const mark = await objects.read(kind, key);
-  if (!mark?.metadata.annotations?.[ANNOTATIONS.removing]) return [];
-  const { namespace } = mark.metadata;
+  const configMap = await objects.read(kind, key);
+  if (!configMap?.metadata.annotations?.[ANNOTATIONS.removing]) return [];
+  const { namespace } = configMap.metadata;
   const { quotas } = KINDS;
   const quota = await objects.read(quotas, { namespace, name: REMOVAL_QUOTA });
   if (!dryRun) {
     if (quota) await objects.remove(quotas, quota.metadata, quota.metadata.uid);
     await objects.merge(
       kind,
-      mark.metadata,
+      configMap.metadata,
       { metadata: { annotations: { [ANNOTATIONS.removing]: null } } },
       { fieldManager: REMOVAL_MANAGER },
     );

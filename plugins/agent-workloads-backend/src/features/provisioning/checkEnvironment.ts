@@ -40,8 +40,8 @@ const SERVICE_KINDS = ['Deployment', 'StatefulSet'];
 const PREPARE_JOB_KINDS = ['Job', 'Pod'];
 
 /**
- * What runs need in an environment, and whether it is there. Undefined `objects`: there is no provisioner's account. With
- * `pipeline`, only what its runs need.
+ * Checks that an environment has what runs need. `objects` is undefined if there is no provisioner account. With
+ * `pipeline`, checks only what its runs need.
  */
 export function checkEnvironment(
   objects: ClusterObjects | undefined,
@@ -67,9 +67,9 @@ export function checkEnvironment(
     const runs = checkRunPrerequisites({
       namespace,
       needs: new Map(
-        (pipeline ? [pipeline] : pipelines).map(each => [
-          each.metadata.name,
-          listStepRequirements(each, lookup),
+        (pipeline ? [pipeline] : pipelines).map(template => [
+          template.metadata.name,
+          listStepRequirements(template, lookup),
         ]),
       ),
       secrets: indexSecretKeys(Secret),
@@ -103,7 +103,7 @@ export function checkEnvironment(
   });
 }
 
-/** What runs of the pipeline lack, in words. Somebody may add it in time, so it refuses nothing. */
+/** Describes what runs of the pipeline lack. These are only warnings, because it may still be added in time. */
 export async function findMissingPrerequisites(
   pipeline: WorkflowTemplate,
   objects: ClusterObjects | undefined,
@@ -126,13 +126,13 @@ async function checkWithTimeout(
         'the portal has no provisioner account in this cluster. Set agentWorkloads.clusters[].provisioner in its config',
       ),
     ];
-  const late = skippedCheck(
+  const timedOut = skippedCheck(
     `no answer after ${CHECK_TIMEOUT_MS / 1000} seconds`,
   );
   try {
     return await Promise.race([
       check(objects),
-      pause(CHECK_TIMEOUT_MS, [late], { ref: false }),
+      pause(CHECK_TIMEOUT_MS, [timedOut], { ref: false }),
     ]);
   } catch (error) {
     return [
@@ -156,7 +156,7 @@ async function listAll(
   return Object.fromEntries(await Promise.all(lists));
 }
 
-/** Other environments with the same bucket. A host without dots is another one in each namespace. */
+/** Other environments with the same bucket. A host without dots resolves to a different service in each namespace. */
 function findNamespacesSharingBucket(
   namespace: string,
   { environments }: ClusterStore,

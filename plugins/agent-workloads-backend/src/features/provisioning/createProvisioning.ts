@@ -3,7 +3,7 @@ import type { SharedValues } from './buildEnvironmentForm';
 import { EnvironmentRemover } from './EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './Provisioner';
 
-/** The provisioning services of a cluster, with its provisioner's account. */
+/** The provisioning services of a cluster, which use its provisioner account. */
 export function createProvisioning(
   options: ProvisionerOptions & { sharedValues?: SharedValues },
 ): ClusterProvisioning {

@@ -26,19 +26,19 @@ export function diagnoseNotReady(
   pods: readonly KubeObject[],
   events: readonly KubeEvent[],
 ): string | undefined {
-  // A Job starts a new pod after each failure. The newest one knows most.
+  // A Job starts a new pod after each failure. The newest one is the most informative.
   for (const { metadata, status = {} } of sortObjectsNewestFirst(pods)) {
-    const waits = findPodBlocker(status);
-    const why = waits
-      ? formatBlockedStep(waits)
+    const blocker = findPodBlocker(status);
+    const reason = blocker
+      ? formatBlockedStep(blocker)
       : getTerminationMessage(status);
-    if (why) return `pod ${metadata.name}: ${why}`;
+    if (reason) return `pod ${metadata.name}: ${reason}`;
   }
-  const why = findPendingCause(events);
-  return why && formatBlockedStep(why);
+  const cause = findPendingCause(events);
+  return cause && formatBlockedStep(cause);
 }
 
-/** What the program of a failed container said last. */
+/** The termination message of a failed container. */
 function getTerminationMessage(status: ObjectStatus): string | undefined {
   const { initContainerStatuses = [], containerStatuses = [] } = status;
   return [...initContainerStatuses, ...containerStatuses]

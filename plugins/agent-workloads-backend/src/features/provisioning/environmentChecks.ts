@@ -16,20 +16,20 @@ import {
 /** What the cluster knows about an environment. */
 export interface EnvironmentFacts {
   namespace: string;
-  /** By pipeline. Undefined if the portal can't read all of it. */
+  /** By pipeline. Undefined if the backend can't read the whole pipeline. */
   needs: ReadonlyMap<string, readonly StepRequirements[] | undefined>;
   secrets: SecretKeys;
-  /** The keys that Argo reads from the Secret of the object store. Undefined if nobody can read its ConfigMap. */
+  /** The keys that Argo reads from the S3 Secret. Undefined if Argo's ConfigMap can't be parsed. */
   argoKeys: readonly string[] | undefined;
-  /** All others, by kind. */
+  /** All other objects, by kind. */
   objects: Readonly<Record<string, readonly KubeObject[] | undefined>>;
-  /** Whether no run uses a part of the quotas. */
+  /** True if no run is using any of the quotas. */
   isIdle: boolean;
 }
 
 type Problem = Pick<SetupLine, 'reason' | 'cure'>;
 
-/** What a run needs before it can start, and go on after its gates. */
+/** Checks what a run needs in order to start, and to continue after its gates. */
 export function checkRunPrerequisites(facts: EnvironmentFacts): SetupLine[] {
   return [
     ...toCheckResults('Secrets that runs need', [
@@ -50,12 +50,15 @@ export function checkRunPrerequisites(facts: EnvironmentFacts): SetupLine[] {
   ];
 }
 
-export function skippedCheck(why: string, what = 'What runs need'): SetupLine {
-  const reason = `Not checked: ${why}`;
+export function skippedCheck(
+  cause: string,
+  what = 'What runs need',
+): SetupLine {
+  const reason = `Not checked: ${cause}`;
   return { what, healthy: false, unchecked: true, reason };
 }
 
-/** One line for each problem, or one that says that all is well. */
+/** One line per problem, or a single healthy line. */
 export function toCheckResults(what: string, problems: Problem[]): SetupLine[] {
   return problems.length === 0
     ? [{ what, healthy: true }]
@@ -79,13 +82,13 @@ function findSecretProblems(facts: EnvironmentFacts): Problem[] {
   ]);
 }
 
-/** The answers of the form that give a key to Argo. */
+/** The form option that passes each key to Argo. */
 const FORM_OPTION_BY_KEY = {
   sessiontoken: 'The keys are temporary',
   cacert: "The store has a certificate of your company's authority",
 };
 
-/** The Job prepare works with these keys. Without them, Argo fails after the first step. */
+/** The prepare Job succeeds with these keys, but if Argo does not get them, it fails after the first step. */
 function findUnusedSecretKeys({
   secrets,
   argoKeys,
@@ -118,7 +121,7 @@ const TOKEN_SECRET_MANIFEST = JSON.stringify({
   },
 });
 
-/** Argo's part of each pod reports with this account. The portal asks for its own rights itself. */
+/** Argo's executor in each pod reports with this service account. The backend checks its own permissions separately. */
 function findMissingRbac({
   namespace,
   secrets,
@@ -128,20 +131,20 @@ function findMissingRbac({
   const bound = RoleBinding.flatMap(({ subjects }) =>
     (subjects as Array<{ name: string }> | undefined)?.map(({ name }) => name),
   );
-  const lacks = (isThere: boolean, what: string, cure: string) =>
-    isThere ? [] : [{ reason: `The ${what} does not exist`, cure: [cure] }];
+  const reportIfMissing = (exists: boolean, what: string, cure: string) =>
+    exists ? [] : [{ reason: `The ${what} does not exist`, cure: [cure] }];
   return [
-    ...lacks(
+    ...reportIfMissing(
       accounts.includes(WORKFLOW_SERVICE_ACCOUNT),
       `ServiceAccount ${WORKFLOW_SERVICE_ACCOUNT}`,
       createCommand(namespace, `serviceaccount ${WORKFLOW_SERVICE_ACCOUNT}`),
     ),
-    ...lacks(
+    ...reportIfMissing(
       secrets.has(TOKEN_SECRET_NAME),
       `Secret ${TOKEN_SECRET_NAME}`,
       `echo '${TOKEN_SECRET_MANIFEST}' | kubectl -n ${namespace} apply -f -`,
     ),
-    ...lacks(
+    ...reportIfMissing(
       bound.includes(WORKFLOW_SERVICE_ACCOUNT),
       `RoleBinding ${WORKFLOW_SERVICE_ACCOUNT}`,
       createCommand(
@@ -166,17 +169,17 @@ const formatQuantity = (resource: string, amount: number) =>
     ? `${Math.ceil(amount / 1024 ** 2)}Mi`
     : String(amount);
 
-/** Quotas into which a step does not fit. Argo tries again, but in vain. */
+/** Quotas that a step does not fit into. Argo would retry without success. */
 function findInsufficientQuotas(facts: EnvironmentFacts): Problem[] {
   const { namespace, needs, isIdle, objects } = facts;
   const steps = [...needs].flatMap(([pipeline, all = []]) =>
     all.map(({ step, size }) => ({ who: `${step} of ${pipeline}`, size })),
   );
   return (objects.ResourceQuota ?? []).flatMap(({ metadata, spec, status }) => {
-    const lacks = [...DEFAULT_QUOTA].flatMap(([resource, usual]) => {
+    const shortfalls = [...DEFAULT_QUOTA].flatMap(([resource, usual]) => {
       const amountIn = (amounts?: Record<string, string>) =>
         readQuantity(amounts?.[resource] ?? '');
-      // What runs use is free again soon.
+      // Quota that runs are using will soon be free again.
       const used = (isIdle && amountIn(status?.used)) || 0;
       const left = (amountIn(spec?.hard) ?? Infinity) - used;
       const need = Math.max(0, ...steps.map(({ size }) => size[resource] ?? 0));
@@ -186,17 +189,19 @@ function findInsufficientQuotas(facts: EnvironmentFacts): Problem[] {
         ? []
         : [{ resource, need, left: Math.max(0, left), who, enough }];
     });
-    if (lacks.length === 0) return [];
+    if (shortfalls.length === 0) return [];
     const { name } = metadata;
-    const who = [...new Set(lacks.map(each => each.who))].join(' and ');
-    const amounts = lacks.map(
+    const who = [...new Set(shortfalls.map(shortfall => shortfall.who))].join(
+      ' and ',
+    );
+    const amounts = shortfalls.map(
       ({ resource, need, left }) =>
         `${resource}: ${formatQuantity(
           resource,
           need,
         )} needed, ${formatQuantity(resource, left)} left`,
     );
-    const hard = lacks.map(({ resource, enough }) => [
+    const hard = shortfalls.map(({ resource, enough }) => [
       resource,
       formatQuantity(resource, enough),
     ]);

@@ -2,8 +2,8 @@ import { namespacedKind, KINDS } from '../../core/kube/kinds';
 import type { Manifest } from './manifests';
 
 /**
- * The kinds of objects in the namespace of an environment, in the order of applying: first rights and limits, then what
- * others refer to, then what runs, and last what uses all of it.
+ * The kinds of objects in an environment's namespace, in apply order: first RBAC and limits, then objects that others
+ * refer to, then those that run pods, and last those that use all of it.
  */
 export const CONTENT_KINDS = [
   namespacedKind('rbac.authorization.k8s.io/v1', 'RoleBinding'),
@@ -28,8 +28,8 @@ export const ENVIRONMENT_KINDS = [KINDS.namespaces, ...CONTENT_KINDS];
 /** Sorts by the order of applying. Other kinds follow at the end. Manifests of one kind keep their order. */
 export function sortByApplyOrder(manifests: readonly Manifest[]): Manifest[] {
   const rank = ({ kind }: Manifest) => {
-    const place = ENVIRONMENT_KINDS.findIndex(known => known.kind === kind);
-    return place < 0 ? ENVIRONMENT_KINDS.length : place;
+    const index = ENVIRONMENT_KINDS.findIndex(known => known.kind === kind);
+    return index < 0 ? ENVIRONMENT_KINDS.length : index;
   };
   return [...manifests].sort((a, b) => rank(a) - rank(b));
 }

@@ -51,8 +51,8 @@ interface Peer {
 const unique = (items: readonly string[]) => [...new Set(items)];
 
 /**
- * Reads an environment's objects back as values for `templates/pipeline-environment/skeleton`. The objects are the truth,
- * also after an edit with kubectl. Values that the objects don't show are absent.
+ * Reads an environment's objects back as values for `templates/pipeline-environment/skeleton`. The objects are the
+ * source of truth, even after an edit with kubectl. Values that the objects don't show are absent.
  */
 export function extractEnvironmentValues(
   objects: readonly Manifest[],
@@ -141,7 +141,7 @@ export function extractEnvironmentValues(
       loadBalancers: hard['services.loadbalancers'],
       nodePorts: hard['services.nodeports'],
     },
-    // An empty text would stand for the usual ones.
+    // An empty string would mean the default Secrets.
     secretsBeforeGate: annotations[ANNOTATIONS.secretsBeforeGate]?.replace(
       /^$/,
       ',',
@@ -170,13 +170,13 @@ function parseFloorAnnotation(pipeline: Manifest | undefined): {
 }
 
 function parseLitellmModels(config: string | undefined) {
-  const read: {
+  const parsed: {
     model_list?: Array<{
       model_name: string;
       litellm_params: { model: string; api_base?: string };
     }>;
   } = config ? parse(config) : {};
-  return read.model_list?.map(({ model_name: name, litellm_params }) => ({
+  return parsed.model_list?.map(({ model_name: name, litellm_params }) => ({
     name,
     model: litellm_params.model,
     apiBase: litellm_params.api_base ?? '',
@@ -202,7 +202,7 @@ function readEgressTargets(policies: readonly Manifest[]) {
     .filter(name => name !== 'kube-system');
   return {
     apiServerCidrs: unique(cidrs(policies.filter(isForApi))),
-    serviceCidrs: unique(cidrs(policies.filter(one => !isForApi(one)))),
+    serviceCidrs: unique(cidrs(policies.filter(policy => !isForApi(policy)))),
     serviceNamespaces: unique(namespaces),
   };
 }

@@ -9,7 +9,7 @@ import { addPipelineFormRoutes } from './pipelineForms';
 import { registerDeleteEnvironment } from './registerDeleteEnvironment';
 import { addProvisioningRoutes } from './router';
 
-/** Creates, checks and removes environments, in clusters with a provisioner's account. Tests replace `create`. */
+/** Creates, checks and removes environments, in clusters with a provisioner account. Tests replace `create`. */
 export function provisioningFeature(
   config: ProvisioningConfig,
   create = createProvisioning,
@@ -35,7 +35,7 @@ export function provisioningFeature(
         connections.map(({ store, provisioner: objects }) => {
           const { name } = store;
           const shared = config.sharedServices.find(
-            one => one.cluster === name,
+            entry => entry.cluster === name,
           );
           const provisioning =
             objects &&

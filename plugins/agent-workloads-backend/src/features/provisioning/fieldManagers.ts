@@ -16,19 +16,21 @@ const isOwnManager = (manager: string) =>
 const listManagerNames = (entries: readonly ManagedFields[] = []) =>
   entries.flatMap(({ manager }) => manager ?? []);
 
-/** Whether somebody else than the portal wrote a part of an object. */
+/** Whether a field manager other than the backend's wrote part of the object. */
 export function hasOtherWriters({ metadata }: KubeObject): boolean {
   return listManagerNames(metadata.managedFields).some(
     name => !isOwnManager(name),
   );
 }
 
-/** With which commands people edited an object. */
+/** The kubectl commands with which the object was edited. */
 export function listManualEditManagers({ metadata }: KubeObject): string[] {
   return listManagerNames(metadata.managedFields).filter(isManualEditManager);
 }
 
-/** Tools that apply the objects again, e.g. `argocd-controller` or `kubectl`. What the portal changes would not last. */
+/**
+ * Tools that re-apply the objects, e.g. `argocd-controller` or `kubectl`. They would revert the provisioner's changes.
+ */
 export function listExternalManagers(objects: readonly KubeObject[]): string[] {
   const tools = objects.flatMap(({ metadata }) => {
     // Without server-side apply, tools leave this annotation.

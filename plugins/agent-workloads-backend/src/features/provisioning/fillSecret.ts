@@ -10,7 +10,7 @@ import type { KindInfo } from '../../core/kube/kinds';
 import type { Manifest } from './manifests';
 import { buildMissingSecretData, type SecretPlan } from './secretValues';
 
-/** The field manager of the values. So applying a Secret without values never removes them. */
+/** A separate field manager for the values, so that applying a Secret without values never removes them. */
 export const SECRETS_MANAGER = 'agent-workloads-secrets';
 
 const ALPHABET =
@@ -43,7 +43,10 @@ export function withMissingValues(
   return Object.keys(data).length > 0 ? { ...manifest, data } : manifest;
 }
 
-/** Writes the missing values of a Secret. Never changes existing ones, unless they may go and have another source. */
+/**
+ * Writes the missing values of a Secret. Keeps existing values, unless `replacesOthers` is set and they have a
+ * different source.
+ */
 export async function fillSecret(
   objects: ClusterObjects,
   kind: KindInfo,
@@ -55,11 +58,11 @@ export async function fillSecret(
   const options = { fieldManager: SECRETS_MANAGER };
   for (let tries = 1; ; tries++) {
     const present = await objects.read(kind, { namespace, name });
-    const isOther =
+    const replacesValues =
       replacesOthers &&
       present &&
       getSecretSource(present) !== getSecretSource(manifest);
-    const data = isOther
+    const data = replacesValues
       ? {
           ...toRemovalPatch(getSecretData(present)),
           ...buildMissingSecretData(plan, {}, generateSecretValue),

@@ -1,6 +1,8 @@
 import type { KubeObject } from '../../core/kube/ClusterObjects';
 
-/** Parts that every version of the template makes, and what happens without them. No run would say so. */
+/**
+ * Objects that every version of the template creates, and the effect if one is missing. No run would report the cause.
+ */
 const REQUIRED_OBJECTS = [
   [
     'NetworkPolicy',

@@ -5,7 +5,7 @@ import {
 import { findSecretReferences } from '../../core/domain/pipeline/lint';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
 
-/** What the commands here have instead of values, if nobody replaced it. */
+/** The placeholders in the suggested commands, in case one was run without filling them in. */
 const PLACEHOLDERS: readonly unknown[] = [
   '',
   Buffer.from('…').toString('base64'),
@@ -14,7 +14,7 @@ const PLACEHOLDERS: readonly unknown[] = [
 /** The names of the keys of each Secret, without their values. */
 export type SecretKeys = ReadonlyMap<string, readonly string[]>;
 
-/** Who needs which keys of a Secret. No keys stand for the whole Secret. */
+/** Who needs which keys of a Secret. An empty list of keys means the whole Secret. */
 interface SecretRequirement {
   who: string;
   name: string;
@@ -57,7 +57,7 @@ export function findMissingSecrets(
   { namespace, secrets }: { namespace: string; secrets: SecretKeys },
   needs: readonly SecretRequirement[],
 ): Array<Pick<SetupLine, 'reason' | 'cure'>> {
-  // A run fills in names with parameters.
+  // Names with parameters are only resolved at run time.
   const required = needs.filter(
     ({ name, optional }) => !optional && !name.includes('{{'),
   );

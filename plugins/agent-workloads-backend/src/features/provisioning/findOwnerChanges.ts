@@ -6,10 +6,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRecord } from '../../core/domain/run/nodeShape';
 
-/** The environments to which a request gives their first owner, or another one. Nobody has checked the request yet. */
+/** The environments whose owner a request sets or changes. The request has not been validated yet. */
 export function findOwnerChanges(
   request: ManifestRequest,
-  present: (at: {
+  getMetadata: (ref: {
     namespace: string;
     name: string;
   }) => Pick<ObjectMeta, 'annotations'> | undefined,
@@ -20,7 +20,7 @@ export function findOwnerChanges(
     if (name !== ENVIRONMENT_CONFIGMAP || !isRecord(annotations)) return [];
     const owner = annotations[ANNOTATIONS.owner];
     if (typeof namespace !== 'string' || typeof owner !== 'string') return [];
-    const before = present({ namespace, name })?.annotations;
+    const before = getMetadata({ namespace, name })?.annotations;
     const title = String(annotations[ANNOTATIONS.title] || namespace);
     const former = before?.[ANNOTATIONS.owner];
     return former === owner ? [] : [{ namespace, title, owner, former }];

@@ -21,22 +21,22 @@ export function findConditionWithStatus(
 /** Why a pod does not start, by its status. Undefined if the status gives no reason. */
 export function findPodBlocker(status: ObjectStatus): BlockedStep | undefined {
   const { initContainerStatuses = [], containerStatuses = [] } = status;
-  const unplaced = findConditionWithStatus(status, 'PodScheduled', 'False');
+  const unscheduled = findConditionWithStatus(status, 'PodScheduled', 'False');
   return [
     ...[...initContainerStatuses, ...containerStatuses].map(
       formatWaitingReason,
     ),
-    unplaced ? formatRawEvent(unplaced) : '',
+    unscheduled ? formatRawEvent(unscheduled) : '',
   ]
     .map(findPodStartProblem)
     .find(Boolean);
 }
 
-/** What a waiting container says. Its last words before it ended say more. */
+/** Why a container is waiting. Prefers its last termination message, which is more informative. */
 function formatWaitingReason({ state, lastState }: ContainerStatus): string {
   const { reason, message } = state?.waiting ?? {};
-  const lastWords = lastState?.terminated?.message;
+  const terminationMessage = lastState?.terminated?.message;
   return reason
-    ? formatRawEvent({ reason, message: lastWords || message })
+    ? formatRawEvent({ reason, message: terminationMessage || message })
     : '';
 }

@@ -7,11 +7,11 @@ export interface KubeFailure {
   message: string;
   /** Fields that belong to other field managers. */
   conflicts?: Array<{ field: string; manager: string }>;
-  /** The cluster did not answer: nobody knows whether the write happened. */
+  /** The cluster was unreachable, so it is unknown whether the write happened. */
   unreachable?: true;
 }
 
-/** Runs `act`. Returns refusals of the API server and the portal. Throws if the cluster does not answer. */
+/** Runs `act`. Returns rejections by the API server or the backend. Throws if the cluster is unreachable. */
 export async function tryKubeCall<T>(
   act: () => Promise<T>,
 ): Promise<{ value: T } | { refusal: KubeFailure }> {
@@ -25,15 +25,18 @@ export async function tryKubeCall<T>(
   }
 }
 
-/** Like {@link tryKubeCall}, for callers who need the value: throws what the refusal says. */
+/** Like {@link tryKubeCall}, for callers that need the value: throws the rejection's message. */
 export async function kubeCallOrThrow<T>(act: () => Promise<T>): Promise<T> {
-  const done = await tryKubeCall(act);
-  if ('refusal' in done)
-    throw new ServiceUnavailableError(done.refusal.message);
-  return done.value;
+  const result = await tryKubeCall(act);
+  if ('refusal' in result)
+    throw new ServiceUnavailableError(result.refusal.message);
+  return result.value;
 }
 
-/** Like {@link tryKubeCall}, for steps after a change: also returns that the cluster does not answer, to report both. */
+/**
+ * Like {@link tryKubeCall}, for steps after a write: also returns an unreachable cluster as a failure, so that the
+ * response reports both.
+ */
 export async function tryKubeCallMidApply<T>(
   act: () => Promise<T>,
 ): Promise<{ value: T } | { refusal: KubeFailure }> {
@@ -139,7 +142,7 @@ function explainConflict(error: KubeApiError): KubeFailure {
   };
 }
 
-/** A field manager for people. */
+/** The display name of a field manager. */
 export function formatFieldManager(manager: string): string {
   return manager === PLATFORM_MANAGER
     ? `the platform engineers (${manager})`

@@ -19,7 +19,7 @@ const PSA_ENFORCE_LABEL = 'pod-security.kubernetes.io/enforce';
 const PSA_VERSION_LABEL = 'pod-security.kubernetes.io/enforce-version';
 /** Older versions of `restricted` demand less, and v1.0 hardly anything. */
 const ALLOWED_PSA_VERSION = /^(latest|v1\.(2[5-9]|[3-9][0-9]))$/;
-/** The namespace of the portal's accounts in install/. */
+/** The namespace of the backend's service accounts in install/. */
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 type Subject = { kind?: unknown; name?: unknown; namespace?: unknown };
 
@@ -152,7 +152,7 @@ function checkNamespaceAllowed(
   ];
 }
 
-/** Whether templates may touch a namespace. Globs never match those of the cluster and of the portal itself. */
+/** Whether templates may touch a namespace. Globs never match the cluster's system namespaces or the backend's own. */
 export function isProvisionableNamespace(
   globs: readonly string[],
   name: string,
@@ -258,7 +258,7 @@ function checkService({ spec }: Manifest, path: string): ManifestProblem[] {
       message: 'is not allowed in templates. Remove this field',
       forbidden: true,
     });
-  // The portal reads an environment's object store through its Service. An ExternalName could send it to any host.
+  // The backend reads an environment's S3 bucket through its Service. An ExternalName could send it to any host.
   if (type !== undefined && type !== 'ClusterIP')
     problems.push({
       path: `${path}.spec.type`,

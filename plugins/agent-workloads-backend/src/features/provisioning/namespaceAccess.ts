@@ -10,7 +10,7 @@ import { getManifestNamespace } from './manifests';
 import { tryKubeCall } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';
 
-/** The API server can check objects only if their namespace exists and the account has rights in it. */
+/** The API server can check objects only if their namespace exists and the account has permissions in it. */
 export type NamespaceAccessState = 'missing' | 'unbound' | 'ready';
 
 /** By namespace. */
@@ -22,7 +22,7 @@ const RBAC_POLL_INTERVAL_MS = 200;
 
 /**
  * Reads the state of each namespace. Throws if one exists but is not an environment: the request would make it one, and
- * then the portal could delete it. With install/, the cluster also refuses this to the provisioner's account.
+ * the provisioner could then delete it. With install/, the cluster also denies this to the provisioner account.
  */
 export async function readNamespaceAccess(
   objects: ClusterObjects,
@@ -56,7 +56,7 @@ function assertEnvironment(namespace: KubeObject | undefined): void {
     );
 }
 
-/** Waits for new rights. Returns the first namespace that does not get them in time. */
+/** Waits for new permissions to take effect. Returns the first namespace where they don't in time. */
 export async function waitForPermissions(
   objects: ClusterObjects,
   namespaces: Iterable<string>,
@@ -74,7 +74,7 @@ export async function waitForPermissions(
   return undefined;
 }
 
-/** Checks one right that every environment gives to the provisioner. */
+/** Checks one permission that every environment grants to the provisioner. */
 async function hasProvisionerPermissions(
   objects: ClusterObjects,
   namespace: string,
@@ -101,7 +101,7 @@ export function canDryRun(
   );
 }
 
-/** Whether other objects need this one first: a Namespace, or the rights in it. */
+/** Whether other objects need this one first: a Namespace, or the RoleBindings in it. */
 export function isNamespacePrerequisite(
   { manifest }: ApplyItem,
   access: AccessByNamespace,
@@ -113,7 +113,6 @@ export function isNamespacePrerequisite(
   );
 }
 
-/** The message if rights are missing. */
 export const formatMissingRoleBinding = (namespace: string) =>
   `The provisioner has no rights in the namespace ${namespace}. Add a RoleBinding that gives it the ClusterRole agent-workloads-provisioner-environment`;
 

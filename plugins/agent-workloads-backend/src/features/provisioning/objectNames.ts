@@ -32,6 +32,6 @@ export function getUserFieldManager(userEntityRef: string): string {
     : createHash('sha256').update(ref).digest('hex');
 }
 
-/** Whether the portal applied something for a person with this field manager. */
+/** Whether the provisioner uses this field manager when it applies for a person. */
 export const isBackendFieldManager = (manager: string): boolean =>
   manager === PLATFORM_MANAGER || /^(user:|[0-9a-f]{64}$)/.test(manager);

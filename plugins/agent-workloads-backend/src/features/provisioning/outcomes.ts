@@ -7,7 +7,6 @@ import { hasSameContent } from './manifests';
 import type { tryKubeCall } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';
 
-/** The result of a write. */
 export type WriteResult = 'created' | 'configured' | 'unchanged';
 
 /** Compares an object before and after a write. */
@@ -19,16 +18,18 @@ export function classifyWrite(
   return hasSameContent(before, after) ? 'unchanged' : 'configured';
 }
 
-/** The result for one object, and whether the cluster did not answer. `judge` says if that is part of the result. */
+/**
+ * The outcome for one object, and whether the cluster was unreachable. `tryCall` decides whether that is returned or
+ * thrown.
+ */
 export async function captureOutcome(
   { key }: ApplyItem,
-  judge: typeof tryKubeCall,
+  tryCall: typeof tryKubeCall,
   write: () => Promise<WriteResult>,
 ): Promise<{ outcome: ManifestOutcome; unreachable?: true }> {
-  const judgement = await judge(write);
-  if ('value' in judgement)
-    return { outcome: { ...key, outcome: judgement.value } };
-  const { unreachable, ...refusal } = judgement.refusal;
+  const result = await tryCall(write);
+  if ('value' in result) return { outcome: { ...key, outcome: result.value } };
+  const { unreachable, ...refusal } = result.refusal;
   return { outcome: { ...key, outcome: 'failed', ...refusal }, unreachable };
 }
 

@@ -18,7 +18,7 @@ interface Options extends RouteHelpers {
   namespacePermissions: NamespacePermissions;
 }
 
-/** Pipelines as answers of the template that makes them, for people who may change them. */
+/** Serves pipelines as form values for the template that creates them, to callers who may change them. */
 export function addPipelineFormRoutes(
   router: Router,
   { clusters, namespacePermissions, readAsPerson }: Options,

@@ -19,13 +19,15 @@ export function listGovernanceChanges(
   before: unknown,
   after: unknown,
 ): string[] {
-  const was = readPipeline(before);
-  const is = readPipeline(after);
-  if ('problems' in was || 'problems' in is)
+  const previous = readPipeline(before);
+  const current = readPipeline(after);
+  if ('problems' in previous || 'problems' in current)
     return ['a pipeline that the portal can’t read'];
-  const now = extractGovernedParts(is.pipeline);
-  return [...extractGovernedParts(was.pipeline)]
-    .filter(([what, value]) => !isDeepStrictEqual(now.get(what), value))
+  const currentParts = extractGovernedParts(current.pipeline);
+  return [...extractGovernedParts(previous.pipeline)]
+    .filter(
+      ([what, value]) => !isDeepStrictEqual(currentParts.get(what), value),
+    )
     .map(([what]) => what);
 }
 

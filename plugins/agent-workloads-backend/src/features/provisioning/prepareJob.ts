@@ -17,14 +17,14 @@ import { findConditionWithStatus } from './findPodBlocker';
 const PREPARE_JOB_NAME = 'agent-workloads-prepare';
 const CHECK_TITLE = 'Bucket and database';
 
-/** Newest first: each change of the environment makes another one. */
+/** Newest first: each change to the environment creates another Job. */
 const filterPrepareJobs = (jobs: readonly KubeObject[]) =>
   sortObjectsNewestFirst(jobs).filter(
     ({ metadata }) =>
       metadata.labels?.['app.kubernetes.io/name'] === PREPARE_JOB_NAME,
   );
 
-/** What the Job said last that checks and prepares the bucket and the database. */
+/** The latest result of the Job that checks and prepares the bucket and the database. */
 export function checkPrepareJob(
   jobs: readonly KubeObject[],
   pods: readonly KubeObject[],
@@ -39,18 +39,24 @@ export function checkPrepareJob(
   const end = (['Complete', 'Failed'] as const)
     .map(type => findConditionWithStatus(job.status ?? {}, type, 'True'))
     .find(Boolean);
-  const at = ['Checked', end?.lastTransitionTime].filter(Boolean).join(' ');
+  const checkedAt = ['Checked', end?.lastTransitionTime]
+    .filter(Boolean)
+    .join(' ');
   if (state === 'Ready')
-    return { what: CHECK_TITLE, healthy: true, reason: at };
-  const own = Object.entries(job.spec?.selector?.matchLabels ?? {});
-  const why = diagnoseNotReady(
+    return { what: CHECK_TITLE, healthy: true, reason: checkedAt };
+  const selector = Object.entries(job.spec?.selector?.matchLabels ?? {});
+  const diagnosis = diagnoseNotReady(
     pods.filter(({ metadata: { labels } }) =>
-      own.every(([label, value]) => labels?.[label] === value),
+      selector.every(([label, value]) => labels?.[label] === value),
     ),
     [],
   );
-  return why || state === 'Failed'
-    ? { what: CHECK_TITLE, healthy: false, reason: `${at}: ${why ?? message}` }
+  return diagnosis || state === 'Failed'
+    ? {
+        what: CHECK_TITLE,
+        healthy: false,
+        reason: `${checkedAt}: ${diagnosis ?? message}`,
+      }
     : skippedCheck(
         `the Job ${job.metadata.name} (${job.metadata.creationTimestamp}) ${message}`,
         CHECK_TITLE,
@@ -67,7 +73,9 @@ interface JobSpec {
   template?: { metadata?: { labels?: Record<string, string> } };
 }
 
-/** Runs the Job again, also if one still waits for an old address. It gets no time to live, so that its answer stays. */
+/**
+ * Reruns the Job, even if one is still waiting on an old address. It gets no TTL, so that its result stays readable.
+ */
 export async function runPrepareJob(
   objects: ClusterObjects,
   namespace: string,
@@ -87,25 +95,29 @@ export async function runPrepareJob(
     template,
     ...spec
   } = job.spec as JobSpec;
-  const own = Object.entries(template?.metadata?.labels ?? {}).filter(
+  const podLabels = Object.entries(template?.metadata?.labels ?? {}).filter(
     ([label]) => !JOB_CONTROLLER_LABEL.test(label),
   );
-  const pod = { ...template, metadata: { labels: Object.fromEntries(own) } };
+  const pod = {
+    ...template,
+    metadata: { labels: Object.fromEntries(podLabels) },
+  };
   for (const old of jobs)
     await objects.remove(kind, old.metadata, old.metadata.uid);
-  const again = {
+  const bareJob = {
     apiVersion,
     kind: 'Job',
     metadata: { namespace, name, labels },
   };
   const options = { fieldManager: PLATFORM_MANAGER };
-  // Who applies a field must apply it again each time. So the spec with the defaults of the cluster is only created.
+  // A manager that applies a field must re-apply it every time. So the spec, which includes the cluster's defaults, is
+  // only created.
   await objects.create(
     kind,
-    { ...again, spec: { ...spec, template: pod } },
+    { ...bareJob, spec: { ...spec, template: pod } },
     options,
   );
   // Pruning finds only what was applied.
-  await objects.apply(kind, again, options);
+  await objects.apply(kind, bareJob, options);
   return { changed: true, message: `The Job ${name} runs` };
 }

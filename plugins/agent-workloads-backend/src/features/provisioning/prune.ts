@@ -22,25 +22,25 @@ const isStateful = ({ kind }: { kind: string }) => kind === 'StatefulSet';
 /** Deletes objects with these labels that the same field manager applied and the request lacks. Stops at a failure. */
 export async function prune(
   objects: ClusterObjects,
-  { items, prune: asked, author }: ApplyPlan,
+  { items, prune: request, author }: ApplyPlan,
   options: {
     limits: ProvisioningAllowlist;
     access: AccessByNamespace;
     dryRun: boolean;
   },
 ): Promise<ManifestOutcome[]> {
-  if (!asked) return [];
+  if (!request) return [];
   const identities = new Set(items.map(({ key }) => getObjectIdentity(key)));
   const outcomes: ManifestOutcome[] = [];
   const dataServices: string[] = [];
   const kinds = await listPrunableKinds(objects, items, options.limits);
-  // The objects of a service have its name. So the StatefulSets come first, because they say which services have data.
+  // A service's objects are named after it. StatefulSets come first, because they show which services have data.
   kinds.sort((a, b) => Number(isStateful(b)) - Number(isStateful(a)));
   for (const kind of kinds) {
     for (const [namespace, state] of options.access) {
       if (state !== 'ready') continue;
       const listing = await tryKubeCallMidApply(() =>
-        objects.list(kind, { namespace, labelSelector: asked.labelSelector }),
+        objects.list(kind, { namespace, labelSelector: request.labelSelector }),
       );
       if ('refusal' in listing)
         return [...outcomes, toListFailure(kind, namespace, listing.refusal)];
@@ -53,7 +53,7 @@ export async function prune(
           dataServices.includes(key.name)
         )
           continue;
-        if (asked.data === 'keep' && isStateful(kind)) {
+        if (request.data === 'keep' && isStateful(kind)) {
           dataServices.push(key.name);
           continue;
         }
@@ -61,7 +61,7 @@ export async function prune(
           assertRemovable(object, author);
           if (options.dryRun) return;
           await objects.remove(kind, key, object.metadata.uid);
-          if (asked.data === 'delete') await removeVolumes(objects, object);
+          if (request.data === 'delete') await removeVolumes(objects, object);
         });
         outcomes.push(
           'refusal' in removal
@@ -75,7 +75,7 @@ export async function prune(
   return outcomes;
 }
 
-/** Somebody wrote values into a Secret that the portal made. */
+/** True if someone else wrote values into a Secret that the provisioner created. */
 function hasExternalSecretValues(object: KubeObject): boolean {
   return object.kind === 'Secret' && hasOtherWriters(object);
 }

@@ -32,7 +32,7 @@ const READINESS_BY_KIND: Record<
 export function computeReadiness(object: StoredObject | undefined): Readiness {
   if (!object) return { state: 'Missing', message: 'does not exist' };
   if (object.metadata.deletionTimestamp) return waiting('is being deleted');
-  // With this condition of kstatus, a controller says that waiting does not help.
+  // With this kstatus condition, a controller reports that waiting will not help.
   const stalled = findConditionWithStatus(
     object.status ?? {},
     'Stalled',
@@ -99,8 +99,8 @@ function getPodReadiness({ status = {} }: StoredObject): Readiness {
   if (phase === 'Failed') return failed(message);
   if (phase === 'Succeeded' || findConditionWithStatus(status, 'Ready', 'True'))
     return READY;
-  const why = findPodBlocker(status);
-  return waiting(why ? formatBlockedStep(why) : `is ${phase}`);
+  const blocker = findPodBlocker(status);
+  return waiting(blocker ? formatBlockedStep(blocker) : `is ${phase}`);
 }
 
 /** A status that is older than the spec says nothing about it. */

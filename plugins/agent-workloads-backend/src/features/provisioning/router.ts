@@ -30,17 +30,17 @@ export function addProvisioningRoutes(
     }),
   );
 
-  const addManifestRoute = (does: 'plan' | 'apply') =>
+  const addManifestRoute = (operation: 'plan' | 'apply') =>
     router.post(
-      `/clusters/:cluster/manifests/${does}`,
+      `/clusters/:cluster/manifests/${operation}`,
       change(req => {
         const { cluster = '' } = req.params;
         const request: ManifestRequest = req.body;
         return {
-          eventId: `manifests-${does}`,
-          severityLevel: does === 'plan' ? 'low' : 'high',
+          eventId: `manifests-${operation}`,
+          severityLevel: operation === 'plan' ? 'low' : 'high',
           meta: requestMeta(request),
-          act: caller => provisioning[does](cluster, request, caller),
+          act: caller => provisioning[operation](cluster, request, caller),
           resultMeta,
         };
       }),
@@ -132,7 +132,7 @@ function formatObjectPath({
   return [kind, namespace, name].filter(Boolean).join('/');
 }
 
-/** Not validated yet: skips everything that is not a short text. */
+/** The manifest is not validated yet, so this skips everything but short strings. */
 function formatRawManifestPath(manifest: unknown): string {
   const { kind, metadata } = manifest as {
     kind?: unknown;

@@ -66,11 +66,11 @@ export function readSecretPlan(
 
 function readGenerated(list: string | undefined, path: string) {
   const generate = splitCommaList(list);
-  const good =
+  const isValid =
     generate.length > 0 &&
     generate.length <= MAX_KEYS &&
     generate.every(key => SECRET_KEY_PATTERN.test(key));
-  return good
+  return isValid
     ? { plan: { generate, given: {} } }
     : annotationProblem(
         path,

@@ -102,10 +102,11 @@ export class ApprovalAnswers {
       await new Promise<void>(resolve => clock.schedule(resolve, POLL_MS));
       if (caller.signal.aborted || this.#isStopping) break;
       // Every replica watches the workload, and an undecided request only changes with it.
-      const now = live.find(approval.workload)?.stored.metadata.resourceVersion;
-      const isSame = now !== undefined && now === version;
+      const currentVersion = live.find(approval.workload)?.stored.metadata
+        .resourceVersion;
+      const isSame = currentVersion !== undefined && currentVersion === version;
       if (isSame && isUndecided(approval) && !hasResult(approval)) continue;
-      version = now;
+      version = currentVersion;
       approval = await this.getById(id, caller);
       const isBusy = hasResult(approval, ['queued', 'running', 'waiting']);
       if (!isUndecided(approval) && !isBusy) break;
@@ -142,7 +143,10 @@ export class ApprovalAnswers {
     return this.#read(workload, request, caller, stoppedBy);
   }
 
-  /** Only the first attempt counts: a program takes one answer. `stoppedBy` is for a stop that the cache may not have yet. */
+  /**
+   * Only the first attempt counts, because a client acts on one answer. `stoppedBy` covers a stop that the cache may
+   * not have yet.
+   */
   async #read(
     ref: WorkloadRef,
     stored: StoredRequest | undefined,
@@ -152,7 +156,7 @@ export class ApprovalAnswers {
     const { workloads, artifacts, portalUrl } = this.#options;
     const workload = await workloads.get({ ...ref, attempt: 1 }, caller);
     const { uid } = workload;
-    const { seen, files } = await artifacts.read(
+    const { seen: snapshot, files } = await artifacts.read(
       { ...ref, uid, attempt: 1 },
       caller,
     );
@@ -162,8 +166,10 @@ export class ApprovalAnswers {
     const isLost = !request && key !== undefined && 'digest' in key;
     const stop = this.#describeStop(workload, request, stoppedBy);
     const answerAt = async (nodeId: string | undefined) => {
-      const gate = workload.gateHistory.find(one => one.nodeId === nodeId);
-      const found = seen.gates().find(one => one.gate.nodeId === nodeId);
+      const gate = workload.gateHistory.find(entry => entry.nodeId === nodeId);
+      const found = snapshot
+        .gates()
+        .find(entry => entry.gate.nodeId === nodeId);
       const trusted = isLost ? undefined : found?.trusted;
       return toApprovalView({
         ...{ workload, gate, portalUrl, isLost, stop },

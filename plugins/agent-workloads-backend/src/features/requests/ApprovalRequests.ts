@@ -67,14 +67,14 @@ interface Options extends LaunchOptions {
   clock: Clock;
 }
 
-/** A call, with who makes it and where it asks. */
+/** An API call, with its caller and target namespace. */
 interface ApprovalCall {
   request: ApprovalRequest;
   credentials: BackstageCredentials;
-  /** Undefined if a service asks alone. */
+  /** Undefined if a service calls on its own behalf. */
   person: Person | undefined;
   caller: string;
-  /** Of the request as it was sent. */
+  /** The digest of the request as it was sent. */
   callDigest: string;
   id: string;
   cluster: string;
@@ -91,7 +91,7 @@ interface ValidatedCall extends PreparedLaunch {
 
 const CONFIG_KEY = 'agentWorkloads.approvals';
 
-/** Takes what programs ask. Stores it, and launches a workload that is only a gate. */
+/** Accepts approval requests from clients: stores each, and launches a workload that consists of a single gate. */
 export class ApprovalRequests {
   readonly #options: Options;
   readonly #open: OpenRequestLimiter;
@@ -101,7 +101,7 @@ export class ApprovalRequests {
     this.#open = new OpenRequestLimiter(options);
   }
 
-  /** The same caller and key ask only once, also if the workload is gone. */
+  /** Idempotent per caller and key, even after the workload is gone. */
   async submit(
     request: ApprovalRequest,
     credentials: BackstageCredentials,
@@ -116,11 +116,11 @@ export class ApprovalRequests {
       isNew,
       warnings,
     });
-    const known = await this.#findExisting(call);
+    const existing = await this.#findExisting(call);
     // Only the caller's key gives this id, so the request is theirs.
-    if (known && !known.caller) await requests.recordCaller(id, caller);
-    if (known?.workloadUid !== undefined)
-      return receipt(known.workloadUid, false, known.warnings);
+    if (existing && !existing.caller) await requests.recordCaller(id, caller);
+    if (existing?.workloadUid !== undefined)
+      return receipt(existing.workloadUid, false, existing.warnings);
     const { content, existingUid, ...launch } = await this.#check(call);
     const { warnings } = launch;
     if (existingUid !== undefined) {
@@ -135,9 +135,10 @@ export class ApprovalRequests {
       webhook: call.request.webhook ?? undefined,
       metadata: call.request.metadata ?? undefined,
     };
-    // Parallel calls can fill the last places, while decided requests still count. `assertRoom` frees those, or throws.
+    // Parallel calls can take the last slots while decided requests still count. `assertBelowLimit` closes those, or
+    // throws.
     while (!(await requests.add(row, content, approvalsConfig.maxOpenRequests)))
-      await this.#open.assertRoom({ id, caller });
+      await this.#open.assertBelowLimit({ id, caller });
     // Two calls with this key may have come at the same time.
     assertSameCallDigest(await requests.get(id), callDigest);
     const { uid, isNew } = await this.#create(launch).catch(async error => {
@@ -149,16 +150,16 @@ export class ApprovalRequests {
     return receipt(uid, isNew, warnings);
   }
 
-  /** Runs the checks of `ask`, and asks nobody. */
+  /** Runs the checks of `submit` without creating anything. */
   async preview(
     request: ApprovalRequest,
     credentials: BackstageCredentials,
     key?: string,
   ): Promise<LaunchPreview> {
     const call = await this.#resolveCall(request, credentials, key);
-    const known = await this.#findExisting(call);
+    const existing = await this.#findExisting(call);
     const { workload, terms, problems, warnings } =
-      known?.workloadUid === undefined
+      existing?.workloadUid === undefined
         ? await this.#check(call)
         : await this.#prepare(call);
     return {
@@ -170,20 +171,20 @@ export class ApprovalRequests {
     };
   }
 
-  /** The request that this key has already made. Throws if it has other content. */
+  /** The request that was already submitted with this key. Throws if its content differs. */
   async #findExisting(call: ApprovalCall): Promise<StoredRequest | undefined> {
     const { requestStore, clusters, clock } = this.#options;
     const { id: name, cluster, namespace } = call;
-    const known = await requestStore.get(name);
-    if (known && isAbandoned(known, clock.now())) {
+    const existing = await requestStore.get(name);
+    if (existing && isAbandoned(existing, clock.now())) {
       const store = getClusterOrThrow(clusters, cluster);
       if (!(await store.readWorkload({ namespace, name }))) {
-        await requestStore.discard(known);
+        await requestStore.discard(existing);
         return undefined;
       }
     }
-    assertSameCallDigest(known, call.callDigest);
-    return known;
+    assertSameCallDigest(existing, call.callDigest);
+    return existing;
   }
 
   /** Everything that can refuse a new request, including the cluster's schema and admission. */
@@ -302,7 +303,10 @@ export class ApprovalRequests {
     return { ...launch, problems, warnings, content };
   }
 
-  /** A person who launches gets a warning. A program would only learn it at the deadline. */
+  /**
+   * Too few approvers is only a warning at a manual launch. Here it is an error: a client would only notice at the
+   * deadline.
+   */
   async #checkApproverCount({ terms }: PreparedLaunch): Promise<Problem[]> {
     const { absentApprovers } = this.#options;
     let [check] = await absentApprovers.check([terms]);
@@ -312,7 +316,7 @@ export class ApprovalRequests {
     return [{ code: 'NoApprover', field: 'approvers', message }];
   }
 
-  /** Asks for the permission first, so that nobody else learns what a namespace or a template has. */
+  /** Checks the permission first, so that unauthorized callers learn nothing about a namespace or its templates. */
   async #getPipeline({
     credentials,
     cluster,
@@ -335,7 +339,7 @@ export class ApprovalRequests {
     return pipeline;
   }
 
-  /** After an error, looks for the workload: the cluster may have created it although its answer was lost. */
+  /** After an error, looks for the workload: the cluster may have created it even though the response was lost. */
   async #create(
     launch: PreparedLaunch,
   ): Promise<{ uid: string; isNew: boolean }> {
@@ -344,9 +348,9 @@ export class ApprovalRequests {
       const created = await this.#createWorkload(launch, { dryRun: false });
       return { uid: created.metadata.uid, isNew: true };
     } catch (error) {
-      const there = await launch.store.readWorkload(metadata);
-      if (!there || !areSpecsEquivalent(there.spec, spec)) throw error;
-      return { uid: there.metadata.uid, isNew: !ConflictError.is(error) };
+      const existing = await launch.store.readWorkload(metadata);
+      if (!existing || !areSpecsEquivalent(existing.spec, spec)) throw error;
+      return { uid: existing.metadata.uid, isNew: !ConflictError.is(error) };
     }
   }
 
@@ -364,11 +368,11 @@ export class ApprovalRequests {
 }
 
 function assertSameCallDigest(
-  known: StoredRequest | undefined,
+  existing: StoredRequest | undefined,
   callDigest: string,
 ) {
-  if (known && known.callDigest !== callDigest)
-    throw idempotencyConflictError(known.id);
+  if (existing && existing.callDigest !== callDigest)
+    throw idempotencyConflictError(existing.id);
 }
 
 function idempotencyConflictError(id: string): ConflictError {

@@ -36,7 +36,7 @@ export class OpenRequestLimiter {
     this.#options = options;
   }
 
-  /** Throws if the caller has no room for the request `id`. `RequestTable.add` counts again, under a lock. */
+  /** Throws if the request `id` would exceed the caller's limit. `RequestStore.add` counts again, under a lock. */
   async assertBelowLimit({
     id,
     caller,
@@ -50,7 +50,7 @@ export class OpenRequestLimiter {
     // More than `max` are stored as open if the limit was off or higher before.
     for (;;) {
       const stored = await requests.listOpen(caller, 2 * max);
-      if (stored.length < max || stored.some(one => one.id === id)) return;
+      if (stored.length < max || stored.some(other => other.id === id)) return;
       let open = 0;
       for (const request of stored) {
         if (await this.#isOpen(request)) open += 1;
@@ -92,7 +92,7 @@ export class OpenRequestLimiter {
         stored.metadata.deletionTimestamp
       );
     } catch (error) {
-      // While its cluster is unavailable, a request keeps its place.
+      // While its cluster is unavailable, a request counts as open.
       if (ServiceUnavailableError.is(error)) return true;
       throw error;
     }

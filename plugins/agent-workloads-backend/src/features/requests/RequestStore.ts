@@ -4,20 +4,19 @@ import type { RequestContent } from '../../core/domain/request/requestContent';
 import type { RequestKey } from '../../core/domain/request/requestKey';
 import { toStorable } from '../../core/storage/history/storable';
 
-/** What a webhook can tell. */
 export type WebhookEvent =
   | 'approval.decided'
   | 'approval.stopped'
   | 'approval.done';
 
-/** How far the portal is with the webhook of a request. */
+/** The delivery state of a request's webhook. */
 export interface WebhookDelivery {
-  /** Undefined if nothing is left to say. */
+  /** Undefined if no event is left to send. */
   event?: WebhookEvent;
   tries: number;
-  /** The first try of this event. */
+  /** The time of the first delivery attempt for this event. */
   since?: string;
-  /** When to look again. */
+  /** When the dispatcher next checks this delivery. */
   due?: string;
   problem?: string;
 }
@@ -27,7 +26,7 @@ export interface StoredRequest {
   id: string;
   cluster: string;
   namespace: string;
-  /** Undefined until the portal knows that the workload exists. */
+  /** Undefined until the backend knows that the workload exists. */
   workloadUid?: string;
   callDigest: string;
   createdAt: string;
@@ -76,7 +75,7 @@ const COLUMNS_WITHOUT_CONTENT = [
 ];
 const MAX_DUE_WEBHOOKS = 200;
 
-/** What programs have asked, in the plugin's database. */
+/** Stores approval requests in the plugin's database. */
 export class RequestStore {
   readonly #db: Knex;
 
@@ -192,14 +191,14 @@ export class RequestStore {
     );
   }
 
-  /** Gives a request to its workload. A later one with the same name and parameters gets nothing of it. */
+  /** A later workload with the same name and parameters has no access to a bound request. */
   async bindToWorkload(id: string, workloadUid: string): Promise<void> {
     await this.#rows()
       .where({ id, workload_uid: null })
       .update({ workload_uid: workloadUid });
   }
 
-  /** Undefined if this workload has no such request. Rejects if somebody changed it. */
+  /** Undefined if this workload has no such request. Rejects if the content does not match the digest. */
   async getContent({
     id,
     workloadUid,
@@ -217,12 +216,12 @@ export class RequestStore {
       throw new Error(
         `the database of the portal has other content for ${id} than its workload names`,
       );
-    // The portal may have died right after it made the workload.
+    // The backend may have crashed right after it created the workload.
     if (row.workload_uid === null) await this.bindToWorkload(id, workloadUid);
     return content;
   }
 
-  /** The ids of requests whose webhooks need a look. */
+  /** Returns request ids. */
   listDueWebhooks(now: Date): Promise<string[]> {
     return this.#rows()
       .where('webhook_due', '<=', now.toISOString())
@@ -231,14 +230,18 @@ export class RequestStore {
       .pluck('id');
   }
 
-  /** False if another replica has changed the delivery since `seen`. */
+  /** False if another replica has changed the delivery since `expected` was read. */
   async updateDelivery(
     id: string,
-    seen: WebhookDelivery,
+    expected: WebhookDelivery,
     next: WebhookDelivery,
   ): Promise<boolean> {
     const changed = await this.#rows()
-      .where({ id, webhook_event: seen.event, webhook_tries: seen.tries })
+      .where({
+        id,
+        webhook_event: expected.event,
+        webhook_tries: expected.tries,
+      })
       .update({
         webhook_event: next.event ?? null,
         webhook_tries: next.tries,
@@ -249,7 +252,7 @@ export class RequestStore {
     return changed > 0;
   }
 
-  /** Deletes the requests of workloads that the archive has forgotten. */
+  /** Deletes the requests of workloads that are no longer in the archive. */
   async prune(before: Date): Promise<void> {
     await this.#rows()
       .where('created_at', '<', before.toISOString())

@@ -45,10 +45,13 @@ const REQUEST_TIMEOUT_MS = 15_000;
 const FIRST_RETRY_MS = 5_000;
 const HOUR_MS = 60 * 60_000;
 const DAY_MS = 24 * HOUR_MS;
-/** A change of the workload brings a pass at once. This is for one that somebody deleted while no replica ran. */
+/**
+ * A workload change triggers a reconcile immediately. The resync catches workloads deleted while no replica was
+ * running.
+ */
 const RESYNC_INTERVAL_MS = 10 * 60_000;
 
-/** Sends programs their answers, at least once. The database has what is left to send, so any replica can go on. */
+/** Delivers webhooks at least once. Pending deliveries are in the database, so any replica can resume them. */
 export class WebhookDispatcher {
   readonly #options: Options;
   readonly #controller: Controller;
@@ -104,7 +107,7 @@ export class WebhookDispatcher {
     const isDue = (delivery.due ?? '') <= now;
     if (delivery.tries > 0 && !isDue) return;
     const credentials = await auth.getOwnServiceCredentials();
-    const move = (next: WebhookDelivery) =>
+    const updateDelivery = (next: WebhookDelivery) =>
       requestStore.updateDelivery(id, delivery, next);
     let approval: Approval;
     try {
@@ -113,9 +116,10 @@ export class WebhookDispatcher {
       // The workload may be about to exist.
       const isLost = this.#timestampAfter(-DAY_MS) > request.createdAt;
       const problem = 'The workload of the request is gone';
-      if (NotFoundError.is(error) && isLost) await move({ tries: 0, problem });
+      if (NotFoundError.is(error) && isLost)
+        await updateDelivery({ tries: 0, problem });
       else
-        await move({
+        await updateDelivery({
           ...delivery,
           due: this.#timestampAfter(2 * REQUEST_TIMEOUT_MS),
         });
@@ -124,9 +128,9 @@ export class WebhookDispatcher {
     }
     const { event } = request.delivery;
     if (isAboutToEnd(event, approval) && !(delivery.since && isDue)) {
-      // Argo ends the run within seconds, and then one call says everything.
+      // Argo ends the run within seconds, and then a single event carries the final state.
       if (!delivery.since)
-        await move({
+        await updateDelivery({
           ...delivery,
           since: now,
           due: this.#timestampAfter(END_WAIT_MS),
@@ -135,17 +139,20 @@ export class WebhookDispatcher {
       await this.#attemptDelivery(request, event, approval, signal);
     else if (event === 'approval.stopped' && approval.isEnded) {
       // Nobody can stop it any more.
-      const isMoved = await move({
+      const isUpdated = await updateDelivery({
         event: 'approval.done',
         tries: 0,
         due: now,
       });
-      if (isMoved) await this.reconcile(id, signal);
+      if (isUpdated) await this.reconcile(id, signal);
     } else if (approval.state === 'Failed' && hasResult(approval, ['running']))
       // The workload has ended, so it won't change when the action does.
-      await move({ ...delivery, due: this.#timestampAfter(POLL_INTERVAL_MS) });
+      await updateDelivery({
+        ...delivery,
+        due: this.#timestampAfter(POLL_INTERVAL_MS),
+      });
     else if (isDue)
-      await move({
+      await updateDelivery({
         ...delivery,
         due: this.#timestampAfter(RESYNC_INTERVAL_MS),
       });
@@ -159,10 +166,10 @@ export class WebhookDispatcher {
   ): Promise<void> {
     const { requestStore, logger } = this.#options;
     const { since = this.#timestampAfter(0), tries } = delivery;
-    // Only one replica gets this try. If it dies, the try is due again.
+    // Only one replica claims this attempt. If it crashes, the attempt becomes due again.
     const due = this.#timestampAfter(2 * REQUEST_TIMEOUT_MS);
-    const mine = { ...delivery, since, tries: tries + 1, due };
-    if (!(await requestStore.updateDelivery(id, delivery, mine))) return;
+    const claimed = { ...delivery, since, tries: tries + 1, due };
+    if (!(await requestStore.updateDelivery(id, delivery, claimed))) return;
     const messageId = `${id}_${event.replace('approval.', '')}`;
     const message = { type: event, timestamp: since, data: approval };
     const failure = await this.#send(webhook, messageId, message, signal);
@@ -176,14 +183,14 @@ export class WebhookDispatcher {
         tries: 0,
         problem: `${problem}. The portal gave up after a day`,
       };
-      logger.warn('a webhook got no answer for a day', { id, problem });
+      logger.warn('Gave up delivering webhook after a day', { id, problem });
     } else if (failure) {
       const { problem, retryAfterMs = 0 } = failure;
       const backoff = Math.min(HOUR_MS, FIRST_RETRY_MS * 2 ** tries);
-      const pause = Math.max(backoff, Math.min(DAY_MS, retryAfterMs));
-      next = { ...mine, problem, due: this.#timestampAfter(pause) };
+      const delayMs = Math.max(backoff, Math.min(DAY_MS, retryAfterMs));
+      next = { ...claimed, problem, due: this.#timestampAfter(delayMs) };
     }
-    await requestStore.updateDelivery(id, mine, next);
+    await requestStore.updateDelivery(id, claimed, next);
   }
 
   /** The event to wait for after this one. */
@@ -205,7 +212,7 @@ export class WebhookDispatcher {
       : { tries: 0 };
   }
 
-  /** Returns why it failed. The path of an address can be a secret, so no message has it. */
+  /** Returns the failure, if any. The URL's path can be a secret, so messages contain only the origin. */
   async #send(
     address: string,
     messageId: string,
@@ -216,7 +223,7 @@ export class WebhookDispatcher {
     const { origin } = new URL(address);
     const now = clock.now();
     try {
-      // The config may have changed since somebody asked.
+      // The config may have changed since the request was submitted.
       const { secret, payload } = getWebhookTarget(
         address,
         approvalsConfig.webhooks,
@@ -226,7 +233,7 @@ export class WebhookDispatcher {
       const short = { id, state, url, mayProceed, isEnded, metadata };
       const data = payload === 'short' ? short : full;
       const body = JSON.stringify({ ...message, data });
-      const answer = await fetch(address, {
+      const response = await fetch(address, {
         method: 'POST',
         headers: {
           'content-type': 'application/json',
@@ -241,9 +248,9 @@ export class WebhookDispatcher {
           AbortSignal.timeout(REQUEST_TIMEOUT_MS),
         ]),
       });
-      await answer.body?.cancel();
-      if (answer.ok) return undefined;
-      const { status, headers } = answer;
+      await response.body?.cancel();
+      if (response.ok) return undefined;
+      const { status, headers } = response;
       const hint = status < 400 ? ', and the portal follows no redirect' : '';
       const advice =
         status === 413 ? '. Set payload: short for this origin' : '';

@@ -7,13 +7,13 @@ import { InputError } from '@backstage/errors';
 import { listUserParameters } from '../../core/domain/pipeline/preflightParameters';
 import type { WorkflowTemplate } from '../../core/domain/run/argo';
 
-/** A parameter of a workload has at most this many characters, and a pipeline with a step that asks has this many. */
+/** The maximum length of a workload parameter. A pipeline with a request step has `MAX_PARTS` such parameters. */
 const PART_LENGTH = 768;
 const MAX_PARTS = 12;
 const APPLY_PIPELINE_HINT =
   'Apply examples/approvals/pipeline.yaml in its namespace';
 
-/** The parameters of the workload that asks. A pipeline with a step that asks gets the whole request in parts. */
+/** The parameters of a request's workload. A pipeline with a request step gets the whole request, split into parts. */
 export function buildRequestParameters(
   pipeline: WorkflowTemplate,
   {
@@ -22,14 +22,14 @@ export function buildRequestParameters(
     digest,
   }: { request: ApprovalRequest; proposal: Proposal; digest: string },
 ): Record<string, string> {
-  const open = listUserParameters(pipeline);
+  const userParameters = listUserParameters(pipeline);
   const { name } = pipeline.metadata;
-  if (open.includes(REQUEST_PARAMETERS.digest))
+  if (userParameters.includes(REQUEST_PARAMETERS.digest))
     return {
       [REQUEST_PARAMETERS.digest]: digest,
       ...(origin?.task && { [REQUEST_PARAMETERS.task]: origin.task }),
     };
-  if (!open.includes('request_01'))
+  if (!userParameters.includes('request_01'))
     throw new InputError(
       `The pipeline ${name} takes no requests. ${APPLY_PIPELINE_HINT}`,
     );
@@ -37,21 +37,21 @@ export function buildRequestParameters(
     throw new InputError(
       `The pipeline ${name} takes no files. ${APPLY_PIPELINE_HINT}`,
     );
-  // Whole characters, because half of one is no valid text.
-  const letters = [...JSON.stringify({ ...origin, proposal })];
-  const count = Math.ceil(letters.length / PART_LENGTH);
+  // Splits by code point, because half a surrogate pair is not valid text.
+  const characters = [...JSON.stringify({ ...origin, proposal })];
+  const count = Math.ceil(characters.length / PART_LENGTH);
   if (count > MAX_PARTS)
     throw new InputError(
       `The request has ${
-        letters.length
+        characters.length
       } characters of JSON, and the pipeline ${name} takes ${
         MAX_PARTS * PART_LENGTH
       }. ${APPLY_PIPELINE_HINT}`,
     );
   return Object.fromEntries(
-    Array.from({ length: count }, (_, at) => [
-      `request_${String(at + 1).padStart(2, '0')}`,
-      letters.slice(at * PART_LENGTH, (at + 1) * PART_LENGTH).join(''),
+    Array.from({ length: count }, (_, index) => [
+      `request_${String(index + 1).padStart(2, '0')}`,
+      characters.slice(index * PART_LENGTH, (index + 1) * PART_LENGTH).join(''),
     ]),
   );
 }

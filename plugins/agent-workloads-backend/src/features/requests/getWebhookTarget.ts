@@ -1,7 +1,7 @@
 import { InputError } from '@backstage/errors';
 import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
 
-/** The config for calls to this address. Throws unless the config lists its origin. */
+/** The webhook config for this URL. Throws unless the config lists its origin. */
 export function getWebhookTarget(
   address: string,
   listed: ApprovalsConfig['webhooks'],

@@ -22,11 +22,11 @@ export function mergeApprovals(
     all.filter(answer => answer.state === state),
   );
   if (blocking) return { ...blocking, comments };
-  const formOf = ({ id, parameters }: Approval['actions'][number]) =>
+  const serialize = ({ id, parameters }: Approval['actions'][number]) =>
     canonicalJson({ id, parameters });
-  const forms = others.map(({ actions }) => new Set(actions.map(formOf)));
+  const forms = others.map(({ actions }) => new Set(actions.map(serialize)));
   const isAgreed = (action: Approval['actions'][number]) =>
-    forms.every(approved => approved.has(formOf(action)));
+    forms.every(approved => approved.has(serialize(action)));
   const disputed = first.actions.filter(action => !isAgreed(action));
   return {
     ...first,

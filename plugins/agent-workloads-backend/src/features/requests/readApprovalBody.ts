@@ -57,19 +57,21 @@ function parseBody(bytes: Buffer): unknown {
 function checkFields(value: unknown, schema: Schema, path: string): unknown {
   const { items, properties, required = [] } = schema;
   if (items && Array.isArray(value))
-    return value.map((item, at) => checkFields(item, items, `${path}${at}.`));
+    return value.map((item, index) =>
+      checkFields(item, items, `${path}${index}.`),
+    );
   if (!properties || !isRecord(value)) return value;
   const fields = Object.entries(value).flatMap(([name, field]) => {
-    const known = Object.hasOwn(properties, name) && properties[name];
-    if (!known)
+    const fieldSchema = Object.hasOwn(properties, name) && properties[name];
+    if (!fieldSchema)
       throw new InputError(
         `The request has the unknown field ${path}${name}. Possible fields: ${Object.keys(
           properties,
         ).join(', ')}`,
       );
-    if (!required.includes(name) && isInvalidEmptyValue(field, known))
+    if (!required.includes(name) && isInvalidEmptyValue(field, fieldSchema))
       return [];
-    return [[name, checkFields(field, known, `${path}${name}.`)]];
+    return [[name, checkFields(field, fieldSchema, `${path}${name}.`)]];
   });
   return Object.fromEntries(fields);
 }

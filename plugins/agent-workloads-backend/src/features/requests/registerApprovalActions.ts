@@ -131,7 +131,7 @@ function registerRequestApproval({
     async action({ input: { idempotencyKey, ...sent }, credentials }) {
       assertShallow(sent);
       assertSafeNumbers(sent);
-      // Repairs half an emoji, as the REST API does.
+      // Repairs lone surrogates, as the REST API does.
       const request = exactNumbers(JSON.stringify(sent)) as typeof sent;
       const { id, url, isNew, warnings } = await withAuditEvent(
         auditor,
@@ -261,7 +261,9 @@ function optional<T extends ZodTypeAny>(z: typeof zod, schema: T) {
   );
 }
 
-/** Backstage has parsed the call already, and JavaScript rounds long numbers. So nobody knows what the tool sent. */
+/**
+ * Backstage has already parsed the call, and JavaScript rounds long numbers, so the value that the client sent is lost.
+ */
 function assertSafeNumbers(request: object): void {
   JSON.stringify(request, (name, value) => {
     if (typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER)

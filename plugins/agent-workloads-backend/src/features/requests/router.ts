@@ -16,7 +16,7 @@ interface Options extends RouteHelpers {
   answers: ApprovalAnswers;
 }
 
-/** Lets programs ask, and tells them the answer. */
+/** The routes to submit, read and withdraw approval requests. */
 export function addApprovalRoutes(
   router: Router,
   { answers, auditor, read, requests }: Options,
@@ -32,9 +32,9 @@ export function addApprovalRoutes(
         auditor,
         { eventId: 'approval-request', severityLevel: 'medium', request: req },
         async () => {
-          const asked = await requests.submit(request, credentials, key);
+          const receipt = await requests.submit(request, credentials, key);
           res.status(201);
-          return asked;
+          return receipt;
         },
         ({ workload }) => workload,
       );

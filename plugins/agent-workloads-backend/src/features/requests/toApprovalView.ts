@@ -47,7 +47,7 @@ export function toAskedApproval(
   };
 }
 
-/** The answer to a request. `actions` has something only after an approval that the backend sealed. */
+/** The answer to a request. `actions` is empty unless the backend sealed an approval. */
 export function toApprovalView({
   workload,
   gate,
@@ -60,7 +60,7 @@ export function toApprovalView({
   workload: WorkloadDetail;
   gate: GateView | undefined;
   dossier: Dossier | undefined;
-  /** As the program wrote it. */
+  /** As the client submitted it. */
   proposal: Proposal | undefined;
   portalUrl: string;
   /** Describes a stop or deletion that the workload's conditions may not show. */
@@ -118,8 +118,8 @@ export function toApprovalView({
       state === 'Waiting' && { policyReasons: listPolicyReasons(gate) }),
     by: gate?.state === 'Waiting' ? [] : by,
     ...(comment && { comment }),
-    comments: (gate?.decisions ?? []).flatMap(one =>
-      one.comment ? { by: one.by, text: one.comment } : [],
+    comments: (gate?.decisions ?? []).flatMap(decision =>
+      decision.comment ? { by: decision.by, text: decision.comment } : [],
     ),
     actions,
     excluded,
@@ -178,7 +178,7 @@ function toApprovedActionViews(
       canonicalJson(proposed.parameters ?? {});
     if (runs.use === undefined) return { ...runs, isEdited };
     const { schema: _schema, ...action } = runs;
-    const item = dossier?.work?.find(one => one.action.id === runs.id);
+    const item = dossier?.work?.find(record => record.action.id === runs.id);
     const result: PortalResult = item
       ? toPortalResult(item, { isEnded })
       : { state: isEnded ? unrecorded : 'queued' };
@@ -203,14 +203,14 @@ function describeResults(
   actions: Approval['actions'],
   isApproved: boolean,
 ): string | undefined {
-  const words: Partial<Record<PortalResult['state'], string>> = {
+  const labels: Partial<Record<PortalResult['state'], string>> = {
     failed: 'failed',
     perhapsDone: 'has an unknown outcome',
     ...(!isApproved && { done: 'is done', running: 'is still running' }),
   };
   const named = actions.flatMap(({ title, result }) => {
-    const word = result && words[result.state];
-    return word ? `“${truncate(title, 120)}” ${word}` : [];
+    const label = result && labels[result.state];
+    return label ? `“${truncate(title, 120)}” ${label}` : [];
   });
   const more = named.length - MAX_NAMED_ACTIONS;
   if (named.length === 0)

@@ -73,7 +73,7 @@ export class AuthorizedSchedules {
     const context = await this.#resolveContext(credentials);
     const { readable, visible } = context;
     const rows = this.#listAll()
-      .filter(seen => matches(seen, query))
+      .filter(entry => matches(entry, query))
       .filter(({ resource }) => readable.includes(resource))
       .map(seen => ({
         seen,
@@ -103,10 +103,10 @@ export class AuthorizedSchedules {
       (store.watches(ref.namespace)
         ? await store.schedules.read(ref)
         : undefined);
-    const seen = schedule && toLiveSchedule(sealer, store, schedule);
-    if (!seen || !context.readable.includes(seen.resource))
+    const entry = schedule && toLiveSchedule(sealer, store, schedule);
+    if (!entry || !context.readable.includes(entry.resource))
       throw scheduleNotFoundError(ref);
-    return toScheduleDetail(seen, context);
+    return toScheduleDetail(entry, context);
   }
 
   /** Describes a schedule right after a write, when the caches may not have it yet. */
@@ -115,8 +115,8 @@ export class AuthorizedSchedules {
     { credentials }: CallOptions,
   ): Promise<ScheduleView> {
     const { sealer } = this.#options;
-    const seen = toLiveSchedule(sealer, written.store, written.schedule);
-    return toScheduleDetail(seen, await this.#resolveContext(credentials));
+    const entry = toLiveSchedule(sealer, written.store, written.schedule);
+    return toScheduleDetail(entry, await this.#resolveContext(credentials));
   }
 
   #listAll(): LiveSchedule[] {
@@ -131,23 +131,25 @@ export class AuthorizedSchedules {
   /** Finds out what the caller may see and do. */
   async #resolveContext(credentials: BackstageCredentials): Promise<Context> {
     const { callers, namespacePermissions, live, clock } = this.#options;
-    const [{ person, readable }, { visible, ...rights }] = await Promise.all([
-      callers.resolve(credentials, { readable: agentWorkloadReadPermission }),
-      namespacePermissions.authorize(credentials, {
-        visible: agentWorkloadEnvironmentReadPermission,
-        schedulable: agentWorkloadSchedulePermission,
-        launchable: agentWorkloadCreatePermission,
-      }),
-    ]);
+    const [{ person, readable }, { visible, ...permissions }] =
+      await Promise.all([
+        callers.resolve(credentials, { readable: agentWorkloadReadPermission }),
+        namespacePermissions.authorize(credentials, {
+          visible: agentWorkloadEnvironmentReadPermission,
+          schedulable: agentWorkloadSchedulePermission,
+          launchable: agentWorkloadCreatePermission,
+        }),
+      ]);
     const isPerson = person !== undefined;
     const now = clock.now();
     return {
       readable,
       visible,
       now,
-      titleOf: place => live.getPipelineTitle(place),
+      titleOf: ref => live.getPipelineTitle(ref),
       runsOf: indexRunsBySchedule(live.list.read(now).newestFirst, readable),
-      refusalsOf: seen => getScheduleDenials(seen, { isPerson, ...rights }),
+      refusalsOf: entry =>
+        getScheduleDenials(entry, { isPerson, ...permissions }),
     };
   }
 }

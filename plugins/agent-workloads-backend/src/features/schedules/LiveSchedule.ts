@@ -18,7 +18,7 @@ export interface LiveSchedule {
   store: ClusterStore;
   schedule: AgentWorkloadSchedule;
   resource: WorkloadResource;
-  /** Who changed it last in the portal. Absent if somebody else changed it since. */
+  /** Who last changed it through the API. Absent if it has been changed by other means since. */
   requester?: ScheduleRequester;
 }
 

@@ -57,7 +57,10 @@ interface Options extends LaunchOptions {
 const MAX_CONFLICT_ATTEMPTS = 4;
 const MAX_NAME_LENGTH = 43;
 
-/** For a workload that is only checked. As long as the name of a run, but no run has it: a letter is among the digits. */
+/**
+ * A name for a dry-run workload. It is as long as a run's name but never collides with one, because its suffix has a
+ * letter.
+ */
 function generateDryRunName(schedule: string): string {
   return `${schedule}-x${randomUUID().slice(0, 7)}`;
 }
@@ -140,19 +143,22 @@ export class ScheduleControl {
   #hasCreated(
     store: ClusterStore,
     existing: AgentWorkloadSchedule,
-    asked: { id: string; by: string; spec: AgentWorkloadSchedule['spec'] },
+    request: { id: string; by: string; spec: AgentWorkloadSchedule['spec'] },
   ): boolean {
     const { name, annotations } = existing.metadata;
-    if (annotations?.[ANNOTATIONS.launchId] !== asked.id) return false;
-    const same = { ...existing, spec: asked.spec };
+    if (annotations?.[ANNOTATIONS.launchId] !== request.id) return false;
+    const same = { ...existing, spec: request.spec };
     const { requester } = toLiveSchedule(this.#options.sealer, store, same);
-    if (requester?.by === asked.by) return true;
+    if (requester?.by === request.by) return true;
     throw new ConflictError(
       `This Idempotency-Key has already created the schedule ${name}, which has other content now. Use a new key for another schedule`,
     );
   }
 
-  /** Whoever may not launch can still suspend a schedule: it launches nothing until somebody else changes it. */
+  /**
+   * A caller without permission to launch can still suspend a schedule: it launches nothing until someone else changes
+   * it.
+   */
   async update(
     ref: WorkloadRef,
     { generation, timing, launch }: ScheduleChange,
@@ -218,9 +224,11 @@ export class ScheduleControl {
     return { changed: true, message };
   }
 
-  /** Rejects a workload that could not be launched now. A schedule can have fields that no launch has. They stay. */
+  /**
+   * Rejects a workload that could not be launched now. Preserves fields that a schedule can have but a launch cannot.
+   */
   async #buildWorkloadTemplate(
-    asked: {
+    request: {
       ref: WorkloadRef;
       schedule: AgentWorkloadSchedule;
       launch: LaunchRequest;
@@ -228,7 +236,7 @@ export class ScheduleControl {
     person: Person,
     credentials: BackstageCredentials,
   ): Promise<AgentWorkloadSchedule['spec']['workloadTemplate']> {
-    const { ref, schedule, launch } = asked;
+    const { ref, schedule, launch } = request;
     if (launch.cluster !== ref.cluster || launch.namespace !== ref.namespace)
       throw new InputError(
         `A schedule launches workloads only where it is: in the namespace ${ref.namespace} of the cluster ${ref.cluster}. Create another schedule for other places`,
@@ -246,7 +254,7 @@ export class ScheduleControl {
     return { spec };
   }
 
-  /** The API server raises the generation exactly if the spec differs. */
+  /** The API server increments the generation if and only if the spec changes. */
   #withSpec(
     { store, schedule }: StoredSchedule,
     spec: AgentWorkloadSchedule['spec'],
@@ -273,12 +281,12 @@ export class ScheduleControl {
 
   async #assertMaySchedule(
     credentials: BackstageCredentials,
-    where: { cluster: string; namespace: string },
+    ref: { cluster: string; namespace: string },
   ): Promise<void> {
     await this.#options.namespacePermissions.assertAllowed(
       credentials,
       agentWorkloadSchedulePermission,
-      [where],
+      [ref],
     );
   }
 

@@ -40,7 +40,7 @@ interface Options extends LaunchOptions {
   clock: Clock;
 }
 
-/** Launches the workload of a schedule when a person asks for it, beside its times. */
+/** Launches a schedule's workload on demand, outside its scheduled times. */
 export class ScheduleRunner {
   readonly #options: Options;
 
@@ -49,8 +49,8 @@ export class ScheduleRunner {
   }
 
   /**
-   * The same person and key launch only once. Whoever asks becomes the requester of this run. A schedule has one run
-   * a minute, so a second call in that minute gets the same run, or a conflict if it has ended.
+   * Idempotent per person and key. The caller becomes the requester of this run. A schedule has at most one run per
+   * minute, so a second call in that minute gets the same run, or a conflict if it has ended.
    */
   async run(
     ref: WorkloadRef,

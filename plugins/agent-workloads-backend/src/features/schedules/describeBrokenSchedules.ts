@@ -16,8 +16,8 @@ export function findParameterProblem(
   template: WorkflowTemplate,
   { environments }: Store,
 ): string | undefined {
-  const at = { namespace: metadata.namespace, name: ENVIRONMENT_CONFIGMAP };
-  const environment = environments.get(at)?.data;
+  const ref = { namespace: metadata.namespace, name: ENVIRONMENT_CONFIGMAP };
+  const environment = environments.get(ref)?.data;
   const workload = {
     metadata,
     spec: spec.workloadTemplate.spec as AgentWorkloadSpec,
@@ -25,7 +25,7 @@ export function findParameterProblem(
   return checkParameters({ workload, template, environment })[0]?.message;
 }
 
-/** What active schedules lack for a new version of their pipeline, in words. */
+/** Describes the active schedules that a new version of their pipeline would break. */
 export function describeBrokenSchedules(
   template: WorkflowTemplate,
   namespace: string,

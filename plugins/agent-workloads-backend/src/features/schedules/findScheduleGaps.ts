@@ -6,14 +6,16 @@ import {
 } from '../../core/api/inventory/cacheGaps';
 import type { AllowedNamespaces } from '../../core/api/permissions';
 
-/** Where schedules may be missing in a list. */
+/** The clusters and namespaces whose schedules may be missing from a list. */
 export function findScheduleGaps(
   clusters: Clusters,
-  where: { cluster?: string },
+  filter: { cluster?: string },
   visible: AllowedNamespaces,
 ): Gap[] {
   return [...clusters.values()]
-    .filter(({ name }) => where.cluster === undefined || name === where.cluster)
+    .filter(
+      ({ name }) => filter.cluster === undefined || name === filter.cluster,
+    )
     .flatMap(store => {
       const watched = { schedules: store.schedules.cache };
       const cluster = store.name;

@@ -19,7 +19,7 @@ export interface SchedulePermissions {
 export const USER_REQUIRED_MESSAGE =
   'Only people change schedules here, or services on their behalf. Change the resource in the cluster instead';
 
-/** Says what the caller can't do with a schedule, with the reasons that the API would give. */
+/** The operations that the caller can't perform on a schedule, with the reasons that the API would give. */
 export function getScheduleDenials(
   { store, schedule, resource }: LiveSchedule,
   { isPerson, schedulable, launchable }: SchedulePermissions,
@@ -35,7 +35,7 @@ export function getScheduleDenials(
   };
   const remove = reason(schedulable, agentWorkloadSchedulePermission);
   const run = reason(launchable, agentWorkloadCreatePermission);
-  // Whoever may not launch can still suspend a schedule.
+  // A caller without permission to launch can still suspend a schedule.
   const change = remove ?? (schedule.spec.suspend ? run : undefined);
   return {
     ...(change && { change }),

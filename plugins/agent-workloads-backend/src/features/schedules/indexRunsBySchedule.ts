@@ -9,7 +9,7 @@ import type { LiveSchedule } from './LiveSchedule';
 export function indexRunsBySchedule(
   workloads: ReadonlyArray<{ seen: LiveWorkload }>,
   readable: AllowedWorkloads,
-): (seen: Pick<LiveSchedule, 'resource'>) => readonly LiveWorkload[] {
+): (schedule: Pick<LiveSchedule, 'resource'>) => readonly LiveWorkload[] {
   const bySchedule = new Map<string, LiveWorkload[]>();
   for (const { seen: live } of workloads) {
     const name = live.stored.metadata.labels?.[LABELS.schedule];

@@ -18,17 +18,17 @@ import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
 import type { ScheduleDependencies } from './ScheduleDependencies';
 import { toLiveSchedule } from './LiveSchedule';
 
-/** Condition of a schedule: whether the newest time launched a workload, and if not, why. */
+/** The schedule condition that says whether the latest scheduled time launched a workload, and if not, why. */
 export const LAUNCHED_CONDITION = 'Launched';
 
-/** What became of one time of a schedule. */
+/** The result of handling one scheduled time. */
 export interface LaunchOutcome {
   condition: NewCondition<string>;
   /** False if it can still be launched later. */
   handled: boolean;
 }
 
-/** Launches the workload of a schedule, with the same checks and the same seal as a launch in the portal. */
+/** Launches the workload of a schedule, with the same checks and seal as a launch through the API. */
 export async function createScheduledWorkload(
   ports: Omit<ScheduleDependencies, 'logger'>,
   schedule: AgentWorkloadSchedule,
@@ -40,7 +40,7 @@ export async function createScheduledWorkload(
   const labels = { [LABELS.schedule]: schedule.metadata.name };
   const metadata = { namespace, name, labels, annotations };
   assertNotBeingRemoved(store, namespace);
-  // Nobody has checked the template. The API server names each wrong field.
+  // The workload template has not been validated. A dry run makes the API server report each invalid field.
   const { spec } = await store.createWorkload(
     { metadata, spec: schedule.spec.workloadTemplate.spec },
     { dryRun: true },
@@ -69,7 +69,7 @@ export async function createScheduledWorkload(
   return createWorkload(store, workload, { ...ports, by, dryRun: false });
 }
 
-/** Launches the workload for one time of a schedule. Safe to repeat: the name belongs to the time. */
+/** Launches the workload for one scheduled time. Idempotent, because the name is derived from the time. */
 export async function launchScheduled(
   ports: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
@@ -80,7 +80,7 @@ export async function launchScheduled(
   const by = toLiveSchedule(ports.sealer, store, schedule).requester?.by;
   try {
     await createScheduledWorkload(ports, schedule, { name, by });
-    logger.info('launched a scheduled workload', { workload: name });
+    logger.info('Launched scheduled workload', { workload: name });
   } catch (error) {
     const existing = ConflictError.is(error)
       ? await store.readWorkload({ namespace, name })
@@ -97,7 +97,7 @@ export async function launchScheduled(
   return toLaunchedOutcome(name);
 }
 
-/** If the schedule launched the workload, an earlier pass could not write that down. */
+/** If the schedule did launch the workload, an earlier reconcile failed to record that. */
 function toNameConflictOutcome(
   time: number | undefined,
   name: string,
@@ -119,7 +119,7 @@ function toLaunchedOutcome(name: string): LaunchOutcome {
   return { condition, handled: true };
 }
 
-/** The condition that the newest time launched nothing. */
+/** The condition for a scheduled time that launched nothing. */
 export function notLaunchedCondition(
   reason: string,
   message: string,

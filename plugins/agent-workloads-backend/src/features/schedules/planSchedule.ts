@@ -14,17 +14,17 @@ import {
   getScheduledWorkloadName,
 } from '../../core/domain/schedule/scheduledNames';
 
-/** What a pass knows about a schedule. */
+/** The observed state of a schedule in one reconcile. */
 export interface ScheduleSnapshot {
   schedule: AgentWorkloadSchedule;
   /** The workloads that it launched and that are still in the cluster. */
   workloads: readonly AgentWorkload[];
-  /** When a person changed it in the portal. Undefined after any other change. */
+  /** When a person changed it through the API. Undefined after any other change. */
   changedAt?: string;
   now: Date;
 }
 
-/** What happens with the newest time that has passed. */
+/** What to do about the most recent scheduled time. */
 export type DueRun =
   | { kind: 'nothing' }
   | { kind: 'launch'; time: Date; name: string }
@@ -36,7 +36,7 @@ export type DueRun =
 export interface SchedulePlan {
   due: DueRun;
   observedTimes: NonNullable<AgentWorkloadScheduleStatus['observedTimes']>;
-  /** When to look again if nothing changes before. */
+  /** When to reconcile again unless something changes first. */
   next?: Date;
   /** Running workloads that a new one replaces. */
   stop: AgentWorkload[];
@@ -58,13 +58,13 @@ export function findTimingProblem({
   );
 }
 
-/** Decides what a schedule does now. The work does not depend on how many times have passed. */
+/** Plans what a schedule does now. The cost does not depend on how many scheduled times have passed. */
 export function planSchedule(facts: ScheduleSnapshot): SchedulePlan {
   const { schedule, workloads, now } = facts;
   const { spec } = schedule;
   const observedTimes = observeTimes(facts);
-  const old = listBeyondHistoryLimits(schedule, workloads);
-  const rest = { observedTimes, stop: [], remove: old };
+  const expired = listBeyondHistoryLimits(schedule, workloads);
+  const rest = { observedTimes, stop: [], remove: expired };
   if (spec.suspend) return { ...rest, due: { kind: 'nothing' } };
   const message = findTimingProblem(spec);
   if (message)
@@ -78,7 +78,10 @@ export function planSchedule(facts: ScheduleSnapshot): SchedulePlan {
     due,
     next,
     stop: running.filter(({ status }) => status?.argoWorkflow),
-    remove: [...old, ...running.filter(({ status }) => !status?.argoWorkflow)],
+    remove: [
+      ...expired,
+      ...running.filter(({ status }) => !status?.argoWorkflow),
+    ],
   };
 }
 
@@ -87,7 +90,7 @@ export function isRunning({ status }: Pick<AgentWorkload, 'status'>): boolean {
   return !isFinalPhase(status?.phase);
 }
 
-/** A resumed schedule, or one with other times, starts anew. */
+/** Restarts the observation when a schedule is resumed or its times change. */
 function observeTimes({ schedule, changedAt, now }: ScheduleSnapshot) {
   const { metadata, spec, status } = schedule;
   const text = spec.suspend
@@ -110,17 +113,17 @@ function findDueRun(
     Date.parse(status?.lastScheduleTime ?? since),
   );
   if (!time || time.getTime() <= handled) return { kind: 'nothing' };
-  const skip = (reason: string, why: string): DueRun => ({
+  const skip = (reason: string, detail: string): DueRun => ({
     kind: 'skip',
     time,
     reason,
-    message: `Nothing was launched for ${toKubeTimestamp(time)}: ${why}`,
+    message: `Nothing was launched for ${toKubeTimestamp(time)}: ${detail}`,
   });
   const { startingDeadlineSeconds: limit = Infinity } = spec;
   if (now.getTime() - time.getTime() > limit * 1000)
     return skip('TooLate', `it was more than ${limit} s late`);
   const name = getScheduledWorkloadName(metadata.name, time);
-  // An earlier pass may have launched this time, and then failed to write that down.
+  // An earlier reconcile may have launched this run and then failed to record it.
   const others = workloads.filter(
     workload => isRunning(workload) && workload.metadata.name !== name,
   );
@@ -135,7 +138,10 @@ function findDueRun(
     : { kind: 'launch', time, name };
 }
 
-/** Only looks at times that the status has: without their workloads, an interrupted pass would launch them again. */
+/**
+ * Only considers times that the status has recorded. Otherwise, after an interrupted reconcile, a deleted workload
+ * would be launched again.
+ */
 function listBeyondHistoryLimits(
   { metadata, spec, status }: AgentWorkloadSchedule,
   workloads: readonly AgentWorkload[],

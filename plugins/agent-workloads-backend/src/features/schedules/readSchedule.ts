@@ -42,7 +42,7 @@ export async function readSchedule(
   return { store, schedule };
 }
 
-/** People answer for what a schedule launches, so they must have seen it. */
+/** People are accountable for what a schedule launches, so they must have seen its current version. */
 export function assertGenerationMatches(
   { metadata }: AgentWorkloadSchedule,
   generation: number,

@@ -22,18 +22,18 @@ import { toLiveSchedule } from './LiveSchedule';
 /** Retry interval for problems that a person must fix. */
 const RETRY_INTERVAL_MS = 60_000;
 
-/** One pass for one schedule. Safe to repeat after a crash between any two writes. */
+/** Reconciles one schedule. Safe to repeat after a crash between any two writes. */
 export async function reconcileSchedule(
   ports: ScheduleDependencies,
   ref: ObjectRef,
 ): Promise<{ recheckAt?: Date }> {
   const { store, clock } = ports;
-  const mendAt = new Date(clock.now().getTime() + RETRY_INTERVAL_MS);
+  const retryAt = new Date(clock.now().getTime() + RETRY_INTERVAL_MS);
   const cached = store.schedules.cache.get(ref);
   if (!cached) return {};
-  if (store.writeProblem) return { recheckAt: mendAt };
+  if (store.writeProblem) return { recheckAt: retryAt };
   const isDue = planFromCache(ports, cached).due.kind !== 'nothing';
-  // The cache may be old: somebody may have suspended the schedule, or the last pass may have launched this time.
+  // The cache may be stale: the schedule may have been suspended, or the last reconcile may have launched this run.
   const schedule = isDue ? await store.schedules.read(ref) : cached;
   if (!schedule || schedule.metadata.deletionTimestamp) return {};
   const plan = planFromCache(ports, schedule);
@@ -48,7 +48,7 @@ export async function reconcileSchedule(
   for (const { metadata } of plan.remove)
     await store.deleteWorkload(metadata, metadata.uid);
   const isBlocked = plan.due.kind === 'launch' && !outcome?.handled;
-  return { recheckAt: isBlocked ? mendAt : plan.next };
+  return { recheckAt: isBlocked ? retryAt : plan.next };
 }
 
 function planFromCache(
@@ -95,7 +95,7 @@ function computeNextStatus(
   { due, observedTimes }: SchedulePlan,
   outcome: LaunchOutcome | undefined,
 ): AgentWorkloadScheduleStatus {
-  const at = {
+  const observed = {
     generation: metadata.generation,
     now: toKubeTimestamp(clock.now()),
   };
@@ -108,7 +108,7 @@ function computeNextStatus(
       conditions: withCondition(
         status?.conditions ?? [],
         outcome.condition,
-        at,
+        observed,
       ),
     }),
   };
@@ -123,7 +123,7 @@ async function writeStatus(
   await store.schedules.replaceStatus(schedule, status);
 }
 
-/** Asks the reconciler to end a run, as people do in the portal. */
+/** Asks the workload's reconciler to stop a run, as a stop through the API does. */
 async function requestStop(
   { store, sealer, clock }: ScheduleDependencies,
   workload: AgentWorkload,

@@ -22,25 +22,25 @@ export interface ScheduleContext {
   now: Date;
   titleOf: PipelineTitleLookup;
   /** The workloads of a schedule that the caller may read, newest first. */
-  runsOf(seen: LiveSchedule): readonly LiveWorkload[];
-  refusalsOf(seen: LiveSchedule): ScheduleView['refusals'];
+  runsOf(schedule: LiveSchedule): readonly LiveWorkload[];
+  refusalsOf(schedule: LiveSchedule): ScheduleView['refusals'];
 }
 
 /** A schedule as a row of a list. */
 export function toScheduleSummary(
-  seen: LiveSchedule,
+  live: LiveSchedule,
   context: ScheduleContext,
 ): ScheduleView {
-  const { schedule, resource } = seen;
+  const { schedule, resource } = live;
   const { metadata, spec } = schedule;
   const { objective, pipeline, isClusterWide } =
     summarizeWorkloadTemplate(schedule);
   const title = context.titleOf({ ...resource, pipeline });
-  const runs = context.runsOf(seen);
+  const runs = context.runsOf(live);
   const [last] = runs;
-  const cannot = findTimingProblem(spec);
+  const timingProblem = findTimingProblem(spec);
   const problem =
-    cannot ?? findPipelineProblem(seen) ?? findLaunchProblem(seen);
+    timingProblem ?? findPipelineProblem(live) ?? findLaunchProblem(live);
   return {
     ...resource,
     uid: metadata.uid,
@@ -54,7 +54,7 @@ export function toScheduleSummary(
     },
     timing: getTiming(spec),
     nextRuns:
-      spec.suspend || cannot
+      spec.suspend || timingProblem
         ? []
         : listTimes(spec, { after: context.now, count: NEXT_RUNS_COUNT }).map(
             toKubeTimestamp,
@@ -69,35 +69,38 @@ export function toScheduleSummary(
     }),
     running: runs.filter(({ stored }) => isRunning(stored)).length,
     ...(problem !== undefined && { problem }),
-    refusals: context.refusalsOf(seen),
+    refusals: context.refusalsOf(live),
   };
 }
 
 /** A schedule with everything that it launches. */
 export function toScheduleDetail(
-  seen: LiveSchedule,
+  live: LiveSchedule,
   context: ScheduleContext,
 ): ScheduleView {
-  const { schedule } = seen;
+  const { schedule } = live;
   return {
-    ...toScheduleSummary(seen, context),
+    ...toScheduleSummary(live, context),
     objective: summarizeWorkloadTemplate(schedule).objective,
     spec: { ...schedule.spec.workloadTemplate.spec },
     manifest: writeYaml(schedule.spec.workloadTemplate.spec),
   };
 }
 
-/** People learn it now, and not at the next time of the schedule. What the portal can't read is not missing. */
+/**
+ * Reports a problem now instead of at the next scheduled time. A pipeline that the backend can't read is not reported
+ * as missing.
+ */
 function findPipelineProblem({
   store,
   schedule,
   resource: { namespace },
 }: LiveSchedule): string | undefined {
   const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
-  const isRead = isClusterWide
+  const isSynced = isClusterWide
     ? store.clusterTemplates?.synced
     : store.templates.hasSynced(namespace);
-  if (!pipeline || !isRead || !store.environments.hasSynced(namespace))
+  if (!pipeline || !isSynced || !store.environments.hasSynced(namespace))
     return undefined;
   const template = createTemplateLookup(store, namespace)(
     pipeline,
@@ -112,7 +115,7 @@ function findPipelineProblem({
   );
 }
 
-/** Says nothing about a launch before the last change. */
+/** Ignores launches from before the schedule's last change. */
 function findLaunchProblem({
   store,
   schedule,

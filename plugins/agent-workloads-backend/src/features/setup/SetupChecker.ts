@@ -36,7 +36,7 @@ interface Options {
   settings: { defaultApprovers: readonly string[] };
   execution: { registry: { pluginSources: readonly string[] } };
   approvalsConfig: OAuthSettings;
-  /** Keys in the config that the portal does not know. */
+  /** Config keys that the backend does not recognize. */
   unknownKeys: readonly string[];
 }
 
@@ -52,10 +52,10 @@ const NO_PERMISSION: SetupLine = {
 const MAX_ENVIRONMENTS = 20;
 const S3_TIMEOUT_MS = 5_000;
 
-/** Says what works and what does not, and how to repair it. */
+/** Checks the installation, and reports how to fix each problem. */
 export class SetupChecker {
   readonly #options: Options;
-  /** A check asks a cluster dozens of questions. So people who look at the same time share it. */
+  /** A check sends dozens of requests to a cluster, so concurrent callers share one. */
   readonly #running = new Map<string, Promise<SetupLine[]>>();
 
   constructor(options: Options) {
@@ -70,8 +70,8 @@ export class SetupChecker {
         const lines = await this.#deduplicate(store.name, () =>
           this.#checkCluster(cluster),
         );
-        // A portal that watches all namespaces has no list of them.
-        const isSeen =
+        // A backend that watches all namespaces has no list of them.
+        const seesAll =
           listVisibleNamespaces(store, visible).length ===
             store.namespaces.length &&
           store.environments.list().every(({ metadata }) =>
@@ -82,18 +82,18 @@ export class SetupChecker {
           );
         return {
           name: store.name,
-          lines: isSeen ? lines : [summarizeChecks(lines)],
+          lines: seesAll ? lines : [summarizeChecks(lines)],
         };
       },
     );
-    const execution = this.#deduplicate('', () => this.#checkBackend());
+    const backendChecks = this.#deduplicate('', () => this.#checkBackend());
     return {
       sections: [
         {
           name: '',
           lines: [
             ...(visible.isDenied ? [NO_PERMISSION] : []),
-            ...(await execution),
+            ...(await backendChecks),
           ],
         },
         ...(await Promise.all(sections)),
@@ -187,49 +187,51 @@ export class SetupChecker {
     provisioner: account,
   }: SetupCluster): Promise<SetupLine[]> {
     const { environments, namespaces, watchesAll } = store;
-    const places = watchesAll
+    const targetNamespaces = watchesAll
       ? environments.list().map(({ metadata }) => metadata.namespace)
       : namespaces.filter(namespace => environments.hasSynced(namespace));
     const name = ENVIRONMENT_CONFIGMAP;
-    const lines = places.slice(0, MAX_ENVIRONMENTS).map(async namespace => {
-      if (
-        account &&
-        !environments.get({ namespace, name }) &&
-        (await isNamespaceTerminating(account, namespace))
-      )
-        return [
-          {
-            what: `The environment ${namespace} is being removed`,
-            healthy: false,
-            reason:
-              'If this lasts, the status of its namespace says what blocks it',
-            cure: [`kubectl get namespace ${namespace} -o yaml`],
-          },
-        ];
-      const checks = await Promise.all([
-        this.#checkArtifactStore(store, namespace),
-        account && environments.get({ namespace, name })
-          ? checkEnvironment(account, namespace, store)
-          : [],
-      ]);
-      const problems = checks.flat().filter(({ healthy }) => !healthy);
-      if (problems.length > 0)
-        return problems.map(line => ({
-          ...line,
-          what: `${namespace}: ${line.what}`,
-        }));
-      const has = account ? 'has what runs need' : 'has files';
-      return [{ what: `The environment ${namespace} ${has}`, healthy: true }];
-    });
-    // Without the account, the reason is the same for all.
+    const lines = targetNamespaces
+      .slice(0, MAX_ENVIRONMENTS)
+      .map(async namespace => {
+        if (
+          account &&
+          !environments.get({ namespace, name }) &&
+          (await isNamespaceTerminating(account, namespace))
+        )
+          return [
+            {
+              what: `The environment ${namespace} is being removed`,
+              healthy: false,
+              reason:
+                'If this lasts, the status of its namespace says what blocks it',
+              cure: [`kubectl get namespace ${namespace} -o yaml`],
+            },
+          ];
+        const checks = await Promise.all([
+          this.#checkArtifactStore(store, namespace),
+          account && environments.get({ namespace, name })
+            ? checkEnvironment(account, namespace, store)
+            : [],
+        ]);
+        const problems = checks.flat().filter(({ healthy }) => !healthy);
+        if (problems.length > 0)
+          return problems.map(line => ({
+            ...line,
+            what: `${namespace}: ${line.what}`,
+          }));
+        const has = account ? 'has what runs need' : 'has files';
+        return [{ what: `The environment ${namespace} ${has}`, healthy: true }];
+      });
+    // Without a provisioner account, the reason is the same for all environments.
     const unchecked = account ? [] : checkEnvironment(undefined, '', store);
-    const more = places.length - MAX_ENVIRONMENTS;
+    const more = targetNamespaces.length - MAX_ENVIRONMENTS;
     const rest = skippedCheck(
       `this page checks the first ${MAX_ENVIRONMENTS}. The page of each environment in the catalog says what it lacks`,
       `${more} more ${more === 1 ? 'environment' : 'environments'}`,
     );
     // A vulnerable LiteLLM must also show in environments whose objects this page does not read.
-    const vulnerable = places
+    const vulnerable = targetNamespaces
       .slice(account ? MAX_ENVIRONMENTS : 0)
       .flatMap(namespace => {
         const environment = environments.get({ namespace, name });
@@ -242,7 +244,7 @@ export class SetupChecker {
     ).flat();
   }
 
-  /** An environment whose files the portal can't read has gates that nobody can approve. */
+  /** If the backend can't read an environment's files, nobody can approve its gates. */
   async #checkArtifactStore(
     store: ClusterStore,
     namespace: string,
@@ -252,17 +254,17 @@ export class SetupChecker {
     const environment = store.environments.get({ namespace, name });
     const files = this.#options.artifactStores.forNamespace(store, namespace);
     const bucket = environment?.data?.bucket;
-    const bad = (reason: string) => ({ what, healthy: false, reason });
+    const unhealthy = (reason: string) => ({ what, healthy: false, reason });
     if (!environment)
-      return bad(
+      return unhealthy(
         `The namespace has no ConfigMap ${name}, so gates show no proposals there. Set up an environment in it, or let the portal not watch it`,
       );
     if (!files)
-      return bad(
+      return unhealthy(
         'The portal has no object store. Set agentWorkloads.artifacts.s3',
       );
     if (!bucket)
-      return bad(
+      return unhealthy(
         `The ConfigMap ${name} names no bucket. Apply the environment again`,
       );
     try {
@@ -271,7 +273,7 @@ export class SetupChecker {
       await files.list({ bucket, key }, { signal, limit: 1 });
       return { what, healthy: true };
     } catch (error) {
-      return bad(getErrorMessage(error));
+      return unhealthy(getErrorMessage(error));
     }
   }
 }

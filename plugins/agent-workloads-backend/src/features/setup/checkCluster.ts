@@ -16,19 +16,19 @@ interface Options {
 }
 
 export interface ClusterCheck {
-  /** The portal's account. Absent if the cluster does not accept it. */
+  /** The backend's Kubernetes user. Absent if the cluster rejects its credentials. */
   user?: string;
   namespaces: readonly string[];
   /** Parameters of the first environment. */
   environment?: Record<string, string>;
   problems: SetupProblem[];
-  /** What people may want to know, although it is no error. */
+  /** Informational findings that are not errors. */
   notes: SetupProblem[];
 }
 
 /**
- * Checks whether a cluster is ready for the portal. It creates nothing; its one create request is a dry run. For each
- * missing object or right it names the command that repairs it.
+ * Checks whether a cluster is ready for the backend. It creates nothing; its one create request is a dry run. For each
+ * missing object or permission, it names the command that fixes it.
  */
 export async function checkCluster(options: Options): Promise<ClusterCheck> {
   const { ask, kubectl, contextNamespace } = options;
@@ -62,7 +62,7 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
   return { user, namespaces, environment, problems, notes };
 }
 
-/** Checks that the admission policies let this account write as the portal. */
+/** Checks that the admission policies accept this account as the backend's service account. */
 async function checkAdmission({
   ask,
   user,
@@ -109,8 +109,11 @@ async function findEnvironments({
   const parameters: Array<Record<string, string> | undefined> = [];
   const notes: SetupProblem[] = [];
   for (const namespace of namespaces.length > 0 ? namespaces : ['']) {
-    const at = namespace && `/namespaces/${namespace}`;
-    const { body } = await ask('GET', `/api/v1${at}/configmaps?${selector}`);
+    const namespacePath = namespace && `/namespaces/${namespace}`;
+    const { body } = await ask(
+      'GET',
+      `/api/v1${namespacePath}/configmaps?${selector}`,
+    );
     const items = body?.items ?? [];
     parameters.push(...items.map(({ data }) => data));
     if (items.length === 0)

@@ -8,11 +8,16 @@ import type {
 } from '../../core/kube/ApiServerFetch';
 
 /** Returns the paths of all fields in a schema. */
-function listFieldPaths(schema: Schema | undefined, at = ''): string[] {
+function listFieldPaths(schema: Schema | undefined, prefix = ''): string[] {
   const own = Object.entries(schema?.properties ?? {}).flatMap(
-    ([key, value]) => [`${at}${key}`, ...listFieldPaths(value, `${at}${key}.`)],
+    ([key, value]) => [
+      `${prefix}${key}`,
+      ...listFieldPaths(value, `${prefix}${key}.`),
+    ],
   );
-  return schema?.items ? [...own, ...listFieldPaths(schema.items, at)] : own;
+  return schema?.items
+    ? [...own, ...listFieldPaths(schema.items, prefix)]
+    : own;
 }
 
 /** Returns fields of our definition that the API server does not serve. */
@@ -35,7 +40,7 @@ function loadBundledSchema(): Schema {
   return { properties: { spec, status } };
 }
 
-/** Says which definitions the cluster lacks. */
+/** Reports the CRDs that are missing or outdated in the cluster. */
 export async function checkCrds(options: {
   ask: ApiServerFetch;
   kubectl: string;

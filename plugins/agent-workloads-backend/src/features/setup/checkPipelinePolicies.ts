@@ -8,7 +8,7 @@ import { assertCacheSynced } from '../../core/kube/Clusters';
 import { getPolicyFileNames } from '../../core/policy/findPolicy';
 import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
 
-/** A policy without its pipeline limits nothing, and one that the portal can't read lets nothing pass. */
+/** Finds policies without a pipeline, which restrict nothing, and unreadable policies, which block every gate. */
 export async function checkPipelinePolicies(
   store: ClusterStore,
   limit: number,
@@ -19,7 +19,7 @@ export async function checkPipelinePolicies(
     const readable = `The portal reads the policies of ${namespace}`;
     try {
       const policies = await store.readPolicies(namespace);
-      // A pipeline that the portal can't read is not gone.
+      // A pipeline that the backend can't read must not be reported as deleted.
       assertCacheSynced(store, namespace);
       const files = listMissingPipelines(store, namespace, policies).map(
         name => getPolicyFileNames(name).text,

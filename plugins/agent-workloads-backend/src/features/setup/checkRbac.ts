@@ -14,26 +14,26 @@ interface ResourceAttributes {
   name: string;
 }
 
-/** Returns the rights that the account lacks in a namespace. An empty namespace means the whole cluster. */
+/** Returns the permissions that the account lacks in a namespace. An empty namespace means the whole cluster. */
 async function findMissingPermissions(
   ask: ApiServerFetch,
-  rights: readonly ResourceAttributes[],
+  permissions: readonly ResourceAttributes[],
   namespace: string,
 ): Promise<ResourceAttributes[]> {
   const answers = await Promise.all(
-    rights.map(right =>
+    permissions.map(permission =>
       ask('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
-        spec: { resourceAttributes: { namespace, ...right } },
+        spec: { resourceAttributes: { namespace, ...permission } },
       }),
     ),
   );
-  // The embedded cluster knows no such questions, and lets the portal do everything.
-  return rights.filter(
+  // The embedded cluster does not implement access reviews, and allows the backend everything.
+  return permissions.filter(
     (_, index) => answers[index]?.body?.status?.allowed === false,
   );
 }
 
-/** All namespaces if the account has rights there, otherwise the namespace of the context. */
+/** All namespaces if the account has cluster-wide permissions, otherwise the namespace of the context. */
 export async function chooseNamespaces(
   ask: ApiServerFetch,
   namespaces: readonly string[],
@@ -48,7 +48,7 @@ export async function chooseNamespaces(
   return missing.length === 0 ? [] : [contextNamespace];
 }
 
-/** Names the rights that the portal's account lacks, with the binding that gives them. */
+/** Reports the permissions that the backend's account lacks, with the binding that grants them. */
 export async function checkRbac(options: {
   ask: ApiServerFetch;
   kubectl: string;
@@ -58,7 +58,7 @@ export async function checkRbac(options: {
   const { ask, kubectl, user, namespaces } = options;
   const subject = formatSubjectFlag(user);
   const role = '--clusterrole=agent-workloads-portal-environment';
-  const places = [
+  const scopes = [
     {
       where: 'in the cluster',
       namespace: '',
@@ -81,7 +81,7 @@ export async function checkRbac(options: {
     })),
   ];
   const problems: SetupProblem[] = [];
-  for (const { where, namespace, rights, cure } of places) {
+  for (const { where, namespace, rights, cure } of scopes) {
     const missing = await findMissingPermissions(ask, rights, namespace);
     const hasNone = missing.length === rights.length && rights.length > 1;
     if (missing.length > 0)

@@ -1,7 +1,7 @@
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { SetupChecker } from './SetupChecker';
 
-/** Reports what does not work, and how to repair it. `findUnknownConfigKeys` are the config keys that the backend ignores. */
+/** Reports what does not work, and how to fix it. `unknownKeys` are the config keys that the backend ignores. */
 export function setupFeature(unknownKeys: readonly string[]): Feature {
   return createFeature({
     deps: [

@@ -4,16 +4,16 @@ import { isRecord } from '../../../core/domain/run/nodeShape';
 
 /** A value in the parameters, or the first word of the title. */
 export interface ActionFeature {
-  /** As Rego reads it from `action`. */
+  /** The Rego expression that reads it from `action`. */
   path: string;
-  /** For people. */
+  /** The display name. */
   name: string;
   value: unknown;
 }
 
 export const FIRST_WORD_EXPRESSION = 'split(action.title, " ")[0]';
 
-/** What a rule can ask about an action. */
+/** The properties of an action that a rule can test. */
 export interface ActionShape {
   /** Lines of Rego that hold for exactly the actions with the same fields. */
   fixed: string[];
@@ -45,7 +45,7 @@ export function getActionShape(action: PolicyAction): ActionShape {
   shape.fixed.push(
     formatKeysCondition('object.get(action, "parameters", {})', names),
   );
-  for (const name of names.filter(one => !skipped.includes(one)))
+  for (const name of names.filter(key => !skipped.includes(key)))
     addFeature(shape, {
       path: formatRegoPath('action.parameters', name),
       name,
@@ -74,7 +74,7 @@ function formatKeysCondition(path: string, names: readonly string[]): string {
   return `object.keys(${path}) == ${formatRegoSet(names.map(json))}`;
 }
 
-/** In brackets, because a name can be a word of Rego. */
+/** Uses brackets, because a name can be a Rego keyword. */
 function formatRegoPath(parent: string, name: string): string {
   return `${parent}[${json(name)}]`;
 }

@@ -7,7 +7,10 @@ import type { RegoRule } from '../../../core/domain/rules/parseRegoRules';
 
 type Rule = PipelineRules['rules'][number];
 
-/** The rules of one policy for people. `reasons` has the newest first. A reason that no rule of the text names is a rule, too. */
+/**
+ * Describes the rules of one policy for display. `reasons` is sorted newest first. A reason code that no rule in the
+ * text declares is listed as a rule too.
+ */
 export function describePolicyRules(facts: {
   source: Rule['source'];
   written: readonly RegoRule[];

@@ -19,16 +19,16 @@ export const getRuleTestPrefix = (name: string): string =>
 
 function removeRegoRules(
   text: string,
-  isIt: (rule: RegoRule) => boolean,
+  shouldRemove: (rule: RegoRule) => boolean,
 ): string {
-  const gone = parseRegoRules(text).filter(isIt);
+  const removed = parseRegoRules(text).filter(shouldRemove);
   const lines = splitPolicyLines(text);
-  const isGone = (place: number) =>
-    gone.some(
+  const isRemoved = (index: number) =>
+    removed.some(
       ({ first, last }) =>
-        place >= (lines[first - 1] === '' ? first - 1 : first) && place <= last,
+        index >= (lines[first - 1] === '' ? first - 1 : first) && index <= last,
     );
-  return lines.filter((_, place) => !isGone(place)).join('\n');
+  return lines.filter((_, index) => !isRemoved(index)).join('\n');
 }
 
 /** The policy without a team rule and its tests. */
@@ -52,7 +52,7 @@ export function upsertTeamRule(
   return { text: joined('text'), tests: joined('tests') };
 }
 
-/** The policy with another last day for a team rule. Undefined if the rule has no day as a text. */
+/** The policy with a new expiry date for a team rule. Undefined if the rule's `until` is not a date literal. */
 export function setRuleExpiry(
   { text, tests }: PolicyDraft,
   name: string,
@@ -60,16 +60,16 @@ export function setRuleExpiry(
 ): PolicyDraft | undefined {
   const rule = parseRegoRules(text).find(({ teamRule }) => teamRule === name);
   const lines = splitPolicyLines(text);
-  const place = lines.findIndex(
-    (line, at) =>
+  const lineIndex = lines.findIndex(
+    (line, index) =>
       rule &&
-      at >= rule.first &&
-      at <= rule.last &&
+      index >= rule.first &&
+      index <= rule.last &&
       UNTIL_PATTERN.test(line.replace(/^\s*#.*/, '')),
   );
-  if (place < 0) return undefined;
-  const changed = lines.map((line, at) =>
-    at === place ? line.replace(UNTIL_PATTERN, `$1${until}"`) : line,
+  if (lineIndex < 0) return undefined;
+  const changed = lines.map((line, index) =>
+    index === lineIndex ? line.replace(UNTIL_PATTERN, `$1${until}"`) : line,
   );
   return { text: changed.join('\n'), tests };
 }

@@ -1,12 +1,12 @@
 import { canonicalJson } from '../../../core/domain/digest';
 import { formatRegoSet, type ActionFeature } from './actionShape';
 
-/** What a rule asks about one feature. */
+/** A rule's condition on one feature. */
 export interface FeatureCondition {
   /** In Rego. Without it, any value passes. */
   line?: string;
   holds(value: unknown): boolean;
-  /** What people must know, because it is not limited to what they approved. */
+  /** Describes what the condition accepts beyond the approved values, so that people are told. */
   free?: string;
 }
 
@@ -21,10 +21,10 @@ const MAX_CHOICES = 50;
 const MAX_CHOICE_LENGTH = 200;
 const ID_FIELD_PATTERN = /(^|[^a-zA-Z])(id|number)$|(Id|ID|Number)$/;
 const DECIMAL = /^-?\d+[.,]\d+$/;
-/** One word, so no command, path or address. JavaScript and Rego read this alike. */
+/** A single word, which excludes commands, paths and URLs. Means the same in JavaScript and Rego. */
 const SINGLE_WORD_PATTERN = '^[A-Za-z0-9_-]{1,64}$';
 
-/** True if the values come again and again, like ways to pay. Names and texts don't. */
+/** True if a few values recur, like payment methods. Names and free text don't. */
 export function isCategorical(values: readonly unknown[]): boolean {
   const { size } = new Set(values.map(canonicalJson));
   return size <= Math.min(MAX_CHOICES, values.length / 2);
@@ -36,7 +36,10 @@ export function toNumberWildcardPattern(text: string): string {
   return `^${escaped.replace(/\d+/g, '[0-9]+')}$`;
 }
 
-/** Undefined if a simple rule can't limit the feature, and it is too risky to leave it free. `samples` has the newest first. */
+/**
+ * Undefined if a simple rule can't constrain the feature, and leaving it unconstrained is too risky. `samples` is
+ * sorted newest first.
+ */
 export function inferFeatureCondition(
   feature: ActionFeature,
   samples: readonly Sample[],
@@ -86,14 +89,14 @@ export function inferFeatureCondition(
   return all.every(test.holds) ? test : undefined;
 }
 
-/** The forms of the values that enough people approved. */
+/** The serialized values that enough distinct people approved. */
 function listApprovedValues(
   samples: readonly Sample[],
-  formOf: (value: unknown) => string,
+  serialize: (value: unknown) => string,
 ): string[] {
   const people = new Map<string, Set<string>>();
   for (const { value, approvedBy } of samples) {
-    const form = formOf(value);
+    const form = serialize(value);
     people.set(form, new Set([...(people.get(form) ?? []), ...approvedBy]));
   }
   return [...people]
@@ -112,14 +115,14 @@ function buildRangeCondition(
   const approved = samples
     .filter(({ approvedBy }) => approvedBy.length > 0)
     .map(({ value }) => Number(value));
-  const [least, most] = [Math.min(...approved), Math.max(...approved)];
+  const [min, max] = [Math.min(...approved), Math.max(...approved)];
   return {
-    line: `is_number(${path}); ${path} >= ${least}; ${path} <= ${most}`,
-    holds: value => Number(value) >= least && Number(value) <= most,
+    line: `is_number(${path}); ${path} >= ${min}; ${path} <= ${max}`,
+    holds: value => Number(value) >= min && Number(value) <= max,
   };
 }
 
-/** True for whole numbers that grow with time, like those of orders. */
+/** True for integers that increase over time, like order numbers. */
 function isCounter(newestFirst: readonly number[]): boolean {
   const third = Math.ceil(newestFirst.length / 3);
   return (

@@ -14,15 +14,15 @@ import { toNumberWildcardPattern } from './featureCondition';
 import { listRoundNumbers, type InferredRule } from './inferTeamRule';
 import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
 
-/** A rule ends after so many days, unless somebody renews it. */
+/** A rule expires after this many days unless it is renewed. */
 export const RULE_LIFETIME_DAYS = 90;
 
-/** A found rule as text, with its tests. */
+/** An inferred rule as Rego, with its tests. */
 export interface GeneratedRule extends PolicyDraft {
   /** The same for the same kind of action, so that a higher limit replaces the old one. */
   name: string;
   title: string;
-  /** What the actions are called. */
+  /** The display name of the kind of action. */
   kind: string;
   limits: TeamRuleLimits;
 }
@@ -30,22 +30,22 @@ export interface GeneratedRule extends PolicyDraft {
 const MAX_KIND_LENGTH = 80;
 
 export function generateTeamRule(
-  found: InferredRule,
+  inferred: InferredRule,
   { frame, until }: { frame: TeamFrame; until: string },
 ): GeneratedRule {
-  const { limit, word, approved, free } = found;
+  const { limit, word, approved, free } = inferred;
   const action = approved[0]?.action ?? { id: '', title: '' };
   const kind = truncate(describeActionKind(action, word), MAX_KIND_LENGTH);
   const slug = kind.toLowerCase().match(/[a-z0-9]+/g) ?? ['rule'];
   const name = `${slug.join('-').slice(0, 32)}-${computeDigest(
-    found.kind,
+    inferred.kind,
   ).slice(-6)}`;
   const upTo = limit
     ? ` up to ${formatMoney({ ...limit, value: String(limit.value) }, 'en')}`
     : '';
   const anything = free.length > 0 ? `, with ${free.join(', ')}` : '';
   const title = `Actions “${kind}”${upTo} pass alone${anything}`;
-  const limits = inferDailyLimits(found, frame);
+  const limits = inferDailyLimits(inferred, frame);
   const fields = Object.entries({ until, ...limits }).map(
     ([field, value]) => `\t"${field}": ${formatRegoValue(value)},`,
   );
@@ -56,7 +56,7 @@ export function generateTeamRule(
     ...fields,
     '\t"actions": [action.id |',
     '\t\tsome action in input.actions',
-    ...found.conditions.map(line => `\t\t${line}`),
+    ...inferred.conditions.map(line => `\t\t${line}`),
     '\t],',
     '}',
   ].join('\n');
@@ -66,7 +66,7 @@ export function generateTeamRule(
     kind,
     limits,
     text,
-    tests: generateRuleTests(name, found),
+    tests: generateRuleTests(name, inferred),
   };
 }
 
@@ -84,7 +84,7 @@ function describeActionKind(
   return [template ?? use ?? group, named].filter(Boolean).join(': ') || fields;
 }
 
-/** As much as on the busiest day, rounded up, and never more than the frame allows. */
+/** The usage of the busiest day, rounded up and capped at the platform's limits. */
 function inferDailyLimits(
   { limit, approved }: InferredRule,
   frame: TeamFrame,
@@ -93,24 +93,27 @@ function inferDailyLimits(
   for (const { day, action } of approved)
     byDay.set(day, (byDay.get(day) ?? 0) + (action.amount?.value ?? 1));
   const busiest = Math.max(limit?.value ?? 1, ...byDay.values());
-  const most =
+  const dailyLimit =
     listRoundNumbers(busiest).find(round => round >= busiest) ?? busiest;
   if (!limit)
     return {
-      actionsPerDay: Math.min(Math.ceil(most), frame.actionsPerDay ?? 0),
+      actionsPerDay: Math.min(Math.ceil(dailyLimit), frame.actionsPerDay ?? 0),
     };
   const allowed = frame.amountPerDay?.[limit.currency] ?? 0;
-  return { amountPerDay: { [limit.currency]: Math.min(most, allowed) } };
+  return { amountPerDay: { [limit.currency]: Math.min(dailyLimit, allowed) } };
 }
 
-/** The example has no texts of a real action, except those that the rule names: everybody who sees the pipeline reads it. */
-function generateRuleTests(name: string, found: InferredRule): string {
-  const { limit, word = 'Example', conditions, approved } = found;
+/**
+ * Everyone who can see the pipeline can read the tests, so the example contains no strings from a real action except
+ * those in the rule itself.
+ */
+function generateRuleTests(name: string, inferred: InferredRule): string {
+  const { limit, word = 'Example', conditions, approved } = inferred;
   const { use, template, group, destructive, parameters } =
     approved[0]?.action ?? {};
   const isNamed = (text: string) =>
     conditions.some(line => line.includes(text));
-  const neutral = (text: string) => {
+  const anonymize = (text: string) => {
     if (isNamed(canonicalJson(text))) return text;
     const pattern = canonicalJson(toNumberWildcardPattern(text)).slice(1, -1);
     return isNamed(pattern) ? text.replace(/\d+/g, '1') : 'example';
@@ -119,7 +122,7 @@ function generateRuleTests(name: string, found: InferredRule): string {
     ...{ id: 'a', title: word, use, template, group, destructive },
     parameters: JSON.parse(
       JSON.stringify(parameters ?? {}, (_, value) =>
-        typeof value === 'string' ? neutral(value) : value,
+        typeof value === 'string' ? anonymize(value) : value,
       ),
     ),
     amount: limit,

@@ -8,44 +8,47 @@ import {
   inferFeatureCondition,
 } from './featureCondition';
 
-/** An action at a past gate, and what people did about it. */
+/** An action at a past gate, and how people decided on it. */
 export interface DecidedAction {
   action: PolicyAction;
   gate: GateLink;
   day: string;
-  /** True if somebody rejected, excluded or changed it, or sent it back: on any page, or with a program. */
+  /** True if anyone rejected, excluded or edited it, or sent it back, on any page or through a client. */
   isObjected: boolean;
   /** Who approved it on the page of its gate, although the policy did not allow it. */
   approvedBy: readonly string[];
 }
 
-/** A simple rule that agrees with people. */
+/** A simple rule that is consistent with past decisions. */
 export interface InferredRule {
   /** What the actions have in common, whatever the limits are. */
   kind: string[];
   /** Lines of Rego about `action`. */
   conditions: string[];
-  /** What it does not limit, in words. */
+  /** Descriptions of what it leaves unconstrained. */
   free: string[];
   /** Set if the actions have the same first word. */
   word?: string;
-  /** For each action. */
+  /** The maximum amount per action. */
   limit?: { value: number; currency: string };
-  /** The approved actions that it would have passed, the newest first. */
+  /** The approved actions that it would have auto-approved, newest first. */
   approved: DecidedAction[];
 }
 
 /** Fewer gates say little about the next one. */
 const MIN_GATES = 10;
-/** People's limits differ, and nobody has one to the cent. So a rule keeps this distance from the smallest objection. */
+/**
+ * People's limits differ and are never exact, so a rule's limit stays this factor below the smallest amount objected
+ * to.
+ */
 const OBJECTION_MARGIN = 0.8;
 const ROUND_MULTIPLIERS = [1, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10];
 
 type ActionSample = DecidedAction & { values: unknown[] };
 
 /**
- * Searches a rule for actions like this one. `past` has the newest first. The rule passes no action that people objected
- * to, nothing above what two people approved, and no kind that they did not approve.
+ * Infers a rule for actions like this one. `past` is sorted newest first. The rule auto-approves no action that people
+ * objected to, nothing above what two people approved, and no kind that they did not approve.
  */
 export function inferTeamRule(
   action: PolicyAction,
@@ -53,37 +56,41 @@ export function inferTeamRule(
 ): InferredRule | undefined {
   const { fixed, features } = getActionShape(action);
   const kind = [...fixed];
-  let seen = past.flatMap((one): ActionSample[] => {
-    const shape = getActionShape(one.action);
+  let samples = past.flatMap((decided): ActionSample[] => {
+    const shape = getActionShape(decided.action);
     const values = shape.features.map(({ value }) => value);
-    return String(shape.fixed) === String(fixed) ? [{ ...one, values }] : [];
+    return String(shape.fixed) === String(fixed)
+      ? [{ ...decided, values }]
+      : [];
   });
   const [{ value: first } = { value: '' }] = features;
-  const hasWord = isCategorical(seen.map(({ values }) => values[0]));
+  const hasWord = isCategorical(samples.map(({ values }) => values[0]));
   if (hasWord) {
     kind.push(`${FIRST_WORD_EXPRESSION} == ${canonicalJson(first)}`);
-    seen = seen.filter(({ values }) => values[0] === first);
+    samples = samples.filter(({ values }) => values[0] === first);
   }
-  const tests = features.slice(1).map((feature, place) =>
+  const tests = features.slice(1).map((feature, index) =>
     inferFeatureCondition(
       feature,
-      seen.map(({ values, approvedBy }) => ({
-        value: values[place + 1],
+      samples.map(({ values, approvedBy }) => ({
+        value: values[index + 1],
         approvedBy,
       })),
       { hasAmount: action.amount !== undefined },
     ),
   );
   if (tests.includes(undefined)) return undefined;
-  const alike = seen.filter(({ values }) =>
-    tests.every((test, place) => test?.holds(values[place + 1])),
+  const alike = samples.filter(({ values }) =>
+    tests.every((test, index) => test?.holds(values[index + 1])),
   );
-  const most = action.amount ? inferAmountLimit(alike) : 0;
-  const passed = alike.filter(one => (one.action.amount?.value ?? 0) <= most);
-  const approved = passed.filter(({ approvedBy }) => approvedBy.length > 0);
+  const maxAmount = action.amount ? inferAmountLimit(alike) : 0;
+  const covered = alike.filter(
+    sample => (sample.action.amount?.value ?? 0) <= maxAmount,
+  );
+  const approved = covered.filter(({ approvedBy }) => approvedBy.length > 0);
   const gates = new Set(approved.map(({ gate }) => canonicalJson(gate)));
   if (
-    passed.some(({ isObjected }) => isObjected) ||
+    covered.some(({ isObjected }) => isObjected) ||
     gates.size < MIN_GATES ||
     listDistinctApprovers(approved).length < MIN_DISTINCT_APPROVERS
   )
@@ -93,12 +100,12 @@ export function inferTeamRule(
     conditions: [
       ...kind,
       ...tests.flatMap(test => test?.line ?? []),
-      ...(action.amount ? [`action.amount.value <= ${most}`] : []),
+      ...(action.amount ? [`action.amount.value <= ${maxAmount}`] : []),
     ],
     free: tests.flatMap(test => test?.free ?? []),
     ...(hasWord && { word: String(first) }),
-    ...(action.amount && { limit: { ...action.amount, value: most } }),
-    approved: approved.map(({ values: _values, ...one }) => one),
+    ...(action.amount && { limit: { ...action.amount, value: maxAmount } }),
+    approved: approved.map(({ values: _values, ...decided }) => decided),
   };
 }
 
@@ -108,23 +115,30 @@ export function listDistinctApprovers(
   return [...new Set(decided.flatMap(({ approvedBy }) => approvedBy))];
 }
 
-/** A round amount that two people have reached, and that is clearly below each objection. Negative if there is none. */
+/**
+ * A round amount that two people's approvals have reached, and that is clearly below every objection. Negative if there
+ * is none.
+ */
 function inferAmountLimit(alike: readonly DecidedAction[]): number {
   const valueOf = ({ action }: DecidedAction) => action.amount?.value ?? 0;
-  const lowest = Math.min(...alike.filter(one => one.isObjected).map(valueOf));
-  const below = alike.filter(one => valueOf(one) < lowest);
+  const lowest = Math.min(
+    ...alike.filter(decided => decided.isObjected).map(valueOf),
+  );
+  const below = alike.filter(decided => valueOf(decided) < lowest);
   const highest = listDistinctApprovers(below)
     .map(person =>
       Math.max(
-        ...below.filter(one => one.approvedBy.includes(person)).map(valueOf),
+        ...below
+          .filter(decided => decided.approvedBy.includes(person))
+          .map(valueOf),
       ),
     )
     .sort((a, b) => b - a);
-  const most = Math.min(
+  const ceiling = Math.min(
     highest[MIN_DISTINCT_APPROVERS - 1] ?? 0,
     lowest * OBJECTION_MARGIN,
   );
-  return listRoundNumbers(most).findLast(round => round <= most) ?? -1;
+  return listRoundNumbers(ceiling).findLast(round => round <= ceiling) ?? -1;
 }
 
 /** Round numbers below and above a positive number, the smallest first. */

@@ -71,7 +71,9 @@ function listRuleReferences({ body }: RegoRule): string[] {
   const variables = new Set(
     [
       ARGUMENTS.exec(code)?.[1],
-      ...[...code.matchAll(DECLARATION)].map(([, some, one]) => some ?? one),
+      ...[...code.matchAll(DECLARATION)].map(
+        ([, some, assigned]) => some ?? assigned,
+      ),
     ].flatMap(names => names?.match(/\w+/g) ?? []),
   );
   return (code.match(REFERENCE) ?? []).filter(
@@ -83,7 +85,7 @@ function listRuleReferences({ body }: RegoRule): string[] {
 function createReferenceResolver(
   code: string,
 ): (reference: string) => string[] {
-  const home = `data.${PACKAGE.exec(code)?.[1]}`;
+  const packagePath = `data.${PACKAGE.exec(code)?.[1]}`;
   const imports = new Map(
     [...code.matchAll(IMPORT)].map(([, path = '', alias]) => [
       alias ?? path.replace(/.*\./, ''),
@@ -93,7 +95,9 @@ function createReferenceResolver(
   return reference => {
     const path = reference.replace(/^\w+/, name => imports.get(name) ?? name);
     if (!pathsOverlap(path, 'data')) return [path];
-    return pathsOverlap(path, home) ? [path.slice(home.length + 1)] : [];
+    return pathsOverlap(path, packagePath)
+      ? [path.slice(packagePath.length + 1)]
+      : [];
   };
 }
 
