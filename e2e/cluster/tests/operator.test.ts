@@ -216,7 +216,7 @@ describe('a portal that is killed with -9', () => {
         60_000,
       );
       await until('the portal tried to write the status after that', async () =>
-        refusals(log().split('created workflow')[1]).includes(run.at.name),
+        refusals(log().split('Created workflow')[1]).includes(run.at.name),
       );
       await portal.kill();
       expect((await run.workload()).status?.argoWorkflow).toBeUndefined();
@@ -255,7 +255,7 @@ describe('a portal that is killed with -9', () => {
       ).decide(run.at, 'approve', 'Go on.');
       expect(approved.status).toBe(201);
       const resolved = await run.untilResolved();
-      expect(log()).toContain('elected');
+      expect(log()).toContain('Acquired leader lease');
       const after = await lease();
       expect(after.holderIdentity).not.toBe(before.holderIdentity);
       expect(resolved - killed).toBeLessThan(TAKEOVER_MS);

@@ -78,31 +78,37 @@ export const agentWorkloadsPlugin = createBackendPlugin({
       },
       async init({ config: rootConfig, database, lifecycle, ...services }) {
         const { httpRouter, logger } = services;
-        const turnOff = (reason: string) =>
+        const disable = (reason: string) =>
           httpRouter.use(() => {
             throw new ServiceUnavailableError(reason);
           });
         if (!rootConfig.has(CONFIG_ROOT_KEY)) {
           logger.warn(NOT_CONFIGURED);
-          turnOff(NOT_CONFIGURED);
+          disable(NOT_CONFIGURED);
           return;
         }
-        let basis: ReturnType<typeof prepare>;
+        let prepared: ReturnType<typeof prepare>;
         try {
-          basis = prepare(rootConfig, policyEngines);
+          prepared = prepare(rootConfig, policyEngines);
         } catch (error) {
-          // An error here would keep the whole Backstage from getting ready.
+          // Throwing here would keep the whole Backstage backend from becoming ready.
           const reason = `Agent Workloads is off: ${getErrorMessage(
             error,
           )}. Correct the config, and start the backend again`;
           logger.error(reason);
-          turnOff(reason);
+          disable(reason);
           return;
         }
-        const { config, integrityKey, policy, unknown, features } = basis;
-        for (const key of unknown)
+        const {
+          config,
+          integrityKey,
+          policy,
+          unknown: unknownKeys,
+          features,
+        } = prepared;
+        for (const key of unknownKeys)
           logger.warn(
-            `The portal does not know ${CONFIG_ROOT_KEY}.${key} in the config, and ignores it. Correct the name, or remove it`,
+            `Ignoring unknown config key ${CONFIG_ROOT_KEY}.${key}. Correct the name, or remove it`,
           );
         const { s3, environmentEndpoint, timeoutMs } = config.artifacts;
         const sealer = new HmacSealer(integrityKey);
@@ -135,7 +141,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         );
         const members = new GroupMembership({ ...services, clock });
         const restores = new RestoreGuard({ db, clusters, clock, logger });
-        const work = new ActionStore(db, clock, restores);
+        const actionStore = new ActionStore(db, clock, restores);
         const shared = {
           ...{ history, sealer, artifactStores, policy, gateEvaluations },
           ...{ clock, logger, settings: config.settings },
@@ -147,7 +153,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           ...{ features, db, members, policyHealth, policyChanges, leftOvers },
           connections: clusters,
           execution: {
-            work,
+            work: actionStore,
             restores,
             withoutPeople: config.approvals.withoutPeople,
             registry: new BackstageActions({
@@ -165,7 +171,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         });
         const { extensions } = api;
         const metrics = new Metrics();
-        const operator = createControllerManager({
+        const controllerManager = createControllerManager({
           ...shared,
           ...config.reconciler,
           clusters,
@@ -180,7 +186,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           ...{ history, clock, logger, scheduler: services.scheduler },
           retentionMs: config.history.retentionMs,
           pruners: [
-            ...[gateEvaluations, policyChanges, work].map(
+            ...[gateEvaluations, policyChanges, actionStore].map(
               store => (before: Date) => store.prune(before),
             ),
             ...extensions.pruners,
@@ -188,7 +194,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         });
         const background = [
           ...[api.signals, api.inventory, api.actionRunner],
-          ...[operator, restores, ...extensions.services],
+          ...[controllerManager, restores, ...extensions.services],
         ];
         httpRouter.use(api.router);
         httpRouter.addAuthPolicy({
@@ -200,7 +206,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           const started = background.map(service => service.start?.());
           metrics.watch({
             clusters,
-            health: () => operator.health(),
+            health: () => controllerManager.health(),
             now: () => clock.now(),
           });
           metrics.watchDatabase(() =>
@@ -226,7 +232,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
 function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
   const config = readConfig(rootConfig);
   const integrityKey = loadKey(config.integrity);
-  const unknown = findUnknownConfigKeys(
+  const unknownKeys = findUnknownConfigKeys(
     rootConfig.get(CONFIG_ROOT_KEY),
     CONFIG_KEYS,
   );
@@ -234,8 +240,8 @@ function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
   return {
     config,
     integrityKey,
-    unknown,
-    features: createFeatures(config, unknown),
+    unknown: unknownKeys,
+    features: createFeatures(config, unknownKeys),
     policy: policyEngines.open(config.policy),
   };
 }

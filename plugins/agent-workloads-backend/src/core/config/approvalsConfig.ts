@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { normalizeTemplateRef } from '../domain/actions/templateRef';
 import { httpUrl, numberInRange, strict, text } from './configValues';
 
-/** The shortest secret of the standard. */
+/** The minimum secret length of the Standard Webhooks specification. */
 const MIN_SECRET_BYTES = 24;
 
 /** Every Backstage user token has these, so they can't tell a browser from an MCP client. */

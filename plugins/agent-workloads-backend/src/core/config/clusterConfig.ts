@@ -12,7 +12,7 @@ export type ClusterAccess =
       skipTLSVerify: boolean;
     };
 
-/** The account that provisions in a cluster. Tokens are for the cluster's own API server. */
+/** The service account that provisions in a cluster. Tokens are for the cluster's own API server. */
 export type ProvisionerAccess =
   | { kind: 'kubeconfig'; path: string; context?: string }
   | { kind: 'token'; token: string }
@@ -20,7 +20,7 @@ export type ProvisionerAccess =
 
 export interface ArgoServerConfig {
   url: string;
-  /** Absent for the portal's own account. */
+  /** If absent, the backend uses its own service account. */
   token?: { value: string } | { file: string };
   caData?: string;
   insecureSkipVerify: boolean;
@@ -30,9 +30,9 @@ export interface ArgoServerConfig {
 export interface ClusterConfig {
   name: string;
   access: ClusterAccess;
-  /** Set if the portal reaches nodes or gates through Argo's own server. */
+  /** Set if the backend reaches nodes or gates through Argo's own server. */
   argoServer?: ArgoServerConfig;
-  /** Absent if the portal provisions nothing there. */
+  /** Absent if the backend provisions nothing there. */
   provisioner?: ProvisionerAccess;
 }
 

@@ -48,7 +48,6 @@ const keySchema = <Key extends z.ZodType<string>>(key: Key) =>
         value === undefined ? { keyFile, generate } : { key: value },
     );
 
-/** The object store. */
 export interface S3Config {
   /** Absent for AWS itself. */
   endpoint?: string;
@@ -172,7 +171,7 @@ const sectionSchema = z
       .object({
         concurrency: numberInRange(1, 64).default(4),
         leaderElection: flag.unwrap().default(true),
-        // The same for all portals, so that portals of one cluster find each other.
+        // The same for all installations, so that those in one cluster detect each other.
         leaseNamespace: text.default('agent-workloads-system'),
         longestHoldSeconds: numberInRange(60, 90 * DAY_SECONDS).default(
           7 * DAY_SECONDS,
@@ -189,16 +188,16 @@ const sectionSchema = z
     },
   )
   .superRefine(({ defaults, reconciler }, { addIssue }) => {
-    const most = getMaxGateSeconds(reconciler);
-    if ((defaults.gateSeconds ?? 0) > most)
+    const maxSeconds = getMaxGateSeconds(reconciler);
+    if ((defaults.gateSeconds ?? 0) > maxSeconds)
       addIssue({
         code: 'custom',
         path: ['defaults', 'gateSeconds'],
-        message: `must be a number from ${MIN_GATE_SECONDS} to ${most}`,
+        message: `must be a number from ${MIN_GATE_SECONDS} to ${maxSeconds}`,
       });
   });
 
-/** A run ends after its longest time at gates, so no gate can wait longer. */
+/** A run ends after `longestHoldSeconds` at gates, so no gate can wait longer. */
 function getMaxGateSeconds({
   longestHoldSeconds,
 }: {
@@ -271,9 +270,9 @@ export function readConfig(root: Config) {
     },
     /** The plugins whose actions Backstage lists. */
     pluginSources: root.getOptionalStringArray(PLUGIN_SOURCES_KEY) ?? [],
-    /** The address of this portal. */
+    /** The base URL of the frontend. */
     portalUrl: root.getOptionalString('app.baseUrl') ?? 'no known address',
-    /** How long a gate waits for people, if somebody launches in the portal and names no other time. */
+    /** How long a gate waits for approvers if a workload is launched from Backstage without its own timeout. */
     gateSeconds:
       defaults.gateSeconds ??
       Math.min(3 * DAY_SECONDS, getMaxGateSeconds(reconciler)),

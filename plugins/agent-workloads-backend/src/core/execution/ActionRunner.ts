@@ -42,7 +42,7 @@ export interface ActionStartRequest extends GateLocation {
 export interface ActionRunnerOptions {
   execution: Pick<ExecutionServices, 'work' | 'registry'>;
   approverCredentials: ApproverCredentials;
-  /** Asks the cluster whether the action may still start. */
+  /** Checks in the cluster whether the action may still start. */
   isOpen(start: ActionStartRequest): Promise<boolean>;
   withoutPeople: WithoutPeople;
   auth: AuthService;
@@ -52,23 +52,23 @@ export interface ActionRunnerOptions {
 }
 
 const POLL_INTERVAL_MS = 1_000;
-/** Another replica may end the last action, and then nothing moves that would drop the sign-in here. */
+/** If another replica finishes the last action, nothing else would make this replica drop the credentials. */
 const CREDENTIALS_SWEEP_INTERVAL_MS = 30_000;
 const CONCURRENCY = 8;
-/** After a restart, other plugins need a moment. */
+/** After a restart, other plugins need time to become available. */
 const UNAVAILABLE_GRACE_MS = 60_000;
 
 /**
- * Runs approved actions of Backstage. Every replica has one, because only the replica that took a decision has the approver's
- * sign-in. An action is marked as running before it starts. So after a crash it is "perhaps done", and never runs again
- * unless it is idempotent.
+ * Runs approved Backstage actions. Every replica has a runner, because only the replica that received a decision has
+ * the approver's credentials. An action is marked as running before it starts, so after a crash its outcome is unknown,
+ * and it never runs again unless it is idempotent.
  */
 export class ActionRunner {
   readonly #options: ActionRunnerOptions;
   readonly #controller: Controller;
-  /** Since when Backstage does not answer, by gate. */
-  readonly #troubles = new Map<string, number>();
-  #ends: Array<() => void> = [];
+  /** By gate: when Backstage became unavailable. */
+  readonly #unavailableSince = new Map<string, number>();
+  #stopTimers: Array<() => void> = [];
 
   constructor(options: ActionRunnerOptions) {
     this.#options = options;
@@ -90,7 +90,7 @@ export class ActionRunner {
     const enqueue = (gates: string[]) =>
       gates.forEach(gate => this.#controller.enqueue(gate));
     this.#controller.start();
-    this.#ends = [
+    this.#stopTimers = [
       repeat(clock, POLL_INTERVAL_MS, () =>
         execution.work
           .listPendingGates()
@@ -102,50 +102,50 @@ export class ActionRunner {
     ];
   }
 
-  /** Waits for the answers of actions that run. */
+  /** Waits for running actions to return. */
   async stop(): Promise<void> {
-    this.#ends.forEach(end => end());
+    this.#stopTimers.forEach(stop => stop());
     await this.#controller.stop();
   }
 
-  /** One move at a gate. True if the next one can follow at once. */
+  /** Executes one step at a gate. Returns true if the next step can follow immediately. */
   async reconcileGate(gate: string): Promise<boolean> {
     const { execution, approverCredentials, withoutPeople } = this.#options;
-    const signIn = approverCredentials.get(gate);
+    const approver = approverCredentials.get(gate);
     const token = approverCredentials.getTokenLifetime(gate);
-    const work = await execution.work.getByGate(gate);
-    const item = work && findCurrentAction(work.items);
-    if (!item || item.state === 'waiting') {
-      // After early actions, the approved ones still need the sign-in.
-      if (hasQueuedApprovedActions(work?.items ?? []))
-        approverCredentials.delete(gate, signIn);
-      this.#troubles.delete(gate);
+    const stored = await execution.work.getByGate(gate);
+    const current = stored && findCurrentAction(stored.items);
+    if (!current || current.state === 'waiting') {
+      // After early actions, the approved ones still need the credentials.
+      if (hasQueuedApprovedActions(stored?.items ?? []))
+        approverCredentials.delete(gate, approver);
+      this.#unavailableSince.delete(gate);
       return false;
     }
-    const { isHeld } = work;
-    const signedIn = signIn?.user;
-    const move = planExecutionStep(item, {
-      signedIn,
+    const { isHeld } = stored;
+    const approverRef = approver?.user;
+    const step = planExecutionStep(current, {
+      signedIn: approverRef,
       token,
       isHeld,
       withoutPeople,
     });
-    switch (move.kind) {
+    switch (step.kind) {
       case 'run':
-        return this.#run(gate, work, item, signIn);
+        return this.#run(gate, stored, current, approver);
       case 'follow':
-        if (signedIn === item.by) await execution.work.heartbeat(gate);
-        return this.#pollTask(gate, item);
+        if (approverRef === current.by) await execution.work.heartbeat(gate);
+        return this.#pollTask(gate, current);
       case 'lost': {
         const message = 'The portal ended before the action answered';
-        await this.#record(gate, item, {
-          state: item.action.idempotent ? 'queued' : 'perhapsDone',
+        await this.#record(gate, current, {
+          state: current.action.idempotent ? 'queued' : 'perhapsDone',
           message,
         });
         return true;
       }
       case 'wait':
-        await execution.work.pause(gate, item, move.why);
+        await execution.work.pause(gate, current, step.why);
         return true;
       default:
         return false;
@@ -154,34 +154,37 @@ export class ActionRunner {
 
   async #run(
     gate: string,
-    place: GateLocation,
-    item: ActionRecord,
-    signIn: ApproverCredential | undefined,
+    location: GateLocation,
+    current: ActionRecord,
+    approver: ApproverCredential | undefined,
   ): Promise<boolean> {
     const { execution, auth, isOpen } = this.#options;
     await execution.work.heartbeat(gate);
     const credentials =
-      item.by === POLICY_ACTOR
+      current.by === POLICY_ACTOR
         ? await auth.getOwnServiceCredentials()
-        : signIn?.credentials;
+        : approver?.credentials;
     if (!credentials) return false;
-    const refusal = await this.#findBlocker(gate, item, credentials);
-    if (refusal !== undefined) {
-      await execution.work.pause(gate, item, refusal);
+    const blocker = await this.#findBlocker(gate, current, credentials);
+    if (blocker !== undefined) {
+      await execution.work.pause(gate, current, blocker);
       return true;
     }
-    const early = item.isEarly && item;
-    if (!(await isOpen({ ...place, early }))) {
+    const early = current.isEarly && current;
+    if (!(await isOpen({ ...location, early }))) {
       await execution.work.cancelPending(gate, early?.place);
       return true;
     }
     const claim = randomUUID();
-    if (!(await execution.work.claim(gate, item, claim))) return false;
-    await this.#invoke(gate, place, { ...item, claim }, credentials);
+    if (!(await execution.work.claim(gate, current, claim))) return false;
+    await this.#invoke(gate, location, { ...current, claim }, credentials);
     return true;
   }
 
-  /** Why the action must wait for somebody else. Rejects for a while if Backstage or the cluster does not answer. */
+  /**
+   * Returns why the action must wait for another approver. Rejects during the grace period if Backstage or the cluster
+   * is unavailable.
+   */
   async #findBlocker(
     gate: string,
     { action: { use, template }, by }: ActionRecord,
@@ -191,25 +194,26 @@ export class ActionRunner {
     const { registry } = execution;
     try {
       await execution.work.checkRestore(gate);
-      const isOffered = await registry.isVisibleTo(use, credentials);
-      const found = isOffered
+      const isVisible = await registry.isVisibleTo(use, credentials);
+      const found = isVisible
         ? undefined
         : (await registry.loadDescriptors())(use);
       const mayRun =
-        isOffered &&
+        isVisible &&
         (!template || (await registry.templates.mayRun(template, credentials)));
-      this.#troubles.delete(gate);
+      this.#unavailableSince.delete(gate);
       if (found && 'problem' in found)
         return `The portal can't run it now: ${found.problem}`;
       if (mayRun) return undefined;
-      const gone = template && (await registry.templates.describe(template));
-      return gone && 'problem' in gone
-        ? `The portal can't run it now: ${gone.problem}`
+      const described =
+        template && (await registry.templates.describe(template));
+      return described && 'problem' in described
+        ? `The portal can't run it now: ${described.problem}`
         : `${by} may not run ${template ?? use}`;
     } catch (error) {
       const now = clock.now().getTime();
-      const since = this.#troubles.get(gate) ?? now;
-      this.#troubles.set(gate, since);
+      const since = this.#unavailableSince.get(gate) ?? now;
+      this.#unavailableSince.set(gate, since);
       if (now - since < UNAVAILABLE_GRACE_MS) throw error;
       return `The portal could not start it: ${getErrorMessage(error)}`;
     }
@@ -218,15 +222,23 @@ export class ActionRunner {
   async #invoke(
     gate: string,
     { cluster, namespace, name }: GateLocation,
-    item: ActionRecord,
+    current: ActionRecord,
     credentials: BackstageCredentials,
   ): Promise<void> {
     const { execution, auditor, clock } = this.#options;
-    const { id, use, input, template = '' } = item.action;
-    const stopHolding = repeat(clock, HEARTBEAT_TTL_MS / 3, () =>
+    const { id, use, input, template = '' } = current.action;
+    const stopHeartbeat = repeat(clock, HEARTBEAT_TTL_MS / 3, () =>
       execution.work.heartbeat(gate).catch(error => this.#logError(error)),
     );
-    const meta = { cluster, namespace, name, id, use, template, by: item.by };
+    const meta = {
+      cluster,
+      namespace,
+      name,
+      id,
+      use,
+      template,
+      by: current.by,
+    };
     try {
       await withAuditEvent(
         auditor,
@@ -237,40 +249,40 @@ export class ActionRunner {
             input,
             credentials,
           );
-          const ending = toActionResult(item, invoked);
-          await this.#record(gate, item, ending);
-          return ending;
+          const result = toActionResult(current, invoked);
+          await this.#record(gate, current, result);
+          return result;
         },
         ({ state, task = '' }) => ({ state, task }),
       );
     } finally {
-      stopHolding();
+      stopHeartbeat();
     }
   }
 
-  async #pollTask(gate: string, item: ActionRecord): Promise<boolean> {
+  async #pollTask(gate: string, current: ActionRecord): Promise<boolean> {
     const { templates } = this.#options.execution.registry;
-    const ending = await templates.getTaskResult(item.task ?? '');
-    if (ending) await this.#record(gate, item, ending);
-    return ending !== undefined;
+    const result = await templates.getTaskResult(current.task ?? '');
+    if (result) await this.#record(gate, current, result);
+    return result !== undefined;
   }
 
   #record(
     gate: string,
-    item: ActionRecord,
-    ending: ActionResult,
+    current: ActionRecord,
+    result: ActionResult,
   ): Promise<void> {
     const { work } = this.#options.execution;
     return work.recordResult(
       gate,
-      item,
-      ending,
-      findFollowUpBlocker(item, ending),
+      current,
+      result,
+      findFollowUpBlocker(current, result),
     );
   }
 
   #logError(error: unknown): void {
-    this.#options.logger.warn('approved actions do not go on', {
+    this.#options.logger.warn('Failed to run approved actions', {
       error: stringifyError(error),
     });
   }

@@ -2,7 +2,6 @@ import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import type { Clock } from '../runtime/Clock';
 import type { TokenLifetime } from '../domain/actions/planExecutionStep';
 
-/** The sign-in of an approver. */
 export interface ApproverCredential {
   user: string;
   credentials: BackstageCredentials;
@@ -13,12 +12,15 @@ interface CachedCredential extends ApproverCredential {
   forget(): void;
 }
 
-/** An action needs its sign-in for a moment. */
+/** Credentials must stay valid long enough to invoke an action. */
 const EXPIRY_MARGIN_MS = 10_000;
-/** For credentials that name no end. */
+/** For credentials without an expiry time. */
 const DEFAULT_TTL_MS = 60 * 60_000;
 
-/** The sign-in of the last approver of each gate. It stays in the memory of the replica that took the decision. */
+/**
+ * The credentials of each gate's last approver. They are kept only in the memory of the replica that received the
+ * decision.
+ */
 export class ApproverCredentials {
   readonly #clock: Clock;
   readonly #byGate = new Map<string, CachedCredential>();
@@ -31,11 +33,11 @@ export class ApproverCredentials {
     this.delete(gate);
     const { expiresAt } = credentials;
     const keptAt = this.#clock.now().getTime();
-    const left = expiresAt
+    const ttlMs = expiresAt
       ? expiresAt.getTime() - keptAt - EXPIRY_MARGIN_MS
       : DEFAULT_TTL_MS;
-    if (left <= 0) return;
-    const forget = this.#clock.schedule(() => this.#byGate.delete(gate), left);
+    if (ttlMs <= 0) return;
+    const forget = this.#clock.schedule(() => this.#byGate.delete(gate), ttlMs);
     this.#byGate.set(gate, { user, credentials, keptAt, forget });
   }
 
@@ -45,20 +47,20 @@ export class ApproverCredentials {
 
   /** Undefined if the credentials of the gate don't expire. */
   getTokenLifetime(gate: string): TokenLifetime | undefined {
-    const kept = this.#byGate.get(gate);
-    const expiresAt = kept?.credentials.expiresAt;
+    const cached = this.#byGate.get(gate);
+    const expiresAt = cached?.credentials.expiresAt;
     if (!expiresAt) return undefined;
     const now = this.#clock.now().getTime();
-    return { leftMs: expiresAt.getTime() - now, keptMs: now - kept.keptAt };
+    return { leftMs: expiresAt.getTime() - now, keptMs: now - cached.keptAt };
   }
 
   listGates(): string[] {
     return [...this.#byGate.keys()];
   }
 
-  /** With `which`, only if no newer sign-in has taken its place. */
-  delete(gate: string, which = this.get(gate)): void {
-    if (this.get(gate) !== which) return;
+  /** With `expected`, deletes the credentials only if no newer ones have replaced them. */
+  delete(gate: string, expected = this.get(gate)): void {
+    if (this.get(gate) !== expected) return;
     this.#byGate.get(gate)?.forget();
     this.#byGate.delete(gate);
   }

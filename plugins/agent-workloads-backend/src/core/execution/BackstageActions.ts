@@ -14,19 +14,19 @@ import type { ActionDescriptor } from '../domain/actions/actionDescriptors';
 import { describeFetchError } from '../domain/text';
 import type { ScaffolderTemplates } from './ScaffolderTemplates';
 
-/** Both services are alpha, so no other file of the backend asks for them. */
+/** Both services are alpha, so no other backend file depends on them. */
 export const ACTION_SERVICES = {
   actions: actionsServiceRef,
   actionsRegistry: actionsRegistryServiceRef,
 };
 
-/** How a call of an action ended. */
+/** The result of invoking an action. */
 export type InvocationResult =
   | { kind: 'done'; output: JsonValue }
-  /** It did not run, and may with the rights of somebody else. */
+  /** The action did not run, but may with another user's permissions. */
   | { kind: 'refused'; message: string }
   | { kind: 'failed'; message: string }
-  /** No answer says whether it ran. */
+  /** It is unknown whether the action ran. */
   | { kind: 'unknown'; message: string };
 
 interface Options {
@@ -37,7 +37,7 @@ interface Options {
   templates: Pick<ScaffolderTemplates, keyof ScaffolderTemplates>;
 }
 
-/** The scaffolder's action passes the answer of its own API on as a text. */
+/** The scaffolder's action reports the status of its own API call in the error message. */
 const INNER_STATUS = /^Backend request failed, (\d{3}) /;
 const MAX_SUGGESTED_ACTIONS = 12;
 
@@ -58,27 +58,29 @@ export class BackstageActions {
   }
 
   /**
-   * Reads the registry once, and returns a function that describes an action or says why it can't run. That function throws
-   * if the action's plugin lists nothing: Backstage reports a plugin that is down in the same way.
+   * Reads the registry once, and returns a function that describes an action or explains why it can't run. That
+   * function throws if the action's plugin lists no actions, because that is also how Backstage reports an unavailable
+   * plugin.
    */
   async loadDescriptors(): Promise<
     (id: string) => ActionDescriptor | { problem: string }
   > {
     const { actions, auth, pluginSources } = this.#options;
     const credentials = await auth.getOwnServiceCredentials();
-    const { actions: all } = await actions.list({ credentials });
+    const { actions: registered } = await actions.list({ credentials });
     return id => {
       const [plugin = '', name] = id.split(':');
       if (!name) {
         // MCP clients know an action as `plugin.name`, `plugin_name` or `name`.
-        const meant = all.find(
-          one =>
-            ['.', '_'].some(sign => one.id.replace(':', sign) === id) ||
-            one.id.endsWith(`:${id}`),
+        const suggestion = registered.find(
+          action =>
+            ['.', '_'].some(
+              separator => action.id.replace(':', separator) === id,
+            ) || action.id.endsWith(`:${id}`),
         );
         return {
-          problem: meant
-            ? `${id} is the name of an MCP tool. In "use", write ${meant.id}`
+          problem: suggestion
+            ? `${id} is the name of an MCP tool. In "use", write ${suggestion.id}`
             : `"use" must name a plugin and its action with a colon between them, e.g. scaffolder:execute-template`,
         };
       }
@@ -86,14 +88,18 @@ export class BackstageActions {
         return {
           problem: `the portal has no action ${id}, because ${PLUGIN_SOURCES_KEY} of its config does not list ${plugin}`,
         };
-      const own = all.filter(one => one.id.startsWith(`${plugin}:`));
-      if (own.length === 0)
+      const pluginActions = registered.filter(action =>
+        action.id.startsWith(`${plugin}:`),
+      );
+      if (pluginActions.length === 0)
         throw new ServiceUnavailableError(
           `The plugin ${plugin} lists no actions. Check that it runs, and that backend.actions.filter does not hide them`,
         );
-      const found = own.find(one => one.id === id);
+      const found = pluginActions.find(action => action.id === id);
       if (!found) {
-        const others = own.slice(0, MAX_SUGGESTED_ACTIONS).map(one => one.id);
+        const others = pluginActions
+          .slice(0, MAX_SUGGESTED_ACTIONS)
+          .map(action => action.id);
         const problem = `there is no action ${id}. There are: ${others.join(
           ', ',
         )}`;
@@ -114,7 +120,7 @@ export class BackstageActions {
     credentials: BackstageCredentials,
   ): Promise<boolean> {
     const { actions } = await this.#options.actions.list({ credentials });
-    return actions.some(one => one.id === id);
+    return actions.some(action => action.id === id);
   }
 
   /** Never rejects. */
@@ -142,7 +148,7 @@ function toInvocationResult(
   const { message } = cause;
   const status = Number(INNER_STATUS.exec(message)?.[1] ?? statusCode);
   if (status === 401 || status === 403) return { kind: 'refused', message };
-  // An action can break in the middle of its work, and a proxy can give up while it goes on.
+  // An action can fail halfway through, and a proxy can time out while the action continues.
   const hasRun = message.startsWith(`Invalid output from action "${id}"`);
   return { kind: status >= 500 || hasRun ? 'unknown' : 'failed', message };
 }

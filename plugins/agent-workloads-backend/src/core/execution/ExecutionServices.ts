@@ -4,7 +4,7 @@ import type { BackstageActions } from './BackstageActions';
 import type { ActionStore } from '../storage/ActionStore';
 import type { RequestSource } from '../storage/runFiles/RequestFiles';
 
-/** What the portal holds and does itself at gates, where otherwise steps would. */
+/** Services for gates at which the backend, rather than workflow steps, stores the request and runs the actions. */
 export interface ExecutionServices {
   requests: RequestSource;
   work: Pick<ActionStore, keyof ActionStore>;
@@ -13,6 +13,6 @@ export interface ExecutionServices {
     RestoreGuard,
     'check' | 'record' | 'restoredAt' | 'onRestore'
   >;
-  /** Says which actions may have started early, if their records are lost. */
+  /** Determines which actions may have started early if their records are lost. */
   withoutPeople?: WithoutPeople;
 }

@@ -64,11 +64,14 @@ export class ScaffolderTemplates {
     this.#options = options;
   }
 
-  /** People ask for what they may not do themselves, so this reads with the portal's account. Rejects if the catalog does not answer. */
+  /**
+   * Reads with the plugin's service credentials, because people request what they may not run themselves. Rejects if
+   * the catalog is unavailable.
+   */
   async describe(
-    given: unknown,
+    templateRef: unknown,
   ): Promise<TemplateDescription | { problem: string }> {
-    const template = normalizeTemplateRef(given);
+    const template = normalizeTemplateRef(templateRef);
     if (!template)
       return {
         problem:
@@ -92,7 +95,7 @@ export class ScaffolderTemplates {
     };
   }
 
-  /** The scaffolder leaves out steps that a person may not see, and says nothing. That would not be what people approved. */
+  /** The scaffolder silently skips steps that a user may not read, so it would not run what was approved. */
   async mayRun(
     template: string,
     credentials: BackstageCredentials,
@@ -123,7 +126,7 @@ export class ScaffolderTemplates {
       );
   }
 
-  /** Undefined while the task runs. Rejects if the scaffolder does not answer. */
+  /** Returns undefined while the task runs. Rejects if the scaffolder is unavailable. */
   async getTaskResult(taskId: string): Promise<TaskResult | undefined> {
     const { auth, scaffolder, clock = systemClock } = this.#options;
     const options = { credentials: await auth.getOwnServiceCredentials() };
@@ -142,7 +145,7 @@ export class ScaffolderTemplates {
     // An open task is queued, and has no worker yet.
     if (task.status === 'open') return undefined;
     if (task.status === 'processing') {
-      // The timeout counts only while the scaffolder answers, so that it can recover its tasks after a long outage.
+      // The timeout counts only while the scaffolder is available, so that it can recover its tasks after a long outage.
       const now = clock.now().getTime();
       const at = task.lastHeartbeatAt;
       const seenAt = before && before.at === at ? before.seenAt : now;
@@ -167,11 +170,15 @@ export class ScaffolderTemplates {
 }
 
 function getPermissionTags(step: unknown): unknown[] {
-  const marks = isRecord(step) ? step['backstage:permissions'] : undefined;
-  return isRecord(marks) && Array.isArray(marks.tags) ? marks.tags : [];
+  const permissions = isRecord(step)
+    ? step['backstage:permissions']
+    : undefined;
+  return isRecord(permissions) && Array.isArray(permissions.tags)
+    ? permissions.tags
+    : [];
 }
 
-/** The scaffolder has one rule for steps. Undefined if a company's own rule could change the answer. */
+/** The scaffolder has one permission rule for steps. Returns undefined if a custom rule could change the result. */
 function evaluateCriteria(
   criteria: PermissionCriteria<PermissionCondition>,
   tags: unknown[],
@@ -185,9 +192,9 @@ function evaluateCriteria(
       ? tags.includes(criteria.params?.tag)
       : undefined;
   const isAny = 'anyOf' in criteria;
-  const all = (isAny ? criteria.anyOf : criteria.allOf).map(one =>
-    evaluateCriteria(one, tags),
+  const results = (isAny ? criteria.anyOf : criteria.allOf).map(part =>
+    evaluateCriteria(part, tags),
   );
-  if (all.includes(isAny)) return isAny;
-  return all.includes(undefined) ? undefined : !isAny;
+  if (results.includes(isAny)) return isAny;
+  return results.includes(undefined) ? undefined : !isAny;
 }

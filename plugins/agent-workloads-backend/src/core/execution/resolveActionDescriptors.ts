@@ -10,11 +10,14 @@ import {
 } from '../domain/actions/actionDescriptors';
 import type { ExecutionServices } from './ExecutionServices';
 
-/** They run one after the other, and each has its form on the page. */
+/** Actions run sequentially, and the UI shows a form for each. */
 const MAX_ACTIONS = 200;
 const MAX_WARNINGS = 10;
 
-/** Checks the actions that the portal would run against what Backstage says now. Rejects if a plugin does not answer. */
+/**
+ * Validates the actions that the backend would run against the current actions registry. Rejects if a plugin is
+ * unavailable.
+ */
 export async function resolveActionDescriptors(
   proposal: Proposal,
   registry: Pick<
@@ -48,8 +51,8 @@ export async function resolveActionDescriptors(
   for (const action of actions) {
     const key = getDescriptorKey(action);
     const use = uses.get(key) ?? (await read(action));
-    const refuse = (why: string) => ({
-      problem: `The portal can't run the action ${action.id}: ${why}`,
+    const refuse = (reason: string) => ({
+      problem: `The portal can't run the action ${action.id}: ${reason}`,
     });
     if ('problem' in use) return refuse(use.problem);
     const checked = checkInput(use, action.parameters ?? {});

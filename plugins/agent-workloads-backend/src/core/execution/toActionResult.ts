@@ -5,7 +5,7 @@ import type { ActionResult } from '../storage/ActionStore';
 
 const MAX_OUTPUT_BYTES = 16 * 1024;
 
-/** What the answer of an action means. */
+/** Maps the result of an invocation to the action's next state. */
 export function toActionResult(
   { action, by }: ActionRecord,
   invoked: InvocationResult,

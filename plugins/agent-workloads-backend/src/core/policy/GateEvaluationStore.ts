@@ -19,7 +19,7 @@ export interface GateEvaluation {
   outcome: 'Approved' | 'Rejected' | 'TimedOut';
   /** Who decided. */
   by: string[];
-  /** Code of the first reason why the policy did not allow the run, or did. */
+  /** Code of the policy's first reason for its verdict. */
   rule: string;
   /** True if the policy decided without people. */
   byPolicy: boolean;
@@ -28,9 +28,9 @@ export interface GateEvaluation {
   input: PolicyInput;
   /** The verdict of the platform's policy at that time. */
   platform: PolicyVerdict;
-  /** Why people had to look, whatever the policies said. Old rows have no field from here on. */
+  /** Why manual review was required, whatever the policies decided. Old rows lack this and all following fields. */
   forPeople?: readonly PolicyReason[];
-  /** Of all policies together. */
+  /** The combined verdicts of all policies. */
   actionVerdicts?: string;
   /** The approvals that counted. */
   approvals?: Array<{ id: string; by: string }>;
@@ -51,7 +51,6 @@ export function toGateLink({
   };
 }
 
-/** A row of the table. */
 export interface GateEvaluationRow {
   workflow_uid: string;
   node_id: string;
@@ -68,23 +67,23 @@ export interface GateEvaluationRow {
   record: string;
 }
 
-/** A page has at most so many cases, so that large proposals do not fill the memory. */
+/** Limits the evaluations per page, so that large proposals do not exhaust memory. */
 const PAGE_SIZE = 200;
 
 export const NEWEST_FIRST = ['at', 'workflow_uid', 'node_id'].map(column => ({
   column,
   order: 'desc',
 }));
-/** The rows after one, in this order. */
+/** Selects the rows after a cursor, in `NEWEST_FIRST` order. */
 export const AFTER_CURSOR_SQL = '(at, workflow_uid, node_id) < (?, ?, ?)';
 
 /**
- * The row of an open gate only says that its pipeline had a gate. An older portal may use the same database, and takes each
- * row of a cluster for an ended gate. So these rows have a cluster of their own.
+ * The row of an open gate only records that its pipeline had a gate. An older backend version may share the database,
+ * and treats every row of a cluster as an ended gate. So these rows use a separate cluster key.
  */
 const toOpenGateClusterKey = (clusterUid: string) => `open ${clusterUid}`;
 
-/** What policies saw at past gates, in the plugin's database: for trials, and to know which steps people approved. */
+/** Stores the policy input of past gates: for policy trials, and to know which steps people approved. */
 export class GateEvaluationStore {
   readonly #db: Knex;
 
@@ -92,7 +91,7 @@ export class GateEvaluationStore {
     this.#db = db;
   }
 
-  /** Remembers that a policy judges a gate of this pipeline now. The end of the gate replaces the row. */
+  /** Records that a gate of this pipeline is being evaluated. The row is replaced when the gate ends. */
   async recordOpened(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
@@ -121,27 +120,27 @@ export class GateEvaluationStore {
   async add(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
-    one: GateEvaluation,
+    evaluation: GateEvaluation,
   ): Promise<void> {
     await this.#db<GateEvaluationRow>('gate_cases')
       .insert(
         toStorableRow({
-          workflow_uid: one.workflowUid,
-          node_id: one.nodeId,
+          workflow_uid: evaluation.workflowUid,
+          node_id: evaluation.nodeId,
           cluster_uid: clusterUid,
           namespace,
           pipeline,
-          at: one.at,
+          at: evaluation.at,
           approved_steps:
-            one.outcome === 'Approved' && !one.byPolicy
-              ? one.pipelineDigest ?? null
+            evaluation.outcome === 'Approved' && !evaluation.byPolicy
+              ? evaluation.pipelineDigest ?? null
               : null,
-          opened_at: one.openedAt,
-          outcome: one.outcome,
-          by_policy: one.byPolicy,
-          approvers: (one.input.gate.terms.approvers ?? []).join(', '),
-          rule: one.rule,
-          record: JSON.stringify(one),
+          opened_at: evaluation.openedAt,
+          outcome: evaluation.outcome,
+          by_policy: evaluation.byPolicy,
+          approvers: (evaluation.input.gate.terms.approvers ?? []).join(', '),
+          rule: evaluation.rule,
+          record: JSON.stringify(evaluation),
         }),
       )
       .onConflict(['workflow_uid', 'node_id'])
@@ -161,7 +160,7 @@ export class GateEvaluationStore {
     return row && JSON.parse(row.record);
   }
 
-  /** Remembers that somebody gave an approval on the page of its gate. */
+  /** Records that an approval was given on the gate's page in the UI. */
   async markApprovedInUi({
     id,
     at,
@@ -177,10 +176,10 @@ export class GateEvaluationStore {
 
   /** The ids of those approvals that people gave on the page of their gate. */
   async listUiApprovalIds(
-    cases: readonly GateEvaluation[],
+    evaluations: readonly GateEvaluation[],
   ): Promise<Set<string>> {
-    const ids = cases.flatMap(({ approvals = [] }) =>
-      approvals.map(one => one.id),
+    const ids = evaluations.flatMap(({ approvals = [] }) =>
+      approvals.map(approval => approval.id),
     );
     return new Set(
       await this.#db('page_approvals')
@@ -219,18 +218,18 @@ export class GateEvaluationStore {
     return new Map(rows.map(({ pipeline, last }) => [pipeline, last]));
   }
 
-  /** The newest cases of a pipeline, page by page. */
+  /** The newest evaluations of a pipeline, page by page. */
   async *listRecent(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
     limit: number,
   ): AsyncGenerator<GateEvaluation[]> {
     let last: GateEvaluationRow | undefined;
-    for (let left = limit; left > 0; left -= PAGE_SIZE) {
+    for (let remaining = limit; remaining > 0; remaining -= PAGE_SIZE) {
       const page = this.#db<GateEvaluationRow>('gate_cases')
         .where({ cluster_uid: clusterUid, namespace, pipeline })
         .orderBy(NEWEST_FIRST)
-        .limit(Math.min(left, PAGE_SIZE));
+        .limit(Math.min(remaining, PAGE_SIZE));
       if (last)
         page.whereRaw(AFTER_CURSOR_SQL, [
           last.at,

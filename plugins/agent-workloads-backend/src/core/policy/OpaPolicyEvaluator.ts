@@ -10,7 +10,7 @@ import { readBoundedText } from './readBoundedText';
 import { DECISION_PATH, parsePolicyDecision } from './parsePolicyDecision';
 import { withDeadline } from './withDeadline';
 
-/** A real answer has a few sentences for each of at most 1,000 actions. */
+/** A real response has a few sentences for each of at most 1,000 actions. */
 const MAX_BYTES = 1024 * 1024;
 const CONFIG_HINT =
   'Check agentWorkloads.policy.opa in the config of the portal';
@@ -23,7 +23,7 @@ export interface OpaPolicyOptions {
   timeoutMs: number;
 }
 
-/** Ignores the other fields of OPA's answer. */
+/** Ignores the other fields of OPA's response. */
 const envelopeSchema = z.object({
   result: z.unknown().optional(),
   decision_id: z.string().optional(),
@@ -37,7 +37,7 @@ const envelopeSchema = z.object({
     .optional(),
 });
 
-/** Asks an OPA server over its REST API. Accepts only a well-formed answer with status 200. Follows no redirects. */
+/** Queries an OPA server's REST API. Accepts only a well-formed response with status 200. Follows no redirects. */
 export class OpaPolicyEvaluator implements PolicyEngine {
   readonly engine = 'opa';
   readonly #options: OpaPolicyOptions;
@@ -66,7 +66,7 @@ export class OpaPolicyEvaluator implements PolicyEngine {
     };
   }
 
-  /** OPA is healthy when it answers and has activated its bundles. */
+  /** OPA is healthy when it responds and has activated its bundles. */
   async probe({ signal }: { signal: AbortSignal }): Promise<void> {
     await this.#request('health?bundles=true', { signal });
   }
@@ -85,24 +85,29 @@ export class OpaPolicyEvaluator implements PolicyEngine {
   ): Promise<string> {
     const { url, token, timeoutMs } = this.#options;
     const timedOut = `OPA did not answer within ${timeoutMs} ms. ${CONFIG_HINT}`;
-    return withDeadline({ signal, timeoutMs, timedOut }, async ending => {
-      ending.throwIfAborted();
-      try {
-        const response = await fetch(new URL(path, withTrailingSlash(url)), {
-          method: body === undefined ? 'GET' : 'POST',
-          headers: {
-            ...(body !== undefined && { 'content-type': 'application/json' }),
-            ...(token !== undefined && { authorization: `Bearer ${token}` }),
-          },
-          body,
-          redirect: 'manual',
-          signal: ending,
-        });
-        return await readResponseText(response);
-      } catch (error) {
-        throw ending.aborted ? ending.reason : toOpaError(error);
-      }
-    });
+    return withDeadline(
+      { signal, timeoutMs, timedOut },
+      async requestSignal => {
+        requestSignal.throwIfAborted();
+        try {
+          const response = await fetch(new URL(path, withTrailingSlash(url)), {
+            method: body === undefined ? 'GET' : 'POST',
+            headers: {
+              ...(body !== undefined && { 'content-type': 'application/json' }),
+              ...(token !== undefined && { authorization: `Bearer ${token}` }),
+            },
+            body,
+            redirect: 'manual',
+            signal: requestSignal,
+          });
+          return await readResponseText(response);
+        } catch (error) {
+          throw requestSignal.aborted
+            ? requestSignal.reason
+            : toOpaError(error);
+        }
+      },
+    );
   }
 }
 

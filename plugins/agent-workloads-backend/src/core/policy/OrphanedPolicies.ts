@@ -29,23 +29,23 @@ export function listMissingPipelines(
 }
 
 /**
- * A policy has the name of its pipeline. If somebody renames the pipeline, the policy stays behind, and nothing would
- * hold the limits that it had. So a new pipeline without a policy waits for people until somebody says whether such a
- * policy is for it.
+ * A policy is named after its pipeline. If the pipeline is renamed, the policy is orphaned and its limits would no
+ * longer apply. So a new pipeline without a policy needs manual approval until someone decides whether an orphaned
+ * policy belongs to it.
  */
 export class OrphanedPolicies {
-  readonly #cases: Pick<GateEvaluationStore, 'getLastOpenedTimes'>;
+  readonly #evaluations: Pick<GateEvaluationStore, 'getLastOpenedTimes'>;
   readonly #changes: Pick<PolicyChangeStore, 'listRecent'>;
 
   constructor(options: {
     cases: Pick<GateEvaluationStore, 'getLastOpenedTimes'>;
     changes: Pick<PolicyChangeStore, 'listRecent'>;
   }) {
-    this.#cases = options.cases;
+    this.#evaluations = options.cases;
     this.#changes = options.changes;
   }
 
-  /** Pipelines that are gone, and whose policy may be for this one. Ask only for a pipeline without a policy. */
+  /** Finds deleted pipelines whose policy may belong to this one. Call it only for a pipeline without a policy. */
   async findPossiblePredecessors(
     store: Store,
     { namespace, pipeline }: PipelineKey,
@@ -57,11 +57,11 @@ export class OrphanedPolicies {
       store.templates.get({ namespace, name: pipeline }) ??
       store.clusterTemplates?.get({ namespace: '', name: pipeline });
     const createdAt = template?.metadata.creationTimestamp;
-    const [decided] = await this.#changes.listRecent(store.clusterUid, {
+    const [lastChange] = await this.#changes.listRecent(store.clusterUid, {
       namespace,
       pipeline,
     });
-    const lastOpened = await this.#cases.getLastOpenedTimes(
+    const lastOpened = await this.#evaluations.getLastOpenedTimes(
       store.clusterUid,
       namespace,
       pipelines,
@@ -70,16 +70,16 @@ export class OrphanedPolicies {
       const last = lastOpened.get(name);
       return (
         last !== undefined &&
-        // A pipeline that was there at the same time is another one.
+        // A pipeline that existed at the same time is a different one.
         (createdAt === undefined || createdAt >= last) &&
-        // Somebody has chosen since then what counts for this one.
-        (decided === undefined || decided.at < last)
+        // A later policy change means that someone has decided what applies to this pipeline.
+        (lastChange === undefined || lastChange.at < last)
       );
     });
   }
 }
 
-/** Says why people must decide. */
+/** Builds the reason why the gate needs manual approval. */
 export function buildOrphanedPolicyReason(pipelines: readonly string[]) {
   const names = pipelines.map(name => getPolicyFileNames(name).text).join(', ');
   return {

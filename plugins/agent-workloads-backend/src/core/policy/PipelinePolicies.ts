@@ -11,7 +11,7 @@ import {
 import type { PolicyChangeStore } from './PolicyChangeStore';
 import type { RegoEngine } from './RegoEngine';
 
-/** An unused thread ends after this time. */
+/** An idle worker thread is stopped after this time. */
 const IDLE_TIMEOUT_MS = 60_000;
 
 interface Options {
@@ -30,8 +30,8 @@ interface Options {
 }
 
 /**
- * Evaluates the policies that the owners of pipelines write. Each environment has its own thread, so a policy that does
- * not end can only delay gates of the same environment.
+ * Evaluates the policies that pipeline owners write. Each environment has its own worker thread, so a policy that never
+ * terminates can only delay gates of the same environment.
  */
 export class PipelinePolicies {
   readonly #options: Options;
@@ -42,8 +42,8 @@ export class PipelinePolicies {
   }
 
   /**
-   * Undefined if the pipeline has no policy. Rejects if it has one that the portal can't use. Reads the text each time, so
-   * changes apply at once.
+   * Returns undefined if the pipeline has no policy, and rejects if its policy is unusable. Reads the source each time,
+   * so changes apply immediately.
    */
   async evaluate(
     key: PipelineKey,
@@ -53,13 +53,16 @@ export class PipelinePolicies {
     const { leftOvers, store, changes } = this.#options;
     const { policies, found } = await readPolicy(store, key);
     if (!found) {
-      const leftOver = await leftOvers.findPossiblePredecessors(
+      const predecessors = await leftOvers.findPossiblePredecessors(
         store,
         key,
         policies,
       );
-      return leftOver.length > 0
-        ? { verdict: 'review', reasons: [buildOrphanedPolicyReason(leftOver)] }
+      return predecessors.length > 0
+        ? {
+            verdict: 'review',
+            reasons: [buildOrphanedPolicyReason(predecessors)],
+          }
         : undefined;
     }
     if ('problem' in found) throw new Error(found.problem);

@@ -12,10 +12,10 @@ export interface PolicyChange {
   policy: string;
 }
 
-/** The last changes answer who made a policy what it is. */
+/** The most recent changes are enough to show who shaped a policy. */
 const MAX_LISTED_CHANGES = 20;
 
-/** Who changed which policy in the portal, in the plugin's database. */
+/** Stores who changed which policy through the API. */
 export class PolicyChangeStore {
   readonly #db: Knex;
 

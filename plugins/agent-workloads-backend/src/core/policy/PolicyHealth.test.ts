@@ -36,7 +36,7 @@ describe('PolicyHealth', () => {
     }
     expect(logger.warn.mock.calls).toEqual([
       [
-        'policy engine does not answer',
+        'Policy engine is unavailable',
         { engine: 'opa', message: "The portal can't reach OPA" },
       ],
     ]);
@@ -45,7 +45,7 @@ describe('PolicyHealth', () => {
     await clock.advance(15_000);
     expect(await health.read()).toEqual({ engine: 'opa', healthy: true });
     expect(logger.info.mock.calls).toEqual([
-      ['policy engine answers again', { engine: 'opa' }],
+      ['Policy engine is available again', { engine: 'opa' }],
     ]);
   });
 

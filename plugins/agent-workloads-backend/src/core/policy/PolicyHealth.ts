@@ -10,12 +10,12 @@ export interface PolicyHealthStatus {
   message?: string;
 }
 
-/** Shortest time between two checks, however often people look. */
+/** Minimum time between two probes, however often the health is requested. */
 const CACHE_TTL_MS = 15_000;
-/** A page waits for this check. */
+/** Short, because the UI waits for this probe. */
 const PROBE_TIMEOUT_MS = 2_000;
 
-/** Checks if the policy engine answers. Logs when that changes. */
+/** Checks whether the policy engine is available, and logs when that changes. */
 export class PolicyHealth {
   readonly #engine: PolicyEngine;
   readonly #clock: Clock;
@@ -56,13 +56,13 @@ export class PolicyHealth {
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       if (this.#wasHealthy) {
-        this.#logger.warn('policy engine does not answer', { engine, message });
+        this.#logger.warn('Policy engine is unavailable', { engine, message });
       }
       this.#wasHealthy = false;
       return { engine, healthy: false, message };
     }
     if (!this.#wasHealthy) {
-      this.#logger.info('policy engine answers again', { engine });
+      this.#logger.info('Policy engine is available again', { engine });
     }
     this.#wasHealthy = true;
     return { engine, healthy: true };

@@ -2,7 +2,7 @@ import { Worker } from 'node:worker_threads';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { formatRegoError } from './formatRegoError';
 
-/** Rego texts, and the rule to evaluate with them. */
+/** Rego modules, and the rule to evaluate with them. */
 export interface RegoRequest {
   policies: Array<{ name: string; text: string }>;
   /** What the policies read as `data`. */
@@ -63,14 +63,14 @@ export class PolicyWorker {
     if (this.#worker) {
       return this.#worker;
     }
-    const program = resolvePackagePath(
+    const script = resolvePackagePath(
       '@agent-workloads/backstage-plugin-agent-workloads-backend',
       'rego/worker.js',
     );
-    const worker = new Worker(program, { env: {}, execArgv: [] });
+    const worker = new Worker(script, { env: {}, execArgv: [] });
     // The process may exit while the thread waits for messages.
     worker.unref();
-    worker.on('message', (answer: WorkerResponse) => this.#settle(answer));
+    worker.on('message', (response: WorkerResponse) => this.#settle(response));
     worker.on('error', error => this.#terminate(worker, error));
     worker.on('exit', () =>
       this.#terminate(
@@ -87,8 +87,8 @@ export class PolicyWorker {
     if (!call) return;
     if (error === undefined) call.resolve(result);
     else {
-      const why = formatRegoError(error, call.request);
-      call.reject(new Error(`The policy failed: ${why}`));
+      const message = formatRegoError(error, call.request);
+      call.reject(new Error(`The policy failed: ${message}`));
     }
   }
 

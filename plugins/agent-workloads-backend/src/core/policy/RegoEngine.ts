@@ -16,19 +16,21 @@ import { withSafeSprintf } from './withSafeSprintf';
 
 const DECISION_RULE = `data.${DECISION_PATH.replaceAll('/', '.')}`;
 
-/** Asks for the decision as a policy would. Only so does the engine join rules like `decision.verdict := "allow"`. */
+/**
+ * Queries the decision from within a policy. Only then does the engine merge rules like `decision.verdict := "allow"`.
+ */
 const ENTRYPOINT_MODULE = {
   name: 'portal.rego',
   text: `package agent_workloads.portal\n\nanswer := ${DECISION_RULE}\n\nteam_rules := data.agent_workloads.gate.${TEAM_RULES_ENTRYPOINT}`,
 };
 
-/** A Rego text. Messages contain its name. */
+/** A Rego module. Error messages contain its name. */
 export interface PolicyText {
   name: string;
   text: string;
 }
 
-/** Identifies a text, and the settings that it reads. */
+/** Identifies a policy's source and the settings that it reads. */
 export function computePolicyRevision(
   text: string,
   settings: object = {},
@@ -38,7 +40,7 @@ export function computePolicyRevision(
   return `sha256:${hash.digest('hex').slice(0, 16)}`;
 }
 
-/** Evaluates Rego texts in one thread, with a time limit for each evaluation. */
+/** Evaluates Rego modules in one worker thread, with a timeout for each evaluation. */
 export class RegoEngine {
   readonly #worker = new PolicyWorker();
   readonly #settings: object;
@@ -58,14 +60,14 @@ export class RegoEngine {
     input: PolicyInput,
     signal: AbortSignal,
   ): Promise<PolicyVerdict> {
-    const answer = await this.#queryDecision(policy, input, signal);
+    const result = await this.#queryDecision(policy, input, signal);
     return {
-      ...parsePolicyDecision(answer),
+      ...parsePolicyDecision(result),
       revision: this.getRevision(policy),
     };
   }
 
-  /** The team rules of a pipeline's policy, with the actions that they pass. */
+  /** The team rules of a pipeline's policy, with the actions that they auto-approve. */
   async evaluateTeamRules(
     policy: PolicyText,
     input: PolicyInput | Record<string, never>,
@@ -73,16 +75,16 @@ export class RegoEngine {
   ): Promise<TeamRule[]> {
     if (!policy.text.includes(TEAM_RULES_ENTRYPOINT)) return [];
     const rule = 'data.agent_workloads.portal.team_rules';
-    const answer = await this.query(
+    const result = await this.query(
       [policy, ENTRYPOINT_MODULE],
       rule,
       input,
       signal,
     );
-    const written = parseRegoRules(policy.text);
-    return readTeamRules(answer).map(one => ({
-      ...one,
-      title: written.find(({ teamRule }) => teamRule === one.name)?.title,
+    const parsedRules = parseRegoRules(policy.text);
+    return readTeamRules(result).map(found => ({
+      ...found,
+      title: parsedRules.find(({ teamRule }) => teamRule === found.name)?.title,
     }));
   }
 
@@ -91,7 +93,7 @@ export class RegoEngine {
     return computePolicyRevision(text, this.#settings);
   }
 
-  /** The value of a rule. Rejects if a text is not valid or has no such rule. */
+  /** Returns the value of a rule. Rejects if a module is invalid or the rule does not exist. */
   query(
     policies: PolicyText[],
     query: string,
@@ -102,7 +104,7 @@ export class RegoEngine {
     const timedOut = `The policy did not answer within ${timeoutMs} ms, so the portal stopped it`;
     const data = { agent_workloads: { settings: this.#settings } };
     const request: RegoRequest = {
-      // Some editors begin a file with this invisible mark.
+      // Some editors start a file with a byte order mark.
       policies: withSafeSprintf(policies).map(({ name, text }) => ({
         name,
         text: text.replace(/^\ufeff/, ''),
@@ -111,12 +113,12 @@ export class RegoEngine {
       input,
       query,
     };
-    return withDeadline({ signal, timeoutMs, timedOut }, ending =>
-      this.#worker.evaluate(request, ending),
+    return withDeadline({ signal, timeoutMs, timedOut }, deadlineSignal =>
+      this.#worker.evaluate(request, deadlineSignal),
     );
   }
 
-  /** Rejects if the text is not valid or has no decision. Returns its unchecked answer to an empty input. */
+  /** Rejects if the policy is invalid or has no decision. Returns its unvalidated result for an empty input. */
   check(policy: PolicyText, signal: AbortSignal): Promise<unknown> {
     return this.#queryDecision(policy, {}, signal);
   }
@@ -127,14 +129,14 @@ export class RegoEngine {
     signal: AbortSignal,
   ): Promise<unknown> {
     const rule = 'data.agent_workloads.portal.answer';
-    const answer = await this.query(
+    const result = await this.query(
       [policy, ENTRYPOINT_MODULE],
       rule,
       input,
       signal,
     );
-    // The engine says only of a direct question whether there is such a rule.
-    return answer ?? this.query([policy], DECISION_RULE, input, signal);
+    // The engine reports a missing rule only for a direct query.
+    return result ?? this.query([policy], DECISION_RULE, input, signal);
   }
 
   /** Stops the thread. The next evaluation starts a new one. */

@@ -52,15 +52,15 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   /** Rejects if the text is missing or not valid. */
   async probe({ signal }: { signal: AbortSignal }): Promise<void> {
     const policy = await this.#read();
-    // The signal ends only the wait. It must not stop the thread, because that may judge a gate.
-    const ended = new Promise<never>((_resolve, reject) => {
+    // The signal only ends the wait. It must not stop the worker thread, which may be evaluating a gate.
+    const aborted = new Promise<never>((_resolve, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason), {
         once: true,
       });
     });
     await Promise.race([
       this.#rego.check(policy, new AbortController().signal),
-      ended,
+      aborted,
     ]);
   }
 

@@ -13,7 +13,7 @@ export const getPolicyFileNames = (pipeline: string) => ({
   tests: `${pipeline}_test.rego`,
 });
 
-/** The policy of a pipeline: its text, or why the portal can't use it. Undefined if the pipeline has none. */
+/** The policy of a pipeline: its text, or why the backend can't use it. Undefined if the pipeline has none. */
 export type FoundPolicy = { name: string; text: string } | { problem: string };
 
 type Policies = Pick<ClusterStore, 'readPolicies' | 'findPolicyCopies'>;
@@ -28,7 +28,7 @@ export async function readPolicy(
     store.readPolicies(namespace),
     store.findPolicyCopies(namespace),
   ]);
-  // `kubectl apply -k` leaves the old ones, and nobody can tell which text is meant.
+  // `kubectl apply -k` leaves old ConfigMaps behind, so it is unclear which policy is meant.
   const text = policies.files[name];
   const copy = copies.find(
     ({ files, unreadable }) =>

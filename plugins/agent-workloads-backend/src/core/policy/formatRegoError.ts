@@ -1,7 +1,7 @@
 /** Where the engine found a problem: `--> FILE:LINE:COLUMN`. */
 const ERROR_LOCATION_PATTERN = /--> (.+):(\d+):(\d+)/g;
 
-/** Says in plain words what the engine reports: a place, an excerpt, and `error: MESSAGE`. */
+/** Turns the engine's error (a location, an excerpt and `error: MESSAGE`) into a readable message. */
 export function formatRegoError(
   error: string,
   {
@@ -10,14 +10,14 @@ export function formatRegoError(
   }: { query: string; policies: ReadonlyArray<{ name: string; text: string }> },
 ): string {
   if (error === 'not a valid rule path') return `it does not define ${query}`;
-  const places = [...error.matchAll(ERROR_LOCATION_PATTERN)].map(
+  const locations = [...error.matchAll(ERROR_LOCATION_PATTERN)].map(
     ([, file = '', line, column]) => ({
       file,
       line: Number(line),
       column: Number(column),
     }),
   );
-  const [first, second] = places;
+  const [first, second] = locations;
   const [, message] = /\nerror: ([^]*)/.exec(error) ?? [];
   if (!first || message === undefined) return error.trim();
   const where = `${first.file}, line ${first.line}, column ${first.column}`;
@@ -30,8 +30,9 @@ export function formatRegoError(
     const code = codePoint.toString(16).toUpperCase().padStart(4, '0');
     return `${where}: the character U+${code} has no meaning here. Remove it, or write a plain space or quote`;
   }
-  const [, unknown] = /^could not find function (\S+)/.exec(message) ?? [];
-  return unknown === undefined
+  const [, unknownFunction] =
+    /^could not find function (\S+)/.exec(message) ?? [];
+  return unknownFunction === undefined
     ? `${where}: ${message}`
-    : `${where}: the portal's engine has no function ${unknown}. Write the rule without it`;
+    : `${where}: the portal's engine has no function ${unknownFunction}. Write the rule without it`;
 }

@@ -65,22 +65,23 @@ const teamRulesSchema = z.record(
 );
 
 /**
- * Checks an engine's answer, because other people write policies. Throws if it is not a verdict with reasons. Cuts what
- * the custom resource would refuse. Ignores unknown fields, unless one is a misspelling that would let more pass.
+ * Validates an engine's result, because policies are user-written. Throws if it is not a verdict with reasons.
+ * Truncates what the custom resource would reject. Ignores unknown fields, unless one is a misspelling that would
+ * auto-approve more.
  */
 export function parsePolicyDecision(
-  answer: unknown,
+  result: unknown,
 ): Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions' | 'teamsMayOverrule'> {
-  if (answer === undefined) {
+  if (result === undefined) {
     throw new Error('The policy has no decision for this input');
   }
-  const parsed = decisionSchema.safeParse(answer);
+  const parsed = decisionSchema.safeParse(result);
   if (!parsed.success) {
     throw new Error(
       `The policy's decision is invalid: ${z.prettifyError(parsed.error)}`,
     );
   }
-  const typo = findUnknownFields(answer).find(({ isUnsafe }) => isUnsafe);
+  const typo = findUnknownFields(result).find(({ isUnsafe }) => isUnsafe);
   if (typo) {
     const name = truncate(typo.name, MAX_CODE_LENGTH);
     throw new Error(
@@ -102,8 +103,8 @@ export function parsePolicyDecision(
 }
 
 /** Checks the value of `pass_alone`. Throws if it is not valid. */
-export function readTeamRules(answer: unknown = {}): TeamRule[] {
-  const parsed = teamRulesSchema.safeParse(answer);
+export function readTeamRules(result: unknown = {}): TeamRule[] {
+  const parsed = teamRulesSchema.safeParse(result);
   if (!parsed.success) {
     throw new Error(
       `The policy's ${TEAM_RULES_ENTRYPOINT} is invalid: ${z.prettifyError(
@@ -124,6 +125,6 @@ function truncateReasons(reasons: PolicyReason[]): PolicyReason[] {
     return shown;
   }
   const kept = shown.slice(0, MAX_REASONS - 1);
-  const left = shown.length - kept.length;
-  return [...kept, { code: 'more', message: `And ${left} more reasons.` }];
+  const omitted = shown.length - kept.length;
+  return [...kept, { code: 'more', message: `And ${omitted} more reasons.` }];
 }

@@ -1,4 +1,4 @@
-/** A Rego text. Messages contain its name. */
+/** A Rego module. Error messages contain its name. */
 interface Module {
   name: string;
   text: string;
@@ -24,9 +24,9 @@ safe_sprintf(format, values) := text if {
 ];
 
 /**
- * OPA's `sprintf` returns a text even if a value does not fit its verb, e.g. 901.5 for `%d`. That of regorus is undefined
- * then, so the rule with this message vanishes, and what it would deny is allowed. A function in the policy's package
- * takes precedence over the built-in one.
+ * OPA's `sprintf` returns a string even if a value does not fit its verb, e.g. 901.5 for `%d`. In regorus the result is
+ * undefined, so the rule with this message vanishes, and what it would deny is allowed. A function in the policy's
+ * package takes precedence over the built-in one.
  */
 export function withSafeSprintf(modules: readonly Module[]): Module[] {
   const isCalled = modules.some(({ text }) => text.includes('sprintf'));

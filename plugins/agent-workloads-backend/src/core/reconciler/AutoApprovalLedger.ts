@@ -4,36 +4,36 @@ import type { AutoApproval } from '../domain/rules/teamRule';
 import type { PipelineKey } from '../policy/findPolicy';
 import type { GateId } from '../storage/ActionStore';
 
-/** A pipeline in all clusters. */
+/** Identifies a pipeline across clusters. */
 export interface PipelineId extends PipelineKey {
   clusterUid: string;
 }
 
-/** A gate on a day. */
+/** The gate and the day that auto-approvals are counted for. */
 export interface AutoApprovalScope extends PipelineId, GateId {
   day: string;
   /** The name of the cluster in the config. */
   cluster?: string;
 }
 
-/** What counts against the limits at a gate. */
+/** The usage of the daily limits, as seen from one gate. */
 export interface AutoApprovalUsage {
   spent: DailyUsage;
   /** Indexes of the gate's actions that are counted already, on any day. */
   counted: ReadonlySet<number>;
-  /** When a restore of the database was last detected. What was approved before it may be missing here. */
+  /** When a database restore was last detected. Earlier auto-approvals may be missing from the usage. */
   restoredAt?: string;
 }
 
 /** Counts what team rules approve, so that daily limits hold across restarts and replicas. */
 export interface AutoApprovalLedger {
   getUsage(scope: AutoApprovalScope): Promise<AutoApprovalUsage>;
-  /** Returns false, and counts nothing, unless `stillFit` accepts the account while it is locked. */
+  /** Returns false and records nothing unless `stillFit` accepts the usage, which is locked during the check. */
   record(
     scope: AutoApprovalScope,
     approved: { passes: readonly AutoApproval[]; link: GateLink },
-    stillFit?: (account: AutoApprovalUsage) => boolean,
+    stillFit?: (usage: AutoApprovalUsage) => boolean,
   ): Promise<boolean>;
-  /** Frees what a gate counted if none of its actions has started. */
+  /** Releases a gate's usage if none of its actions has started. */
   release(gate: GateId): Promise<void>;
 }

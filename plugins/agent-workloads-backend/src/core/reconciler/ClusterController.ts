@@ -19,7 +19,7 @@ import {
 import type { ReconcilerPorts } from './ports';
 import { reconcile } from './reconcile';
 
-/** A pass makes only a few reads and writes. If it takes this long, it hangs. */
+/** A reconcile makes only a few reads and writes. If it takes this long, it is stuck. */
 const RECONCILE_TIMEOUT_MS = 60_000;
 
 /** State of this replica's caches and queue for one cluster. */
@@ -30,7 +30,7 @@ export interface ClusterHealth {
   message?: string;
   /** True if this replica reconciles the cluster. */
   leading: boolean;
-  /** Workloads that wait for a pass or are in one. */
+  /** Number of workloads that are queued or being reconciled. */
   backlog: number;
 }
 
@@ -63,17 +63,17 @@ export class ClusterController {
         identity: options.identity,
         alone: options.leaderElection === false,
         onElected: () => {
-          logger.info('elected: this replica reconciles');
+          logger.info('Acquired leader lease, starting controllers');
           this.#startLeading();
         },
         onLost: () => {
-          // `stop()` ends the passes first and then releases the lease. That is no loss.
+          // `stop()` stops the controller first and then releases the lease, which is not worth a warning.
           if (!this.#controller) return;
-          logger.warn('lost the lease: another replica may reconcile');
+          logger.warn('Lost leader lease, stopping controllers');
           void this.#stopLeading();
         },
         onError: error =>
-          logger.warn('lease was not renewed', {
+          logger.warn('Failed to update leader lease', {
             error: stringifyError(error),
           }),
       });
@@ -140,15 +140,16 @@ export class ClusterController {
     if (this.#controller) return;
     const controller = this.#createController();
     this.#controller = controller;
-    // The previous controller in this process may still be in its last pass.
+    // The previous controller in this process may still be in its last reconcile.
     void this.#stopping.then(() => {
       if (this.#controller !== controller) return;
       controller.start();
-      for (const other of this.#featureControllers) void other.start();
+      for (const featureController of this.#featureControllers)
+        void featureController.start();
       const { workloads, workflows } = this.#store;
       for (const { metadata } of workloads.list())
         controller.enqueue(toWorkloadQueueKey(metadata));
-      // A Workflow may have outlived its workload while no replica led. Its finalizer still blocks its deletion.
+      // A Workflow may have outlived its workload while there was no leader. Its finalizer still blocks its deletion.
       for (const { metadata } of workflows.list()) {
         const ref = getOwningWorkloadRef(metadata);
         if (ref) controller.enqueue(toWorkloadQueueKey(ref));
@@ -157,7 +158,7 @@ export class ClusterController {
     });
   }
 
-  /** A workload may have been removed while no replica led. Then only the archive knows it. */
+  /** A workload may have been deleted while there was no leader. Then only the archive has a record of it. */
   async #enqueueUnfinished(
     controller: Controller,
     namespace?: string,
@@ -169,7 +170,7 @@ export class ClusterController {
         if (namespace === undefined || namespace === record.namespace)
           controller.enqueue(toWorkloadQueueKey(record));
     } catch (error) {
-      logger.warn('archive was not read', {
+      logger.warn('Failed to list unfinished attempts in the archive', {
         cluster,
         error: stringifyError(error),
       });
@@ -185,7 +186,7 @@ export class ClusterController {
 
   async #stopController(controller: Controller): Promise<void> {
     await Promise.all(
-      [controller, ...this.#featureControllers].map(one => one.stop()),
+      [controller, ...this.#featureControllers].map(service => service.stop()),
     );
   }
 
@@ -198,7 +199,7 @@ export class ClusterController {
       timeoutMs: RECONCILE_TIMEOUT_MS,
       isConflict: error => ConflictError.is(error),
       onError: (key, error, retryInMs) =>
-        logger.warn('reconcile failed', {
+        logger.warn('Failed to reconcile workload', {
           cluster: store.name,
           workload: key,
           retryInMs,
@@ -220,7 +221,7 @@ export class ClusterController {
     });
   }
 
-  /** Changes nothing in a namespace that the portal does not watch. If it is deleted, so are its workloads. */
+  /** Changes nothing in an unwatched namespace. If the namespace was deleted, so were its workloads. */
   async #reconcileUnwatched(key: string): Promise<void> {
     const ref = parseQueueKey(key);
     if (await this.#store.namespaceExists(ref.namespace)) return;

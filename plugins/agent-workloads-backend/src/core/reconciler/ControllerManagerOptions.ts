@@ -24,7 +24,7 @@ export interface ControlledCluster {
   /** Elects the replica that reconciles. Without it, this replica reconciles. */
   lease?: LeaseLock;
   resolver: GateResolver;
-  /** Without them, only the platform's policy counts. */
+  /** If absent, only the platform policy applies. */
   pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
 }
 

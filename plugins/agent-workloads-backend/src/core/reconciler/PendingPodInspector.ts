@@ -11,9 +11,9 @@ import type { ClusterStore } from '../kube/ClusterStore';
 const INITIAL_DELAY_MS = 10_000;
 const POLL_INTERVAL_MS = 15_000;
 const TIMEOUT_MS = 5_000;
-/** The first ones tell enough. The others mostly wait for the same. */
+/** The first pods are enough: the others usually wait for the same reason. */
 const MAX_PODS = 3;
-/** After that, nobody asked about the pod for long, so it has started. */
+/** A pod that was not inspected for this long has started. */
 const INSPECTION_TTL_MS = 4 * POLL_INTERVAL_MS;
 
 interface InspectorPorts {
@@ -27,15 +27,15 @@ interface PodInspection {
 }
 
 /**
- * Reads why pods don't start where Argo does not say it, e.g. if a volume can't be mounted. Looks at a pod after 10
- * seconds, and then at most every 15 seconds.
+ * Finds out why pods don't start when Argo does not report it, e.g. if a volume can't be mounted. Inspects a pod after
+ * 10 seconds, and then at most every 15 seconds.
  */
 export class PendingPodInspector {
-  /** By uid of the run and name of the pod. The latest look is the last entry. */
-  readonly #looks = new Map<string, PodInspection>();
+  /** Keyed by run uid and pod name. The latest inspection is the last entry. */
+  readonly #inspections = new Map<string, PodInspection>();
   #problem: string | undefined;
 
-  /** Adds the reasons to the steps of a run, and says when to look again. */
+  /** Adds the reasons to the steps of a run, and returns when to inspect again. */
   async explain(
     ports: InspectorPorts,
     { run, stage, stop, now: at }: ObservedWorkload,
@@ -51,14 +51,17 @@ export class PendingPodInspector {
       pod => this.#getNextInspectionTime(run, pod) <= now,
     );
     if (due.length > 0) await this.#inspect(ports, run, due, { now, signal });
-    const why = new Map(
-      pods.map(pod => [pod.step, this.#looks.get(toPodKey(run, pod))?.why]),
+    const causes = new Map(
+      pods.map(pod => [
+        pod.step,
+        this.#inspections.get(toPodKey(run, pod))?.why,
+      ]),
     );
     return {
       run: {
         ...run,
         graph: run.graph.map(step => {
-          const blocked = why.get(step);
+          const blocked = causes.get(step);
           return blocked ? { ...step, blocked } : step;
         }),
       },
@@ -69,7 +72,7 @@ export class PendingPodInspector {
   }
 
   #getNextInspectionTime(run: Run, pod: StepPod): number {
-    const last = this.#looks.get(toPodKey(run, pod));
+    const last = this.#inspections.get(toPodKey(run, pod));
     if (last) return last.at + POLL_INTERVAL_MS;
     return getPodStartTime(pod) + INITIAL_DELAY_MS;
   }
@@ -80,35 +83,45 @@ export class PendingPodInspector {
     pods: readonly StepPod[],
     { now, signal }: { now: number; signal: AbortSignal },
   ): Promise<void> {
-    const about = pods.map(({ podName }) => ({ kind: 'Pod', name: podName }));
-    const soon = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
+    const involvedObjects = pods.map(({ podName }) => ({
+      kind: 'Pod',
+      name: podName,
+    }));
+    const timeoutSignal = AbortSignal.any([
+      signal,
+      AbortSignal.timeout(TIMEOUT_MS),
+    ]);
     let events: KubeEvent[] = [];
     try {
-      events = await store.listEvents(run.namespace, about, soon);
+      events = await store.listEvents(
+        run.namespace,
+        involvedObjects,
+        timeoutSignal,
+      );
       this.#problem = undefined;
     } catch (error) {
-      // The run goes on without a reason. The log says it once, not for each look.
+      // The run continues without a reason. Log the error once, not on every inspection.
       const problem = String(error);
       if (problem !== this.#problem)
-        logger.warn('events of pending pods were not read', { problem });
+        logger.warn('Failed to list events of pending pods', { problem });
       this.#problem = problem;
     }
     for (const pod of pods) {
       // A deleted run may have had a pod of the same name.
-      const own = events.filter(
+      const podEvents = events.filter(
         event =>
           event.involvedObject?.name === pod.podName &&
           getLastEventTime(event).getTime() >= getPodStartTime(pod),
       );
-      this.#looks.delete(toPodKey(run, pod));
-      this.#looks.set(toPodKey(run, pod), {
+      this.#inspections.delete(toPodKey(run, pod));
+      this.#inspections.set(toPodKey(run, pod), {
         at: now,
-        why: findPendingCause(own),
+        why: findPendingCause(podEvents),
       });
     }
-    for (const [key, { at }] of this.#looks) {
+    for (const [key, { at }] of this.#inspections) {
       if (at > now - INSPECTION_TTL_MS) break;
-      this.#looks.delete(key);
+      this.#inspections.delete(key);
     }
   }
 }

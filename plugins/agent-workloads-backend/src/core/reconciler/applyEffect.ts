@@ -34,38 +34,38 @@ export interface EffectContext {
 }
 
 /**
- * Executes one action. Safe to repeat. Returns a problem for the status if a person must fix it. Rejects on every other
- * error, and the queue retries.
+ * Applies one effect. Idempotent. Returns a problem for the status if a person must fix it. Rejects on any other error,
+ * so that the queue retries.
  */
 export async function applyEffect(
   ports: ReconcilerPorts,
-  action: Effect,
-  execution: EffectContext,
+  effect: Effect,
+  context: EffectContext,
 ): Promise<Problem | undefined> {
-  const { observed, next, signal } = execution;
+  const { observed, next, signal } = context;
   const { store, resolver, history } = ports;
-  switch (action.type) {
+  switch (effect.type) {
     case 'createWorkflow':
-      return createRun(ports, action, execution);
+      return createRun(ports, effect, context);
     case 'resolveGate':
       await assertCurrent(ports, observed);
-      return createFilesThen(ports, action.files, observed, () =>
+      return createFilesThen(ports, effect.files, observed, () =>
         resolveGate(() =>
-          resolver.resolveGate(action.gate, action.resolution, { signal }),
+          resolver.resolveGate(effect.gate, effect.resolution, { signal }),
         ),
       );
     case 'beginWork':
       await assertCurrent(ports, observed);
-      await ports.execution?.work.enqueue(action.gate, action);
+      await ports.execution?.work.enqueue(effect.gate, effect);
       return undefined;
     case 'closeWork':
-      await ports.execution?.work.cancelPending(toGateKey(action.gate));
+      await ports.execution?.work.cancelPending(toGateKey(effect.gate));
       return undefined;
     case 'stopWorkflow':
-      if (await stopWorkflow(store, action.workflow, action.strategy))
-        ports.logger.info('stopped workflow', {
-          workflow: action.workflow.name,
-          strategy: action.strategy,
+      if (await stopWorkflow(store, effect.workflow, effect.strategy))
+        ports.logger.info('Stopped workflow', {
+          workflow: effect.workflow.name,
+          strategy: effect.strategy,
         });
       return undefined;
     case 'archive':
@@ -74,21 +74,21 @@ export async function applyEffect(
     case 'hold':
       await store.setFinalizers(
         'AgentWorkload',
-        action.workload,
-        withFinalizer(action.workload.metadata),
+        effect.workload,
+        withFinalizer(effect.workload.metadata),
       );
       return undefined;
     case 'release':
       await ignoreNotFound(
         store.setFinalizers(
-          action.kind,
-          action.object,
-          withoutFinalizer(action.object.metadata),
+          effect.kind,
+          effect.object,
+          withoutFinalizer(effect.object.metadata),
         ),
       );
       return undefined;
     default:
-      return assertNever(action);
+      return assertNever(effect);
   }
 }
 
@@ -123,7 +123,7 @@ async function createFilesThen(
   { store }: ReconcilerPorts,
   files: readonly RunFile[],
   { workload }: ObservedWorkload,
-  goOn: () => Promise<Problem | undefined>,
+  proceed: () => Promise<Problem | undefined>,
 ): Promise<Problem | undefined> {
   for (const file of files) {
     try {
@@ -141,7 +141,7 @@ async function createFilesThen(
       );
     }
   }
-  return goOn();
+  return proceed();
 }
 
 async function archiveAttempt(
@@ -157,7 +157,7 @@ async function archiveAttempt(
   await history.upsert(buildAttemptRecord(observed, next, before));
 }
 
-/** If the name belongs to this workload's own Workflow, an earlier pass or another replica created it. */
+/** If this workload already owns a Workflow of that name, an earlier reconcile or another replica created it. */
 async function createWorkflow(
   { store, logger }: ReconcilerPorts,
   manifest: object,
@@ -165,25 +165,25 @@ async function createWorkflow(
 ): Promise<Problem | undefined> {
   try {
     const created = await store.createWorkflow(manifest);
-    logger.info('created workflow', { workflow: created.metadata.name });
+    logger.info('Created workflow', { workflow: created.metadata.name });
     return undefined;
   } catch (error) {
     if (ConflictError.is(error)) {
       const { namespace, uid } = workload.metadata;
       const name = getWorkflowName(workload, attempt);
-      const there = await store.readWorkflow({ namespace, name });
-      // A quota can also answer with a conflict. The next pass tries again.
-      if (!there) throw error;
-      const ours = there.metadata.ownerReferences?.some(
+      const existing = await store.readWorkflow({ namespace, name });
+      // A resource quota can also cause a conflict. The next reconcile retries.
+      if (!existing) throw error;
+      const isOwned = existing.metadata.ownerReferences?.some(
         owner => owner.uid === uid && owner.controller,
       );
-      if (ours) return undefined;
+      if (isOwned) return undefined;
       return createProblem(
         'WorkflowNameTaken',
         `Workflow ${name} exists, but belongs to something else. Delete it, or use another name for the workload`,
       );
     }
-    // The cluster refused the manifest or the portal's permissions. A person must fix that, so the status shows why.
+    // The manifest is invalid or the controller lacks permissions. A person must fix that, so the status shows why.
     if (
       InputError.is(error) ||
       error instanceof ForwardedError ||
@@ -197,7 +197,7 @@ async function createWorkflow(
   }
 }
 
-/** The outcome of a gate is final. Retry if the workload changed during this pass: it may have a new decision. */
+/** A gate's outcome is final, so retry if the workload changed during this reconcile: it may have a new decision. */
 async function assertCurrent(
   { store }: ReconcilerPorts,
   { workload }: ObservedWorkload,
@@ -228,10 +228,11 @@ function withFinalizer(metadata: ObjectMeta) {
   return [...withoutFinalizer(metadata), ARCHIVE_FINALIZER];
 }
 
-/** Ignores that an object is already deleted. */
-export async function ignoreNotFound(work: Promise<unknown>): Promise<void> {
+export async function ignoreNotFound(
+  operation: Promise<unknown>,
+): Promise<void> {
   try {
-    await work;
+    await operation;
   } catch (error) {
     if (!NotFoundError.is(error)) throw error;
   }
@@ -245,6 +246,6 @@ function createProblem(code: string, message: string): Problem {
   };
 }
 
-function assertNever(action: never): never {
-  throw new TypeError(`Unknown action ${JSON.stringify(action)}`);
+function assertNever(effect: never): never {
+  throw new TypeError(`Unknown action ${JSON.stringify(effect)}`);
 }

@@ -47,43 +47,43 @@ interface TeamRulesInput {
 interface TeamRulesResult {
   joined: FinalVerdict;
   passes: AutoApproval[];
-  /** Ids of the actions that the portal begins now. */
+  /** Ids of the actions that the action runner starts now. */
   early: string[];
-  /** The passes that are approved with this verdict, and not counted yet. */
+  /** The auto-approvals that take effect with this verdict and are not counted yet. */
   due: AutoApproval[];
 }
 
-/** Other gates can take the room between a look and the count. Each time, there is less of it. */
+/** Other gates can use up the limits between reading and recording the usage. Each retry finds less of them left. */
 const MAX_TRIES = 5;
 
-/** The verdict with the team's rules. What they approve is counted before anybody learns of it. */
+/** Computes the verdict with the team rules. Their auto-approvals are counted before the verdict is published. */
 export async function applyTeamRules(
   { autoApprovals }: ReconcilerPorts,
   observed: ObservedWorkload,
-  said: TeamRulesInput,
+  rulesInput: TeamRulesInput,
 ): Promise<TeamRulesResult> {
-  const { gate, platform, own } = said;
-  const apply = (account: AutoApprovalUsage) => {
-    const result = evaluateTeamRules(observed, said, account);
-    if (!isToday(account.restoredAt, observed)) return result;
+  const { gate, platform, own } = rulesInput;
+  const apply = (usage: AutoApprovalUsage) => {
+    const result = evaluateTeamRules(observed, rulesInput, usage);
+    if (!isToday(usage.restoredAt, observed)) return result;
     const ids = result.passes.flatMap(
-      ({ place }) => said.input.actions[place]?.id ?? [],
+      ({ place }) => rulesInput.input.actions[place]?.id ?? [],
     );
-    const paused = { ...said, platform: pauseTeamRules(platform, ids) };
-    return evaluateTeamRules(observed, paused, account);
+    const paused = { ...rulesInput, platform: pauseTeamRules(platform, ids) };
+    return evaluateTeamRules(observed, paused, usage);
   };
   if (!platform.teamsMayOverrule || !own?.rules?.length)
     return apply({ spent: new Map(), counted: new Set() });
   if (!autoApprovals) throw new Error('this portal counts no limits');
-  const { place, link } = getAutoApprovalScope(observed, gate);
+  const { place: scope, link } = getAutoApprovalScope(observed, gate);
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-    const result = apply(await autoApprovals.getUsage(place));
+    const result = apply(await autoApprovals.getUsage(scope));
     const { due: passes } = result;
-    const isSame = (account: AutoApprovalUsage) =>
-      canonicalJson(apply(account).passes) === canonicalJson(result.passes);
+    const isSame = (usage: AutoApprovalUsage) =>
+      canonicalJson(apply(usage).passes) === canonicalJson(result.passes);
     if (
       passes.length === 0 ||
-      (await autoApprovals.record(place, { passes, link }, isSame))
+      (await autoApprovals.record(scope, { passes, link }, isSame))
     )
       return result;
   }
@@ -101,7 +101,7 @@ function isToday(
   );
 }
 
-/** Where passes of this gate count now. */
+/** Returns the scope that this gate's auto-approvals currently count against. */
 export function getAutoApprovalScope(
   { cluster, seals, spec, now, settings, workload }: ObservedWorkload,
   gate: Pick<WorkloadGate, 'workflowUid' | 'nodeId' | 'attempt' | 'openedAt'>,
@@ -120,14 +120,14 @@ export function getAutoApprovalScope(
 
 function evaluateTeamRules(
   { settings, now }: ObservedWorkload,
-  said: TeamRulesInput,
+  rulesInput: TeamRulesInput,
   { spent, counted }: AutoApprovalUsage,
 ): TeamRulesResult {
-  const { gate, input, forPeople } = said;
-  const isFree = (place: number) =>
-    counted.has(place) || isDoneBefore(gate.doneBefore, place);
+  const { gate, input, forPeople } = rulesInput;
+  const isFree = (index: number) =>
+    counted.has(index) || isDoneBefore(gate.doneBefore, index);
   const { joined, passes } = computeFinalVerdict({
-    ...{ ...said, spent, isFree },
+    ...{ ...rulesInput, spent, isFree },
     openedAt: gate.openedAt,
     trustsUnknown: settings.unknownRequester === 'allow',
   });
@@ -135,7 +135,7 @@ function evaluateTeamRules(
   const isUndecided =
     !veto &&
     approvals.length === 0 &&
-    !said.isDenied &&
+    !rulesInput.isDenied &&
     !isGateClosed(gate, now);
   const early =
     isUndecided && joined.verdict === 'review'
@@ -143,15 +143,16 @@ function evaluateTeamRules(
           ...{ gate, forPeople, actions: input.actions },
           actionVerdicts: joined.actionVerdicts,
           withoutPeople: settings.withoutPeople,
-        }).filter(place => !said.shared.has(place))
+        }).filter(index => !rulesInput.shared.has(index))
       : [];
   const isApproved = isUndecided && joined.verdict === 'allow';
   return {
     joined,
     passes,
-    early: early.flatMap(place => input.actions[place]?.id ?? []),
+    early: early.flatMap(index => input.actions[index]?.id ?? []),
     due: passes.filter(
-      ({ place }) => !isFree(place) && (isApproved || early.includes(place)),
+      ({ place: index }) =>
+        !isFree(index) && (isApproved || early.includes(index)),
     ),
   };
 }

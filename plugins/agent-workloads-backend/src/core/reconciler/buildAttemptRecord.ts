@@ -6,30 +6,32 @@ import { getRunScope } from '../domain/run/scope';
 import type { AttemptRecord } from '../storage/history/History';
 
 /**
- * Builds the archive's record of an attempt, with everything that the portal shows. If the pass can't read the run or
- * its environment, keeps the stored values.
+ * Builds the archive record of an attempt, with everything that the UI shows. Keeps the stored values if this reconcile
+ * can't read the run or its environment.
  */
 export function buildAttemptRecord(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   status: AgentWorkloadStatus,
-  before: AttemptRecord | undefined,
+  previous: AttemptRecord | undefined,
 ): AttemptRecord {
-  const { metadata } = o.workload;
-  const { spec } = o;
+  const { metadata } = observed.workload;
+  const { spec } = observed;
   const { jobId, prefix } = getRunScope({ metadata, spec });
   const { name, kind } = spec.orchestration.workflowTemplateRef;
   const phase = status.phase ?? 'Pending';
   const ended = isFinalPhase(phase);
-  const seen = o.run?.nodesProblem === undefined ? o.run : undefined;
+  const readableRun =
+    observed.run?.nodesProblem === undefined ? observed.run : undefined;
   return {
-    cluster: o.cluster,
-    clusterUid: o.seals.place.clusterUid,
+    cluster: observed.cluster,
+    clusterUid: observed.seals.place.clusterUid,
     workloadUid: metadata.uid,
-    attempt: o.attempt,
+    attempt: observed.attempt,
     namespace: metadata.namespace,
     name: metadata.name,
     owner: spec.owner,
-    requester: o.requester.kind === 'known' ? o.requester.by : undefined,
+    requester:
+      observed.requester.kind === 'known' ? observed.requester.by : undefined,
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },
     phase,
     ended,
@@ -37,17 +39,17 @@ export function buildAttemptRecord(
     startedAt: status.startedAt,
     // A run that was deleted while it ran has no end time. Without one, the archive would never prune the attempt.
     finishedAt:
-      status.finishedAt ?? (ended ? toKubeTimestamp(o.now) : undefined),
+      status.finishedAt ?? (ended ? toKubeTimestamp(observed.now) : undefined),
     jobId,
     prefix,
-    bucket: o.environment?.bucket ?? before?.bucket,
+    bucket: observed.environment?.bucket ?? previous?.bucket,
     workflow: status.argoWorkflow && {
       name: status.argoWorkflow.name,
       uid: status.argoWorkflow.uid,
     },
     spec,
     status,
-    nodes: seen?.graph ?? before?.nodes ?? [],
-    artifacts: seen?.artifacts ?? before?.artifacts ?? [],
+    nodes: readableRun?.graph ?? previous?.nodes ?? [],
+    artifacts: readableRun?.artifacts ?? previous?.artifacts ?? [],
   };
 }

@@ -8,8 +8,8 @@ import { openRunFiles } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
 
 /**
- * Compares what the steps report with what was approved. Returns the problems. It reads files only in the pass that ends
- * the run, because the status keeps what it found.
+ * Compares the steps' results with what was approved, and returns the problems. Reads files only in the reconcile that
+ * ends the run, because the status keeps the findings.
  */
 export async function checkResults(
   ports: ReconcilerPorts,
@@ -33,20 +33,20 @@ export async function checkResults(
         return [
           `Somebody changed the proposal of the gate ${record.name} in the object store, so the portal can't compare it with the results. Check what the steps did`,
         ];
-      // The rules allowed them, however the gate ended.
+      // Early actions were auto-approved, regardless of how the gate ended.
       listStartedEarlyActions(dossier.work).forEach(({ action }) =>
         approved.add(action.id),
       );
       if (resolution?.state === 'Approved')
         listActionsToRun(dossier)
-          // The program that asked does the others, and reports nothing.
+          // The requesting client runs the other actions itself and reports no results.
           .filter(({ use }) => use !== undefined || !run.request)
           .forEach(({ id }) => approved.add(id));
     }
     return findResultProblems(approved, await files.readResults());
   } catch (error) {
     signal.throwIfAborted();
-    // The run has ended, whether the object store answers or not.
+    // The run must end even if S3 is unavailable.
     return [
       `The portal can't compare the results with the approval, because the object store does not answer: ${stringifyError(
         error,

@@ -7,20 +7,20 @@ export interface ControllerManager {
   health(): ClusterHealth[];
 }
 
-/** Runs one reconciler per cluster, each with its own queue and lease. */
+/** Runs one controller per cluster, each with its own queue and lease. */
 export function createControllerManager(
   options: ControllerManagerOptions,
 ): ControllerManager {
-  const operators = options.clusters.map(
+  const controllers = options.clusters.map(
     cluster => new ClusterController(cluster, options),
   );
   return {
     start() {
-      operators.forEach(operator => operator.start());
+      controllers.forEach(controller => controller.start());
     },
     async stop() {
-      await Promise.all(operators.map(operator => operator.stop()));
+      await Promise.all(controllers.map(controller => controller.stop()));
     },
-    health: () => operators.map(operator => operator.health()),
+    health: () => controllers.map(controller => controller.health()),
   };
 }

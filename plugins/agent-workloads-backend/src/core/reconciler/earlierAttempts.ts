@@ -30,7 +30,7 @@ export interface EarlierAttempt {
   reports: StepReport[];
 }
 
-/** Reads what earlier attempts reported, newest first. Rejects if the object store does not answer. */
+/** Reads the reports of earlier attempts, newest first. Rejects if S3 is unavailable. */
 export async function readEarlierReports(
   ports: Ports,
   current: CurrentAttempt,
@@ -49,8 +49,8 @@ export async function readEarlierReports(
 }
 
 /**
- * Reads which actions earlier attempts did, newest first. If a step died or its report is not readable, the rest of what
- * was approved there may have run. Rejects if the object store does not answer.
+ * Reads which actions earlier attempts ran, newest first. If a step crashed or its report is unreadable, the other
+ * approved actions of that attempt may have run. Rejects if S3 is unavailable.
  */
 export async function readDoneActions(
   ports: Ports,
@@ -66,26 +66,28 @@ export async function readDoneActions(
     const { attempt } = record;
     const reports = await files.readResults(record.status.gates);
     const reported = reports.flatMap(({ result }) => result.done);
-    const known = new Set(reported.map(({ id }) => id));
-    const ok = new Set(reported.filter(each => each.ok).map(({ id }) => id));
+    const reportedIds = new Set(reported.map(({ id }) => id));
+    const succeededIds = new Set(
+      reported.filter(result => result.ok).map(({ id }) => id),
+    );
     const isPartial =
       hasCrashedAfterGate(record) ||
       reports.some(({ result }) => result.problem);
     const perhapsDone = reports.flatMap(report => report.perhapsDone ?? []);
-    if (ok.size + perhapsDone.length === 0 && !isPartial) continue;
+    if (succeededIds.size + perhapsDone.length === 0 && !isPartial) continue;
     const { contents, approved, isLost } = await readAttemptActions(
       record,
       files,
     );
-    // What nobody can read may be the same as any action now.
+    // An action whose content is unreadable may match any action that is proposed now.
     const add = (action: Omit<PriorAction, 'attempt'>) => {
       const key = JSON.stringify([action.id, ...action.contents]);
       if (!done.has(key)) done.set(key, { attempt, ...action });
     };
-    for (const id of ok)
+    for (const id of succeededIds)
       add({ id, contents: contents.get(id) ?? new Set(), isUnclear: false });
     for (const id of [...perhapsDone, ...(isPartial ? approved : [])])
-      if (!known.has(id))
+      if (!reportedIds.has(id))
         add({ id, contents: contents.get(id) ?? new Set(), isUnclear: true });
     if (isLost) add({ contents: new Set(), isUnclear: true });
   }
@@ -98,7 +100,7 @@ export async function readDoneActions(
   ];
 }
 
-/** The newest earlier attempt whose end the archive lost in a restore. It may have done any action. */
+/** Finds the newest earlier attempt whose final record was lost in a database restore. It may have run any action. */
 async function findLostAttempt(
   { history, execution }: Ports,
   { attempt, seals, cluster, workload }: CurrentAttempt,
@@ -107,7 +109,10 @@ async function findLostAttempt(
   const lost = Array.from(
     { length: Math.min(attempt - 1, MAX_ATTEMPTS_AGO) },
     (_, ago) => attempt - 1 - ago,
-  ).find(earlier => !records.some(one => one.attempt === earlier && one.ended));
+  ).find(
+    earlier =>
+      !records.some(record => record.attempt === earlier && record.ended),
+  );
   if (lost === undefined) return undefined;
   // Attempts that never started have no record either.
   await execution?.restores?.check(cluster);
@@ -135,7 +140,7 @@ async function loadEarlierRunFiles(
         record.attempt < attempt &&
         record.attempt >= attempt - MAX_ATTEMPTS_AGO &&
         (hasCrashedAfterGate(record) ||
-          // The portal may have run actions there, also early ones without an approval.
+          // The action runner may have run actions there, including early ones without an approval.
           record.status.gates?.some(
             ({ state, proposalDigest }) =>
               state === 'Approved' || proposalDigest,
@@ -159,17 +164,17 @@ async function readAttemptActions(
   { status: { gates = [] } }: AttemptRecord,
   files: RunFiles,
 ): Promise<{
-  /** By the id of the action: its content as the agent proposed it, and as people edited it. */
+  /** Content digests by action id: as the agent proposed it, and as approvers edited it. */
   contents: ReadonlyMap<string, ReadonlySet<string>>;
   approved: ReadonlySet<string>;
-  /** True if something was approved that nobody can read any more. */
+  /** True if an approved proposal is no longer readable. */
   isLost: boolean;
 }> {
   const contents = new Map<string, Set<string>>();
   const approved = new Set<string>();
   let isLost = false;
   for (const gate of gates) {
-    // As the agent wrote it, because the next proposal is compared with it.
+    // Uses the proposal as the agent wrote it, because the next proposal is compared with it.
     const dossier = buildDossier(gate, await files.readVerifiedProposal(gate));
     const isApproved = gate.state === 'Approved';
     isLost ||= isApproved && !!gate.proposalDigest && !dossier.proposal;
@@ -179,8 +184,8 @@ async function readAttemptActions(
       const changed = Object.hasOwn(edited, id)
         ? [{ ...proposed, parameters: edited[id] }]
         : [];
-      const digests = [proposed, ...changed].map(each =>
-        computeActionDigest(each),
+      const digests = [proposed, ...changed].map(action =>
+        computeActionDigest(action),
       );
       contents.set(id, new Set(digests));
       if (isApproved && runs) approved.add(id);

@@ -43,16 +43,16 @@ import { getErrorMessage } from '../domain/text';
 import type { ReconcilerPorts } from './ports';
 import { findObjectedActions } from './trackObjections';
 
-/** Asks the policy for a verdict on a gate. Doesn't ask if the evidence changed or is not readable. */
+/** Evaluates the policy for a gate. Skips the evaluation if the evidence changed or is unreadable. */
 export async function evaluateGatePolicy(
   ports: ReconcilerPorts,
-  seen: GateReconcileContext & {
+  context: GateReconcileContext & {
     check: EvidenceCheck;
     otherGates: readonly OtherGate[];
   },
 ): Promise<PolicyEvaluationResult> {
   const { policy, pipelinePolicies, policyTimeoutMs, logger } = ports;
-  const { observed, run, gate, check } = seen;
+  const { observed, run, gate, check } = context;
   const base = {
     engine: truncate(policy.engine, 32),
     evaluatedAt: toKubeTimestamp(observed.now),
@@ -61,14 +61,14 @@ export async function evaluateGatePolicy(
   };
   if (!gate.record || check.kind !== 'same')
     return toFailedOutcome(base, getSkipReason(check));
-  const place = {
+  const pipelineKey = {
     namespace: observed.seals.place.namespace,
     pipeline: observed.spec.orchestration.workflowTemplateRef.name,
   };
   const approvedBefore = await wasPipelineApproved(
     ports,
     observed,
-    place,
+    pipelineKey,
     gate.record,
   );
   const input = buildPolicyInput({
@@ -78,21 +78,24 @@ export async function evaluateGatePolicy(
     ...check,
     approvedBefore,
   });
-  const asked = { ...base, inputDigest: computeDigest(input) };
-  const ask = async (question: PolicyInput) => {
+  const baseReport = { ...base, inputDigest: computeDigest(input) };
+  const evaluate = async (policyInput: PolicyInput) => {
     const signal = AbortSignal.any([
-      seen.signal,
+      context.signal,
       AbortSignal.timeout(policyTimeoutMs),
     ]);
     const [platform, own] = await Promise.all([
-      policy.evaluate(question, { signal }),
-      pipelinePolicies?.evaluate(place, question, { signal }),
+      policy.evaluate(policyInput, { signal }),
+      pipelinePolicies?.evaluate(pipelineKey, policyInput, { signal }),
     ]);
     return { platform, own };
   };
   try {
-    const said = await ask(input);
-    const shipped = getInitialPolicyRevision(gate.record.policy, said.platform);
+    const verdicts = await evaluate(input);
+    const shipped = getInitialPolicyRevision(
+      gate.record.policy,
+      verdicts.platform,
+    );
     const { proposal } = check.evidence;
     const forPeople = listManualReviewReasons({
       gate: gate.record,
@@ -100,8 +103,8 @@ export async function evaluateGatePolicy(
         proposal && 'proposal' in proposal ? proposal.proposal : undefined,
       isSentBack: await wasSentBack(ports, observed),
       isUpdated:
-        said.platform.shipped !== undefined &&
-        shipped !== said.platform.shipped,
+        verdicts.platform.shipped !== undefined &&
+        shipped !== verdicts.platform.shipped,
       needsPerson: input.actions.some(
         action => !canRunWithoutPeople(action, observed.settings.withoutPeople),
       ),
@@ -112,25 +115,26 @@ export async function evaluateGatePolicy(
       gate.record,
       input.actions,
     );
-    const voted = { ...gate.record, decisions: gate.decisions };
+    const gateWithDecisions = { ...gate.record, decisions: gate.decisions };
     // No team rule changes a denial.
     const deniedEdit = await findSelectionDenial(
-      async question => combinePolicyVerdicts(question, await ask(question)),
+      async policyInput =>
+        combinePolicyVerdicts(policyInput, await evaluate(policyInput)),
       input,
-      voted,
-      buildVerdictReport(input.actions, combinePolicyVerdicts(input, said))
+      gateWithDecisions,
+      buildVerdictReport(input.actions, combinePolicyVerdicts(input, verdicts))
         .actionVerdicts,
     );
     const { joined, early, passes } = await applyTeamRules(ports, observed, {
-      ...{ ...said, input, forPeople, objected },
-      gate: voted,
+      ...{ ...verdicts, input, forPeople, objected },
+      gate: gateWithDecisions,
       isDenied: deniedEdit !== undefined,
       shared: new Set(
-        seen.otherGates.flatMap(({ indexes }) => [...indexes.keys()]),
+        context.otherGates.flatMap(({ indexes }) => [...indexes.keys()]),
       ),
     });
     const reasons = [...forPeople, ...(objected ? [objected.reason] : [])];
-    const platform = requireManualReview(said.platform, input, reasons);
+    const platform = requireManualReview(verdicts.platform, input, reasons);
     return {
       kind: 'verdict',
       ...(deniedEdit !== undefined && { deniedEdit }),
@@ -138,24 +142,24 @@ export async function evaluateGatePolicy(
       ...(passes.length > 0 && { passes }),
       seen: { input, platform, forPeople: reasons },
       report: {
-        ...asked,
+        ...baseReport,
         ...toReportFields(joined, deniedEdit),
         ...(shipped !== undefined && { shipped }),
       },
     };
   } catch (error) {
-    logger.warn('policy did not answer', {
+    logger.warn('Failed to evaluate policy', {
       gate: gate.nodeId,
       error: stringifyError(error),
     });
-    return toFailedOutcome(asked, {
+    return toFailedOutcome(baseReport, {
       code: ENGINE_UNAVAILABLE_CODE,
       message: `The policy gave no answer: ${getErrorMessage(error)}`,
     });
   }
 }
 
-/** A policy that does not answer must not take away what the gate knows. */
+/** Carries the recorded revision of the shipped policy over, so that a failed evaluation does not erase it. */
 function getShippedRevision(
   before: GatePolicyReport | undefined,
 ): Pick<GatePolicyReport, 'shipped'> {
@@ -178,14 +182,14 @@ async function wasPipelineApproved(
       pipelineDigest,
     );
   } catch (error) {
-    logger.warn('past approvals are not readable', {
+    logger.warn('Failed to read past approvals', {
       error: stringifyError(error),
     });
     return false;
   }
 }
 
-/** True if a person sent the last proposal back that people decided about. Later attempts can have failed before. */
+/** True if the last proposal that people decided on was sent back. Later attempts may have failed before a decision. */
 async function wasSentBack(
   { history }: ReconcilerPorts,
   { attempt, seals }: GateReconcileContext['observed'],
@@ -202,9 +206,11 @@ async function wasSentBack(
   return last?.sentBack ?? false;
 }
 
-/** The policy also judges what runs after approvers changed the proposal. Returns why it denies that. */
+/**
+ * Evaluates the policy again on the actions that remain after approvers' changes. Returns the denial message, if any.
+ */
 async function findSelectionDenial(
-  ask: (input: PolicyInput) => Promise<PolicyVerdict>,
+  evaluate: (input: PolicyInput) => Promise<PolicyVerdict>,
   input: PolicyInput,
   gate: GateWithDecisions & Pick<WorkloadGate, 'doneBefore'>,
   actionVerdicts: string | undefined,
@@ -214,22 +220,24 @@ async function findSelectionDenial(
   const changes = [...Object.keys(edited), ...excluded, ...included];
   if (changes.length === 0 && !gate.doneBefore) return undefined;
   const actions = applySelection(input.actions, selection, gate.doneBefore)
-    .filter(({ place }) => !isDenied(actionVerdicts, place))
+    .filter(({ place: index }) => !isDenied(actionVerdicts, index))
     .map(({ action }) => action);
   if (actions.length === 0) return undefined;
-  const verdict = await ask({
+  const verdict = await evaluate({
     ...input,
     actions: toPolicyActions(actions),
   });
-  const said = verdict.verdict === 'deny' ? verdict.reasons : undefined;
+  const denyReasons = verdict.verdict === 'deny' ? verdict.reasons : undefined;
   const denied = (verdict.actions ?? []).find(
-    one => one.verdict === 'deny' && actions.some(({ id }) => id === one.id),
+    actionVerdict =>
+      actionVerdict.verdict === 'deny' &&
+      actions.some(({ id }) => id === actionVerdict.id),
   );
-  if (!said && !denied) return undefined;
-  const [reason] = denied?.reasons ?? said ?? [];
+  if (!denyReasons && !denied) return undefined;
+  const [reason] = denied?.reasons ?? denyReasons ?? [];
   const kind = denied && Object.hasOwn(edited, denied.id) ? 'edited ' : '';
-  const what = denied ? `the ${kind}action ${denied.id}` : 'these actions';
-  return `The policy denies ${what}: ${
+  const subject = denied ? `the ${kind}action ${denied.id}` : 'these actions';
+  return `The policy denies ${subject}: ${
     reason?.message ?? 'it gives no reason'
   }`;
 }
@@ -257,7 +265,7 @@ function toFailedOutcome(
   return { kind: 'failed', report: { ...base, verdict: 'review', reasons } };
 }
 
-/** Cuts the verdict to the limits of the CRD's schema. */
+/** Truncates the verdict to the limits of the CRD's schema. */
 function toReportFields(
   {
     verdict,

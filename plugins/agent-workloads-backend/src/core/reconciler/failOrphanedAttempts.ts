@@ -16,18 +16,20 @@ export async function failOrphanedAttempts(
   { store, history, clock, logger }: ReconcilerPorts,
   { namespace, name }: ObjectRef,
 ): Promise<void> {
-  const open = await history.listUnfinished({
+  const unfinished = await history.listUnfinished({
     cluster: store.name,
     workload: { namespace, name },
   });
-  const here = open.filter(({ clusterUid }) => clusterUid === store.clusterUid);
-  if (here.length === 0) return;
+  const inThisCluster = unfinished.filter(
+    ({ clusterUid }) => clusterUid === store.clusterUid,
+  );
+  if (inThisCluster.length === 0) return;
   const live = await store.readWorkload({ namespace, name });
   const at = toKubeTimestamp(clock.now());
-  for (const record of here) {
+  for (const record of inThisCluster) {
     if (record.workloadUid === live?.metadata.uid) continue;
     await history.upsert(toRemovedRecord(record, at));
-    logger.info('ended the attempt of a removed workload', {
+    logger.info('Marked the attempt of a removed workload as failed', {
       workloadUid: record.workloadUid,
       attempt: record.attempt,
     });

@@ -15,7 +15,7 @@ import { listByLabel } from '../kube/listByLabel';
 export interface FoundRun {
   /** Absent if there is none, or if it is not this workload's. */
   workflow?: Workflow;
-  /** What it started with. Absent if nobody can prove that. */
+  /** The spec and terms that it started with. Absent without a valid seal. */
   start?: AttemptStart;
   /** True if a Workflow of another owner has the attempt's name. */
   nameTaken: boolean;
@@ -32,18 +32,18 @@ export async function findRun(
   const workflow = await getAttemptWorkflow(store, workload, attempt);
   const start = workflow && seals.readStart(workflow, attempt);
   // People who edit Workflows can change the owner. Only the uid in the status or a seal proves whose run it is.
-  const isMine =
+  const isOwned =
     recorded === undefined
       ? start !== undefined
       : workflow?.metadata.uid === recorded;
-  return isMine
+  return isOwned
     ? { workflow, start, nameTaken: false }
     : { nameTaken: workflow !== undefined };
 }
 
 /**
- * The attempt of a Workflow that the status does not name yet: the pass that created it was interrupted. It comes before
- * any attempt that was asked for since.
+ * Finds the attempt of a Workflow that is not in the status yet, because the reconcile that created it was interrupted.
+ * It takes precedence over any attempt requested since.
  */
 export function findUnrecordedAttempt(
   store: ClusterStore,
@@ -88,13 +88,15 @@ async function getAttemptWorkflow(
     name: getWorkflowName(workload, attempt),
   };
   const cached = store.workflows.get(ref);
-  const known = getRecordedWorkflowUid(workload, attempt);
-  const fits = cached && (known === undefined || cached.metadata.uid === known);
-  if (fits || (known === undefined && !cached)) return cached;
+  const recordedUid = getRecordedWorkflowUid(workload, attempt);
+  const matchesStatus =
+    cached &&
+    (recordedUid === undefined || cached.metadata.uid === recordedUid);
+  if (matchesStatus || (recordedUid === undefined && !cached)) return cached;
   return store.readWorkflow(ref);
 }
 
-/** The uid of the attempt's Workflow, if an earlier pass wrote it to the status. */
+/** The uid of the attempt's Workflow, if an earlier reconcile wrote it to the status. */
 function getRecordedWorkflowUid(
   { status }: AgentWorkload,
   attempt: number,

@@ -23,16 +23,16 @@ import { RunFiles } from '../storage/runFiles/RunFiles';
 import { readDoneActions } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
 
-/** A gate, as one pass sees it. */
+/** A gate as one reconcile observes it. */
 export interface GateReconcileContext {
   observed: ObservedWorkload;
   run: Run;
   gate: ObservedGate;
-  /** Aborts with the pass. */
+  /** Aborts when the reconcile is aborted. */
   signal: AbortSignal;
 }
 
-/** The files of the run that a pass looks at. */
+/** Opens the files of the run that is being reconciled. */
 export function openRunFiles(
   { artifacts, execution, artifactTimeoutMs: timeoutMs }: ReconcilerPorts,
   { observed, run, signal }: Omit<GateReconcileContext, 'gate'>,
@@ -44,27 +44,30 @@ export function openRunFiles(
 /** Reads the evidence for a gate that is about to open. */
 export async function readOpeningEvidence(
   ports: ReconcilerPorts,
-  seen: GateReconcileContext,
+  context: GateReconcileContext,
 ): Promise<EvidenceReadResult> {
-  const { observed, run } = seen;
-  const { nodeId, node } = seen.gate;
+  const { observed, run } = context;
+  const { nodeId, node } = context.gate;
   try {
-    const { evidence } = await openRunFiles(ports, seen).readEvidence({
+    const { evidence } = await openRunFiles(ports, context).readEvidence({
       nodeId,
     });
     const { proposal } = evidence;
     const digest = computeEvidenceDigest(evidence);
     if (!proposal || 'problem' in proposal) return { digest };
     if (hasBackendActions(proposal.proposal))
-      await recordActionDescriptors(ports, seen, proposal.proposal);
+      await recordActionDescriptors(ports, context, proposal.proposal);
     const { attempt } = observed;
-    const known = { digest, proposalDigest: computeDigest(proposal.proposal) };
-    if (attempt === 1 || attempt - 1 > MAX_ATTEMPTS_AGO) return known;
-    const done = await readDoneActions(ports, observed, seen.signal);
+    const digests = {
+      digest,
+      proposalDigest: computeDigest(proposal.proposal),
+    };
+    if (attempt === 1 || attempt - 1 > MAX_ATTEMPTS_AGO) return digests;
+    const done = await readDoneActions(ports, observed, context.signal);
     const { actions } = proposal.proposal;
-    return { ...known, doneBefore: encodeDoneBefore(actions, done, attempt) };
+    return { ...digests, doneBefore: encodeDoneBefore(actions, done, attempt) };
   } catch (error) {
-    ports.logger.warn('evidence is not readable', {
+    ports.logger.warn('Failed to read gate evidence', {
       gate: nodeId,
       error: stringifyError(error),
     });
@@ -79,7 +82,10 @@ export async function readOpeningEvidence(
   }
 }
 
-/** Records what Backstage says about the actions that the portal would run, before anybody sees them, or again after a restore. */
+/**
+ * Stores the registry's descriptors of the actions that the backend would run: before anyone sees the gate, and again
+ * after a restore.
+ */
 async function recordActionDescriptors(
   { execution }: ReconcilerPorts,
   { observed, run, gate }: GateReconcileContext,
@@ -102,19 +108,19 @@ async function recordActionDescriptors(
 /** After a restore, records the gate again if its row is gone, and the actions that may have started early. */
 async function recoverGateActions(
   ports: ReconcilerPorts,
-  place: GateReconcileContext,
+  context: GateReconcileContext,
   { files, proposal }: { files: RunFiles; proposal: Proposal },
 ): Promise<void> {
   const { execution } = ports;
-  const { cluster, now } = place.observed;
-  const { nodeId, record } = place.gate;
+  const { cluster, now } = context.observed;
+  const { nodeId, record } = context.gate;
   if (!execution || !record) return;
   await execution.restores?.check(cluster);
   const stored = (await files.listGateActions()).find(
-    one => one.nodeId === nodeId,
+    gateActions => gateActions.nodeId === nodeId,
   );
   if (!stored)
-    await recordActionDescriptors(ports, place, proposal, now.toISOString());
+    await recordActionDescriptors(ports, context, proposal, now.toISOString());
   else if (!stored.restoredAt) return;
   // Without the outcome, so that an approval hides no early action. `planGateActions` records the approved ones.
   const { lost = [] } = await files.loadDossier({
@@ -130,24 +136,27 @@ async function recoverGateActions(
     });
 }
 
-/** Adds what the portal knows besides the evidence. */
+/** Adds the gate's state from the database to the verified evidence. */
 async function withStoredGateState(
   ports: ReconcilerPorts,
-  place: GateReconcileContext,
+  context: GateReconcileContext,
   files: RunFiles,
-  seen: Pick<Extract<EvidenceCheck, { kind: 'same' }>, 'evidence' | 'files'>,
+  verified: Pick<
+    Extract<EvidenceCheck, { kind: 'same' }>,
+    'evidence' | 'files'
+  >,
 ): Promise<EvidenceCheck> {
-  const { proposal } = seen.evidence;
+  const { proposal } = verified.evidence;
   if (proposal && 'problem' in proposal)
     return { kind: 'invalid', problem: proposal.problem };
   const asked = await files.getRequestOutputs();
-  const same = { kind: 'same', ...seen, ...(asked && { asked }) } as const;
+  const same = { kind: 'same', ...verified, ...(asked && { asked }) } as const;
   if (!proposal || !hasBackendActions(proposal.proposal)) return same;
-  await recoverGateActions(ports, place, {
+  await recoverGateActions(ports, context, {
     files,
     proposal: proposal.proposal,
   });
-  const { reading, items } = await files.getGateActions(place.gate.nodeId);
+  const { reading, items } = await files.getGateActions(context.gate.nodeId);
   return 'problem' in reading
     ? { kind: 'invalid', problem: reading.problem }
     : { ...same, uses: reading.uses, work: items };
@@ -156,21 +165,25 @@ async function withStoredGateState(
 /** Compares the evidence with that at the gate's opening. */
 export async function compareEvidence(
   ports: ReconcilerPorts,
-  place: GateReconcileContext,
+  context: GateReconcileContext,
 ): Promise<EvidenceCheck> {
-  const { observed: o } = place;
-  const { nodeId, record, pipelineChanged } = place.gate;
-  if (o.specChanged) return { kind: 'changed', what: 'the workload’s spec' };
+  const { observed } = context;
+  const { nodeId, record, pipelineChanged } = context.gate;
+  if (observed.specChanged)
+    return { kind: 'changed', what: 'the workload’s spec' };
   if (pipelineChanged)
     return { kind: 'changed', what: 'the steps that the run executes' };
   try {
     if (!record) return { kind: 'changed', what: 'its evidence' };
-    const files = openRunFiles(ports, place);
-    const { seen, hasProposal } = await files.readVerifiedEvidence(record);
-    if (seen) return await withStoredGateState(ports, place, files, seen);
+    const files = openRunFiles(ports, context);
+    const { seen: verified, hasProposal } = await files.readVerifiedEvidence(
+      record,
+    );
+    if (verified)
+      return await withStoredGateState(ports, context, files, verified);
     if (await files.isRequestLost())
       return { kind: 'invalid', problem: REQUEST_LOST_MESSAGE };
-    // An older version of the portal could not read some files that are readable now. Nobody changed them.
+    // An older backend version could not read some files that are readable now. They were not modified.
     if (hasProposal && record.proposalDigest === undefined)
       return {
         kind: 'invalid',
@@ -182,7 +195,7 @@ export async function compareEvidence(
       : { kind: 'changed', what: 'its evidence' };
   } catch (error) {
     const problem = stringifyError(error);
-    ports.logger.warn('evidence is not readable', {
+    ports.logger.warn('Failed to read gate evidence', {
       gate: nodeId,
       error: problem,
     });

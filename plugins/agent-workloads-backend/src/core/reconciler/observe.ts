@@ -36,7 +36,7 @@ import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
 import { listFailedWorkflowUids, readGateRecords } from './readArchive';
 
-/** For a run without valid sealed terms. Otherwise a person could break the seal to get other terms. */
+/** Applies to a run without valid sealed terms. Otherwise someone could break the seal to get different terms. */
 const NO_APPROVER_TERMS: Partial<GateTerms> = {
   mode: 'Manual',
   approvers: [],
@@ -44,7 +44,10 @@ const NO_APPROVER_TERMS: Partial<GateTerms> = {
   onTimeout: 'Reject',
 };
 
-/** Reads caches and clock once. Reads live only where a cache miss would end a workload. Asks the policy if needed. */
+/**
+ * Reads the caches and the clock once, and evaluates the policy if needed. Reads from the API server only where a cache
+ * miss would end a workload.
+ */
 export async function observe(
   ports: ReconcilerPorts,
   key: ObjectRef,
@@ -54,25 +57,25 @@ export async function observe(
   const workload = store.workloads.get(key);
   if (!workload) return undefined;
   const seals = createWorkloadSeals(ports.sealer, store.clusterUid, workload);
-  const asked = seals.readRequests(workload.status);
-  const { requests } = asked;
+  const sealedRequests = seals.readRequests(workload.status);
+  const { requests } = sealedRequests;
   const attempt =
     findUnrecordedAttempt(store, workload, seals) ??
     getCurrentAttempt(
       workload,
       requests.map(request => request.attempt),
     );
-  const request = requests.find(one => one.attempt === attempt);
-  const stop = getStopIntent(workload, attempt, asked.stopRequest);
+  const request = requests.find(candidate => candidate.attempt === attempt);
+  const stop = getStopIntent(workload, attempt, sealedRequests.stopRequest);
   const found = await findRun(store, workload, seals, attempt);
   const { start } = found;
-  const { attempt: _attempt, shutdown, ...present } = workload.spec;
-  const edited = applyRunChanges(present, request?.changes);
+  const { attempt: _attempt, shutdown, ...currentSpec } = workload.spec;
+  const edited = applyRunChanges(currentSpec, request?.changes);
   const spec = applySpecDefaults({ ...(start?.spec ?? edited), shutdown });
   const started = { ...workload, spec };
   const template = findWorkloadTemplate(store, workload);
   const run = found.workflow && readRun(found.workflow, started, template);
-  const requester = seals.getRequester(started, attempt, asked);
+  const requester = seals.getRequester(started, attempt, sealedRequests);
   const rules = computeEffectiveTerms({
     spec,
     pipelineFloor: readPipelineApproval(template).floor,
@@ -88,15 +91,15 @@ export async function observe(
     namespace: key.namespace,
     name: ENVIRONMENT_CONFIGMAP,
   });
-  const marks = environment?.metadata.annotations;
-  const facts: ObservedWorkload = {
+  const annotations = environment?.metadata.annotations;
+  const observed: ObservedWorkload = {
     now: ports.clock.now(),
     cluster: store.name,
     seals,
     settings,
     workload,
     spec,
-    // Without its seal, nobody knows what the run started with.
+    // Without a valid seal, the spec that the run started with is unknown.
     specChanged:
       run !== undefined && !(start && areSpecsEquivalent(start.spec, edited)),
     requester,
@@ -106,8 +109,8 @@ export async function observe(
     stop,
     template,
     environment: environment?.data,
-    ...(marks?.[ANNOTATIONS.removing] && {
-      removedBy: marks[ANNOTATIONS.removedBy],
+    ...(annotations?.[ANNOTATIONS.removing] && {
+      removedBy: annotations[ANNOTATIONS.removedBy],
     }),
     lookup: createTemplateLookup(store, key.namespace),
     ...rules,
@@ -124,7 +127,7 @@ export async function observe(
       metadata.finalizers?.includes(ARCHIVE_FINALIZER),
     ),
     tampered: [
-      ...asked.tampered,
+      ...sealedRequests.tampered,
       ...records.restored,
       ...(requester.kind === 'forged' ? [requester.message] : []),
       ...(run && !start
@@ -132,18 +135,21 @@ export async function observe(
         : []),
     ],
   };
-  return { ...facts, ...(await gatherExternalState(ports, facts, signal)) };
+  return {
+    ...observed,
+    ...(await gatherExternalState(ports, observed, signal)),
+  };
 }
 
-/** Reads what is in no cache: the archive, the files of steps, the answers of policies, and events of pods. */
+/** Reads the state that is not cached: the archive, step files, policy verdicts and pod events. */
 async function gatherExternalState(
   ports: ReconcilerPorts,
-  facts: ObservedWorkload,
+  observed: ObservedWorkload,
   signal: AbortSignal,
 ): Promise<Partial<ObservedWorkload>> {
   const { store, history } = ports;
-  const { run, stage, seals, attempt, stop, spec } = facts;
-  const workload = { ...facts.workload, spec };
+  const { run, stage, seals, attempt, stop, spec } = observed;
+  const workload = { ...observed.workload, spec };
   return {
     ...(stage === 'ended' &&
       run &&
@@ -152,24 +158,24 @@ async function gatherExternalState(
       continues: await listFailedWorkflowUids(history, seals, attempt),
       problems: [
         ...checkStoppedBeforeStart(stop, attempt),
-        ...preflight({ ...facts, workload }),
+        ...preflight({ ...observed, workload }),
       ],
     }),
     ...(run?.request &&
       stage !== 'ended' && {
         isRequestLost: await openRunFiles(ports, {
-          observed: facts,
+          observed,
           run,
           signal,
         }).isRequestLost(),
       }),
-    gates: await observeGates(ports, facts, signal),
-    ...(await ports.pendingPods.explain(ports, facts, signal)),
-    resultProblems: await checkResults(ports, facts, signal),
+    gates: await observeGates(ports, observed, signal),
+    ...(await ports.pendingPods.explain(ports, observed, signal)),
+    resultProblems: await checkResults(ports, observed, signal),
   };
 }
 
-/** Reads the Workflow itself, because a cache can be older than the status. */
+/** Reads the Workflow from the API server, because the cache can be older than the status. */
 async function isRunning(
   store: ReconcilerPorts['store'],
   { namespace, name, uid }: Run,

@@ -31,76 +31,85 @@ import {
 import type { ReconcilerPorts } from './ports';
 import { recordObjections } from './trackObjections';
 
-/** Reads what is outside the cluster: the evidence of gates, and the verdicts on waiting gates. Then judges each gate. */
+/**
+ * Reads the state outside the cluster (gate evidence, and policy verdicts for waiting gates), then assesses each gate.
+ */
 export async function observeGates(
   ports: ReconcilerPorts,
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   signal: AbortSignal,
 ): Promise<ObservedGate[]> {
-  const { run } = o;
-  if (!run || o.stage === 'ended') return o.gates;
+  const { run } = observed;
+  if (!run || observed.stage === 'ended') return observed.gates;
   const gates: ObservedGate[] = [];
-  for (const gate of o.gates)
+  for (const gate of observed.gates)
     gates.push(
-      assessGate(o, await gatherGateState(ports, o, run, gate, signal)),
+      assessGate(
+        observed,
+        await gatherGateState(ports, observed, run, gate, signal),
+      ),
     );
   return gates;
 }
 
 async function gatherGateState(
   ports: ReconcilerPorts,
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
   gate: ObservedGate,
   signal: AbortSignal,
 ): Promise<ObservedGate> {
-  const seen = { observed: o, run, gate, signal };
+  const context = { observed, run, gate, signal };
   if (gate.node && !gate.record)
-    return { ...gate, opening: await readOpeningEvidence(ports, seen) };
-  if (!canResolveGate(o, run, gate)) {
+    return { ...gate, opening: await readOpeningEvidence(ports, context) };
+  if (!canResolveGate(observed, run, gate)) {
     // A stop or a deletion must not wait for the database.
-    await recordObjections(ports, seen).catch(error =>
+    await recordObjections(ports, context).catch(error =>
       ports.logger.warn('Failed to record objections', {
         error: stringifyError(error),
       }),
     );
     return gate;
   }
-  await recordObjections(ports, seen);
-  const work = isExecutingActions(gate)
-    ? (await openRunFiles(ports, seen).getGateActions(gate.nodeId)).items
+  await recordObjections(ports, context);
+  const approvedActions = isExecutingActions(gate)
+    ? (await openRunFiles(ports, context).getGateActions(gate.nodeId)).items
     : undefined;
-  // The portal has its own copy of what is approved, so the evidence only matters again for the steps.
-  const current = work && findCurrentAction(work);
-  if (current && (isQueuedOrRunning(current) || hasQueuedApprovedActions(work)))
-    return { ...gate, work };
+  // The database has its own copy of the approved actions, so the evidence only matters again for the steps.
+  const currentAction = approvedActions && findCurrentAction(approvedActions);
+  if (
+    currentAction &&
+    (isQueuedOrRunning(currentAction) ||
+      hasQueuedApprovedActions(approvedActions))
+  )
+    return { ...gate, work: approvedActions };
   const { check, otherGates } = await withOtherGates(
     ports,
-    seen,
-    await compareEvidence(ports, seen),
+    context,
+    await compareEvidence(ports, context),
   );
-  // Ask also if people have decided: what the policy denies never runs.
+  // Evaluate even if people have decided: an action that the policy denies never runs.
   const verdict = gate.resolution
     ? undefined
-    : await evaluateGatePolicy(ports, { ...seen, check, otherGates });
-  const early = check.kind === 'same' ? check.work : undefined;
-  const own = work ?? early;
-  const items = own && mergeSharedActionRecords(own, otherGates);
+    : await evaluateGatePolicy(ports, { ...context, check, otherGates });
+  const earlyActions = check.kind === 'same' ? check.work : undefined;
+  const ownActions = approvedActions ?? earlyActions;
+  const items = ownActions && mergeSharedActionRecords(ownActions, otherGates);
   return { ...gate, check, verdict, otherGates, work: items };
 }
 
-/** If the other gates are not readable, neither is this one: nobody knows which actions they share. */
+/** If the other gates are unreadable, so is this one, because the actions that they share are unknown. */
 async function withOtherGates(
   ports: ReconcilerPorts,
-  seen: GateReconcileContext,
+  context: GateReconcileContext,
   check: EvidenceCheck,
 ): Promise<{ check: EvidenceCheck; otherGates: OtherGate[] }> {
   const uses = check.kind === 'same' && check.uses;
   const proposal = getVerifiedProposal(check);
   if (!uses || !proposal) return { check, otherGates: [] };
   try {
-    const gate = { nodeId: seen.gate.nodeId, proposal, uses };
-    const otherGates = await readOtherGates(openRunFiles(ports, seen), gate);
+    const gate = { nodeId: context.gate.nodeId, proposal, uses };
+    const otherGates = await readOtherGates(openRunFiles(ports, context), gate);
     return { check, otherGates };
   } catch (error) {
     const problem = stringifyError(error);
@@ -110,7 +119,7 @@ async function withOtherGates(
 
 /** Re-read the evidence before resolving a gate, for people and for the policy. */
 function canResolveGate(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
   gate: ObservedGate,
 ): boolean {
@@ -119,8 +128,8 @@ function canResolveGate(
     gate.trusted &&
     isWaiting(gate) &&
     !run.ended &&
-    o.stop === undefined &&
+    observed.stop === undefined &&
     run.shutdown === undefined &&
-    !o.workload.metadata.deletionTimestamp
+    !observed.workload.metadata.deletionTimestamp
   );
 }

@@ -23,19 +23,19 @@ export interface ReconcilerPorts {
   resolver: GateResolver;
   /** The platform's policy. */
   policy: PolicyEvaluator;
-  /** Without it, only the platform's policy counts. */
+  /** If absent, only the platform policy applies. */
   pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
   gateEvaluations: Pick<
     GateEvaluationStore,
     'recordOpened' | 'add' | 'hasApproved'
   >;
-  /** Without it, no gate passes at which team rules could count. */
+  /** If absent, no gate at which team rules could apply is auto-approved. */
   autoApprovals?: AutoApprovalLedger;
-  /** Without it, objections count only at their own gate. */
+  /** If absent, objections apply only at their own gate. */
   objections?: Pick<ObjectionStore, 'add' | 'find' | 'clear'>;
-  /** For the file lists of steps. Without it, gates show artifact keys without checksums. */
+  /** Reads the file lists of steps. If absent, gates show artifact keys without checksums. */
   artifacts?: ArtifactStore;
-  /** Without it, no gate opens for a request, or for actions that the portal runs. */
+  /** If absent, no gate opens for a request, or for actions that the backend runs. */
   execution?: ExecutionServices;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;

@@ -11,7 +11,7 @@ import type { Run } from '../domain/run/readWorkflow';
 import type { WorkloadSeals } from '../domain/seals/WorkloadSeals';
 import type { History } from '../storage/history/History';
 
-/** More failures in a row are not worth a longer parameter. */
+/** Limits the length of the parameter that lists consecutive failures. */
 const MAX_FAILED_WORKFLOWS = 10;
 
 /** Uids of the Workflows that failed since the last success, newest first. */

@@ -18,14 +18,17 @@ import { recordGateEvaluations } from './recordGateEvaluations';
 import type { ReconcilerPorts } from './ports';
 
 export interface ReconcileResult {
-  /** When to start the next pass if no object changes before. */
+  /** When to reconcile again if no object changes before then. */
   recheckAt?: Date;
 }
 
 /** Retry interval for problems that a person must fix. */
 const RETRY_INTERVAL_MS = 30_000;
 
-/** One pass for one workload. Defines the order of its effects. A write conflict rejects, and the queue retries. */
+/**
+ * Reconciles one workload, and defines the order of its effects. Rejects on a write conflict, so that the queue
+ * retries.
+ */
 export async function reconcile(
   ports: ReconcilerPorts,
   key: ObjectRef,
@@ -39,23 +42,26 @@ export async function reconcile(
   if (!observed?.workload.status?.phase) await failOrphanedAttempts(ports, key);
   if (!observed) return {};
   const next = buildWorkloadStatus(observed);
-  const { actions, recheckAt } = planReconcile(observed, next);
-  let trouble: Problem | undefined;
-  for (const action of actions) {
-    trouble = await applyEffect(ports, action, { observed, next, signal });
-    if (trouble) break;
+  const { actions: effects, recheckAt } = planReconcile(observed, next);
+  let problem: Problem | undefined;
+  for (const effect of effects) {
+    problem = await applyEffect(ports, effect, { observed, next, signal });
+    if (problem) break;
   }
-  // The changed object starts the next pass at once, and that one knows more.
-  if (!trouble && actions.some(triggersNextReconcile)) return {};
-  const status = trouble ? buildWorkloadStatus({ ...observed, trouble }) : next;
+  // The changed object triggers the next reconcile immediately, with newer state.
+  if (!problem && effects.some(triggersNextReconcile)) return {};
+  const status = problem
+    ? buildWorkloadStatus({ ...observed, trouble: problem })
+    : next;
   await writeStatus(ports, observed.workload, status);
-  // Only a recorded outcome counts as an approval. If the portal dies here, trials and offers never see this gate.
+  // Only a recorded outcome counts as an approval. After a crash here, policy trials and rule offers never see this
+  // gate.
   await recordGateEvaluations(ports, observed, status);
-  ports.logger.debug('reconciled', {
+  ports.logger.debug('Reconciled workload', {
     phase: status.phase ?? '',
-    actions: actions.map(action => action.type).join(' '),
+    actions: effects.map(effect => effect.type).join(' '),
   });
-  return trouble
+  return problem
     ? { recheckAt: new Date(observed.now.getTime() + RETRY_INTERVAL_MS) }
     : { recheckAt };
 }
@@ -76,7 +82,7 @@ async function writeStatus(
   metrics?.recordStatusChange(store.name, workload.status, status);
   for (const transition of listStatusTransitions(workload.status, status)) {
     store.recordEvent(written, transition);
-    logger.info('transition', {
+    logger.info('Workload status changed', {
       reason: transition.reason,
       message: transition.message,
     });

@@ -15,8 +15,9 @@ import type { ReconcilerPorts } from './ports';
 import { clearObjections } from './trackObjections';
 
 /**
- * Keeps what the policies saw at the gates that this pass resolves, so that people can try other policies on it. Also keeps
- * that they judge a gate at all: if its pipeline disappears, its policy may belong to another one.
+ * Records the policy input of the gates that this reconcile resolves, so that people can test other policies against
+ * it. Also records that a waiting gate was evaluated: if its pipeline disappears, the policy may belong to another
+ * pipeline.
  */
 export async function recordGateEvaluations(
   ports: ReconcilerPorts,
@@ -35,7 +36,7 @@ export async function recordGateEvaluations(
   };
   for (const gate of gates) {
     const { nodeId, resolution, verdict, decisions, record: before } = gate;
-    const record = status.gates?.find(one => one.nodeId === nodeId);
+    const record = status.gates?.find(candidate => candidate.nodeId === nodeId);
     if (resolution || !record || verdict?.kind !== 'verdict' || !verdict.seen)
       continue;
     const outcome = record.resolution;
@@ -43,7 +44,7 @@ export async function recordGateEvaluations(
     const { input, platform, forPeople } = verdict.seen;
     try {
       if (!outcome) {
-        // A report that says the same as before is the same object.
+        // An unchanged report keeps its object identity.
         if (record.policy !== before?.policy)
           await gateEvaluations.recordOpened(place.clusterUid, pipeline, {
             workflowUid,
@@ -53,9 +54,11 @@ export async function recordGateEvaluations(
         continue;
       }
       await settleAutoApprovals(ports, observed, { record, input, ...verdict });
-      const voted = { ...record, decisions };
-      await clearObjections(ports, observed, voted, [...input.actions]);
-      const { approvals } = getEffectiveVotes(voted);
+      const gateWithDecisions = { ...record, decisions };
+      await clearObjections(ports, observed, gateWithDecisions, [
+        ...input.actions,
+      ]);
+      const { approvals } = getEffectiveVotes(gateWithDecisions);
       await gateEvaluations.add(place.clusterUid, pipeline, {
         workloadUid: place.workloadUid,
         workflowUid,
@@ -75,8 +78,8 @@ export async function recordGateEvaluations(
         objected: [...new Set(decisions.flatMap(listObjectedIds))],
       });
     } catch (error) {
-      // A gate must not wait for this.
-      logger.warn('gate was not kept for the policies', {
+      // A failure here must not block the gate.
+      logger.warn('Failed to record gate evaluation', {
         gate: nodeId,
         error: stringifyError(error),
       });
@@ -89,7 +92,10 @@ function listObjectedIds(decision: Pick<GateDecision, 'selection'>): string[] {
   return [...excluded, ...Object.keys(edited)];
 }
 
-/** People don't look at what the rules allow. So that counts against the limits, also if they approve the gate. */
+/**
+ * Approvers don't review what team rules allow, so those actions count against the limits even if people approve the
+ * gate.
+ */
 async function settleAutoApprovals(
   { autoApprovals }: ReconcilerPorts,
   observed: ObservedWorkload,
@@ -109,10 +115,10 @@ async function settleAutoApprovals(
   if (resolution.by.includes(POLICY_ACTOR)) return;
   const objected = listObjectedIds(resolution);
   const passes = gate.passes.filter(
-    pass =>
-      !isDoneBefore(record.doneBefore, pass.place) &&
-      !objected.includes(input.actions[pass.place]?.id ?? ''),
+    autoApproval =>
+      !isDoneBefore(record.doneBefore, autoApproval.place) &&
+      !objected.includes(input.actions[autoApproval.place]?.id ?? ''),
   );
-  const { place, link } = getAutoApprovalScope(observed, record);
-  await autoApprovals?.record(place, { passes, link });
+  const { place: scope, link } = getAutoApprovalScope(observed, record);
+  await autoApprovals?.record(scope, { passes, link });
 }

@@ -17,20 +17,20 @@ import { openRunFiles, type GateReconcileContext } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
 
 /**
- * Records what people object to at a waiting gate. This happens before the gate ends, so the agent can't propose an action
- * again in between. Rejects if the database does not answer.
+ * Records objections at a waiting gate. This happens before the gate ends, so the agent can't propose an action again
+ * in between. Rejects if the database is unavailable.
  */
 export async function recordObjections(
   ports: ReconcilerPorts,
-  seen: GateReconcileContext,
+  context: GateReconcileContext,
 ): Promise<void> {
   const { objections, logger } = ports;
-  const { observed, gate } = seen;
+  const { observed, gate } = context;
   const { record, trusted, decisions } = gate;
   if (!objections || !trusted || record?.state !== 'Waiting') return;
   if (!record.proposalDigest || !decisions.some(hasObjection)) return;
   // People must be able to reject while the bucket is unavailable.
-  const dossier = await openRunFiles(ports, seen)
+  const dossier = await openRunFiles(ports, context)
     .loadDossier(record)
     .catch(() => undefined);
   if (!dossier?.proposal) {
@@ -47,14 +47,14 @@ export async function recordObjections(
   await objections.add(toObjectionScope(observed, record), found);
 }
 
-/** Undefined if the policy alone may approve all of these actions. */
+/** Returns undefined if no objection prevents auto-approval of these actions. */
 export async function findObjectedActions(
   { objections, logger }: ReconcilerPorts,
   observed: ObservedWorkload,
   gate: WorkloadGate,
   actions: readonly PolicyAction[],
 ): Promise<ObjectedActions | undefined> {
-  // In the mode Policy, the gate would wait for people who have no vote.
+  // In Policy mode nobody can vote, so the gate must not wait for approvers.
   if (!objections || gate.terms.mode === 'Policy' || actions.length === 0)
     return undefined;
   const keys = actions.map(computeObjectionKey);

@@ -2,7 +2,7 @@ import { setImmediate as immediately } from 'node:timers/promises';
 import type { Clock } from './Clock';
 import { WorkQueue } from './WorkQueue';
 
-/** One pass for one key. If it rejects, the controller retries with growing delays. */
+/** Reconciles one key. If it rejects, the controller retries with exponential backoff. */
 export type Reconcile = (
   key: string,
   signal: AbortSignal,
@@ -11,9 +11,9 @@ export type Reconcile = (
 export interface ControllerOptions {
   reconcile: Reconcile;
   clock: Clock;
-  /** Number of parallel passes. */
+  /** Maximum number of concurrent reconciles. */
   concurrency: number;
-  /** The controller aborts a pass that takes longer. */
+  /** The controller aborts a reconcile that takes longer. */
   timeoutMs: number;
   /** True if another writer was faster. The controller then retries without `onError`. */
   isConflict(error: unknown): boolean;
@@ -47,7 +47,7 @@ export class Controller {
     );
   }
 
-  /** Aborts the current passes and waits for their end. */
+  /** Aborts the running reconciles and waits for them to finish. */
   async stop(): Promise<void> {
     this.#queue.close();
     this.#abort.abort();
@@ -60,7 +60,7 @@ export class Controller {
       if (key === undefined) return;
       await this.#reconcileKey(key);
       this.#queue.done(key);
-      // A pass may wait for nothing. Thousands of them would keep Backstage from answering.
+      // Yield to the event loop: a reconcile may do no I/O, and thousands of those would block Backstage's requests.
       await immediately();
     }
   }

@@ -38,11 +38,11 @@ export class LeaderElector {
   readonly #options: LeaderElectorOptions;
   readonly #durationMs: number;
   #cancel: (() => void) | undefined;
-  #seen: { version: string; at: number } | undefined;
-  #unwatch: (() => void) | undefined;
+  #observed: { version: string; at: number } | undefined;
+  #cancelRenewDeadline: (() => void) | undefined;
   #leading = false;
   #stopped = true;
-  #trying: Promise<void> = Promise.resolve();
+  #currentAttempt: Promise<void> = Promise.resolve();
 
   constructor(options: LeaderElectorOptions) {
     this.#options = options;
@@ -55,15 +55,15 @@ export class LeaderElector {
 
   start(): void {
     this.#stopped = false;
-    this.#trying = this.#runElectionLoop();
+    this.#currentAttempt = this.#runElectionLoop();
   }
 
   /** Releases the Lease, so that the next replica need not wait. */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#cancel?.();
-    this.#unwatch?.();
-    await this.#trying;
+    this.#cancelRenewDeadline?.();
+    await this.#currentAttempt;
     if (!this.#leading) return;
     this.#setLeading(false);
     try {
@@ -78,7 +78,7 @@ export class LeaderElector {
   async #runElectionLoop(): Promise<void> {
     try {
       const held = await this.#tryAcquireOrRenew();
-      this.#unwatch?.();
+      this.#cancelRenewDeadline?.();
       if (held && !this.#stopped) this.#extendLeadership();
       else if (!held) this.#setLeading(false);
     } catch (error) {
@@ -86,13 +86,13 @@ export class LeaderElector {
     }
     if (this.#stopped) return;
     this.#cancel = this.#options.clock.schedule(() => {
-      this.#trying = this.#runElectionLoop();
+      this.#currentAttempt = this.#runElectionLoop();
     }, this.#durationMs / 5);
   }
 
-  /** Ends the leadership in time, even if the next renewal never answers. */
+  /** Schedules the step-down, so that it happens in time even if the next renewal hangs. */
   #extendLeadership(): void {
-    this.#unwatch = this.#options.clock.schedule(
+    this.#cancelRenewDeadline = this.#options.clock.schedule(
       () => this.#setLeading(false),
       (this.#durationMs * 2) / 3,
     );
@@ -101,29 +101,30 @@ export class LeaderElector {
 
   async #tryAcquireOrRenew(): Promise<boolean> {
     const { port, identity, clock, alone } = this.#options;
-    const mine = {
+    const ownLease = {
       holder: identity,
       renewedAt: clock.now(),
       durationSeconds: Math.round(this.#durationMs / 1000),
     };
     const lease = await port.read();
     if (lease === 'foreign') return false;
-    if (!lease) return port.create({ ...mine, transitions: 0 });
-    if (lease.holder === identity) return port.update({ ...lease, ...mine });
+    if (!lease) return port.create({ ...ownLease, transitions: 0 });
+    if (lease.holder === identity)
+      return port.update({ ...lease, ...ownLease });
     if (lease.holder && !alone && !this.#isExpired(lease)) return false;
     return port.update({
       ...lease,
-      ...mine,
+      ...ownLease,
       transitions: lease.transitions + 1,
     });
   }
 
   #isExpired(lease: LeaseRecord): boolean {
-    if (this.#seen?.version !== lease.resourceVersion) {
-      this.#seen = { version: lease.resourceVersion, at: this.#now() };
+    if (this.#observed?.version !== lease.resourceVersion) {
+      this.#observed = { version: lease.resourceVersion, at: this.#now() };
       return false;
     }
-    return this.#now() - this.#seen.at >= lease.durationSeconds * 1000;
+    return this.#now() - this.#observed.at >= lease.durationSeconds * 1000;
   }
 
   #setLeading(leading: boolean): void {

@@ -4,8 +4,8 @@ const BASE_DELAY_MS = 5;
 const MAX_DELAY_MS = 5 * 60_000;
 
 /**
- * Queue of keys. A key waits only once, even if it is added often. Only one worker has a key at a time: if the key is
- * added meanwhile, it waits until the worker is done.
+ * A deduplicating queue of keys, like client-go's workqueue. Only one worker processes a key at a time: a key that is
+ * added meanwhile is queued again when the worker is done.
  */
 export class WorkQueue {
   readonly #clock: Clock;
@@ -21,7 +21,7 @@ export class WorkQueue {
     this.#clock = clock;
   }
 
-  /** Keys that wait or that a worker has. */
+  /** Number of keys that are queued or being processed. */
   get size(): number {
     return this.#dirty.size + this.#active.size;
   }
@@ -33,7 +33,7 @@ export class WorkQueue {
     this.#dispatch(key);
   }
 
-  /** Adds the key at a time. If it has several times, the earliest counts. */
+  /** Adds the key at the given time. If it is scheduled more than once, the earliest time wins. */
   addAt(key: string, time: Date): void {
     if (this.#closed) return;
     const at = time.getTime();
@@ -43,7 +43,7 @@ export class WorkQueue {
     const delay = Math.max(0, at - this.#clock.now().getTime());
     const cancel = this.#clock.schedule(() => {
       this.#timers.delete(key);
-      // The clock can't wait longer than 24 days and calls early then.
+      // Timers are limited to 24 days, so a longer one fires early.
       if (this.#clock.now().getTime() < at) this.addAt(key, time);
       else this.add(key);
     }, delay);
@@ -62,7 +62,7 @@ export class WorkQueue {
     return delay;
   }
 
-  /** Resets the delay of `addRetry`. */
+  /** Resets the delay of `addRateLimited`. */
   forget(key: string): void {
     this.#failures.delete(key);
   }

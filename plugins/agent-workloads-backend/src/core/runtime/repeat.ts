@@ -1,19 +1,22 @@
 import type { Clock } from './Clock';
 
-/** Does something again and again, with a pause before each time. `work` must not reject. Returns a function that ends it. */
+/**
+ * Calls `work` repeatedly, with a pause before each call. `work` must not reject. Returns a function that stops the
+ * loop.
+ */
 export function repeat(
   clock: Clock,
   pauseMs: number,
   work: () => Promise<unknown>,
 ): () => void {
-  let isEnded = false;
+  let isStopped = false;
   let cancel = clock.schedule(next, pauseMs);
   async function next() {
     await work();
-    if (!isEnded) cancel = clock.schedule(next, pauseMs);
+    if (!isStopped) cancel = clock.schedule(next, pauseMs);
   }
   return () => {
-    isEnded = true;
+    isStopped = true;
     cancel();
   };
 }

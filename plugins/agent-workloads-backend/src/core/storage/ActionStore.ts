@@ -30,7 +30,7 @@ export interface GateLocation extends GateId {
   workloadUid: string;
 }
 
-/** What becomes of an action that a replica has claimed. */
+/** The result of an action that a replica has claimed. */
 export type ActionResult = Omit<PortalResult, 'by'>;
 
 interface GateRow {
@@ -53,7 +53,7 @@ interface ActionRow {
   action: string;
   state: ActionRecord['state'];
   by: string;
-  /** SQLite answers with a number. */
+  /** SQLite returns a number. */
   is_early: boolean | number;
   claim: string | null;
   task: string | null;
@@ -62,7 +62,7 @@ interface ActionRow {
   unknown_since: string | null;
 }
 
-/** How long a replica counts as alive after it has said so. Clocks of replicas differ by less. */
+/** How long a replica counts as alive after a heartbeat. Longer than the clock skew between replicas. */
 export const HEARTBEAT_TTL_MS = 15_000;
 const MAX_PENDING_GATES = 500;
 
@@ -71,8 +71,8 @@ export function toGateKey({ workflowUid, nodeId }: GateId): string {
 }
 
 /**
- * The actions that the portal runs, in the plugin's database. Each change names the state that it expects. So of all replicas,
- * only one starts an action, and the record says so before it does.
+ * Stores the actions that the backend runs. Each update is conditional on the expected state, so only one replica
+ * starts an action, and the start is recorded first.
  */
 export class ActionStore {
   readonly #db: Knex;
@@ -85,21 +85,23 @@ export class ActionStore {
     this.#clock = clock;
   }
 
-  /** The first reading counts, because people may have seen it. `restoredAt` is for a gate that is open already, and lost its row. */
+  /**
+   * The first descriptors win, because people may have seen them. `restoredAt` is for an open gate that lost its row.
+   */
   async registerGate(
-    place: GateLocation,
+    location: GateLocation,
     reading: ActionDescriptorsResult,
     restoredAt?: string,
   ): Promise<void> {
     await this.#gates()
       .insert({
-        gate: toGateKey(place),
-        cluster: place.cluster,
-        namespace: place.namespace,
-        name: place.name,
-        workload_uid: place.workloadUid,
-        workflow_uid: place.workflowUid,
-        node_id: place.nodeId,
+        gate: toGateKey(location),
+        cluster: location.cluster,
+        namespace: location.namespace,
+        name: location.name,
+        workload_uid: location.workloadUid,
+        workflow_uid: location.workflowUid,
+        node_id: location.nodeId,
         uses: JSON.stringify(reading),
         created_at: this.#timestamp(),
         restored_at: restoredAt ?? null,
@@ -108,7 +110,10 @@ export class ActionStore {
       .ignore();
   }
 
-  /** Queues actions of a gate, once. `waits` says why they need Continue first. What was approved before a restore may have run already. */
+  /**
+   * Queues the actions of a gate. Idempotent. `waits` is the reason why they need Continue first. Actions that were
+   * approved before a restore may have run already.
+   */
   async enqueue(
     id: GateId,
     {
@@ -134,7 +139,7 @@ export class ActionStore {
     const isLost =
       approvedAt !== undefined &&
       isBeforeRestore(approvedAt, row?.restored_at ?? undefined);
-    const rowOf = (
+    const toRow = (
       { action, place }: IndexedAction,
       state: ActionRow['state'],
       message?: string,
@@ -145,20 +150,20 @@ export class ActionStore {
       unknown_since: this.#unknownSince(state),
     });
     const state = waits === undefined ? 'queued' : 'waiting';
-    const known = this.#actions()
+    const onConflict = this.#actions()
       .insert([
         ...actions.map(action =>
           isLost
-            ? rowOf(action, 'perhapsDone', OUTCOME_LOST_MESSAGE)
-            : rowOf(action, state, waits),
+            ? toRow(action, 'perhapsDone', OUTCOME_LOST_MESSAGE)
+            : toRow(action, state, waits),
         ),
-        ...refused.map(action => rowOf(action, 'notDone', action.message)),
+        ...refused.map(action => toRow(action, 'notDone', action.message)),
       ])
       .onConflict(['gate', 'place']);
-    if (isEarly) await known.ignore();
-    // People can approve what the portal gave up as an early action, e.g. with their changes.
+    if (isEarly) await onConflict.ignore();
+    // People can approve an early action that was cancelled, e.g. with their changes.
     else
-      await known
+      await onConflict
         .merge()
         .where('portal_actions.is_early', true)
         .where('portal_actions.state', 'notDone');
@@ -200,7 +205,7 @@ export class ActionStore {
   ): Promise<
     (GateLocation & { isHeld: boolean; items: ActionRecord[] }) | undefined
   > {
-    // In this order: whoever claims an action has held the gate before.
+    // Read in this order, because a replica sends a heartbeat before it claims an action.
     const items = await this.#listActionRecords(gate);
     const row = await this.#gates()
       .where({ gate })
@@ -227,7 +232,7 @@ export class ActionStore {
     );
   }
 
-  /** The gates at which something runs, or is about to. */
+  /** Lists the gates with queued or running actions. */
   async listPendingGates(): Promise<string[]> {
     const rows = await this.#actions()
       .whereIn('state', ['queued', 'running'])
@@ -236,7 +241,7 @@ export class ActionStore {
     return rows.map(({ gate }) => gate);
   }
 
-  /** Says that this replica is at work at a gate, or has the sign-in for it. */
+  /** Records that this replica is running a gate's actions, or has the approver's credentials for it. */
   async heartbeat(gate: string): Promise<void> {
     await this.#gates()
       .where({ gate })
@@ -270,43 +275,44 @@ export class ActionStore {
   }
 
   /**
-   * Records what became of a try. `rest` says why the actions after it must wait, except for early ones. A replica that was only slow can still
-   * correct "perhaps done", but nothing takes the place of what it has recorded.
+   * Records the result of an invocation. With `pauseReason`, the remaining actions wait, except for early ones. A
+   * replica that was only slow can still correct an unknown outcome, but a result that it has recorded is never
+   * overwritten.
    */
   async recordResult(
     gate: string,
     { place, claim, task }: Pick<ActionRecord, 'place' | 'claim' | 'task'>,
-    ending: ActionResult,
-    rest?: string,
+    result: ActionResult,
+    pauseReason?: string,
   ): Promise<void> {
     await this.#db.transaction(async transaction => {
       const changed = await this.#actions(transaction)
         .where({ gate, place, claim, task: task ?? null })
         .whereIn('state', ['running', 'perhapsDone'])
         .update({
-          state: ending.state,
-          task: ending.task ?? task ?? null,
-          message: toStoredMessage(ending.message),
-          output: JSON.stringify(ending.output) ?? null,
-          unknown_since: this.#unknownSince(ending.state),
+          state: result.state,
+          task: result.task ?? task ?? null,
+          message: toStoredMessage(result.message),
+          output: JSON.stringify(result.output) ?? null,
+          unknown_since: this.#unknownSince(result.state),
         });
-      if (changed > 0 && rest !== undefined)
+      if (changed > 0 && pauseReason !== undefined)
         await this.#actions(transaction)
           .where({ gate, state: 'queued', is_early: false })
-          .update({ state: 'waiting', message: toStoredMessage(rest) });
+          .update({ state: 'waiting', message: toStoredMessage(pauseReason) });
     });
   }
 
-  /** What is queued for these rights waits for an approver from now on. Other early actions go on. */
+  /** Makes the actions that are queued under the same actor wait for an approver. Other early actions continue. */
   async pause(
     gate: string,
     { place, by }: ActionRecord,
-    why: string,
+    reason: string,
   ): Promise<void> {
     await this.#actions()
       .where({ gate, by, state: 'queued' })
       .where(rows => rows.where({ place }).orWhere({ is_early: false }))
-      .update({ state: 'waiting', message: toStoredMessage(why) });
+      .update({ state: 'waiting', message: toStoredMessage(reason) });
   }
 
   /** False if nothing waited, e.g. because another approver was first. */
@@ -319,18 +325,18 @@ export class ActionStore {
     return changed > 0;
   }
 
-  /** Nothing else starts at this gate. With `place`, only that action does not. */
-  async cancelPending(gate: string, place?: number): Promise<void> {
+  /** Cancels the actions of a gate that have not started. With `index`, cancels only that action. */
+  async cancelPending(gate: string, index?: number): Promise<void> {
     await this.checkRestore(gate);
     await this.#actions()
-      .where({ gate, ...(place !== undefined && { place }) })
+      .where({ gate, ...(index !== undefined && { place: index }) })
       .whereIn('state', ['queued', 'waiting'])
       .update({ state: 'notDone', message: null });
   }
 
-  /** Deletes what belongs to workloads that the archive has forgotten. */
+  /** Deletes the records of workloads that were pruned from the archive. */
   async prune(before: Date): Promise<void> {
-    const old = () =>
+    const expiredGates = () =>
       this.#gates()
         .where('created_at', '<', before.toISOString())
         .whereNotExists(
@@ -338,8 +344,10 @@ export class ActionStore {
             'attempts.workload_uid = portal_gates.workload_uid',
           ),
         );
-    await this.#actions().whereIn('gate', old().select('gate')).delete();
-    await old().delete();
+    await this.#actions()
+      .whereIn('gate', expiredGates().select('gate'))
+      .delete();
+    await expiredGates().delete();
   }
 
   async #listActionRecords(gate: string): Promise<ActionRecord[]> {
@@ -377,8 +385,8 @@ export class ActionStore {
     return db<ActionRow>('portal_actions');
   }
 
-  #timestamp(laterMs = 0): string {
-    return new Date(this.#clock.now().getTime() + laterMs).toISOString();
+  #timestamp(offsetMs = 0): string {
+    return new Date(this.#clock.now().getTime() + offsetMs).toISOString();
   }
 }
 

@@ -26,7 +26,7 @@ interface Row {
 }
 
 const DAY_MS = 24 * 60 * 60_000;
-/** A gate judges by the time when it opened, and can wait for days. */
+/** Longer than objections last, because a gate applies them as of its opening time and can wait for days. */
 const RETENTION_DAYS = 2 * OBJECTION_DAYS;
 
 /** People's objections to actions, in the plugin's database. */
@@ -65,8 +65,9 @@ export class ObjectionStore {
   }
 
   /**
-   * The latest objection from another gate to each of these actions. One that counted when the gate opened keeps counting
-   * there, so that a waiting gate never passes because people approved the same action elsewhere.
+   * Finds the latest objection from another gate to each of these actions. An objection that applied when the gate
+   * opened keeps applying there, so that a waiting gate is never auto-approved because people approved the same action
+   * elsewhere.
    */
   async find(
     scope: ObjectionScope,

@@ -109,22 +109,22 @@ export function createCoreServices(
     options.connections.map(({ store }) => [store.name, store]),
   );
   const live = new LiveWorkloads({ ...options, clusters });
-  const remembered = withReadAuthCache(options);
+  const cachedAuth = withReadAuthCache(options);
   const { permissions, namespacePermissions } = createPermissions({
     ...options,
-    ...remembered,
+    ...cachedAuth,
     clusters,
     loadWorkloads: refs => loadResources(refs, { live, history }),
   });
   const base = {
     ...options,
-    ...remembered,
+    ...cachedAuth,
     clusters,
     live,
     permissions,
     namespacePermissions,
     execution: { ...options.execution, requests: requestSource },
-    callers: new CallerResolver({ ...options, ...remembered, permissions }),
+    callers: new CallerResolver({ ...options, ...cachedAuth, permissions }),
     attempts: new AttemptReader(options),
     audience: new ActiveViewers(clock),
     storeOf({ cluster, namespace }: WorkloadRef) {
@@ -133,10 +133,10 @@ export function createCoreServices(
     },
     async secretsOf({ cluster, namespace }: WorkloadRef) {
       const store = clusters.get(cluster);
-      const own = store
+      const environmentSecrets = store
         ? await artifactStores.listSecrets(store, namespace)
         : [];
-      return [...options.secrets, ...own];
+      return [...options.secrets, ...environmentSecrets];
     },
   };
   const workloads = new AuthorizedWorkloads(base);

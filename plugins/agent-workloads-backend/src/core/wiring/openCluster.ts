@@ -11,18 +11,18 @@ import type { ApiServerFetch } from '../kube/ApiServerFetch';
 import type { ClusterObjects } from '../kube/ClusterObjects';
 import type { ControlledCluster } from '../reconciler/ControllerManagerOptions';
 
-/** Time for a pipeline's own policy, with the start of its thread. */
+/** Timeout for a pipeline's own policy, including the start of its worker thread. */
 const PIPELINE_POLICY_MS = 3_000;
 
 /** Everything that the backend has for one cluster. */
 export interface Cluster extends ControlledCluster {
   /** Asks the API server what the backend's service account may do. */
   ask?: ApiServerFetch;
-  /** Absent if the config has no provisioner's account for the cluster. */
+  /** Absent if the config has no provisioner service account for the cluster. */
   provisioner?: ClusterObjects;
 }
 
-/** A cluster that the portal watches from `start` to `stop`. */
+/** A cluster that the backend watches from `start` to `stop`. */
 export interface OpenCluster extends Cluster {
   marker: RestoreMarkerStore;
   start(): void;

@@ -25,21 +25,21 @@ export class HmacSealer implements Sealer {
       .slice(0, 16);
   }
 
-  seal(kind: SealKind, place: SealScope, content: unknown): string {
+  seal(kind: SealKind, scope: SealScope, content: unknown): string {
     return createHmac('sha256', this.#key)
-      .update(canonicalJson({ kind, place, content }), 'utf8')
+      .update(canonicalJson({ kind, place: scope, content }), 'utf8')
       .digest('hex');
   }
 
   verify(
     kind: SealKind,
-    place: SealScope,
+    scope: SealScope,
     content: unknown,
     mac: string | undefined,
   ): boolean {
     if (typeof mac !== 'string') return false;
-    const wanted = Buffer.from(this.seal(kind, place, content), 'utf8');
+    const expected = Buffer.from(this.seal(kind, scope, content), 'utf8');
     const given = Buffer.from(mac, 'utf8');
-    return wanted.length === given.length && timingSafeEqual(wanted, given);
+    return expected.length === given.length && timingSafeEqual(expected, given);
   }
 }

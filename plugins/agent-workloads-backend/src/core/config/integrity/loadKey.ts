@@ -48,7 +48,7 @@ export function readKey(
   }
 }
 
-/** If two portals start together, one publishes its key, and both read that one. */
+/** If two replicas start together, one publishes its key, and both read that one. */
 function createOnce(keyFile: string, newKey: () => string): void {
   if (existsSync(keyFile)) return;
   mkdirSync(dirname(keyFile), { recursive: true, mode: 0o700 });
@@ -65,13 +65,13 @@ function createOnce(keyFile: string, newKey: () => string): void {
   }
 }
 
-/** Never replaces a file. A link shows the whole key at once. */
+/** Never replaces a file. A hard link makes the whole key appear atomically. */
 function publish(draft: string, keyFile: string): void {
   try {
     linkSync(draft, keyFile);
   } catch (error) {
     if (isError(error) && error.code === 'EEXIST') throw error;
-    // This file system has no hard links. A portal that reads the copy too early refuses the short key and stops.
+    // This file system has no hard links. A replica that reads the copy too early refuses the short key and stops.
     copyFileSync(draft, keyFile, constants.COPYFILE_EXCL);
   }
 }

@@ -8,7 +8,7 @@ import { computeStanding } from '../../domain/workload/standing';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { DatabaseMetrics } from './readDatabaseMetrics';
 
-/** From the policy's second to a person's week. */
+/** Ranges from a second (a policy decides) to a week (a person decides). */
 const DECISION_BUCKETS = [
   1, 10, 60, 300, 900, 3_600, 14_400, 86_400, 259_200, 604_800,
 ];
@@ -34,7 +34,7 @@ interface Sources {
   now(): Date;
 }
 
-/** Numbers for monitoring. They cost nothing in a portal without an OpenTelemetry SDK. */
+/** OpenTelemetry metrics. They are no-ops if the backend has no OpenTelemetry SDK. */
 export class Metrics {
   readonly #meter: Meter;
   readonly #ended;
@@ -52,7 +52,7 @@ export class Metrics {
     });
   }
 
-  /** Reads the current numbers whenever the SDK asks for them. */
+  /** Registers the gauges, which are read whenever the SDK collects. */
   watch({ clusters, health, now }: Sources): void {
     // Prometheus sees no increase in a counter that begins with 1.
     for (const { store } of clusters)
@@ -92,7 +92,7 @@ export class Metrics {
     );
   }
 
-  /** Has its own callback, so that the other numbers don't depend on the database. */
+  /** Uses a separate callback, so that the other metrics don't depend on the database. */
   watchDatabase(read: () => Promise<DatabaseMetrics[]>): void {
     const gauge = this.#gauge;
     const webhooks = gauge(
@@ -127,7 +127,7 @@ export class Metrics {
       unit,
     });
 
-  /** Counts what a written status says for the first time. */
+  /** Records the runs and gates that ended with this status update. */
   recordStatusChange(
     cluster: string,
     before: AgentWorkloadStatus = {},

@@ -12,23 +12,23 @@ import { S3ArtifactStore } from './S3ArtifactStore';
 
 /** The AWS SDK reads credentials again five minutes before they expire. Those of a Secret can change at any time. */
 const CREDENTIALS_TTL_MS = 6 * 60_000;
-/** The most clients to keep. Each has its own connections, which end when nobody uses them. */
+/** Maximum number of cached clients. Each has its own connections, which close when idle. */
 const MAX_CLIENTS = 100;
 
 interface Options {
-  /** The portal's own object store. */
+  /** The shared S3 store from the config. */
   shared: ArtifactStore | undefined;
   /**
    * The URL of environments' own object stores, with `{service}` and `{namespace}`. Never take it from an environment's
-   * ConfigMap: its authors could send the portal anywhere.
+   * ConfigMap: its authors could make the backend call any address.
    */
   environmentEndpoint: string | undefined;
 }
 
-/** Finds the object store of each environment: the portal's or its own. */
+/** Resolves the S3 store of each environment: the shared one, or the environment's own. */
 export class ArtifactStores {
   readonly #options: Options;
-  readonly #own = new Map<string, S3ArtifactStore>();
+  readonly #environmentStores = new Map<string, S3ArtifactStore>();
 
   constructor(options: Options) {
     this.#options = options;
@@ -49,7 +49,7 @@ export class ArtifactStores {
       return createUnreachableStore(namespace);
     const key = [cluster.name, namespace, service, region].join('/');
     const store =
-      this.#own.get(key) ??
+      this.#environmentStores.get(key) ??
       new S3ArtifactStore({
         endpoint: environmentEndpoint
           .replaceAll('{service}', service)
@@ -58,15 +58,16 @@ export class ArtifactStores {
         forcePathStyle: true,
         credentials: () => readCredentials(cluster, namespace),
       });
-    // The first one was not used for the longest time. Downloads may still use it, so it stays open.
-    this.#own.delete(key);
-    this.#own.set(key, store);
-    const [oldest] = this.#own.keys();
-    if (this.#own.size > MAX_CLIENTS && oldest) this.#own.delete(oldest);
+    // The first entry is the least recently used. Downloads may still use it, so it is evicted without being closed.
+    this.#environmentStores.delete(key);
+    this.#environmentStores.set(key, store);
+    const [oldest] = this.#environmentStores.keys();
+    if (this.#environmentStores.size > MAX_CLIENTS && oldest)
+      this.#environmentStores.delete(oldest);
     return store;
   }
 
-  /** The secrets of an environment's own object store. The portal's own store is in config. */
+  /** The secrets of an environment's own S3 store. Those of the shared store are in the config. */
   async listSecrets(
     cluster: ClusterStore,
     namespace: string,
@@ -75,18 +76,18 @@ export class ArtifactStores {
     const { service } = getStoreLocation(cluster, namespace);
     if (service === undefined || environmentEndpoint === undefined) return [];
     try {
-      const found = await cluster.readObjectStoreCredentials(namespace);
-      return [found.secretAccessKey];
+      const credentials = await cluster.readObjectStoreCredentials(namespace);
+      return [credentials.secretAccessKey];
     } catch (error) {
-      // What the portal can't read, it doesn't know.
+      // The backend can't redact a Secret that it can't read.
       if (NotFoundError.is(error) || error instanceof ForwardedError) return [];
       throw error;
     }
   }
 
   close(): void {
-    this.#own.forEach(store => store.close());
-    this.#own.clear();
+    this.#environmentStores.forEach(store => store.close());
+    this.#environmentStores.clear();
   }
 }
 
@@ -100,11 +101,14 @@ function getStoreLocation(cluster: ClusterStore, namespace: string) {
   return { service: findLocalS3Service(endpoint, namespace), region };
 }
 
-/** The credentials of the environment's steps. Without them, its files are not missing, but out of reach. */
+/** The credentials of the environment's steps. Without them, its files count as unavailable rather than missing. */
 async function readCredentials(cluster: ClusterStore, namespace: string) {
   try {
-    const found = await cluster.readObjectStoreCredentials(namespace);
-    return { ...found, expiration: new Date(Date.now() + CREDENTIALS_TTL_MS) };
+    const credentials = await cluster.readObjectStoreCredentials(namespace);
+    return {
+      ...credentials,
+      expiration: new Date(Date.now() + CREDENTIALS_TTL_MS),
+    };
   } catch (error) {
     throw new ServiceUnavailableError(getErrorMessage(error), error);
   }

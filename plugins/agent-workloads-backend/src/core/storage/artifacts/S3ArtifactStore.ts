@@ -25,7 +25,7 @@ const CONNECT_TIMEOUT_MS = 3_000;
 /** Without data for this time, the store counts as unavailable. */
 const IDLE_TIMEOUT_MS = 20_000;
 
-/** Objects in one answer. S3 allows no more. */
+/** Objects per response. This is the maximum of S3. */
 const PAGE_SIZE = 1000;
 
 type S3Options = Omit<S3Config, 'credentials'> &
@@ -34,14 +34,14 @@ type S3Options = Omit<S3Config, 'credentials'> &
 /** Reads artifacts from an S3 store. */
 export class S3ArtifactStore implements ArtifactStore {
   readonly #client: S3Client;
-  readonly #where: string;
+  readonly #displayName: string;
   readonly #options: S3Options;
   /** Clients for the other regions of AWS. */
-  readonly #elsewhere = new Map<string, S3ArtifactStore>();
+  readonly #regionalStores = new Map<string, S3ArtifactStore>();
 
   constructor(options: S3Options) {
     this.#options = options;
-    this.#where = options.endpoint ?? `AWS S3 in ${options.region}`;
+    this.#displayName = options.endpoint ?? `AWS S3 in ${options.region}`;
     this.#client = new S3Client({
       ...options,
       maxAttempts: 2,
@@ -65,14 +65,17 @@ export class S3ArtifactStore implements ArtifactStore {
       Range: range,
     });
     try {
-      const answer = await this.#client.send(command, { abortSignal: signal });
-      const contentLength = answer.ContentLength ?? 0;
-      const total = /\/([0-9]+)$/.exec(answer.ContentRange ?? '')?.[1];
+      const response = await this.#client.send(command, {
+        abortSignal: signal,
+      });
+      const contentLength = response.ContentLength ?? 0;
+      const total = /\/([0-9]+)$/.exec(response.ContentRange ?? '')?.[1];
       return {
-        body: answer.Body instanceof Readable ? answer.Body : Readable.from([]),
+        body:
+          response.Body instanceof Readable ? response.Body : Readable.from([]),
         contentLength,
         totalLength: total === undefined ? contentLength : Number(total),
-        ...(answer.ContentRange && { contentRange: answer.ContentRange }),
+        ...(response.ContentRange && { contentRange: response.ContentRange }),
       };
     } catch (error) {
       signal.throwIfAborted();
@@ -84,51 +87,53 @@ export class S3ArtifactStore implements ArtifactStore {
     { bucket, key }: ArtifactLocation,
     { signal, limit }: { signal: AbortSignal; limit: number },
   ): Promise<ListedArtifact[]> {
-    const listed = async (prefix: string, most: number) => {
+    const listObjects = async (prefix: string, maxKeys: number) => {
       const found: ListedArtifact[] = [];
       let token: string | undefined;
       do {
         const command = new ListObjectsV2Command({
           Bucket: bucket,
           Prefix: prefix,
-          MaxKeys: Math.min(most - found.length, PAGE_SIZE),
+          MaxKeys: Math.min(maxKeys - found.length, PAGE_SIZE),
           ContinuationToken: token,
         });
         const page = await this.#client.send(command, { abortSignal: signal });
         found.push(...(page.Contents ?? []).flatMap(toListedArtifacts));
         token = page.NextContinuationToken;
-      } while (token !== undefined && found.length < most);
+      } while (token !== undefined && found.length < maxKeys);
       return found;
     };
     try {
-      const below = await listed(`${key}/`, limit);
+      const below = await listObjects(`${key}/`, limit);
       if (below.length > 0) return below;
       // Keys are sorted, so the exact one comes first.
-      return (await listed(key, 1)).filter(object => object.key === key);
+      return (await listObjects(key, 1)).filter(object => object.key === key);
     } catch (error) {
       signal.throwIfAborted();
       throw this.#translate(error, { bucket, key });
     }
   }
 
-  /** The same account in another region. */
+  /** Returns a store with the same credentials for another region. */
   inRegion(region = ''): S3ArtifactStore {
-    const { endpoint, region: own } = this.#options;
-    const place = resolveRegionalEndpoint(endpoint, region);
-    if (!place || (place.endpoint === endpoint && region === own)) return this;
-    const known = this.#elsewhere.get(region);
-    const store = known ?? new S3ArtifactStore({ ...this.#options, ...place });
-    this.#elsewhere.set(region, store);
+    const { endpoint, region: ownRegion } = this.#options;
+    const regional = resolveRegionalEndpoint(endpoint, region);
+    if (!regional || (regional.endpoint === endpoint && region === ownRegion))
+      return this;
+    const cached = this.#regionalStores.get(region);
+    const store =
+      cached ?? new S3ArtifactStore({ ...this.#options, ...regional });
+    this.#regionalStores.set(region, store);
     return store;
   }
 
   close(): void {
-    this.#elsewhere.forEach(store => store.close());
+    this.#regionalStores.forEach(store => store.close());
     this.#client.destroy();
   }
 
   #translate(error: unknown, { bucket, key }: ArtifactLocation): Error {
-    // It says why there are no credentials.
+    // This error already explains why there are no credentials.
     if (error instanceof ServiceUnavailableError) return error;
     const { name, $metadata } = error as {
       name?: string;
@@ -141,10 +146,10 @@ export class S3ArtifactStore implements ArtifactStore {
       return new NotFoundError(`There is no object ${key} in ${bucket}`);
     }
     if (status !== undefined && status < 500 && status !== 429) {
-      // The portal's credentials or config are wrong, not the caller's request.
+      // The backend's credentials or config are wrong, not the caller's request.
       return new ForwardedError(
         `The object store ${
-          this.#where
+          this.#displayName
         } refused to read ${key} from ${bucket}. ${
           name === 'NoSuchBucket'
             ? 'There is no such bucket. The Job agent-workloads-prepare of the environment creates it'
@@ -154,7 +159,7 @@ export class S3ArtifactStore implements ArtifactStore {
       );
     }
     return new ServiceUnavailableError(
-      `The object store ${this.#where} ${
+      `The object store ${this.#displayName} ${
         describeCertificateError(error) ?? 'does not answer. Try again'
       }`,
       error,
@@ -162,7 +167,7 @@ export class S3ArtifactStore implements ArtifactStore {
   }
 }
 
-/** Some tools create an empty object for a folder. It is no file. */
+/** Some tools create an empty object for a folder. That is not a file. */
 function toListedArtifacts({
   Key: key,
   Size: bytes = 0,
@@ -170,6 +175,6 @@ function toListedArtifacts({
   LastModified: time,
 }: _Object): ListedArtifact[] {
   if (key === undefined || key.endsWith('/')) return [];
-  // A step can choose a content with the same tag, but not the time.
+  // A step can craft content with the same ETag, but can't choose the modification time.
   return [{ key, bytes, version: `${tag} ${time?.toISOString()}` }];
 }

@@ -4,14 +4,14 @@ const PUBLIC_AWS = new RegExp(
 );
 
 /**
- * Where the same account reads buckets of a region. AWS serves a bucket only in its own region. Undefined for other
- * stores and private endpoints, which have one address.
+ * Resolves the endpoint for the buckets of a region, because AWS serves a bucket only in its own region. Undefined for
+ * other S3 stores and for private endpoints, which have a single address.
  */
 export function resolveRegionalEndpoint(
   endpoint: string | undefined,
   region: string,
 ): { endpoint?: string; region: string } | undefined {
-  // The authors of an environment choose the region, and it becomes a part of a host's name.
+  // The authors of an environment choose the region, and it becomes part of a hostname.
   if (!new RegExp(`^${REGION}$`).test(region)) return undefined;
   if (endpoint === undefined) return { region };
   const [, service, domain] = PUBLIC_AWS.exec(endpoint) ?? [];

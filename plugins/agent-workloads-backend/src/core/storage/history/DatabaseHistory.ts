@@ -35,7 +35,7 @@ export interface AttemptRow {
   pipeline: string;
   /** A `WorkloadState`. */
   phase: string;
-  /** What people see instead. */
+  /** The state that the UI shows instead of `phase`, if any. */
   standing: string | null;
   ended: boolean;
   newest: boolean;
@@ -55,14 +55,14 @@ const COLUMNS = {
   deadline: 'created_at',
 } as const satisfies Record<SortOrder['column'], keyof AttemptRow>;
 
-/** SQL expression to sort by. A missing owner counts as an empty text. Indexes need the plain columns. */
+/** SQL expression to sort by. A missing owner counts as an empty string. Indexes need the plain columns. */
 const sortKey = (column: SortOrder['column']) =>
   column === 'owner' ? "coalesce(owner, '')" : COLUMNS[column];
 
 /** The archive in the plugin's database, with one row per attempt. It outlives the objects in the cluster. */
 export class DatabaseHistory {
   readonly #db: Knex;
-  /** After a start, thousands of runs are read. Those of one moment share a query. */
+  /** Batches concurrent reads into one query, because thousands of runs are read at startup. */
   readonly #reads = new DataLoader(
     (keys: readonly AttemptKey[]) => this.#getAll(keys),
     { cache: false, maxBatchSize: 100, batchScheduleFn: setImmediate },
@@ -84,7 +84,7 @@ export class DatabaseHistory {
     await this.#db.transaction(async tx => {
       const insert = tx<AttemptRow>(TABLE).insert(toAttemptRow(record));
       const merge = insert.onConflict(KEY).merge();
-      // A pass with old data must not overwrite a stored end.
+      // A reconcile with stale data must not overwrite an ended attempt.
       await (record.ended ? merge : merge.where(`${TABLE}.ended`, false));
       const workload = {
         cluster_uid: record.clusterUid,
@@ -110,16 +110,16 @@ export class DatabaseHistory {
   async #getAll(
     keys: readonly AttemptKey[],
   ): Promise<Array<AttemptRecord | undefined>> {
-    const textOf = (key: AttemptKey) =>
+    const serializeKey = (key: AttemptKey) =>
       JSON.stringify([key.clusterUid, key.workloadUid, key.attempt]);
     const rows = await this.#db<AttemptRow>(TABLE).whereIn(
       KEY,
       keys.map(key => [key.clusterUid, key.workloadUid, key.attempt]),
     );
     const records = new Map(
-      rows.map(parseAttemptRow).map(record => [textOf(record), record]),
+      rows.map(parseAttemptRow).map(record => [serializeKey(record), record]),
     );
-    return keys.map(key => records.get(textOf(key)));
+    return keys.map(key => records.get(serializeKey(key)));
   }
 
   /** Newest attempt first. */
@@ -192,7 +192,7 @@ export class DatabaseHistory {
     };
   }
 
-  /** Distinct places of everything that `list` would find, at most `limit`. */
+  /** The distinct scopes of everything that `list` would find, at most `limit`. */
   async listRunScopes({
     filter,
     limit,
@@ -202,24 +202,24 @@ export class DatabaseHistory {
     const rows = await matches
       .distinct('cluster', 'namespace', 'owner', 'pipeline')
       .limit(limit);
-    return rows.map(({ owner, ...place }) => ({
-      ...place,
+    return rows.map(({ owner, ...scope }) => ({
+      ...scope,
       ...(owner && { owner }),
     }));
   }
 
-  /** Attempts without a stored end of the workloads with this name. */
-  async listUnfinished(of: {
+  /** The unfinished attempts of the workloads with this name. */
+  async listUnfinished(query: {
     cluster: string;
     workload: { namespace: string; name: string };
   }): Promise<AttemptRecord[]> {
     const rows = await this.#db<AttemptRow>(TABLE)
-      .where({ cluster: of.cluster, ...of.workload, ended: false })
+      .where({ cluster: query.cluster, ...query.workload, ended: false })
       .orderBy(['workload_uid', 'attempt']);
     return rows.map(parseAttemptRow);
   }
 
-  /** The names of all workloads in a cluster that have such attempts. */
+  /** The names of all workloads in a cluster that have unfinished attempts. */
   async listUnfinishedNames(
     cluster: string,
   ): Promise<Array<Pick<AttemptRecord, 'namespace' | 'name'>>> {
@@ -242,9 +242,9 @@ function buildCursorCondition(
   { column, descending }: SortOrder,
   from: { value: string; key: string },
 ): [string, string[]] {
-  const than = descending ? '<' : '>';
+  const operator = descending ? '<' : '>';
   return [
-    `(${sortKey(column)}, workload_uid) ${than} (?, ?)`,
+    `(${sortKey(column)}, workload_uid) ${operator} (?, ?)`,
     [from.value, from.key],
   ];
 }

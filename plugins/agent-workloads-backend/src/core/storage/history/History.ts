@@ -2,5 +2,5 @@ import type { DatabaseHistory } from './DatabaseHistory';
 
 export * from './records';
 
-/** The archive. Tests have one in memory. */
+/** The archive. Tests use an in-memory implementation. */
 export type History = Pick<DatabaseHistory, keyof DatabaseHistory>;

@@ -26,7 +26,7 @@ export function parseSort(sort: HistorySort = '-created'): SortOrder {
   const descending = sort.startsWith('-');
   const column = sort.replace(/^-/, '');
   return {
-    column: COLUMNS.find(each => each === column) ?? 'created',
+    column: COLUMNS.find(candidate => candidate === column) ?? 'created',
     descending,
   };
 }
@@ -37,8 +37,11 @@ const isText = (part: unknown): part is string =>
 const formatSort = (sort: SortOrder) =>
   `${sort.descending ? '-' : ''}${sort.column}`;
 
-export function encodeCursor(sort: SortOrder, at: CursorPosition): string {
-  const text = JSON.stringify([formatSort(sort), at.value, at.key]);
+export function encodeCursor(
+  sort: SortOrder,
+  position: CursorPosition,
+): string {
+  const text = JSON.stringify([formatSort(sort), position.value, position.key]);
   return Buffer.from(text, 'utf8').toString('base64url');
 }
 
@@ -52,8 +55,8 @@ export function decodeCursor(
       Buffer.from(cursor, 'base64url').toString('utf8'),
     );
     if (Array.isArray(parts) && parts.every(isText)) {
-      const [sign, value = '', key = ''] = parts;
-      if (sign === formatSort(sort)) return { value, key };
+      const [sortText, value = '', key = ''] = parts;
+      if (sortText === formatSort(sort)) return { value, key };
     }
   } catch {
     // continue to the error below

@@ -48,7 +48,7 @@ export function applyFilter(
   else if ('schedule' in filter && !isStorable(filter.schedule))
     whereFalse(query);
   else if ('schedule' in filter)
-    // The condition of `isScheduledRunName`, in words that all databases know.
+    // The condition of `isScheduledRunName`, in SQL that all databases support.
     query.whereRaw(
       "rtrim(name, '0123456789') = ? and length(name) = ? and substr(name, ?) >= ?",
       [
@@ -80,7 +80,7 @@ function whereOneOf(
 
 function whereContainsText(query: Knex.QueryBuilder, text: string): void {
   const escaped = text.toLowerCase().replace(/[\\%_]/g, '\\$&');
-  // Older versions stored accents and line ends as people wrote them. `_` stands for one sign.
+  // Older versions stored accents and line ends as people wrote them. `_` matches one character.
   const older = escaped.replace(/\s+/g, '_');
   const forms = new Set([
     toSearchText(escaped),

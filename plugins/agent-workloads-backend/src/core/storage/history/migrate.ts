@@ -3,10 +3,10 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import type { Knex } from 'knex';
 
-/** Longer than a migration takes. A replica that ended in the middle leaves the lock behind. */
+/** Longer than a migration takes. A replica that crashes during one leaves the lock behind. */
 const LOCK_TIMEOUT_MS = 60_000;
 
-/** Brings the tables up to date. If another replica does it now, it waits for that. */
+/** Runs pending migrations. Waits if another replica is running them. */
 export async function migrate(
   db: Knex,
   {
@@ -19,7 +19,7 @@ export async function migrate(
     'migrations',
   );
   await assertNotNewer(db, directory);
-  const end = Date.now() + patienceMs;
+  const deadline = Date.now() + patienceMs;
   for (;;) {
     try {
       await db.migrate.latest({ directory });
@@ -27,18 +27,21 @@ export async function migrate(
     } catch (error) {
       const isLocked =
         error instanceof Error && error.name === 'MigrationLocked';
-      if (!isLocked || Date.now() > end) throw error;
+      if (!isLocked || Date.now() > deadline) throw error;
       await pause();
     }
   }
 }
 
-/** Knex would call the folder corrupt, and people would copy the missing files. Then this version misreads newer records. */
+/**
+ * Knex would report a corrupt migration directory, which tempts people to copy the missing files. This version would
+ * then misread newer records.
+ */
 async function assertNotNewer(db: Knex, directory: string): Promise<void> {
   if (!(await db.schema.hasTable('knex_migrations'))) return;
-  const known = await readdir(directory);
-  const done: string[] = await db('knex_migrations').pluck('name');
-  const newer = done.filter(name => !known.includes(name));
+  const available = await readdir(directory);
+  const applied: string[] = await db('knex_migrations').pluck('name');
+  const newer = applied.filter(name => !available.includes(name));
   if (newer.length > 0)
     throw new Error(
       `A newer version of Agent Workloads has changed this database (${newer.join(

@@ -57,7 +57,7 @@ export type HistoryColumn =
   | 'requester'
   | 'pipeline'
   | 'state'
-  /** The word that people see. */
+  /** The state that the UI shows. */
   | 'shown';
 
 /**
@@ -98,7 +98,7 @@ export interface HistoryQuery {
   limit: number;
 }
 
-/** Where runs were, and for whom. */
+/** The cluster, namespace, owner and pipeline of archived runs. */
 export interface ArchivedRunScope {
   cluster: string;
   namespace: string;

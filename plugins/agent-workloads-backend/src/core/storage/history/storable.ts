@@ -1,6 +1,6 @@
 const NUL = '\0';
 
-/** False for a text with a NUL character. PostgreSQL can't store it, and a query with it fails. */
+/** False for a string with a NUL character. PostgreSQL can't store it, and a query that contains it fails. */
 export function isStorable(text: string): boolean {
   return !text.includes(NUL);
 }
@@ -10,7 +10,7 @@ export function toStorable(text: string): string {
   return text.replaceAll(NUL, ' ');
 }
 
-/** The same for all texts of a row, also for those that other plugins store. */
+/** Replaces NUL characters in all strings of a row, including rows that other plugins store. */
 export function toStorableRow<T extends object>(row: T): T {
   return Object.fromEntries(
     Object.entries(row).map(([name, value]) => [

@@ -45,7 +45,7 @@ const MAX_TRIES = 8;
  */
 export class RestoreGuard {
   readonly #options: Options;
-  /** By cluster. The writes of one replica take turns, so that only other replicas cause conflicts. */
+  /** By cluster. The writes of one replica are serialized, so that only other replicas cause conflicts. */
   readonly #lastWrite = new Map<string, Promise<unknown>>();
   /** By cluster: the last restore that the listeners know of. */
   readonly #announced = new Map<string, string>();
@@ -133,8 +133,8 @@ export class RestoreGuard {
       if (await cluster.marker.write(clusterUid, next, version))
         return isWritten;
       // Another replica may have copied it. Any other marker may belong to a database without this record.
-      const now = await cluster.marker.read(clusterUid);
-      if (now.marker?.token === next.token) return isWritten;
+      const current = await cluster.marker.read(clusterUid);
+      if (current.marker?.token === next.token) return isWritten;
       break;
     }
     throw new Error('Another replica changed the marker at the same time');

@@ -16,7 +16,7 @@ import {
   type RequestKey,
 } from '../../domain/request/requestKey';
 
-/** Holds the content of requests, which no step has written. */
+/** Stores the content of requests, which comes from clients rather than from steps. */
 export interface RequestSource {
   /** Undefined if this workload has no such request. Rejects if somebody changed it. */
   getContent(
@@ -26,7 +26,7 @@ export interface RequestSource {
   recordDeletion(id: string, workloadUid: string, by: string): Promise<void>;
 }
 
-/** Stands where other runs name the bucket of their environment. */
+/** Placeholder for the environment's bucket, which other runs have here. */
 export const REQUEST_BUCKET = 'portal';
 
 const PATH = new RegExp(
@@ -34,31 +34,31 @@ const PATH = new RegExp(
   's',
 );
 
-/** The files of one request, for everything that reads the files of steps. They are small, so nobody asks for ranges. */
+/** Exposes the files of one request to the code that reads step files. They are small, so ranges are not supported. */
 export class RequestFiles implements ArtifactStore {
   readonly #key: RequestKey;
-  readonly #table: RequestSource | undefined;
+  readonly #source: RequestSource | undefined;
   #content: Promise<RequestContent | undefined> | undefined;
 
-  constructor(key: RequestKey, table: RequestSource | undefined) {
+  constructor(key: RequestKey, source: RequestSource | undefined) {
     this.#key = key;
-    this.#table = table;
+    this.#source = source;
   }
 
-  /** Undefined if the portal has stored no such request for this workload. */
+  /** Undefined if the backend has stored no such request for this workload. */
   content(): Promise<RequestContent | undefined> {
     const key = this.#key;
     this.#content ??= Promise.resolve(
       'text' in key
         ? parseChunkedRequest(key.text)
-        : this.#table?.getContent(key),
+        : this.#source?.getContent(key),
     );
     return this.#content;
   }
 
   async list({ key }: ArtifactLocation): Promise<ListedArtifact[]> {
-    return [...(await this.#getFilesUnder(key))].map(([found, bytes]) => ({
-      key: found,
+    return [...(await this.#getFilesUnder(key))].map(([fileKey, bytes]) => ({
+      key: fileKey,
       bytes: bytes.length,
       version: createHash('sha256').update(bytes).digest('hex'),
     }));
@@ -85,7 +85,9 @@ export class RequestFiles implements ArtifactStore {
       ]),
     ];
     return new Map(
-      files.filter(([found]) => found === key || found.startsWith(`${key}/`)),
+      files.filter(
+        ([fileKey]) => fileKey === key || fileKey.startsWith(`${key}/`),
+      ),
     );
   }
 }

@@ -55,19 +55,19 @@ import { readOtherGates } from './readOtherGates';
 import { readStepFiles } from './readStepFiles';
 import type { ActionStore } from '../ActionStore';
 
-/** If a run has more files before a gate, nobody could look at them. */
+/** Nobody could review more files than this at a gate. */
 const MAX_FILES_BEFORE_GATE = 5000;
 /** A run has at most 8 gates. More steps have nothing to report. */
 const MAX_REPORTS = 16;
 const READ_CONCURRENCY = 8;
 const END_OF_TIME = '9999-12-31T00:00:00Z';
 
-/** What the portal knows of a run's files: from the live Workflow, or from the archive. */
+/** The metadata of a run's files, from the live Workflow or from the archive. */
 export interface StoredRun extends EvidenceSource {
   graph: readonly NodeView[];
   /** Undefined if the namespace is not an environment. */
   bucket: string | undefined;
-  /** Set if the portal holds the files. */
+  /** Set if the backend stores the files, rather than S3. */
   request?: RequestKey;
 }
 
@@ -79,17 +79,17 @@ interface RunFilesOptions {
     work: Pick<ActionStore, 'listByRun'>;
     withoutPeople?: WithoutPeople;
   };
-  /** Answers with an earlier read of the same file, if a page asks again. */
+  /** Returns a cached read of the same file if the UI requests it again. */
   recall?<T>(key: string, read: () => Promise<T>): Promise<T>;
 }
 
 /**
- * The only reader of what the steps of a run stored for the portal. Three names have a meaning: `proposal`, `evidence` and
- * `result`. Each function rejects if the object store does not answer, because an outage must not look like a missing
- * file.
+ * The only reader of the files that a run's steps stored for the backend. Three artifact names have a meaning:
+ * `proposal`, `evidence` and `result`. Each method rejects if S3 is unavailable, because an outage must not look like a
+ * missing file.
  */
 export class RunFiles {
-  /** The object store, or the portal for the files of a request. */
+  /** S3, or `RequestFiles` for the files of a request. */
   readonly store: ArtifactStore | undefined;
   readonly run: StoredRun;
   readonly #options: RunFilesOptions;
@@ -107,7 +107,10 @@ export class RunFiles {
     this.#options = options;
   }
 
-  /** What the agent proposes at a gate, or why nobody can read it. Undefined if no step before the gate has a proposal. */
+  /**
+   * Reads the agent's proposal for a gate, or why it is unreadable. Undefined if no step before the gate has a
+   * proposal.
+   */
   async readProposal(nodeId: string): Promise<ProposalReading | undefined> {
     const [first, second] = listGateProposals(this.run, nodeId);
     if (!first) return undefined;
@@ -115,10 +118,10 @@ export class RunFiles {
       return {
         problem: `The steps ${first.step} and ${second.step} both have a proposal, but only one step before a gate can have one. Remove the output artifact "proposal" from the other step, and run the workload again`,
       };
-    const unusable = (what: string, todo: string): ProposalReading => ({
-      problem: `The portal can't use the file proposal.json of the step ${first.step}: ${what}. ${todo}, and run the workload again`,
+    const unusable = (problem: string, remedy: string): ProposalReading => ({
+      problem: `The portal can't use the file proposal.json of the step ${first.step}: ${problem}. ${remedy}, and run the workload again`,
     });
-    const correct = 'Correct the program of the step';
+    const fixStepHint = 'Correct the program of the step';
     const text = await this.#read(first.key);
     if (text === undefined)
       return unusable(
@@ -131,12 +134,14 @@ export class RunFiles {
             'it is packed',
             'Add "archive: { none: {} }" to the output artifact',
           )
-        : unusable(describeReadFailure(text), correct);
+        : unusable(describeReadFailure(text), fixStepHint);
     const reading = parseProposal(text);
-    return 'problem' in reading ? unusable(reading.problem, correct) : reading;
+    return 'problem' in reading
+      ? unusable(reading.problem, fixStepHint)
+      : reading;
   }
 
-  /** A gate with its proposal. */
+  /** Loads a gate together with its proposal. */
   async loadDossier(gate: WorkloadGate): Promise<Dossier> {
     const proposal = await this.readVerifiedProposal(gate);
     if (!proposal || !hasBackendActions(proposal))
@@ -154,7 +159,7 @@ export class RunFiles {
     const lost = findLostActions(dossier, { restoredAt, withoutPeople });
     const work = mergeLostActions(dossier.work, lost);
     const { actions } = buildDossier(gate, dossier.proposal, work);
-    // A waiting gate reads its uses again, because approvers need the real ones.
+    // A waiting gate reloads its action descriptors, because approvers need the real ones.
     const isEndedWithoutRow = !stored && gate.state !== 'Waiting';
     const uses = isEndedWithoutRow
       ? buildPlaceholderDescriptors(proposal)
@@ -182,17 +187,17 @@ export class RunFiles {
     };
   }
 
-  /** What the portal does after the gates of the run. */
+  /** Lists the actions that the backend runs at the gates of this run. */
   async listGateActions(): Promise<GateActions[]> {
     return (await this.#options.execution?.work.listByRun(this.run.uid)) ?? [];
   }
 
-  /** The same for one gate whose proposal has actions with `use`. */
+  /** Like `listGateActions`, for one gate whose proposal has actions with `use`. */
   async getGateActions(nodeId: string): Promise<GateActions> {
     const problem =
       'The database of the portal has lost what it knew about these actions. Run the workload again';
     const found = (await this.listGateActions()).find(
-      one => one.nodeId === nodeId,
+      gateActions => gateActions.nodeId === nodeId,
     );
     return found ?? { nodeId, reading: { problem }, items: [] };
   }
@@ -202,14 +207,14 @@ export class RunFiles {
     return this.store instanceof RequestFiles && !(await this.store.content());
   }
 
-  /** What a request says about the template that asks. Undefined for other runs. */
+  /** The request's outputs, which describe the template that made it. Undefined for other runs. */
   async getRequestOutputs(): Promise<RequestContent['outputs'] | undefined> {
     return this.store instanceof RequestFiles
       ? (await this.store.content())?.outputs
       : undefined;
   }
 
-  /** The proposal that people and the policy judged at a gate. Undefined if nobody can read it any more. */
+  /** The proposal that people and the policy evaluated at a gate. Undefined if it is unreadable or has changed. */
   async readVerifiedProposal({
     nodeId,
     proposalDigest,
@@ -226,14 +231,17 @@ export class RunFiles {
       : undefined;
   }
 
-  /** What the portal and the steps say that they have done. For `gates`, it also has the actions whose records were lost. */
+  /**
+   * Reads the results that the action runner and the steps reported. For `gates`, includes the actions whose records
+   * were lost.
+   */
   async readResults(
     gates: readonly WorkloadGate[] = [],
   ): Promise<StepReport[]> {
     const files = this.run.artifacts.filter(
       ({ artifact }) => artifact === RESULT_ARTIFACT,
     );
-    const ofSteps = await mapLimited(
+    const stepReports = await mapLimited(
       files.slice(0, MAX_REPORTS),
       READ_CONCURRENCY,
       async ({ nodeId, step, key }) => {
@@ -254,14 +262,15 @@ export class RunFiles {
         items,
       ]),
     );
-    const ofPortal = [...new Set([...stored.keys(), ...lost.keys()])].flatMap(
-      nodeId =>
-        toStepReports({
-          nodeId,
-          items: mergeLostActions(stored.get(nodeId), lost.get(nodeId) ?? []),
-        }),
+    const backendReports = [
+      ...new Set([...stored.keys(), ...lost.keys()]),
+    ].flatMap(nodeId =>
+      toStepReports({
+        nodeId,
+        items: mergeLostActions(stored.get(nodeId), lost.get(nodeId) ?? []),
+      }),
     );
-    return [...ofPortal, ...ofSteps];
+    return [...backendReports, ...stepReports];
   }
 
   /** What people and the policy see at a gate. A gate of an older version has its own rules. */
@@ -295,7 +304,7 @@ export class RunFiles {
   /** What people saw at a gate. `seen` is missing if somebody changed it since. */
   async readVerifiedEvidence(gate: WorkloadGate): Promise<{
     seen?: Awaited<ReturnType<RunFiles['readEvidence']>>;
-    /** True if there is a proposal, also if nobody can read it. */
+    /** True if there is a proposal, even an unreadable one. */
     hasProposal: boolean;
   }> {
     let hasProposal = false;

@@ -21,14 +21,14 @@ const listSchema = z.object({
     .max(5000),
 });
 
-/** Undefined if the text is no file list, e.g. because it is a manifest of Kubernetes. */
+/** Undefined if the text is not a file list, e.g. because it is a Kubernetes manifest. */
 export function parseFileList(text: string): ManifestEntry[] | undefined {
   return listSchema.safeParse(parseJson(text)).data?.artifacts;
 }
 
 /**
- * Reads the text as older versions of the portal did, for the digests of their gates: each entry that looks like one
- * counts, and any other text is an empty list.
+ * Parses the text as older backend versions did, to verify the digests of their gates: anything that looks like an
+ * entry counts, and any other text is an empty list.
  */
 export function parseLegacyFileList(text: string): ManifestEntry[] {
   const entries: unknown = Object(parseJson(text)).artifacts;

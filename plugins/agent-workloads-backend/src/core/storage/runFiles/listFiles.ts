@@ -9,7 +9,7 @@ export interface ListedFile extends RunArtifact {
   /** Path inside a directory artifact. */
   file?: string;
   bytes: number;
-  /** Another text after every write of the file. */
+  /** Changes with every write of the file. */
   version: string;
 }
 
@@ -24,18 +24,18 @@ export async function listFiles(
   },
 ): Promise<ListedFile[]> {
   const { bucket, artifacts, limit, signal } = options;
-  let left = limit;
+  let remaining = limit;
   const found = await mapLimited(
     artifacts,
     LIST_CONCURRENCY,
     async artifact => {
       const key = artifact.key.replace(/\/$/, '');
-      if (left <= 0) return [];
+      if (remaining <= 0) return [];
       const objects = await store.list(
         { bucket, key },
-        { signal, limit: left },
+        { signal, limit: remaining },
       );
-      left -= objects.length;
+      remaining -= objects.length;
       return objects.map(object => ({
         ...artifact,
         ...object,

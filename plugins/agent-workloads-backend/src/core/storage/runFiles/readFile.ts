@@ -5,17 +5,16 @@ import type {
 import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
 
-/** Why there is no text. */
+/** Why a file could not be read as text. */
 export type FileReadFailure =
   | { missing: true }
   | { tooLarge: true }
   | { packed: true }
   | { problem: string };
 
-/** How a file packed with gzip begins. */
 const GZIP_MAGIC_BYTES = [0x1f, 0x8b];
 
-/** Reads a small text file of a step. Rejects if the store does not answer. */
+/** Reads a small text file of a step. Rejects if the store is unavailable. */
 export async function readFile(
   store: ArtifactStore,
   location: ArtifactLocation,
@@ -41,7 +40,7 @@ export async function readFile(
       chunks.push(Buffer.from(chunk));
     }
     const bytes = Buffer.concat(chunks);
-    if (GZIP_MAGIC_BYTES.every((byte, at) => bytes[at] === byte))
+    if (GZIP_MAGIC_BYTES.every((byte, index) => bytes[index] === byte))
       return { packed: true };
     const read = readExactText(bytes);
     return 'text' in read ? read.text : read;

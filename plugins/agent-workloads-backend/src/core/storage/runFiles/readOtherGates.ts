@@ -21,17 +21,19 @@ interface GateFiles {
   listGateActions(): Promise<GateActions[]>;
 }
 
-/** Reads the other gates of a run that show some of the same actions with `use`. Rejects if the object store does not answer. */
+/** Reads the other gates of a run that show some of the same actions with `use`. Rejects if S3 is unavailable. */
 export async function readOtherGates(
   files: GateFiles,
   gate: { nodeId: string; proposal: Proposal; uses: ActionDescriptors },
 ): Promise<OtherGate[]> {
-  const views = listGateNodes(files.run).filter(({ id }) => id !== gate.nodeId);
-  if (views.length === 0) return [];
-  const work = await files.listGateActions();
+  const gateNodes = listGateNodes(files.run).filter(
+    ({ id }) => id !== gate.nodeId,
+  );
+  if (gateNodes.length === 0) return [];
+  const gateActions = await files.listGateActions();
   const others: OtherGate[] = [];
-  for (const { id: nodeId, displayName: name, phase } of views) {
-    const stored = work.find(other => other.nodeId === nodeId);
+  for (const { id: nodeId, displayName: name, phase } of gateNodes) {
+    const stored = gateActions.find(other => other.nodeId === nodeId);
     const reading = haveSameProposal(files.run, gate.nodeId, nodeId)
       ? gate
       : phase !== 'NotStarted' && (await files.readProposal(nodeId));

@@ -13,14 +13,14 @@ import { readFile } from './readFile';
 
 /** No step writes a larger file list. */
 const MAX_BYTES = 1024 * 1024;
-/** A loop has thousands of steps. Their lists must not fill the portal's memory. */
+/** A loop has thousands of steps. Their lists must not fill the backend's memory. */
 const MAX_TOTAL_LENGTH = 32 * 1024 * 1024;
-/** One after the other, the lists of a long loop would take longer than a pass may. */
+/** Read sequentially, the lists of a long loop would exceed the reconcile timeout. */
 const READ_CONCURRENCY = 8;
 
 /**
  * Finds what steps stored: the files that their lists describe, and the objects of all other artifacts. Returns a little
- * more than `limit` files if there are more. Rejects if the store does not answer.
+ * more than `limit` files if there are more. Rejects if the store is unavailable.
  */
 export async function readStepFiles(
   store: ArtifactStore,
@@ -83,14 +83,14 @@ export async function readStepFiles(
   ];
 }
 
-/** Nothing if the step has no such artifact. */
+/** Returns an empty list if the step has no such artifact. */
 function toStoredFiles(
   nodeId: string,
   { artifact: name, ...entry }: ManifestEntry,
   artifacts: readonly RunArtifact[],
 ): StoredFile[] {
   const stored = artifacts.find(
-    one => one.nodeId === nodeId && one.artifact === name,
+    candidate => candidate.nodeId === nodeId && candidate.artifact === name,
   );
   if (!stored) return [];
   const { key } = stored;

@@ -7,7 +7,7 @@ import {
 import type { AttemptRecord } from '../history/History';
 import type { StoredRun } from './RunFiles';
 
-/** A run as the archive and the pages know it. That is enough to read what people saw at its gates. */
+/** Builds a run from what the archive and the API have of it. That is enough to read what people saw at its gates. */
 export function toStoredRun({
   workflowUid,
   attempt,
@@ -26,7 +26,7 @@ export function toStoredRun({
   return {
     uid: workflowUid,
     attempt,
-    // Each gate has its own.
+    // Each gate has its own digest.
     pipelineDigest: '',
     nodes: Object.fromEntries(nodes.map(node => [node.id, node])),
     graph: nodes,
@@ -51,7 +51,7 @@ export function toStoredRun({
   };
 }
 
-/** The same, of an attempt in the archive. */
+/** Like `toStoredRun`, for an archived attempt. */
 export function toArchivedRun(
   record: AttemptRecord,
   workflowUid: string,
