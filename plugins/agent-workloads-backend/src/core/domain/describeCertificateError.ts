@@ -1,6 +1,9 @@
 const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 
-/** What is wrong with a service whose certificate Node.js refused, after its name. Undefined for other errors. */
+/**
+ * Describes a certificate that Node.js rejected, as a phrase that follows the service's name. Undefined for other
+ * errors.
+ */
 export function describeCertificateError(error: unknown): string | undefined {
   const { code = '', cause } = (error ?? {}) as {
     code?: unknown;

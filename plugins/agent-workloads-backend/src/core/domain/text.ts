@@ -19,7 +19,7 @@ export function describeFetchError(error: unknown): string {
   const { cause, message } = error instanceof Error ? error : new Error();
   if (message !== 'fetch failed' || !(cause instanceof Error))
     return getErrorMessage(error);
-  // With several addresses, only the code says something.
+  // With several addresses, only the code is informative.
   return cause.message || ('code' in cause ? String(cause.code) : message);
 }
 

@@ -19,7 +19,7 @@ import { findMisplacedValues } from './misplacedValues';
 /** Each round can open a branch with more defaults. Real forms need two or three. */
 const MAX_ROUNDS = 20;
 
-/** What a template's form makes of some values. */
+/** The result of submitting values to a template's form. */
 export interface FormResult {
   /** With the defaults. */
   values: Schema;
@@ -105,7 +105,7 @@ function fillDefaults(
 ): Schema {
   let values = start;
   for (let round = 0; round < MAX_ROUNDS; round++) {
-    // A field of the type `null` only shows a text, and sets itself when it is rendered.
+    // A field of the type `null` only displays text, and sets itself when it is rendered.
     const notes = Object.entries(
       utils.retrieveSchema(page, values).properties ?? {},
     )

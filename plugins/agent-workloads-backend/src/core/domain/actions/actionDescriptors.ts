@@ -11,7 +11,7 @@ import { fillLegacyDefaults, joinLegacyPages } from './legacyForm';
 
 export const EXECUTE_TEMPLATE = 'scaffolder:execute-template';
 
-/** What Backstage says about an action, or about a template. A gate keeps it from its opening on. */
+/** The registry's description of an action or a template. A gate stores it when it opens. */
 export interface ActionDescriptor {
   title: string;
   readOnly: boolean;
@@ -23,13 +23,16 @@ export interface ActionDescriptor {
   template?: string;
   /** JSON Schemas of the pages of the template's form. */
   form?: Schema[];
-  /** By action id, the values that the template gets, with the defaults of its form. Gates of release 15110028 lack them. */
+  /**
+   * By action id, the values that the template receives, with the defaults of its form. Gates of release 15110028 lack
+   * them.
+   */
   values?: Record<string, Schema>;
-  /** True if the template reads `user`, so it can't run without a person. */
+  /** True if the template reads `user`, so it can't run without a user's credentials. */
   readsUser?: boolean;
 }
 
-/** The uses of a proposal by `useKey`, or why nobody can approve it. */
+/** The descriptors of a proposal's actions, keyed by `getDescriptorKey`, or why nobody can approve it. */
 export type ActionDescriptorsResult =
   | { uses: ActionDescriptors; warnings?: string[] }
   | { problem: string };
@@ -39,14 +42,14 @@ export function hasBackendActions(proposal: Proposal | undefined): boolean {
   return proposal?.actions.some(({ use }) => use !== undefined) ?? false;
 }
 
-/** Actions with the same key have the same `Use`. */
+/** Actions with the same key have the same descriptor. */
 export function getDescriptorKey({ use, parameters }: ProposedAction): string {
   return JSON.stringify(
     use === EXECUTE_TEMPLATE ? [use, parameters?.templateRef] : [use],
   );
 }
 
-/** Undefined if a step does the action. */
+/** Undefined if a pipeline step runs the action. */
 export function findActionDescriptor(
   action: ProposedAction,
   uses: ActionDescriptors,
@@ -54,34 +57,34 @@ export function findActionDescriptor(
   return action.use === undefined ? undefined : uses[getDescriptorKey(action)];
 }
 
-/** The proposal as people see it and as it runs. What an agent claims about an action of the portal does not count. */
+/** The proposal as approvers see it and as it runs. For backend actions, the registry overrides what the agent claims. */
 export function applyActionDescriptors(
   proposal: Proposal,
   uses: ActionDescriptors,
 ): Proposal {
   const actions = proposal.actions.map(action => {
-    const use = findActionDescriptor(action, uses);
-    if (!use) return action;
+    const descriptor = findActionDescriptor(action, uses);
+    if (!descriptor) return action;
     return {
       ...action,
-      parameters: withDefaults(action, use),
-      schema: buildFormSchema(use),
-      destructive: use.destructive,
+      parameters: withDefaults(action, descriptor),
+      schema: buildFormSchema(descriptor),
+      destructive: descriptor.destructive,
     };
   });
   return { ...proposal, actions };
 }
 
-/** The actions of a described proposal with the marks of the registry. */
+/** Adds the registry's attributes to the actions of a proposal that already has its descriptors applied. */
 export function addRegistryAttributes(
   { actions }: Proposal,
   uses: ActionDescriptors,
 ): PolicyAction[] {
   return actions.map(action => {
-    const use = findActionDescriptor(action, uses);
-    if (!use) return action;
+    const descriptor = findActionDescriptor(action, uses);
+    if (!descriptor) return action;
     const { schema: _schema, ...rest } = action;
-    const { readOnly, idempotent, template, readsUser } = use;
+    const { readOnly, idempotent, template, readsUser } = descriptor;
     return {
       ...rest,
       readOnly,
@@ -118,7 +121,7 @@ function withDefaults(
   );
 }
 
-/** Nobody edits which template runs. */
+/** Approvers can't edit which template runs. */
 function buildFormSchema({
   input,
   form,
@@ -135,7 +138,7 @@ function buildFormSchema({
   return { type: 'object', properties: { values }, required: ['values'] };
 }
 
-/** The form for approvers offers no field with such a keyword. The portal checks edits with the whole schema instead. */
+/** The form for approvers offers no field with such a keyword. The API validates edits against the full schema instead. */
 const DEFERRED_KEYWORDS =
   /^(ui:.*|enumNames|errorMessage|pattern|format|uniqueItems)$/;
 
@@ -160,7 +163,7 @@ function simplifySchema({ properties, items, ...keywords }: Schema): Schema {
   };
 }
 
-/** For the requester. Approvers read the same beside each action. */
+/** Warnings for the requester. Approvers see the same warning next to each action. */
 export function listUserWarnings(uses: ActionDescriptors): string[] {
   return Object.values(uses)
     .filter(({ readsUser }) => readsUser)

@@ -11,7 +11,7 @@ import {
   type ActionDescriptorsResult,
 } from './actionDescriptors';
 
-/** An approved action, exactly as the portal runs it. */
+/** An approved action, exactly as the action runner runs it. */
 export interface ApprovedAction {
   id: string;
   title: string;
@@ -28,18 +28,18 @@ export interface IndexedAction {
   action: ApprovedAction;
 }
 
-/** An approved action, and how far the portal is with it. */
+/** An approved action and its execution state. */
 export interface ActionRecord extends PortalResult, IndexedAction {
   by: string;
-  /** True if the rules allowed it, and the portal queued it before people decided. */
+  /** True if the policy allowed it, and it was queued before approvers decided. */
   isEarly?: true;
-  /** Identifies the try that runs it. Only this try may say how it ended. */
+  /** Identifies the try that is running it. Only that try may record the result. */
   claim?: string;
   /** Set if another gate of the run shows the same action, and holds its record. */
   otherGate?: string;
 }
 
-/** What the portal does after one gate. */
+/** The actions that the action runner executes for one gate. */
 export interface GateActions {
   nodeId: string;
   reading: ActionDescriptorsResult;
@@ -49,29 +49,29 @@ export interface GateActions {
   restoredAt?: string;
 }
 
-/** What the portal may run with its own account. */
+/** What the action runner may run with the backend's service credentials. */
 export interface WithoutPeople {
   actions: readonly string[];
   /** Entity refs in lower case. */
   templates: readonly string[];
 }
 
-/** What results name as their step. */
+/** The step name in the action runner's results. */
 const BACKEND_STEP_NAME = 'portal';
 
-/** Those of all actions of a proposal that the portal runs. */
+/** The actions of a proposal that the action runner executes. */
 export function listApprovedActions(
   actions: ReadonlyArray<{ runs?: ProposedAction }>,
   uses: ActionDescriptors,
 ): IndexedAction[] {
-  return actions.flatMap(({ runs }, place) => {
-    const found = runs && findActionDescriptor(runs, uses);
-    if (runs?.use === undefined || !found) return [];
+  return actions.flatMap(({ runs }, index) => {
+    const descriptor = runs && findActionDescriptor(runs, uses);
+    if (runs?.use === undefined || !descriptor) return [];
     const { id, title, use, parameters: input = {} } = runs;
-    const { idempotent, template, readsUser } = found;
+    const { idempotent, template, readsUser } = descriptor;
     const action = { id, title, use, input, idempotent };
     return {
-      place,
+      place: index,
       action: {
         ...action,
         ...(template && { template }),
@@ -81,14 +81,14 @@ export function listApprovedActions(
   });
 }
 
-/** The early actions that ran, or still may. Nobody can take them back. */
+/** The early actions that ran, or still may. They can't be undone. */
 export function listStartedEarlyActions(
   items: readonly ActionRecord[] = [],
 ): ActionRecord[] {
   return items.filter(({ isEarly, state }) => isEarly && state !== 'notDone');
 }
 
-/** True if the portal has queued what the outcome of the gate approves. */
+/** True if the actions that the gate's outcome approves have been queued. */
 export function hasQueuedApprovedActions(
   items: readonly ActionRecord[],
 ): boolean {
@@ -103,7 +103,7 @@ export function isChangedBySelection(
   return excluded.includes(id) || Object.hasOwn(edited, id);
 }
 
-/** Says what a gate without an approval has not prevented. Undefined if no action began. */
+/** Describes the early actions that started at a gate that was not approved. Undefined if there are none. */
 export function describeEarlyActions(
   items: readonly ActionRecord[] = [],
 ): string | undefined {
@@ -115,23 +115,23 @@ export function describeEarlyActions(
   return `The portal had already started ${what} that the rules allow`;
 }
 
-/** Backstage allows the portal's account everything, so the config names what it may do. */
+/** Backstage lets the backend's service credentials do everything, so the config lists what they may run. */
 export function canRunWithoutPeople(
   {
     use,
     template,
     readsUser,
   }: Partial<Pick<ApprovedAction, 'use' | 'template' | 'readsUser'>>,
-  listed: WithoutPeople | undefined,
+  allowlist: WithoutPeople | undefined,
 ): boolean {
   if (use === undefined) return true;
-  if (readsUser || !listed?.actions.includes(use)) return false;
-  return template === undefined || listed.templates.includes(template);
+  if (readsUser || !allowlist?.actions.includes(use)) return false;
+  return template === undefined || allowlist.templates.includes(template);
 }
 
 /**
- * The first action that has not ended. Actions run one after the other, because one may need what the last one made.
- * An early action needs no other one, so it passes one that waits.
+ * The first action that has not ended. Actions run sequentially, because one may depend on the previous one. An early
+ * action is independent, so it overtakes one that is waiting.
  */
 export function findCurrentAction(
   items: readonly ActionRecord[],
@@ -142,12 +142,12 @@ export function findCurrentAction(
   );
 }
 
-/** True if the action goes on without people. */
+/** True if the action progresses without user input. */
 export function isQueuedOrRunning({ state }: ActionRecord): boolean {
   return state === 'queued' || state === 'running';
 }
 
-/** Why the actions after this one must wait. They may need what it should have made, and only a person knows. */
+/** Why the actions after this one must wait. They may depend on its result, which only an approver can judge. */
 export function findFollowUpBlocker(
   { action }: IndexedAction,
   { state, message }: Pick<PortalResult, 'state' | 'message'>,
@@ -158,23 +158,23 @@ export function findFollowUpBlocker(
   return state === 'waiting' ? message : undefined;
 }
 
-/** What the status says while the portal is at work. */
+/** The status message while actions are being executed. */
 export function describeActionProgress(
   items: readonly ActionRecord[],
 ): string | undefined {
   const item = findCurrentAction(items);
   if (!item) return undefined;
-  const which =
+  const position =
     items.length > 1 ? ` (${items.indexOf(item) + 1} of ${items.length})` : '';
-  const what = `“${truncate(item.action.title, 120)}”${which}`;
+  const label = `“${truncate(item.action.title, 120)}”${position}`;
   if (item.state === 'waiting')
-    return `${what} is approved, and waits until an approver selects Continue at the gate. ${item.message}`;
+    return `${label} is approved, and waits until an approver selects Continue at the gate. ${item.message}`;
   return item.state === 'running'
-    ? `The portal runs ${what}`
-    : `The portal starts ${what}`;
+    ? `The portal runs ${label}`
+    : `The portal starts ${label}`;
 }
 
-/** An action for people and programs. What waits when the run ends never runs. */
+/** The API view of an action. One that is still queued or waiting when the run ends never runs. */
 export function toPortalResult(
   { state, by, message, task, output }: ActionRecord,
   { isEnded }: { isEnded: boolean },
@@ -200,7 +200,7 @@ export function buildActionResultsField(items: readonly ActionRecord[] = []) {
   return portal.length > 0 ? { portal } : {};
 }
 
-/** What the portal did, in the words of a step. Nothing before it has begun. */
+/** The action runner's results as a step report. Empty before it has started. */
 export function toStepReports({
   nodeId,
   items,

@@ -16,29 +16,29 @@ import {
 const MAX_LISTED_PROBLEMS = 3;
 /** Backstage's actions registry parses the input with the default limit of Express. */
 const MAX_INPUT_BYTES = 100 * 1024;
-/** The errors of these keywords name no field. */
+/** The errors of these keywords don't name a field. */
 const COMPOSITE_KEYWORDS = ['allOf', 'anyOf', 'oneOf', 'dependencies'];
 
-/** Why an action can't run, or for a template the values that it gets. */
+/** Why an action can't run or, for a template, the values that it receives. */
 export type CheckedInput =
   | { problem: string }
   | { values?: Schema; warnings: string[] };
 
 /** Checks the parameters of an action as Backstage will, and fills in the defaults of a template's form. */
 export function checkInput(
-  use: ActionDescriptor,
+  descriptor: ActionDescriptor,
   parameters: Schema,
 ): CheckedInput {
   try {
     const { secrets, values = {} } = parameters;
-    if (use.form && secrets && Object.keys(secrets).length > 0)
+    if (descriptor.form && secrets && Object.keys(secrets).length > 0)
       return {
         problem: 'it has secrets, and the portal stores none. Remove them',
       };
-    if (use.form && isRecord(values) && !findSizeProblem(parameters))
-      return checkTemplateInput(use, parameters, values);
+    if (descriptor.form && isRecord(values) && !findSizeProblem(parameters))
+      return checkTemplateInput(descriptor, parameters, values);
     const problem =
-      findSizeProblem(parameters) ?? findSchemaProblem(use, parameters);
+      findSizeProblem(parameters) ?? findSchemaProblem(descriptor, parameters);
     return problem ? { problem } : { warnings: [] };
   } catch (error) {
     return {
@@ -48,17 +48,17 @@ export function checkInput(
 }
 
 function checkTemplateInput(
-  use: ActionDescriptor,
+  descriptor: ActionDescriptor,
   parameters: Schema,
   given: Schema,
 ): CheckedInput {
-  const pages = use.form ?? [];
+  const pages = descriptor.form ?? [];
   const form = new TemplateForm(pages);
   const { values, errors, schemaError } = form.submit(given);
-  const found = findMisplacedValues(given, toPageDefinitions(pages));
+  const misplaced = findMisplacedValues(given, toPageDefinitions(pages));
   // A default can have keys without a field. They come back in an edit.
-  const defaults = found.length > 0 ? form.submit({}).values : {};
-  const unknown = found
+  const defaults = misplaced.length > 0 ? form.submit({}).values : {};
+  const unknown = misplaced
     .filter(({ path }) => getValueAtPath(defaults, path) === undefined)
     .map(
       ({ path, fields }) =>
@@ -71,7 +71,7 @@ function checkTemplateInput(
   const problem =
     findSizeProblem(input) ??
     summarize(unknown) ??
-    findSchemaProblem(use, input, errors);
+    findSchemaProblem(descriptor, input, errors);
   if (problem) return { problem };
   if (schemaError) {
     const warning = `the template's form is not a valid JSON Schema, so its conditional defaults may be missing: ${schemaError}`;
@@ -96,11 +96,11 @@ export function findEditProblem(
   { edited = {} }: Selection,
 ): string | undefined {
   for (const action of actions) {
-    const use = findActionDescriptor(action, uses);
+    const descriptor = findActionDescriptor(action, uses);
     const problem =
-      use &&
+      descriptor &&
       Object.hasOwn(edited, action.id) &&
-      findEditedInputProblem(use, edited[action.id] ?? {});
+      findEditedInputProblem(descriptor, edited[action.id] ?? {});
     if (problem)
       return `The action ${action.id} can't run like this: ${problem}`;
   }
@@ -108,13 +108,15 @@ export function findEditProblem(
 }
 
 function findEditedInputProblem(
-  use: ActionDescriptor,
+  descriptor: ActionDescriptor,
   parameters: Schema,
 ): string | undefined {
   // At a gate of release 15110028, the first of two approvers may already have made this edit.
-  if (use.form && !use.values)
-    return findSizeProblem(parameters) ?? findSchemaProblem(use, parameters);
-  const checked = checkInput(use, parameters);
+  if (descriptor.form && !descriptor.values)
+    return (
+      findSizeProblem(parameters) ?? findSchemaProblem(descriptor, parameters)
+    );
+  const checked = checkInput(descriptor, parameters);
   if ('problem' in checked) return checked.problem;
   const missing = summarize(
     listMissingDefaults(parameters.values, checked.values, ''),
@@ -134,7 +136,7 @@ function listMissingDefaults(
     return Object.entries(filled).flatMap(([name, value]) =>
       listMissingDefaults(Object(edited)[name], value, `${path}.${name}`),
     );
-  // A field of the type `null` only shows a text.
+  // A field of the type `null` only displays text.
   return edited !== undefined || filled === undefined || filled === null
     ? []
     : [truncate(`${path.slice(1)} to ${JSON.stringify(filled)}`, 200)];
@@ -147,7 +149,7 @@ function findSizeProblem(parameters: Schema): string | undefined {
     : undefined;
 }
 
-/** The scaffolder's backend validates the values again, with another library than its form. Both must accept them. */
+/** The scaffolder's backend validates the values again, with a different library than its form. Both must accept them. */
 function findSchemaProblem(
   { input, form = [] }: ActionDescriptor,
   parameters: Schema,

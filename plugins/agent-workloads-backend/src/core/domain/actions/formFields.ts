@@ -92,9 +92,9 @@ export function mergeBranches(
     return values.size === 1 ? [[name, ...values]] : [];
   });
   const fields = [...getFieldDefinitions(definitions)];
-  const items = definitions.flatMap(one =>
-    isRecord(one.schema.items)
-      ? toChildDefinitions(one, [one.schema.items])
+  const items = definitions.flatMap(definition =>
+    isRecord(definition.schema.items)
+      ? toChildDefinitions(definition, [definition.schema.items])
       : [],
   );
   return {

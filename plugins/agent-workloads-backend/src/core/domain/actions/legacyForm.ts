@@ -13,7 +13,7 @@ export function fillLegacyDefaults(values: Schema, schema: Schema): Schema {
     const inner = fillLegacyDefaults({}, field);
     return Object.keys(inner).length > 0 ? [[name, inner]] : [];
   });
-  // In the order of the form, and then what it does not have.
+  // In the order of the form, followed by the values that have no field.
   const known = Object.fromEntries(defaults);
   return { ...known, ...values, ...known };
 }

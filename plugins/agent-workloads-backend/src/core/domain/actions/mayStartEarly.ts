@@ -5,8 +5,8 @@ import { readSelection } from '../gate/selection';
 import { isChangedBySelection, type IndexedAction } from './actionRecords';
 
 /**
- * True if nothing speaks against an early action since the portal queued it. A rejection counts from its record on,
- * before the gate has an outcome. `gate` has only what the portal sealed.
+ * True if nothing has blocked an early action since it was queued. A rejection counts as soon as it is recorded, before
+ * the gate has an outcome. `gate` must contain only validly sealed records.
  */
 export function mayStartEarly(
   gate: WorkloadGate,
@@ -14,14 +14,14 @@ export function mayStartEarly(
 ): boolean {
   const { state, resolution, policy, decisions = [] } = gate;
   const { veto, approvals } = getEffectiveVotes({ ...gate, decisions });
-  const goesOn = resolution
+  const mayProceed = resolution
     ? resolution.state === 'Approved'
     : state === 'Waiting' &&
       !veto &&
       !gate.evidenceChanged &&
       policy?.verdict !== 'deny';
   return (
-    goesOn &&
+    mayProceed &&
     !isDenied((resolution ?? policy)?.actionVerdicts, early.place) &&
     !isChangedBySelection(
       readSelection(resolution ?? approvals.at(-1) ?? {}),

@@ -29,9 +29,13 @@ export function findMisplacedValues(
   // A field extension decides for itself what its value looks like.
   if (path && expandBranches(given).some(({ schema }) => schema['ui:field']))
     return [];
-  const definitions = expandBranches(given.map(one => resolve(one, value)));
+  const definitions = expandBranches(
+    given.map(definition => resolve(definition, value)),
+  );
   const select = (pick: (schema: FieldDefinition['schema']) => unknown) =>
-    definitions.flatMap(one => toChildDefinitions(one, [pick(one.schema)]));
+    definitions.flatMap(definition =>
+      toChildDefinitions(definition, [pick(definition.schema)]),
+    );
   if (!isRecord(value))
     return Object.values(value).flatMap((item, index) => {
       const parts = select(({ items, additionalItems }) =>
@@ -44,15 +48,16 @@ export function findMisplacedValues(
     (path !== '' && fields.size === 0) ||
     definitions.some(({ schema }) => schema.additionalProperties);
   return Object.entries(value).flatMap(([name, inner]) => {
-    const at = `${path}${path && '.'}${truncate(name, 64)}`;
+    const fieldPath = `${path}${path && '.'}${truncate(name, 64)}`;
     const byPattern = select(({ patternProperties }) =>
       Object.entries(asRecord(patternProperties))
         .filter(([pattern]) => new RegExp(pattern).test(name))
         .map(([, field]) => asRecord(field)),
     );
     const parts = fields.get(name) ?? (byPattern[0] && byPattern);
-    if (!parts && !isFreeForm) return { path: at, fields: [...fields.keys()] };
+    if (!parts && !isFreeForm)
+      return { path: fieldPath, fields: [...fields.keys()] };
     const own = parts ?? select(schema => schema.additionalProperties);
-    return findMisplacedValues(inner, own, resolve, at);
+    return findMisplacedValues(inner, own, resolve, fieldPath);
   });
 }

@@ -7,12 +7,12 @@ import {
 
 /** What a replica does about the current action of a gate. */
 export type ExecutionStep =
-  /** Another replica is at work, or people are. */
+  /** Another replica is running it, or it is waiting for a user. */
   | { kind: 'nothing' }
   | { kind: 'run' }
-  /** Looks at the task of a template. */
+  /** Polls the scaffolder task of a template. */
   | { kind: 'follow' }
-  /** The replica that ran the action died. */
+  /** The replica that ran the action crashed. */
   | { kind: 'lost' }
   | { kind: 'wait'; why: string };
 
@@ -31,10 +31,10 @@ const FRESH_TOKEN_GRACE_MS = 30_000;
 export function planExecutionStep(
   item: ActionRecord,
   facts: {
-    /** Whose sign-in this replica has for the gate. */
+    /** The user whose credentials this replica holds for the gate. */
     signedIn: string | undefined;
     token?: TokenLifetime;
-    /** True if a replica has said lately that it is at work there. */
+    /** True if a replica has recently sent a heartbeat for the gate. */
     isHeld: boolean;
     withoutPeople: WithoutPeople;
   },

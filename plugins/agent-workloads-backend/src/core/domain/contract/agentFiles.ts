@@ -113,7 +113,7 @@ export type PreviousFileContent = z.infer<typeof previousSchema>;
 /** The content of `in/results.json`. */
 export type ResultsFileContent = z.infer<typeof resultsSchema>;
 
-/** The schemas of all files that agents and the portal exchange, by file name. */
+/** The schemas of all files that agents and the backend exchange, by file name. */
 export const AGENT_FILES = {
   'request.json': requestSchema,
   'proposal.json': proposalSchema,

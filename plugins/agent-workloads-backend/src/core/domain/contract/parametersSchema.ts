@@ -13,11 +13,11 @@ export function findHiddenChange(
   after: unknown,
 ): string | undefined {
   if (schema.type !== 'object' || schema.additionalProperties) return undefined;
-  const [old, now] = [toFieldMap(before), toFieldMap(after)];
+  const [old, current] = [toFieldMap(before), toFieldMap(after)];
   const fields = new Map(Object.entries(schema.properties ?? {}));
-  for (const name of new Set([...old.keys(), ...now.keys()])) {
+  for (const name of new Set([...old.keys(), ...current.keys()])) {
     const field = fields.get(name);
-    const [was, is] = [old.get(name), now.get(name)];
+    const [was, is] = [old.get(name), current.get(name)];
     if (field) {
       const inner = findHiddenChange(field, was, is);
       if (inner !== undefined) return `${name}.${inner}`;
@@ -36,7 +36,7 @@ export function findParametersProblem(
   schema: FormSchema,
   parameters: unknown,
 ): string | undefined {
-  // This version knows `nullable`.
+  // The OpenAPI 3.0 dialect supports `nullable`.
   const { error } = z
     .fromJSONSchema(schema, { defaultTarget: 'openapi-3.0' })
     .safeParse(parameters);

@@ -13,7 +13,7 @@ const MAX_MESSAGE_LENGTH = 1024;
 const MAX_TITLE_LENGTH = 200;
 const MAX_TEXT_LENGTH = 2000;
 
-/** What became of one action. */
+/** The result of one action. */
 export const resultEntrySchema = z.object({
   id: z.string().min(1).max(128),
   ok: z.boolean(),
@@ -59,13 +59,13 @@ export const resultSchema = z.strictObject({
 /** What a step has done. `problem` says why the file, or a part of it, is not readable. */
 export type ParsedStepResult = z.infer<typeof resultSchema> & {
   problem?: string;
-  /** Why `notification` is invalid. It is no `problem`, because it leaves no doubt about what the step did. */
+  /** Why `notification` is invalid. It is not a `problem`, because it leaves no doubt about what the step did. */
   notificationProblem?: string;
 };
 
 /**
- * Reads the file `out/result.json` of a step. The step has acted already, so one wrong entry must not hide the others. A
- * message that is too long, e.g. a traceback, keeps its end, because the cause stands there.
+ * Reads the file `out/result.json` of a step. The step has acted already, so one wrong entry must not hide the others.
+ * A message that is too long, e.g. a traceback, keeps its end, where the cause is.
  */
 export function parseResult(text: string): ParsedStepResult {
   let value: unknown;
@@ -90,19 +90,19 @@ export function parseResult(text: string): ParsedStepResult {
 }
 
 function parseResultEntries(value: unknown): ParsedStepResult {
-  const whole = resultSchema.safeParse(value);
-  if (whole.success) return whole.data;
+  const parsed = resultSchema.safeParse(value);
+  if (parsed.success) return parsed.data;
   const list = isRecord(value) && Array.isArray(value.done) ? value.done : [];
-  const read = list
+  const entries = list
     .slice(0, 1000)
     .map(entry => resultEntrySchema.safeParse(truncateEntryMessage(entry)));
-  const isWhole =
-    read.length > 0 &&
-    read.length === list.length &&
-    read.every(({ success }) => success);
+  const allValid =
+    entries.length > 0 &&
+    entries.length === list.length &&
+    entries.every(({ success }) => success);
   return {
-    done: read.flatMap(({ data }) => data ?? []),
-    ...(!isWhole && { problem: problemOf(whole.error) }),
+    done: entries.flatMap(({ data }) => data ?? []),
+    ...(!allValid && { problem: problemOf(parsed.error) }),
   };
 }
 

@@ -19,7 +19,7 @@ import type {
 } from './agentFiles';
 import type { Proposal } from './proposal';
 
-/** A file for the steps of a run. It is the only one in its ConfigMap, so that nobody has to change a ConfigMap. */
+/** A file for the steps of a run. It is the only one in its ConfigMap, so that no ConfigMap ever has to be updated. */
 export interface RunFile {
   configMap: string;
   name: string;
@@ -75,7 +75,7 @@ export function findApprovalMountProblem(
     .join(' or ')}`;
 }
 
-/** `request.json`: what the workload asks for. Nothing if no step reads it. */
+/** `request.json`: what the workload asks for. Empty if no step reads it. */
 export function buildRequestFile(options: {
   workflowName: string;
   workload: Pick<AgentWorkload, 'metadata' | 'spec'>;
@@ -118,7 +118,7 @@ export function buildRequestFile(options: {
   ];
 }
 
-/** `previous.json`: what approvers sent back, for the next attempt. Nothing if no step reads it. */
+/** `previous.json`: what approvers sent back, for the next attempt. Empty if no step reads it. */
 export function buildPreviousFile(options: {
   workflowName: string;
   mounted: ReadonlySet<string>;
@@ -150,7 +150,7 @@ export function buildPreviousFile(options: {
   return [{ configMap, name: 'previous.json', text, legacyText }];
 }
 
-/** `results.json`: what the steps of earlier attempts reported, newest first. Nothing if no step reads it. */
+/** `results.json`: what the steps of earlier attempts reported, newest first. Empty if no step reads it. */
 export function buildResultsFile(options: {
   workflowName: string;
   mounted: ReadonlySet<string>;
@@ -159,9 +159,11 @@ export function buildResultsFile(options: {
   const { workflowName, mounted, earlier } = options;
   if (!mounted.has(RESULTS_MOUNT) || earlier.length === 0) return [];
   const byId = new Map<string, ResultsFileContent['done'][number]>();
-  // Done stays done, also if somebody let it run again and that failed.
+  // An action that succeeded once stays successful, even if a later rerun failed.
   for (const { attempt, reports } of earlier)
-    for (const { id, ok, message } of reports.flatMap(one => one.result.done))
+    for (const { id, ok, message } of reports.flatMap(
+      report => report.result.done,
+    ))
       if (!byId.has(id) || (ok && !byId.get(id)?.ok))
         byId.set(id, {
           id,
@@ -172,11 +174,11 @@ export function buildResultsFile(options: {
           attempt,
         });
   const done = [...byId.values()].slice(0, MAX_PREVIOUS_RESULTS);
-  const whole = JSON.stringify({ done } satisfies ResultsFileContent);
+  const fullText = JSON.stringify({ done } satisfies ResultsFileContent);
   const text =
-    Buffer.byteLength(whole) <= MAX_FILE_BYTES
-      ? whole
-      : JSON.stringify({ done: done.map(({ message: _, ...one }) => one) });
+    Buffer.byteLength(fullText) <= MAX_FILE_BYTES
+      ? fullText
+      : JSON.stringify({ done: done.map(({ message: _, ...entry }) => entry) });
   const configMap = `${workflowName}-${RESULTS_MOUNT}`;
   return [{ configMap, name: 'results.json', text }];
 }

@@ -19,49 +19,59 @@ type VerdictReport = Pick<
 > & { reasons: PolicyReason[] };
 
 /**
- * Joins the verdicts on a run and on its actions. People decide if the policy does not allow every action. If it denies
- * every action, nothing is left to decide.
+ * Combines the verdicts on a run and on its actions. Approvers decide unless the policy allows every action. If it
+ * denies every action, nothing is left to decide.
  */
 export function buildVerdictReport(
   actions: ReadonlyArray<{ id: string }>,
-  said: Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions'>,
+  policyVerdict: Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions'>,
 ): VerdictReport {
-  const own = new Map<string, { verdict: Verdict; reasons: PolicyReason[] }>();
-  for (const one of said.actions ?? []) {
-    const known = own.get(one.id);
+  const byActionId = new Map<
+    string,
+    { verdict: Verdict; reasons: PolicyReason[] }
+  >();
+  for (const entry of policyVerdict.actions ?? []) {
+    const known = byActionId.get(entry.id);
     const explains =
-      one.verdict === known?.verdict && known.reasons.length === 0;
-    if (!known || explains || isStricter(one.verdict, known.verdict))
-      own.set(one.id, one);
+      entry.verdict === known?.verdict && known.reasons.length === 0;
+    if (!known || explains || isStricter(entry.verdict, known.verdict))
+      byActionId.set(entry.id, entry);
   }
-  const judged = actions.map(
-    ({ id }) => own.get(id) ?? { verdict: said.verdict, reasons: [] },
+  const evaluated = actions.map(
+    ({ id }) =>
+      byActionId.get(id) ?? { verdict: policyVerdict.verdict, reasons: [] },
   );
   const verdict = computeRunVerdict(
-    said.verdict,
-    judged.map(one => one.verdict),
+    policyVerdict.verdict,
+    evaluated.map(action => action.verdict),
   );
-  // What speaks for an approval does not explain why people must decide.
-  const general = verdict === said.verdict ? said.reasons : [];
-  const isAllowed = (one: { verdict: Verdict }) => one.verdict === 'allow';
+  // Reasons for an approval don't explain why a review is needed.
+  const general =
+    verdict === policyVerdict.verdict ? policyVerdict.reasons : [];
+  const isAllowed = (action: { verdict: Verdict }) =>
+    action.verdict === 'allow';
   const reasons = dedupeReasons([
     ...general,
     ...[
-      ...judged.filter(one => !isAllowed(one)),
-      ...judged.filter(isAllowed),
-    ].flatMap(one => one.reasons.slice(0, 1)),
+      ...evaluated.filter(action => !isAllowed(action)),
+      ...evaluated.filter(isAllowed),
+    ].flatMap(action => action.reasons.slice(0, 1)),
   ]).slice(0, MAX_REASONS);
   const texts = reasons.map(reason => JSON.stringify(reason));
-  const placeOf = ([reason]: PolicyReason[]) => {
-    const place = reason ? texts.indexOf(JSON.stringify(reason)) : -1;
-    return place === -1 ? '-' : String(place);
+  const encodeReasonIndex = ([reason]: PolicyReason[]) => {
+    const index = reason ? texts.indexOf(JSON.stringify(reason)) : -1;
+    return index === -1 ? '-' : String(index);
   };
   return {
     verdict,
     reasons,
-    ...(judged.length > 0 && {
-      actionVerdicts: judged.map(one => VERDICT_CODES[one.verdict]).join(''),
-      actionReasons: judged.map(one => placeOf(one.reasons)).join(''),
+    ...(evaluated.length > 0 && {
+      actionVerdicts: evaluated
+        .map(action => VERDICT_CODES[action.verdict])
+        .join(''),
+      actionReasons: evaluated
+        .map(action => encodeReasonIndex(action.reasons))
+        .join(''),
     }),
   };
 }
@@ -71,26 +81,28 @@ export function listVerdictReasons({
   reasons,
   actions = [],
 }: Pick<PolicyVerdict, 'reasons' | 'actions'>): PolicyReason[] {
-  const all = [...reasons, ...actions.flatMap(one => one.reasons)];
+  const all = [...reasons, ...actions.flatMap(action => action.reasons)];
   return [...new Map(all.map(reason => [reason.code, reason])).values()];
 }
 
-/** The verdict on the action at this place of the proposal. */
+/** The verdict on the action at this index of the proposal. */
 export function getActionVerdict(
   verdicts: string | undefined,
-  place: number,
+  index: number,
 ): Verdict | undefined {
-  return STRICTNESS.find(one => VERDICT_CODES[one] === verdicts?.[place]);
+  return STRICTNESS.find(
+    verdict => VERDICT_CODES[verdict] === verdicts?.[index],
+  );
 }
 
-/** True if the action at this place of the proposal must not run. */
-export function isDenied(verdicts: string | undefined, place: number): boolean {
-  return verdicts?.[place] === VERDICT_CODES.deny;
+/** True if the action at this index of the proposal must not run. */
+export function isDenied(verdicts: string | undefined, index: number): boolean {
+  return verdicts?.[index] === VERDICT_CODES.deny;
 }
 
 /**
- * Joins the verdicts of several times: an action that was denied once stays denied. Otherwise an action could run that
- * nobody expected. Undefined if nothing was denied.
+ * Merges the verdicts of several evaluations: an action that was denied once stays denied. Otherwise an action could
+ * run that nobody expected. Undefined if nothing was denied.
  */
 export function mergeDenials(
   verdicts: ReadonlyArray<string | undefined>,
@@ -98,8 +110,8 @@ export function mergeDenials(
   const [first, ...others] = verdicts.filter(text =>
     text?.includes(VERDICT_CODES.deny),
   );
-  return first?.replace(/./g, (letter, place: number) =>
-    others.some(text => isDenied(text, place)) ? VERDICT_CODES.deny : letter,
+  return first?.replace(/./g, (letter, index: number) =>
+    others.some(text => isDenied(text, index)) ? VERDICT_CODES.deny : letter,
   );
 }
 
@@ -114,12 +126,13 @@ function computeRunVerdict(run: Verdict, actions: readonly Verdict[]): Verdict {
 /** The strictest of these verdicts. */
 export function getStrictestVerdict(verdicts: readonly Verdict[]): Verdict {
   return (
-    [...STRICTNESS].reverse().find(one => verdicts.includes(one)) ?? 'review'
+    [...STRICTNESS].reverse().find(verdict => verdicts.includes(verdict)) ??
+    'review'
   );
 }
 
-function isStricter(one: Verdict, other: Verdict): boolean {
-  return STRICTNESS.indexOf(one) > STRICTNESS.indexOf(other);
+function isStricter(verdict: Verdict, other: Verdict): boolean {
+  return STRICTNESS.indexOf(verdict) > STRICTNESS.indexOf(other);
 }
 
 function dedupeReasons(reasons: readonly PolicyReason[]): PolicyReason[] {

@@ -11,30 +11,30 @@ import { toKubeTimestamp } from '../time';
 import { evaluateGate } from './evaluateGate';
 
 /**
- * Opens, escalates and judges a gate, once the pass has read everything. The status, its words and the next actions all
- * use this one judgement.
+ * Opens, escalates and evaluates a gate, once the controller has read everything. The status, its message and the next
+ * effects all use this one evaluation.
  */
 export function assessGate(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   gate: ObservedGate,
 ): ObservedGate {
-  const opened = gate.record ? undefined : openGateIfReady(o, gate);
+  const opened = gate.record ? undefined : openGateIfReady(observed, gate);
   const record = gate.record ?? opened;
   const isForged = gate.record !== undefined && !gate.trusted;
-  // Without a node, the gate may still wait: the nodes can be out of reach.
+  // Without a node, the gate may still wait: the nodes can be unavailable.
   const isOver = gate.node !== undefined && !isWaiting(gate);
   if (!record || isForged || isOver) return { ...gate, opened };
-  const escalation = gate.record && escalateIfDue(o, gate.record);
+  const escalation = gate.record && escalateIfDue(observed, gate.record);
   const judgement = evaluateGate(
     {
       ...record,
       ...(escalation && { escalation }),
       decisions: gate.decisions,
-      // A gate that opens in this pass has the evidence that the pass just read.
+      // A gate that opens in this reconcile has the evidence that was just read.
       evidence: gate.check?.kind ?? (opened ? 'same' : 'unreadable'),
     },
     gate.verdict,
-    o.now,
+    observed.now,
   );
   return { ...gate, opened, escalation, judgement };
 }
@@ -67,7 +67,7 @@ function openGateIfReady(
   });
 }
 
-/** Lets more people decide if the first deadline has passed. */
+/** Adds the escalation approvers once the first deadline has passed. */
 function escalateIfDue(
   { now, seals }: ObservedWorkload,
   record: WorkloadGate,

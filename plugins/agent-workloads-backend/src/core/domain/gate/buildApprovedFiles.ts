@@ -5,7 +5,7 @@ import { listActionsToRun, type Dossier } from './dossier';
 import { getEffectiveVotes } from './evaluateGate';
 import { readSelection } from './selection';
 
-/** The text of `approved.json`. It is the same whenever it is built. */
+/** The text of `approved.json`. It is deterministic. */
 export function serializeApprovedFile(dossier: Dossier): string {
   const { by = [], comment = '', selection } = dossier.gate.resolution ?? {};
   const { answers } = readSelection({ selection });

@@ -19,7 +19,7 @@ import { REQUEST_STEP_NAME } from '../request/requestKey';
 import type { ObservedWorkload } from '../workload/observed';
 import type { Run } from '../run/readWorkflow';
 
-/** Builds what the policy sees at a gate: the evidence that people see, and the gate's terms. */
+/** Builds what the policy sees at a gate: the evidence that approvers see, and the gate's terms. */
 export function buildPolicyInput(options: {
   observed: Pick<
     ObservedWorkload,
@@ -31,7 +31,7 @@ export function buildPolicyInput(options: {
   files: readonly StoredFile[];
   uses?: ActionDescriptors;
   asked?: RequestContent['outputs'];
-  /** Whether people have approved a run with the same steps. */
+  /** Whether approvers have approved a run with the same steps. */
   approvedBefore: boolean;
 }): PolicyInput {
   const { observed, run, gate, evidence, uses = {}, asked } = options;
@@ -111,11 +111,11 @@ export function toPolicyActions(
   });
 }
 
-/** By time zone, because each one takes longer to make than the rest of a policy's input. */
+/** Cached by time zone, because creating a formatter takes longer than building the rest of the policy input. */
 const timeFormatters = new Map<string, Intl.DateTimeFormat>();
 
 function getTimeFormatter(timeZone: string): Intl.DateTimeFormat {
-  const clock =
+  const formatter =
     timeFormatters.get(timeZone) ??
     new Intl.DateTimeFormat('en-GB', {
       timeZone,
@@ -124,8 +124,8 @@ function getTimeFormatter(timeZone: string): Intl.DateTimeFormat {
       minute: '2-digit',
       hourCycle: 'h23',
     });
-  timeFormatters.set(timeZone, clock);
-  return clock;
+  timeFormatters.set(timeZone, formatter);
+  return formatter;
 }
 
 /** The local time for policies. */

@@ -27,15 +27,17 @@ export function buildEvidenceChangedCondition(
         reason: 'EvidenceChanged',
         message: changed
           .map(gate => {
-            const seen = observed.find(({ nodeId }) => nodeId === gate.nodeId);
-            return describeEvidenceChange(gate, seen?.check);
+            const observedGate = observed.find(
+              ({ nodeId }) => nodeId === gate.nodeId,
+            );
+            return describeEvidenceChange(gate, observedGate?.check);
           })
           .join('; '),
       },
     ];
   const before = status.conditions?.find(({ type }) => type === CONDITION_TYPE);
-  const back = observed.some(({ check }) => check?.kind === 'same');
-  if (before?.status !== 'True' || !back) return [];
+  const matchesAgain = observed.some(({ check }) => check?.kind === 'same');
+  if (before?.status !== 'True' || !matchesAgain) return [];
   return [
     {
       type: CONDITION_TYPE,
@@ -46,7 +48,7 @@ export function buildEvidenceChangedCondition(
   ];
 }
 
-/** What people read at a gate whose evidence changed. */
+/** The status message for a gate whose evidence changed. */
 export function describeEvidenceChange(
   { name }: Pick<WorkloadGate, 'name'>,
   check: EvidenceCheck | undefined,

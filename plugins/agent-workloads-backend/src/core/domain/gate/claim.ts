@@ -1,6 +1,6 @@
 import type { GateDecision } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** The last word about who should decide. Undefined if nobody in particular should. */
+/** The claim that currently assigns the gate to someone. Undefined if the gate is unassigned. */
 export function findActiveClaim(
   decisions: readonly GateDecision[],
 ): GateDecision | undefined {

@@ -12,11 +12,11 @@ import { joinVerdicts, combinePolicyVerdicts } from './joinVerdicts';
 import { buildObjectionVerdict, type ObjectedActions } from './objections';
 import { requireManualReview } from './listManualReviewReasons';
 
-/** A verdict on a run, with a letter for each action. */
+/** A verdict on a run, with a one-letter code for each action. */
 export type FinalVerdict = PolicyVerdict &
   ReturnType<typeof buildVerdictReport>;
 
-/** What both policies, the team rules and the portal say together. Gates and trials both use it. */
+/** Combines both policies, the team rules and the backend's own checks. Used by gates and by policy trials. */
 export function computeFinalVerdict(
   facts: OverruleContext & {
     forPeople: readonly PolicyReason[];

@@ -7,7 +7,7 @@ type GateTiming = Pick<WorkloadGate, 'terms' | 'deadline' | 'openedAt'> & {
   escalation?: Pick<NonNullable<WorkloadGate['escalation']>, 'at' | 'deadline'>;
 };
 
-/** The deadline that counts now. */
+/** The deadline that is currently in effect. */
 export function getCurrentDeadline({
   deadline,
   escalation,
@@ -15,10 +15,7 @@ export function getCurrentDeadline({
   return new Date(escalation?.deadline ?? deadline);
 }
 
-/**
- * True if the reconciler must act at the gate: it ends the gate, or lets more people decide. Until then, nobody else may
- * draw conclusions from the deadline.
- */
+/** True if the controller must end or escalate the gate. Until it has, no other component may act on the deadline. */
 export function isOverdue(
   gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation'>,
   now: Date,
@@ -26,18 +23,18 @@ export function isOverdue(
   return gate.terms.onTimeout !== 'Hold' && now >= getCurrentDeadline(gate);
 }
 
-/** When a gate closes to decisions. Undefined if it waits for people however late it is. */
+/** When a gate closes to decisions. Undefined if it stays open past its deadline. */
 export function getClosingTime(
   gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation'>,
 ): Date | undefined {
   const { onTimeout } = gate.terms;
-  // If the portal was down at the deadline, the gate stays open until the portal escalates it.
+  // If the controller was unavailable at the deadline, the gate stays open until the controller escalates it.
   const stays =
     onTimeout === 'Hold' || (onTimeout === 'Escalate' && !gate.escalation);
   return stays ? undefined : getCurrentDeadline(gate);
 }
 
-/** The second deadline, if the gate must escalate now. More people then have as much time as the first ones had. */
+/** The second deadline, if the gate must escalate now. The escalation period is as long as the first one. */
 export function findDueEscalation(
   { terms, deadline, openedAt, escalation }: GateTiming,
   now: Date,
@@ -45,8 +42,8 @@ export function findDueEscalation(
   const first = Date.parse(deadline);
   if (terms.onTimeout !== 'Escalate' || escalation || now.getTime() < first)
     return undefined;
-  const time = first - Date.parse(openedAt);
-  return { at: now, deadline: new Date(now.getTime() + time) };
+  const durationMs = first - Date.parse(openedAt);
+  return { at: now, deadline: new Date(now.getTime() + durationMs) };
 }
 
 /** Who can decide now. */

@@ -10,23 +10,23 @@ export interface ActionIdentity {
 /** An action that an earlier attempt did, or may have done. */
 export interface PriorAction {
   attempt: number;
-  /** True if people approved the action, and nobody can read whether it ran. */
+  /** True if the action was approved, but whether it ran is unknown. */
   isUnclear: boolean;
-  /** Undefined if nobody can read what the attempt did. Then it may have been any action. */
+  /** Undefined if the attempt's results are unreadable, in which case it may have been any action. */
   id?: string;
-  /** Digests of its content, as the agent proposed it and as people edited it. Empty if nobody can read it any more. */
+  /** Digests of its content, as proposed and as edited by approvers. Empty if the content is no longer readable. */
   contents: ReadonlySet<string>;
 }
 
-/** One character says a number up to this one. */
+/** The largest distance, in attempts, that one character can encode. */
 export const MAX_ATTEMPTS_AGO = 17;
 
-/** What an earlier attempt has to do with an action. */
+/** How an action matches one from an earlier attempt. */
 export type PriorActionMatch = {
   attempt: number;
   kind:
     | 'done'
-    /** It may have been done: its step died, or nobody can read the result. */
+    /** The outcome is unknown: its step crashed, or the result is unreadable. */
     | 'unclear'
     /** The attempt did an action with the same parameters and another id. */
     | 'same'
@@ -51,9 +51,9 @@ export function computeActionDigest({
 }
 
 /**
- * Has one character for each action, so that 1,000 actions fit into the resource: how many attempts ago it was done. 1 to
- * 9 and a to h say that a step reported it, i to y that it is unclear, A to Q that only the parameters are the same, and R
- * to Z that only the id is. A dash stands for a new action, and one dash alone for new actions only.
+ * Encodes one character per action, so that 1,000 actions fit into the resource: how many attempts ago it was done. 1
+ * to 9 and a to h mean that a step reported it, i to y that it is unclear, A to Q that only the parameters are the
+ * same, and R to Z that only the id is. A dash stands for a new action, and one dash alone for new actions only.
  *
  * Each done action counts once. So if one of two equal refunds is paid, the other one is new.
  */
@@ -62,11 +62,11 @@ export function encodeDoneBefore(
   done: readonly PriorAction[],
   attempt: number,
 ): string {
-  const left = new Set(done);
-  const take = (isIt: (one: PriorAction) => boolean) => {
-    const found = [...left].find(isIt);
-    // What nobody can read may have been any action.
-    if (found?.id !== undefined) left.delete(found);
+  const unmatched = new Set(done);
+  const take = (matches: (prior: PriorAction) => boolean) => {
+    const found = [...unmatched].find(matches);
+    // An unreadable result may have been any action, so it can match again.
+    if (found?.id !== undefined) unmatched.delete(found);
     return found;
   };
   const exact = actions.map(action => {
@@ -76,8 +76,8 @@ export function encodeDoneBefore(
         id === action.id && (contents.size === 0 || contents.has(content)),
     );
   });
-  const places = actions.map((action, place) => {
-    const before = exact[place];
+  const codes = actions.map((action, index) => {
+    const before = exact[index];
     if (before)
       return encodePriorMatch(
         attempt - before.attempt,
@@ -91,26 +91,26 @@ export function encodeDoneBefore(
     const any = take(({ id }) => id === undefined);
     return any ? encodePriorMatch(attempt - any.attempt, 'unclear') : '-';
   });
-  return places.some(place => place !== '-') ? places.join('') : '-';
+  return codes.some(code => code !== '-') ? codes.join('') : '-';
 }
 
 function encodePriorMatch(ago: number, kind: PriorActionMatch['kind']): string {
-  for (const [capital, first, most] of UPPERCASE_CODE_RANGES)
+  for (const [capital, first, max] of UPPERCASE_CODE_RANGES)
     if (kind === capital)
-      return String.fromCharCode(first.charCodeAt(0) + Math.min(ago, most) - 1);
+      return String.fromCharCode(first.charCodeAt(0) + Math.min(ago, max) - 1);
   return (kind === 'unclear' ? ago + MAX_ATTEMPTS_AGO : ago).toString(36);
 }
 
-/** What an earlier attempt has to do with the action at this place of the proposal. Undefined if it is new. */
+/** How the action at this index of the proposal matches an earlier attempt. Undefined if it is new. */
 export function getPriorMatch(
   { doneBefore = '', attempt }: { doneBefore?: string; attempt: number },
-  place: number,
+  index: number,
 ): PriorActionMatch | undefined {
-  const letter = doneBefore.charAt(place);
+  const letter = doneBefore.charAt(index);
   if (letter === '' || letter === '-') return undefined;
-  for (const [kind, first, most] of UPPERCASE_CODE_RANGES) {
+  for (const [kind, first, max] of UPPERCASE_CODE_RANGES) {
     const ago = letter.charCodeAt(0) - first.charCodeAt(0) + 1;
-    if (ago >= 1 && ago <= most) return { attempt: attempt - ago, kind };
+    if (ago >= 1 && ago <= max) return { attempt: attempt - ago, kind };
   }
   const ago = parseInt(letter, 36);
   return ago > MAX_ATTEMPTS_AGO
@@ -121,9 +121,9 @@ export function getPriorMatch(
 /** True if an action only runs if a person includes it, because an earlier attempt did it or may have done it. */
 export function isDoneBefore(
   doneBefore: string | undefined,
-  place: number,
+  index: number,
 ): boolean {
-  const before = getPriorMatch({ doneBefore, attempt: 0 }, place);
+  const before = getPriorMatch({ doneBefore, attempt: 0 }, index);
   return before !== undefined && before.kind !== 'changed';
 }
 
@@ -148,14 +148,14 @@ const REPEAT_REVIEW_REASONS: ReadonlyArray<
   ],
 ];
 
-/** Older versions of the portal kept nothing if nothing was done, and the first one did not look. */
+/** Older releases stored nothing if no action had run, and the first release did not check. */
 const UNKNOWN_HISTORY_REASON = {
   code: 'earlier-unknown',
   message:
     'The portal does not know what all earlier attempts did. Compare the actions with their results.',
 };
 
-/** Why a policy alone can't approve what an attempt proposes after others. */
+/** Why the policy can't auto-approve a proposal that follows earlier attempts. */
 export function listRepeatReviewReasons(gate: {
   doneBefore?: string;
   attempt: number;
@@ -164,7 +164,7 @@ export function listRepeatReviewReasons(gate: {
   if (doneBefore === undefined)
     return attempt > 1 ? [UNKNOWN_HISTORY_REASON] : [];
   const kinds = [...doneBefore].map(
-    (_, place) => getPriorMatch(gate, place)?.kind,
+    (_, index) => getPriorMatch(gate, index)?.kind,
   );
   return REPEAT_REVIEW_REASONS.filter(([kind]) => kinds.includes(kind)).map(
     ([, code, message]) => ({ code, message }),

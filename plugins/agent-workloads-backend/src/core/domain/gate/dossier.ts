@@ -12,35 +12,35 @@ import { getEffectiveVotes } from './evaluateGate';
 import { readSelection, applySelection } from './selection';
 import type { OtherGate } from './sharedActions';
 
-/** An action at a gate, with what the portal knows about it. */
+/** An action at a gate, with what the backend knows about it. */
 export interface DossierAction {
   /** As the agent proposed it. */
   proposed: ProposedAction;
   verdict?: 'allow' | 'review' | 'deny';
   reason?: PolicyReason;
-  /** What an earlier attempt has to do with it. */
+  /** How it matches an action of an earlier attempt. */
   before?: PriorActionMatch;
   /** As it runs after an approval, with the changes of approvers. Undefined if it does not run. An early action runs as proposed. */
   runs?: ProposedAction;
 }
 
 /**
- * Everything about one gate. The pass, the pages, decisions, notifications, signed records and templates all read it, so
- * there is one answer to what a gate is about, and to what runs after it.
+ * Everything about one gate. The controller, the UI, decisions, notifications, signed records and templates all read
+ * it, so they agree on what a gate is about and what runs after it.
  */
 export interface Dossier {
-  /** With only what the portal recorded. */
+  /** Contains only the validly sealed parts. */
   gate: WorkloadGate;
-  /** Undefined if the agent wrote none, or if nobody can read it any more. */
+  /** Undefined if the agent wrote none, or if it is no longer readable. */
   proposal?: Proposal;
   actions: readonly DossierAction[];
-  /** Set if the portal runs actions of the proposal. */
+  /** Set if the proposal has actions for the action runner. */
   uses?: ActionDescriptors;
   work?: readonly ActionRecord[];
   /** The part of `work` that has no record, because the database was lost or restored. */
   lost?: readonly ActionRecord[];
   otherGates?: readonly OtherGate[];
-  /** About the templates and their values, from when the gate opened. */
+  /** Warnings about the templates and their values, from when the gate opened. */
   warnings?: readonly string[];
 }
 
@@ -69,13 +69,13 @@ export function buildDossier(
     gate,
     ...(work && { work }),
     ...(proposal && { proposal }),
-    actions: actions.map((proposed, place) => ({
+    actions: actions.map((proposed, index) => ({
       proposed,
-      verdict: getActionVerdict(policy?.actionVerdicts, place),
+      verdict: getActionVerdict(policy?.actionVerdicts, index),
       reason:
-        policy?.reasons?.[Number(policy.actionReasons?.charAt(place) || '-')],
-      before: getPriorMatch(gate, place),
-      runs: early.has(place) ? proposed : running.get(place),
+        policy?.reasons?.[Number(policy.actionReasons?.charAt(index) || '-')],
+      before: getPriorMatch(gate, index),
+      runs: early.has(index) ? proposed : running.get(index),
     })),
   };
 }

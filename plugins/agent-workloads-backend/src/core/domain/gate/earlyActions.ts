@@ -11,28 +11,28 @@ import { getActionVerdict } from './actionVerdicts';
 import { getPriorMatch } from './doneBefore';
 import { NEEDS_PERSON_REASON } from './listManualReviewReasons';
 
-/** The places of the actions that the portal begins while people decide about the others. */
+/** Indexes of the actions that the action runner starts while approvers decide on the others. */
 export function findEarlyActionIndexes(facts: {
   gate: Pick<WorkloadGate, 'terms' | 'attempt' | 'doneBefore'>;
   actions: readonly PolicyAction[];
   actionVerdicts: string | undefined;
-  /** Why people must look, whatever the policies say. */
+  /** Reasons for a manual review, regardless of the policy verdicts. */
   forPeople: readonly PolicyReason[];
   withoutPeople: WithoutPeople | undefined;
 }): number[] {
   const { gate, actions, actionVerdicts, forPeople, withoutPeople } = facts;
-  // That another action needs the rights of a person says nothing about this one.
+  // Another action needing a user's permissions does not hold this one back.
   const isHeld = forPeople.some(
     ({ code }) => code !== NEEDS_PERSON_REASON.code,
   );
   if (isHeld || gate.terms.mode !== 'PolicyThenManual') return [];
-  return actions.flatMap((action, place) =>
+  return actions.flatMap((action, index) =>
     action.independent === true &&
     action.use !== undefined &&
     canRunWithoutPeople(action, withoutPeople) &&
-    getActionVerdict(actionVerdicts, place) === 'allow' &&
-    !getPriorMatch(gate, place)
-      ? [place]
+    getActionVerdict(actionVerdicts, index) === 'allow' &&
+    !getPriorMatch(gate, index)
+      ? [index]
       : [],
   );
 }

@@ -14,20 +14,20 @@ import type { EvidenceCheck } from './evidence';
 import { mergeDenials } from './actionVerdicts';
 import { getCurrentApprovers, getClosingTime } from './deadlines';
 
-/** What the policy answered in this pass. A verdict in the status is only a report and never counts here. */
+/** The policy's result in this reconcile. A verdict in the status is only a report, and is never used as input. */
 export type PolicyEvaluationResult =
   | {
       kind: 'verdict';
       report: GatePolicyReport;
       /** Why the policy denies what approvers edited. */
       deniedEdit?: string;
-      /** What the policies saw and said, to try other policies later. */
+      /** The policy input and verdict, kept for trying out other policies later. */
       seen?: {
         input: PolicyInput;
         platform: PolicyVerdict;
         forPeople?: readonly PolicyReason[];
       };
-      /** Ids of the actions that the portal begins now, while people decide about the others. */
+      /** Ids of the actions to start now, while approvers decide on the others. */
       early?: readonly string[];
       /** The actions that only team rules allow. */
       passes?: readonly AutoApproval[];
@@ -43,7 +43,7 @@ export type GateWithDecisions = Pick<
   decisions: readonly GateDecision[];
 };
 
-/** A gate with everything that its judgement depends on. */
+/** A gate with everything that its evaluation depends on. */
 export type GateWithEvidence = GateWithDecisions & {
   /** Whether the evidence is the same as when the gate opened. Otherwise nobody can approve it. */
   evidence: EvidenceCheck['kind'];
@@ -53,7 +53,7 @@ export type GateWithEvidence = GateWithDecisions & {
 export type GateOutcome =
   | {
       kind: 'waiting';
-      /** People whose approval counts. */
+      /** Users whose approval counts. */
       given: string[];
       /** What is still needed. Each fits into “waits for … and …”. */
       missing: string[];
@@ -80,7 +80,7 @@ export type GateOutcome =
     }
   | { kind: 'timedOut'; comment: string };
 
-/** The code of the reason if the policy gives no answer. */
+/** The reason code for when the policy engine returns no verdict. */
 export const ENGINE_UNAVAILABLE_CODE = 'engine-unavailable';
 
 /** Name of the policy in `by`. */
@@ -88,7 +88,7 @@ export const POLICY_ACTOR = 'policy';
 
 /**
  * The only place that decides how a gate ends. Default deny: a missing verdict, a missing approver or a timeout never
- * approves a gate. People can approve only the evidence that they saw. The portal checked group membership before it
+ * approves a gate. Approvers can approve only the evidence that they saw. The API checked group membership before it
  * sealed their decisions.
  */
 export function evaluateGate(
@@ -105,20 +105,20 @@ export function evaluateGate(
       ...(veto.decision === 'sendBack' && { sentBack: true }),
       ...(veto.selection && { selection: veto.selection }),
     };
-  const given = approvals.map(vote => vote.by);
-  const complete = hasQuorum(gate.terms, approvals);
-  const spoken = toPolicyOutcome(gate, verdict);
-  // People decide about what the policy leaves open. So without its answer, nothing runs.
+  const approvedBy = approvals.map(vote => vote.by);
+  const quorumReached = hasQuorum(gate.terms, approvals);
+  const policyOutcome = toPolicyOutcome(gate, verdict);
+  // Approvers decide only what the policy leaves open, so nothing runs without its verdict.
   const denial = describePolicyDenial(verdict);
   const isOpen = verdict?.kind === 'verdict' && denial === undefined;
-  if (complete && isOpen && gate.evidence === 'same') {
+  if (quorumReached && isOpen && gate.evidence === 'same') {
     const actionVerdicts = mergeDenials([
       verdict.report.actionVerdicts,
       ...approvals.map(vote => vote.actionVerdicts),
     ]);
     return {
       kind: 'approved',
-      by: given,
+      by: approvedBy,
       comment:
         approvals.flatMap(vote => vote.comment || []).join('\n') || undefined,
       selection: approvals[0]?.selection,
@@ -126,9 +126,10 @@ export function evaluateGate(
     };
   }
   const late = isGateClosed(gate, now);
-  // If people approved in time, the gate waits for a store or policy that is down. The run's own deadline limits that.
+  // If it was approved in time, the gate waits for an unavailable S3 bucket or policy engine, up to the run's own
+  // deadline.
   const undecided =
-    !complete ||
+    !quorumReached ||
     gate.evidence === 'changed' ||
     gate.evidence === 'invalid' ||
     denial !== undefined;
@@ -140,11 +141,14 @@ export function evaluateGate(
         listUnmetRequirements(gate, approvals, verdict),
       ),
     };
-  if (spoken && (approvals.length === 0 || spoken.kind === 'rejected'))
-    return spoken;
+  if (
+    policyOutcome &&
+    (approvals.length === 0 || policyOutcome.kind === 'rejected')
+  )
+    return policyOutcome;
   return {
     kind: 'waiting',
-    given,
+    given: approvedBy,
     missing: listUnmetRequirements(gate, approvals, verdict),
     held: now >= new Date(gate.deadline),
   };
@@ -185,7 +189,7 @@ export interface EffectiveVotes {
   approvals: GateDecision[];
 }
 
-/** All others end the gate. */
+/** Every other decision ends the gate. */
 const NON_VETO_DECISIONS: ReadonlyArray<GateDecision['decision']> = [
   'approve',
   'withdraw',
@@ -196,7 +200,7 @@ const NON_VETO_DECISIONS: ReadonlyArray<GateDecision['decision']> = [
 /**
  * Returns the votes that were made in time, on this gate's evidence. Only approvals of the same selection count together.
  * So an approval of another selection cancels those before it. They stay cancelled if that approval is withdrawn. In Policy
- * mode people have no vote.
+ * mode, approvers have no vote.
  */
 export function getEffectiveVotes(gate: GateWithDecisions): EffectiveVotes {
   if (gate.terms.mode === 'Policy') return { approvals: [] };
@@ -243,7 +247,7 @@ function hasQuorum(
   );
 }
 
-/** Groups that must take part, and did not yet. */
+/** Required groups that have not approved yet. */
 function listMissingGroups(
   { mustInclude = [] }: GateTerms,
   approvals: readonly GateDecision[],
@@ -260,7 +264,7 @@ function toPolicyOutcome(
   if (outcome?.kind !== 'verdict') return undefined;
   const { verdict, reasons } = outcome.report;
   const comment = (reasons ?? []).map(reason => reason.message).join('; ');
-  // It can deny what is left without the actions that are done already.
+  // The policy can deny what remains once the actions that already ran are removed.
   if (verdict === 'allow' && outcome.deniedEdit !== undefined) return undefined;
   if (verdict === 'allow')
     return { kind: 'approved', by: [POLICY_ACTOR], comment };
@@ -273,7 +277,7 @@ function toPolicyOutcome(
 export const describeDeniedEdit = (deniedEdit: string): string =>
   `another selection. ${deniedEdit}`;
 
-/** What is missing if the policy denies what people see or edited. */
+/** What is missing if the policy denies the proposal or the approvers' edits. */
 function describePolicyDenial(
   outcome: PolicyEvaluationResult | undefined,
 ): string | undefined {
@@ -306,7 +310,7 @@ const EVIDENCE_REQUIREMENTS: Record<EvidenceCheck['kind'], string[]> = {
 
 function listUnmetRequirements(
   { terms, evidence, escalation }: GateWithEvidence,
-  given: readonly GateDecision[],
+  approvals: readonly GateDecision[],
   verdict: PolicyEvaluationResult | undefined,
 ): string[] {
   const unanswered =
@@ -316,7 +320,7 @@ function listUnmetRequirements(
   const denial = describePolicyDenial(verdict);
   if (denial !== undefined) return [denial];
   if (terms.mode === 'Policy') return [...unanswered, 'the policy’s approval'];
-  const count = terms.requiredApprovals - given.length;
+  const count = terms.requiredApprovals - approvals.length;
   const approvers = getCurrentApprovers({ terms, escalation });
   const who = approvers.length
     ? ` of ${approvers.join(', ')}`
@@ -326,6 +330,8 @@ function listUnmetRequirements(
     ...(count > 0
       ? [`${count} ${count === 1 ? 'approval' : 'approvals'}${who}`]
       : []),
-    ...listMissingGroups(terms, given).map(group => `an approval by ${group}`),
+    ...listMissingGroups(terms, approvals).map(
+      group => `an approval by ${group}`,
+    ),
   ];
 }

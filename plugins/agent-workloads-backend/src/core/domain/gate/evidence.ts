@@ -11,33 +11,33 @@ import { isLogArtifact } from '../run/stepLog';
 
 /** The output artifact with an agent's proposal. */
 export const PROPOSAL_ARTIFACT = 'proposal';
-/** The output artifact with files for the people at the gate. */
+/** The output artifact with files for the approvers. */
 export const EVIDENCE_ARTIFACT = 'evidence';
 
-/** A file that a step stored, as its step described it or as the object store lists it. */
+/** A file that a step stored, as its step described it or as S3 lists it. */
 export interface StoredFile extends RunArtifact {
   /** Path inside a directory artifact. */
   file?: string;
   bytes: number;
   /** Only a step's file list has it. */
   sha256?: string;
-  /** Another text after every write of the file. Only the object store has it. */
+  /** Changes with every write of the file. Only set for files listed from S3. */
   version?: string;
   contentType?: string;
   title?: string;
 }
 
-/** What the digest of a gate covers of a file. It changes with the content. */
+/** The fields of a file that a gate's digest covers. They change with the content. */
 type EvidenceFile = Pick<StoredFile, 'file' | 'bytes' | 'sha256' | 'version'>;
 
 /**
- * Version of the rules for what a gate's digests cover. A gate keeps the rules with which it opened, because another rule
- * looks like changed evidence. The first version left out artifacts whose keys have spaces or letters beyond ASCII. The
- * second one took each artifact `…-logs` for a log, and each artifact `manifest` for a file list.
+ * Version of the rules for what a gate's digests cover. A gate keeps the rules with which it opened, because different
+ * rules would look like changed evidence. The first version left out artifacts whose keys have spaces or letters beyond
+ * ASCII. The second one treated every `…-logs` artifact as a log, and every `manifest` artifact as a file list.
  */
 export type DigestVersion = 1 | 2 | 3;
 export const DIGEST_VERSION = 3;
-/** A gate does not name its version: a cluster with older definitions would drop the field. */
+/** A gate does not store its version, because a cluster with older CRDs would drop the field. */
 export const DIGEST_VERSIONS: readonly DigestVersion[] = [DIGEST_VERSION, 2, 1];
 
 /** What the evidence of a gate depends on. The archive has it too. */
@@ -52,15 +52,16 @@ export interface EvidenceSource
 }
 
 /**
- * What people and the policy see at a gate: the outputs and files of the steps before it, the proposal, and the steps that
- * run after an approval.
+ * What approvers and the policy see at a gate: the outputs and files of the steps before it, the proposal, and the
+ * steps that run after an approval.
  *
- * Between the moment when somebody looks and the moment when the actions run, an agent or a person can write other files, or
- * change the run. Without evidence, an approval of a refund of 20 EUR could pay 900 EUR. So the portal keeps a digest of it
- * when the gate opens. Each decision names the digest that the person saw, and each pass compares it again before the gate
- * ends. If it differs, nobody can approve. If the object store does not answer, the gate waits.
+ * Between the review and the execution of the actions, an agent or a user can write other files or change the run.
+ * Without this check, an approval of a refund of 20 EUR could pay 900 EUR. So the controller records a digest of the
+ * evidence when the gate opens. Each decision names the digest that the approver saw, and each reconcile compares it
+ * again before the gate ends. If it differs, nobody can approve. If S3 is unavailable, the gate waits.
  *
- * `buildEvidence` builds it. `runFiles/RunFiles.ts` reads the files, and `reconciler/gateEvidence.ts` compares.
+ * `buildEvidence` builds it. `core/storage/runFiles/RunFiles.ts` reads the files, and `core/reconciler/gateEvidence.ts`
+ * compares the digests.
  */
 export interface Evidence {
   workflowUid: string;
@@ -84,17 +85,17 @@ export type EvidenceCheck =
       kind: 'same';
       evidence: Evidence;
       files: readonly StoredFile[];
-      /** Set if the portal runs actions of the proposal. */
+      /** Set if the proposal has actions for the action runner. */
       uses?: ActionDescriptors;
-      /** How far the portal is with those actions. */
+      /** The progress of those actions. */
       work?: readonly ActionRecord[];
       /** Set for a request. */
       asked?: RequestContent['outputs'];
     }
   | { kind: 'changed'; what: string }
-  /** People and the policy can't see all that the agent proposes, so nobody can approve it. */
+  /** Approvers and the policy can't see all that the agent proposes, so nobody can approve it. */
   | { kind: 'invalid'; problem: string }
-  /** The artifact store did not answer. */
+  /** The artifact store is unavailable. */
   | { kind: 'unreadable'; problem: string };
 
 /** The proposal of unchanged evidence. */
@@ -108,7 +109,7 @@ export function getVerifiedProposal(
 /** The evidence of a gate that is about to open. */
 export type EvidenceReadResult =
   | { digest: string; proposalDigest?: string; doneBefore?: string }
-  /** The artifact store did not answer. `fallback` is the digest without the file lists. */
+  /** The artifact store is unavailable. `fallback` is the digest without the file lists. */
   | { problem: string; fallback: string };
 
 /** Ids of all nodes before a gate, not only the direct parents. */
@@ -132,7 +133,9 @@ export function listUpstreamArtifacts(
   const before = listUpstreamNodes(run, nodeId);
   return run.artifacts
     .filter(
-      one => one.inPortal || (before.has(one.nodeId) && !isLogArtifact(one)),
+      artifact =>
+        artifact.inPortal ||
+        (before.has(artifact.nodeId) && !isLogArtifact(artifact)),
     )
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }
@@ -163,7 +166,7 @@ function getUpstreamOutputs(
   );
 }
 
-/** True if a page from the internet can have told a model before the gate what to propose. */
+/** True if content from the internet may have influenced what a model proposed before the gate. */
 export function canModelReadInternet(run: Run, nodeId: string): boolean {
   const before = [...listUpstreamNodes(run, nodeId)].flatMap(id => {
     const { templateName, templateRef, phase } = run.nodes[id] ?? {};
@@ -177,7 +180,7 @@ export function canModelReadInternet(run: Run, nodeId: string): boolean {
   );
 }
 
-/** The files `proposal.json` that belong to a gate. An earlier gate decided about those before it. */
+/** The files `proposal.json` that belong to a gate. Those upstream of an earlier gate belong to that gate. */
 export function listGateProposals(
   run: EvidenceSource,
   nodeId: string,
@@ -212,7 +215,9 @@ export function buildEvidence(
       ({ key, nodeId: step, artifact }) => ({
         key,
         files: files
-          .filter(one => one.nodeId === step && one.artifact === artifact)
+          .filter(
+            stored => stored.nodeId === step && stored.artifact === artifact,
+          )
           .map(({ file, bytes, sha256, version }) => ({
             file,
             bytes,

@@ -4,8 +4,8 @@ import { isRecord } from '../run/nodeShape';
 type ActionVerdictEntry = NonNullable<PolicyVerdict['actions']>[number];
 
 /**
- * Leaves actions to people whose `amount` is null, true or false. Rego sorts these below all numbers, so each policy with
- * a limit like `amount <= 100` would let them pass.
+ * Requires a review of actions whose `amount` is null, true or false. Rego sorts these below all numbers, so any policy
+ * with a limit like `amount <= 100` would auto-approve them.
  */
 export function flagUnclearAmounts(
   actions: ReadonlyArray<{ id: string; parameters?: object }>,
@@ -30,7 +30,7 @@ export function flagUnclearAmounts(
   });
 }
 
-/** Calls of tools have their amount one level deeper. */
+/** Tool calls have their amount one level deeper. */
 function findUnclearAmount(value: unknown): string | undefined {
   if (Array.isArray(value)) return value.map(findUnclearAmount).find(Boolean);
   if (!isRecord(value)) return undefined;

@@ -9,9 +9,9 @@ export interface ApprovalFloor {
   mode?: GateTerms['mode'];
   approvers?: string[];
   requiredApprovals?: number;
-  /** Groups that must take part. */
+  /** Groups from which an approval is required. */
   mustInclude?: string[];
-  /** In the portal's config, `true` allows self-approval if the workload asks for it. A pipeline can only forbid it. */
+  /** In app-config, `true` allows self-approval if the workload asks for it. A pipeline can only forbid it. */
   allowSelfApproval?: boolean;
   onTimeout?: GateTerms['onTimeout'];
   /** Who else can decide after the first deadline. */
@@ -30,10 +30,10 @@ const oneOf =
       ? undefined
       : `must be one of ${choices.join(', ')}`;
 
-function refListValidator(most: number, kind: RegExp) {
+function refListValidator(max: number, kind: RegExp) {
   return (value: unknown) =>
     Array.isArray(value) &&
-    value.length <= most &&
+    value.length <= max &&
     value.every(
       ref =>
         typeof ref === 'string' &&
@@ -41,7 +41,7 @@ function refListValidator(most: number, kind: RegExp) {
         kind.test(ref),
     )
       ? undefined
-      : `must be a list of at most ${most} entity refs such as group:default/risk`;
+      : `must be a list of at most ${max} entity refs such as group:default/risk`;
 }
 
 const FLOOR_VALIDATORS: Record<

@@ -22,7 +22,7 @@ import {
 } from './resolution';
 import { truncate } from '../text';
 
-/** Limit of the CRD's schema for the people in an outcome, and for the approvals that a gate can require. */
+/** Limit of the CRD's schema for the approvers in an outcome, and for the approvals that a gate can require. */
 const MAX_RECORDED_APPROVERS = 10;
 
 const STATE_BY_OUTCOME: Record<
@@ -34,23 +34,23 @@ const STATE_BY_OUTCOME: Record<
   timedOut: 'TimedOut',
 };
 
-/** Builds the records of the attempt's gates from what this pass observed. */
-export function buildGateRecords(o: ObservedWorkload): WorkloadGate[] {
-  return o.gates
+/** Builds the records of the attempt's gates from the observed state. */
+export function buildGateRecords(observed: ObservedWorkload): WorkloadGate[] {
+  return observed.gates
     .flatMap(gate => {
       const record = gate.record ?? gate.opened;
-      return record ? [updateGateRecord(o, gate, record)] : [];
+      return record ? [updateGateRecord(observed, gate, record)] : [];
     })
     .slice(0, MAX_GATES);
 }
 
-/** Derives state and reason from the run in every pass, so a forged value does not last. */
+/** Derives state and reason from the run in every reconcile, so a forged value does not last. */
 function updateGateRecord(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   gate: ObservedGate,
   record: WorkloadGate,
 ): WorkloadGate {
-  const end = findTerminalState(o, gate);
+  const end = findTerminalState(observed, gate);
   if (end) {
     const { resolution, ...before } = record;
     return {
@@ -65,12 +65,12 @@ function updateGateRecord(
         (record.state === 'Approved' ? record.resolvedAt : undefined) ??
         gate.node?.finishedAt ??
         record.resolvedAt ??
-        toKubeTimestamp(o.now),
+        toKubeTimestamp(observed.now),
     };
   }
   const {
-    evidenceChanged: before,
-    problem: known,
+    evidenceChanged: wasChanged,
+    problem: previousProblem,
     resolution: _resolution,
     reason: _reason,
     resolvedAt: _resolvedAt,
@@ -78,10 +78,10 @@ function updateGateRecord(
   } = record;
   const { check, verdict, escalation } = gate;
   const changed =
-    check?.kind === 'changed' || (before && !isEvidenceUnchanged(check));
-  const problem = getEvidenceProblem(check, known);
+    check?.kind === 'changed' || (wasChanged && !isEvidenceUnchanged(check));
+  const problem = getEvidenceProblem(check, previousProblem);
   const policy = mergePolicyReport(record.policy, verdict);
-  const resolution = computeResolution(o, gate);
+  const resolution = computeResolution(observed, gate);
   const nothingFound = getEmptyProposalSummary(check);
   return {
     ...rest,
@@ -92,17 +92,17 @@ function updateGateRecord(
     ...(problem !== undefined && { problem: truncate(problem, 512) }),
     ...(resolution && { resolution }),
     ...(nothingFound && {
-      nothingFound: o.seals.sealNothingFound(record, nothingFound),
+      nothingFound: observed.seals.sealNothingFound(record, nothingFound),
     }),
   };
 }
 
 /** Returns the outcome, if there is one. Withdraws an approval if the evidence changes or the run is stopped before the node ends. */
 function computeResolution(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   { record, decisions, resolution, check, judgement }: ObservedGate,
 ): RecordedResolution | undefined {
-  if (o.stop && resolution?.state === 'Approved') return undefined;
+  if (observed.stop && resolution?.state === 'Approved') return undefined;
   if (
     resolution &&
     (resolution.state !== 'Approved' || check?.kind !== 'changed')
@@ -110,7 +110,7 @@ function computeResolution(
     return resolution;
   if (!record || !check || !judgement || judgement.kind === 'waiting')
     return undefined;
-  return o.seals.sealResolution(record, {
+  return observed.seals.sealResolution(record, {
     state: STATE_BY_OUTCOME[judgement.kind],
     by: 'by' in judgement ? judgement.by.slice(0, MAX_RECORDED_APPROVERS) : [],
     ...(judgement.comment && { comment: truncate(judgement.comment, 1024) }),
@@ -120,11 +120,11 @@ function computeResolution(
     ...('actionVerdicts' in judgement && {
       actionVerdicts: judgement.actionVerdicts,
     }),
-    at: toKubeTimestamp(getNextRecordTime(decisions, o.now)),
+    at: toKubeTimestamp(getNextRecordTime(decisions, observed.now)),
   });
 }
 
-/** Why nobody can approve. An answer that is missing in this pass changes nothing. */
+/** Why nobody can approve. Keeps the previous problem if this reconcile could not check the evidence. */
 function getEvidenceProblem(
   check: EvidenceCheck | undefined,
   known: string | undefined,
@@ -133,17 +133,17 @@ function getEvidenceProblem(
   return isEvidenceUnchanged(check) ? undefined : known;
 }
 
-/** A store that does not answer does not reset `buildEvidenceChangedCondition`. */
+/** An unavailable artifact store does not reset the `EvidenceChanged` condition. */
 function isEvidenceUnchanged(check: EvidenceCheck | undefined): boolean {
   return check?.kind === 'same';
 }
 
 /**
- * Returns how a gate ended, if it did. A sealed message proves that the portal ended it. Otherwise somebody bypassed
- * the gate, or the run ended.
+ * Returns how a gate ended, if it did. A sealed message proves that the controller ended it. Otherwise somebody
+ * bypassed the gate, or the run ended.
  */
 function findTerminalState(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   gate: ObservedGate,
 ): { state: GateState; reason: string } | undefined {
   const { node, ended } = gate;
@@ -153,22 +153,25 @@ function findTerminalState(
       : getRecordedTerminalState(gate);
     if (known) return known;
   }
-  // Before the portal runs an action, the record says for good that it is approved.
+  // The record is permanently marked as approved before the action runner runs an action.
   const { resolution, check } = gate;
-  const hasWork = check?.kind === 'same' && check.uses !== undefined;
-  if (resolution?.state === 'Approved' && (hasWork || isExecutingActions(gate)))
+  const hasActions = check?.kind === 'same' && check.uses !== undefined;
+  if (
+    resolution?.state === 'Approved' &&
+    (hasActions || isExecutingActions(gate))
+  )
     return { state: 'Approved', reason: formatResolution(resolution) };
   const cancelled = (reason: string) => ({
     state: 'Cancelled' as const,
     reason,
   });
-  if (o.workload.metadata.deletionTimestamp)
+  if (observed.workload.metadata.deletionTimestamp)
     return cancelled('The workload was deleted');
-  if (o.stage === 'lost') return cancelled('The run’s Workflow is gone');
-  if (!node) return getMissingNodeState(o);
+  if (observed.stage === 'lost') return cancelled('The run’s Workflow is gone');
+  if (!node) return getMissingNodeState(observed);
   if (node.phase === 'Running')
-    return o.run?.ended ? cancelled('The run has ended') : undefined;
-  if (node.phase === 'Succeeded' || !wasStopped(o, gate))
+    return observed.run?.ended ? cancelled('The run has ended') : undefined;
+  if (node.phase === 'Succeeded' || !wasStopped(observed, gate))
     return {
       state: 'Bypassed',
       reason: `The gate was ended outside the portal${
@@ -178,7 +181,7 @@ function findTerminalState(
   return cancelled(node.message ?? 'The run has ended');
 }
 
-/** Returns an end that an earlier pass recorded. Only a seal proves that the portal decided it. */
+/** Returns the terminal state that an earlier reconcile recorded. Only a seal proves that the controller decided it. */
 function getRecordedTerminalState({
   record,
   resolution,
@@ -191,7 +194,7 @@ function getRecordedTerminalState({
     : undefined;
 }
 
-/** A gate with an unreadable node has not ended. The portal judges it again when the node is readable. */
+/** A gate with an unreadable node has not ended. The controller evaluates it again when the node is readable. */
 function getMissingNodeState({
   run,
 }: ObservedWorkload): ReturnType<typeof findTerminalState> {
@@ -204,10 +207,13 @@ function getMissingNodeState({
 }
 
 /** Argo fails waiting gates when a run is stopped or reaches its deadline. */
-function wasStopped(o: ObservedWorkload, { node }: ObservedGate): boolean {
+function wasStopped(
+  observed: ObservedWorkload,
+  { node }: ObservedGate,
+): boolean {
   return (
-    o.run?.shutdown !== undefined ||
-    o.run?.ended === true ||
+    observed.run?.shutdown !== undefined ||
+    observed.run?.ended === true ||
     /shutdown with strategy|exceeded its deadline/i.test(node?.message ?? '')
   );
 }
@@ -226,12 +232,12 @@ function mergePolicyReport(
   return isUnchanged ? before : report;
 }
 
-/** A report without what differs each time. */
+/** A report without the fields that change with every evaluation. */
 function omitVolatileFields({
   evaluatedAt: _evaluatedAt,
   inputDigest: _inputDigest,
   decisionId: _decisionId,
-  ...said
+  ...stableFields
 }: GatePolicyReport) {
-  return said;
+  return stableFields;
 }

@@ -3,11 +3,11 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** How Argo says that a step ran, if its exit code is lost. A step that never started did nothing. */
+/** Argo messages that show that a step ran, for when its exit code is lost. A step that never started did nothing. */
 const STEP_RAN_PATTERN =
   /exit code|pod deleted|evicted|low on resource|preempt/i;
 
-/** True if a step died after an approval. It can have acted without a report, because it reports after it acts. */
+/** True if a step crashed after an approval. It may have acted without a report, because it reports after it acts. */
 export function hasPostApprovalCrash(
   nodes: readonly NodeView[],
   gates: readonly WorkloadGate[] = [],

@@ -5,17 +5,21 @@ import type {
 import { getStrictestVerdict } from './actionVerdicts';
 import { flagUnclearAmounts } from './flagUnclearAmounts';
 
-/** What the platform's policy and the pipeline's say together. People decide about amounts that no policy can compare. */
+/** Combines the platform's and the pipeline's verdicts. Amounts that no policy can compare require a review. */
 export function combinePolicyVerdicts(
   { actions }: Pick<PolicyInput, 'actions'>,
   { platform, own }: { platform: PolicyVerdict; own?: PolicyVerdict },
 ): PolicyVerdict {
   const unclear = flagUnclearAmounts(actions);
-  const except = { verdict: 'allow' as const, reasons: [], actions: unclear };
+  const amountVerdict = {
+    verdict: 'allow' as const,
+    reasons: [],
+    actions: unclear,
+  };
   return joinVerdicts(actions, [
     platform,
     ...(own ? [own] : []),
-    ...(unclear.length > 0 ? [except] : []),
+    ...(unclear.length > 0 ? [amountVerdict] : []),
   ]);
 }
 
@@ -33,15 +37,17 @@ export function joinVerdicts(
     reasons: all
       .filter(
         ({ verdict }) =>
-          verdict === getStrictestVerdict(all.map(one => one.verdict)),
+          verdict === getStrictestVerdict(all.map(policy => policy.verdict)),
       )
       .flatMap(({ reasons }) => reasons),
-    actions: all.flatMap(said => expandActionVerdicts(actions, said)),
+    actions: all.flatMap(policyVerdict =>
+      expandActionVerdicts(actions, policyVerdict),
+    ),
     ...(revisions.length > 0 && { revision: revisions.join(' ') }),
   };
 }
 
-/** Names each action, because its verdict must not depend on the other policies. */
+/** Lists a verdict for every action, so that it does not depend on the other policies. */
 function expandActionVerdicts(
   actions: ReadonlyArray<{ id: string }>,
   { verdict, actions: named = [] }: PolicyVerdict,

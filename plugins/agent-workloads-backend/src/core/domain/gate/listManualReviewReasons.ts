@@ -7,7 +7,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import type { Proposal } from '../contract/proposal';
 import { listRepeatReviewReasons } from './doneBefore';
 
-/** Where people have no vote, the policy may decide in spite of these doubts. */
+/** In Policy mode there are no approvers, so the policy may decide despite these reasons. */
 const POLICY_MODE_IGNORED_CODES = [
   'earlier-unknown',
   'done-differently',
@@ -27,7 +27,10 @@ export const NEEDS_PERSON_REASON = {
     'Actions and templates that the config lists in agentWorkloads.approvals.withoutPeople.',
 };
 
-/** Says why only people can approve what the policy would allow. Empty if the policy's verdict counts. */
+/**
+ * Lists the reasons why a gate needs a manual review even if the policy allows it. Empty if the policy's verdict
+ * stands.
+ */
 export function listManualReviewReasons({
   gate,
   proposal,
@@ -38,11 +41,11 @@ export function listManualReviewReasons({
   gate: Pick<WorkloadGate, 'attempt' | 'doneBefore' | 'terms'>;
   /** Undefined if the agent wrote none. */
   proposal: Proposal | undefined;
-  /** True if a person sent the last proposal back that people decided about. */
+  /** True if the last proposal that approvers decided on was sent back. */
   isSentBack: boolean;
-  /** True if the shipped policy is another one than when it first judged this gate. */
+  /** True if the shipped policy has changed since it first evaluated this gate. */
   isUpdated: boolean;
-  /** True if the portal may not run one of the actions with its own account. */
+  /** True if one of the actions may not run with the backend's service credentials. */
   needsPerson?: boolean;
 }): PolicyReason[] {
   const { actions = [], questions = [] } = proposal ?? {};
@@ -68,17 +71,17 @@ export function listManualReviewReasons({
     ...(actions.length > 0 ? listRepeatReviewReasons(gate) : []),
     ...(needsPerson ? [NEEDS_PERSON_REASON] : []),
   ];
-  // Where people have no vote, a gate with these reasons would wait for nobody.
+  // In Policy mode there are no approvers, so a gate with these reasons would wait in vain.
   if (gate.terms.mode === 'Policy')
     return reasons.filter(
       ({ code }) => !POLICY_MODE_IGNORED_CODES.includes(code),
     );
-  return isUpdated && reasons.every(one => one === NEEDS_PERSON_REASON)
+  return isUpdated && reasons.every(reason => reason === NEEDS_PERSON_REASON)
     ? [...reasons, POLICY_UPDATED_REASON]
     : reasons;
 }
 
-/** Turns an approval by the policy into a question to people. Its verdicts on single actions stay. */
+/** Downgrades the policy's `allow` to `review`. Its verdicts on individual actions are kept. */
 export function requireManualReview(
   verdict: PolicyVerdict,
   { actions }: Pick<PolicyInput, 'actions'>,

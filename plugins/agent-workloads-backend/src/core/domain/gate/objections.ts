@@ -26,7 +26,7 @@ export const OBJECTIONS_UNREADABLE_REASON: PolicyReason = {
 
 type Action = Pick<ProposedAction, 'id' | 'title' | 'use' | 'parameters'>;
 
-/** The actions of a gate that the policy alone can't approve, and why. */
+/** The actions of a gate that can't be auto-approved, and why. */
 export interface ObjectedActions {
   ids: readonly string[];
   reason: PolicyReason;
@@ -63,14 +63,16 @@ export function findObjections(
   for (const decision of decisions) {
     const { by, at, comment } = decision;
     const { excluded = [], edited = {} } = readSelection(decision);
-    const left = new Set(excluded);
+    const excludedIds = new Set(excluded);
     for (const action of actions) {
       const key = computeObjectionKey(action);
       const parameters = Object.hasOwn(edited, action.id)
         ? edited[action.id]
         : undefined;
       const base = { by, at, ...(comment && { comment }) };
-      const kind = left.has(action.id) ? 'excluded' : getVetoKind(decision);
+      const kind = excludedIds.has(action.id)
+        ? 'excluded'
+        : getVetoKind(decision);
       if (parameters && computeObjectionKey({ ...action, parameters }) !== key)
         objections.set(key, { ...base, kind: 'edited', parameters });
       else if (kind) objections.set(key, { ...base, kind });
@@ -79,7 +81,7 @@ export function findObjections(
   return objections;
 }
 
-/** A verdict that leaves these actions to people, to be joined with those of the policies. */
+/** A verdict that requires a review of these actions, to be joined with those of the policies. */
 export function buildObjectionVerdict({
   ids,
   reason,

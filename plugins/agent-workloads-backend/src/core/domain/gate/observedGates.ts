@@ -13,7 +13,7 @@ import type { NodeResolution, RecordedResolution } from './resolution';
 import type { OtherGate } from './sharedActions';
 import type { VerifiedGate, WorkloadSeals } from '../seals/WorkloadSeals';
 
-/** A gate of the current attempt: Argo's node, and the portal's records with their seals checked. */
+/** A gate of the current attempt: Argo's node, and the backend's records with their seals checked. */
 export interface ObservedGate {
   nodeId: string;
   /** Undefined if the run no longer has it. */
@@ -24,9 +24,9 @@ export interface ObservedGate {
   trusted: boolean;
   /** Decisions with a valid seal. */
   decisions: GateDecision[];
-  /** The outcome, if its seal is valid. The portal records it before the node ends. */
+  /** The outcome, if its seal is valid. The controller records it before the node ends. */
   resolution?: RecordedResolution;
-  /** How the portal ended the node, from the node's sealed message. */
+  /** How the controller ended the node, from the node's sealed message. */
   ended?: NodeResolution;
   /** True if the run's steps changed after the gate opened. */
   pipelineChanged: boolean;
@@ -34,19 +34,22 @@ export interface ObservedGate {
   tampered: string[];
   /** The evidence of a gate that is about to open. */
   opening?: EvidenceReadResult;
-  /** The record that this pass makes for a gate without one. */
+  /** The record that this reconcile creates for a gate without one. */
   opened?: WorkloadGate;
-  /** Whether the evidence is still the same, if this pass may resolve the gate. */
+  /** Whether the evidence is still the same, if this reconcile may resolve the gate. */
   check?: EvidenceCheck;
-  /** The actions that the portal runs, early or after the approval. The node waits for them. Empty before it has begun. */
+  /**
+   * The actions that the action runner executes, early or after the approval. The node waits for them. Empty until it
+   * starts.
+   */
   work?: readonly ActionRecord[];
   /** Other gates that show some of the same actions. `work` includes what they recorded for those. */
   otherGates?: readonly OtherGate[];
-  /** What the policy answered in this pass. */
+  /** The policy's result in this reconcile. */
   verdict?: PolicyEvaluationResult;
-  /** Set if more people can decide from this pass on. */
+  /** Set if the gate escalates in this reconcile. */
   escalation?: WorkloadGate['escalation'];
-  /** How this pass judges a waiting gate. Absent if its record is forged. */
+  /** The evaluation of a waiting gate in this reconcile. Absent if its record is forged. */
   judgement?: GateOutcome;
 }
 
@@ -85,10 +88,10 @@ export function readGates(options: ReadGatesOptions): ObservedGate[] {
 function observeGate(
   { run, attempt, seals }: ReadGatesOptions,
   node: ArgoNode | undefined,
-  found: WorkloadGate | undefined,
+  stored: WorkloadGate | undefined,
 ): ObservedGate {
-  const read: Partial<VerifiedGate> = found ? seals.readGate(found) : {};
-  const { record, trusted = false, decisions = [], resolution } = read;
+  const verified: Partial<VerifiedGate> = stored ? seals.readGate(stored) : {};
+  const { record, trusted = false, decisions = [], resolution } = verified;
   const nodeId = node?.id ?? record?.nodeId ?? '';
   const forged = (record?.decisions ?? []).filter(
     decision => !decisions.includes(decision),
@@ -113,7 +116,7 @@ function observeGate(
       ...(record && !trusted
         ? [`the record of gate ${name} does not hold its seal`]
         : []),
-      ...(found?.escalation !== record?.escalation
+      ...(stored?.escalation !== record?.escalation
         ? [`the escalation of gate ${name} does not hold its seal`]
         : []),
       ...forged.map(
@@ -129,7 +132,7 @@ export function isWaiting(gate: ObservedGate): boolean {
   return gate.node?.phase === 'Running';
 }
 
-/** True if the approval is final, and Argo waits only until the portal has run its actions. */
+/** True if the approval is final, and Argo waits only until the action runner has run its actions. */
 export function isExecutingActions(gate: ObservedGate): boolean {
   return (
     isWaiting(gate) &&
@@ -155,7 +158,7 @@ export function computeGateDeadline(node: ArgoNode, seconds: number): string {
   return toKubeTimestamp(new Date(start + seconds * 1000));
 }
 
-/** The time for the next record of a gate. The clocks of replicas differ, but the order of the records counts. */
+/** The timestamp for a gate's next record. It preserves the order of the records despite clock skew between replicas. */
 export function getNextRecordTime(
   decisions: readonly Pick<GateDecision, 'at'>[],
   now: Date,

@@ -38,94 +38,106 @@ export interface ResolveGateEffect {
   files: RunFile[];
 }
 
-/** Hands approved actions to the replica that has the sign-in of `by`. */
+/** Hands approved actions to the replica that has the credentials of `by`. */
 export interface StartActionsEffect {
   type: 'beginWork';
   gate: Pick<GateAddress, 'workflowUid' | 'nodeId'>;
   actions: IndexedAction[];
   /** The person who gave the last approval, or the policy. */
   by: string;
-  /** True if people still decide about the other actions. */
+  /** True if approvers are still deciding on the other actions. */
   isEarly?: true;
   /** Why the actions wait for Continue. */
   waits?: string;
   /** Approved actions that are recorded as not done, because another gate did not approve them. */
   refused?: RefusedAction[];
-  /** Since when the actions may have started. */
+  /** The earliest time at which the actions may have started. */
   approvedAt: string;
 }
 
-/** Gives up the early actions that have not started. */
+/** Cancels the early actions that have not started. */
 export interface CancelActionsEffect {
   type: 'closeWork';
   gate: StartActionsEffect['gate'];
 }
 
-/** What a waiting gate needs: its end, or another pass. */
+/** The effects for a waiting gate, and when to requeue it. */
 export interface GatePlan {
   actions: Array<ResolveGateEffect | StartActionsEffect | CancelActionsEffect>;
   recheckAt?: Date;
 }
 
-/** Shortest and longest time before the portal asks again for evidence or a verdict. */
+/** Bounds of the interval at which the controller rechecks the evidence or the verdict. */
 const MIN_REQUEUE_MS = 5_000;
 const MAX_REQUEUE_MS = 5 * 60_000;
-/** No object changes when another replica has run an action. */
+/** Polling is needed because no watched object changes when another replica has run an action. */
 const ACTION_POLL_MS = 1_000;
 
 /**
- * Decides what a waiting gate needs.
+ * Plans the effects for a waiting gate.
  *
- * A gate ends in two passes. The first one writes the outcome into the status (`gateStatus.ts`). From then on, the API takes
- * no decisions. The second one finds that record and ends the node in Argo, so the run goes on.
+ * A gate ends in two reconciles. The first writes the outcome to the status (`gateStatus.ts`), after which the API
+ * accepts no more decisions. The second finds that record and ends the node in Argo, so the run continues.
  *
- * In one pass, this could happen: the portal reads one approval and lets the run go on. In the same moment, somebody rejects
- * and is told that it counts. The status has one version, and each writer must name it. So either the rejection comes first,
- * and the outcome conflicts and is judged again, or the outcome comes first, and the person learns that the gate is closed.
- * If the portal dies between the passes, the next one goes on from the record.
+ * A single reconcile would have a race: the controller reads an approval and resumes the run, while someone rejects and
+ * is told that the rejection counts. Status writes use optimistic concurrency. So either the rejection comes first, and
+ * the outcome conflicts and is evaluated again, or the outcome comes first, and the user learns that the gate is
+ * closed. If the controller crashes between the two reconciles, the next one continues from the record.
  *
- * If the portal runs approved actions itself, the node waits until they have ended. Steps after the gate may need them.
- * It also waits for an early action after a rejection, so that the answer and the next attempt know how it ended.
+ * If the action runner executes the approved actions, the node waits until they have ended, because later steps may
+ * need them. It also waits for an early action after a rejection, so that the response and the next attempt have its
+ * result.
  *
- * Read `evaluateGate.ts` first: it says how a gate ends.
+ * Read `evaluateGate.ts` first: it defines how a gate ends.
  */
 export function planGateActions(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
   gate: ObservedGate,
 ): GatePlan {
   const { record, node, resolution, check, verdict, judgement } = gate;
   if (!node) return { actions: [] };
   if (!record)
-    return { actions: [], recheckAt: addMilliseconds(o.now, MIN_REQUEUE_MS) };
-  if (!gate.trusted) return planForgedGate(o, run, gate);
+    return {
+      actions: [],
+      recheckAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
+    };
+  if (!gate.trusted) return planForgedGate(observed, run, gate);
   const isSame = check?.kind === 'same';
-  const work =
+  const actionPlan =
     resolution &&
     (resolution.state === 'Approved'
-      ? planApprovedActions(o, run, gate)
-      : planEarlyCancellation(o, gate));
-  if (work) return work;
+      ? planApprovedActions(observed, run, gate)
+      : planEarlyCancellation(observed, gate));
+  if (actionPlan) return actionPlan;
   if (resolution && (resolution.state !== 'Approved' || isSame))
-    return { actions: [buildResolveEffect(o, run, gate, resolution)] };
+    return { actions: [buildResolveEffect(observed, run, gate, resolution)] };
   if (judgement?.kind !== 'waiting' || resolution)
-    return { actions: [], recheckAt: addMilliseconds(o.now, MIN_REQUEUE_MS) };
+    return {
+      actions: [],
+      recheckAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
+    };
   const deadline = getCurrentDeadline(record);
-  const late = o.now >= deadline;
-  // The policy knows the time, so its verdict may change when nothing else does.
+  const late = observed.now >= deadline;
+  // The policy input includes the time, so the verdict may change when nothing else does.
   const asksPolicy =
     record.terms.mode !== 'Manual' && judgement.given.length === 0;
-  const again =
+  const recheckTimes =
     asksPolicy || verdict?.kind === 'failed' || !isSame
-      ? [addMilliseconds(o.now, computeRequeueInterval(o.now, record.openedAt))]
+      ? [
+          addMilliseconds(
+            observed.now,
+            computeRequeueInterval(observed.now, record.openedAt),
+          ),
+        ]
       : [];
   return {
     actions: planEarlyActions(gate),
-    recheckAt: findEarliestTime([...(late ? [] : [deadline]), ...again]),
+    recheckAt: findEarliestTime([...(late ? [] : [deadline]), ...recheckTimes]),
   };
 }
 
-/** Begins what the rules allow while people decide about the rest. */
+/** Starts the actions that the policy allows while approvers decide on the rest. */
 function planEarlyActions({
   record,
   check,
@@ -136,7 +148,7 @@ function planEarlyActions({
   const uses = check?.kind === 'same' ? check.uses : undefined;
   if (!record || !proposal || !uses || verdict?.kind !== 'verdict') return [];
   const { early = [], report } = verdict;
-  // The status says it first, so people can see why an action ran.
+  // Wait until the status shows the verdict, so that users can see why an action ran.
   const isShown =
     record.policy?.verdict === report.verdict &&
     record.policy.actionVerdicts === report.actionVerdicts;
@@ -164,61 +176,68 @@ function planEarlyActions({
 
 /** Undefined if all early actions of a gate without an approval have ended. */
 function planEarlyCancellation(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   { record, work = [] }: ObservedGate,
 ): GatePlan | undefined {
   const own = work.filter(({ otherGate }) => !otherGate);
   if (!record || !findCurrentAction(own)) return undefined;
-  const isLeft = own.some(({ state }) => ['queued', 'waiting'].includes(state));
+  const hasUnstarted = own.some(({ state }) =>
+    ['queued', 'waiting'].includes(state),
+  );
   return {
-    actions: isLeft ? [{ type: 'closeWork', gate: record }] : [],
-    recheckAt: addMilliseconds(o.now, ACTION_POLL_MS),
+    actions: hasUnstarted ? [{ type: 'closeWork', gate: record }] : [],
+    recheckAt: addMilliseconds(observed.now, ACTION_POLL_MS),
   };
 }
 
-/** Undefined if the portal has nothing to run any more. */
+/** Undefined if the action runner has nothing left to run. */
 function planApprovedActions(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
   gate: ObservedGate,
 ): GatePlan | undefined {
   const { record, resolution, check, decisions, work = [] } = gate;
   const current = findCurrentAction(work);
-  const later = (ms: number) => ({
+  const requeueAfter = (ms: number) => ({
     actions: [],
-    recheckAt: addMilliseconds(o.now, ms),
+    recheckAt: addMilliseconds(observed.now, ms),
   });
-  const busy =
-    current && later(ACTION_POLL_MS * (isQueuedOrRunning(current) ? 1 : 3));
-  // Early actions end first, because their end says whether the others may start.
+  const pollPlan =
+    current &&
+    requeueAfter(ACTION_POLL_MS * (isQueuedOrRunning(current) ? 1 : 3));
+  // Early actions finish first, because their results determine whether the others may start.
   if (hasQueuedApprovedActions(work) || work.some(isQueuedOrRunning))
-    return busy;
+    return pollPlan;
   const proposal = getVerifiedProposal(check);
   const uses = check?.kind === 'same' ? check.uses : undefined;
-  if (!record || !resolution || !proposal || !uses) return busy;
-  // The status says it first, so no action runs whose approval a stop could take back.
-  if (!isExecutingActions(gate)) return later(ACTION_POLL_MS);
+  if (!record || !resolution || !proposal || !uses) return pollPlan;
+  // Wait until the status shows the approval, so that no action runs whose approval a stop could still withdraw.
+  if (!isExecutingActions(gate)) return requeueAfter(ACTION_POLL_MS);
   const approved = { ...record, resolution, decisions };
   const dossier = buildDossier(
     approved,
     applyActionDescriptors(proposal, uses),
   );
-  const begun = [
+  const started = [
     ...listStartedEarlyActions(work),
     ...work.filter(item => item.otherGate),
   ];
-  const left = listApprovedActions(dossier.actions, uses).filter(({ place }) =>
-    begun.every(item => item.place !== place),
+  const remaining = listApprovedActions(dossier.actions, uses).filter(
+    ({ place }) => started.every(item => item.place !== place),
   );
-  if (left.length === 0) return busy;
-  const plan = planSharedActions({ run, gates: o.gates }, gate, left);
+  if (remaining.length === 0) return pollPlan;
+  const plan = planSharedActions(
+    { run, gates: observed.gates },
+    gate,
+    remaining,
+  );
   if ('waitsFor' in plan)
-    return later(computeRequeueInterval(o.now, resolution.at));
+    return requeueAfter(computeRequeueInterval(observed.now, resolution.at));
   const by = resolution.by.includes(POLICY_ACTOR)
     ? POLICY_ACTOR
     : getEffectiveVotes(approved).approvals.at(-1)?.by ?? resolution.by.at(-1);
-  if (!by) return later(ACTION_POLL_MS);
-  const waits = begun
+  if (!by) return requeueAfter(ACTION_POLL_MS);
+  const waits = started
     .map(item => findFollowUpBlocker(item, item))
     .find(Boolean);
   const approvedAt = resolution.at;
@@ -226,24 +245,24 @@ function planApprovedActions(
     actions: [
       { type: 'beginWork', gate: record, ...plan, by, waits, approvedAt },
     ],
-    recheckAt: addMilliseconds(o.now, ACTION_POLL_MS / 4),
+    recheckAt: addMilliseconds(observed.now, ACTION_POLL_MS / 4),
   };
 }
 
 /** A forged record approves nothing. The gate ends at the deadline from the workload's spec. */
 function planForgedGate(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
   gate: ObservedGate,
 ): GatePlan {
   if (!gate.node) return { actions: [] };
-  const { suspendGate } = o.spec.timeouts;
+  const { suspendGate } = observed.spec.timeouts;
   const deadline = new Date(computeGateDeadline(gate.node, suspendGate));
-  if (o.now < deadline) return { actions: [], recheckAt: deadline };
+  if (observed.now < deadline) return { actions: [], recheckAt: deadline };
   const comment =
     'No decision could be believed: the record of the gate was changed';
   const timedOut = { state: 'TimedOut' as const, by: [], comment };
-  return { actions: [buildResolveEffect(o, run, gate, timedOut)] };
+  return { actions: [buildResolveEffect(observed, run, gate, timedOut)] };
 }
 
 /** The longer a gate has waited, the longer the interval. This needs no stored state. */
@@ -261,13 +280,17 @@ export function findEarliestTime(times: readonly Date[]): Date | undefined {
 }
 
 function buildResolveEffect(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
   gate: ObservedGate,
   resolution: Omit<RecordedResolution, 'at' | 'mac'>,
 ): ResolveGateEffect {
   const approved = resolution.state === 'Approved';
-  const key = { workflowUid: run.uid, nodeId: gate.nodeId, attempt: o.attempt };
+  const key = {
+    workflowUid: run.uid,
+    nodeId: gate.nodeId,
+    attempt: observed.attempt,
+  };
   return {
     type: 'resolveGate',
     gate: {
@@ -280,15 +303,15 @@ function buildResolveEffect(
     },
     resolution: {
       phase: approved ? 'Succeeded' : 'Failed',
-      message: o.seals.sealNodeMessage(key, resolution),
-      finishedAt: toKubeTimestamp(o.now),
+      message: observed.seals.sealNodeMessage(key, resolution),
+      finishedAt: toKubeTimestamp(observed.now),
     },
-    files: buildResolutionFiles(o, run, gate, resolution),
+    files: buildResolutionFiles(observed, run, gate, resolution),
   };
 }
 
 function buildResolutionFiles(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
   gate: ObservedGate,
   resolution: Omit<RecordedResolution, 'at' | 'mac'>,
@@ -296,19 +319,23 @@ function buildResolutionFiles(
   const proposal = getVerifiedProposal(gate.check);
   const files = { mounted: run.mountedFiles, resolution, proposal };
   if (resolution.sentBack) {
-    const decisions = o.gates
+    const decisions = observed.gates
       .flatMap(other => other.decisions)
       .sort((a, b) => a.at.localeCompare(b.at));
-    const first = decisions.findIndex(one => one.decision === 'sendBack');
-    // The file can't be replaced, so it is written by the gate that was sent back first, with what was said until then.
-    if (!gate.decisions.some(one => one === decisions[first])) return [];
-    // If this pass is interrupted, the next one may read the proposal. It could not replace a file without it.
+    const first = decisions.findIndex(
+      decision => decision.decision === 'sendBack',
+    );
+    // The file is immutable, so the gate that was sent back first writes it, with the decisions up to that point.
+    if (!gate.decisions.some(decision => decision === decisions[first]))
+      return [];
+    // If this reconcile is interrupted, the next one may be able to read the proposal, but could not replace a file
+    // written without it.
     if (gate.record?.proposalDigest && !proposal) return [];
     return buildPreviousFile({
       ...files,
       work: gate.work,
       decisions: decisions.slice(0, first + 1),
-      workflowName: getWorkflowName(o.workload, o.attempt + 1),
+      workflowName: getWorkflowName(observed.workload, observed.attempt + 1),
     });
   }
   if (resolution.state !== 'Approved') return [];

@@ -2,13 +2,13 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import { computeDigest } from '../digest';
 import { truncate } from '../text';
 
-/** The outcome of a gate, as the portal recorded it. */
+/** The outcome of a gate, as the controller recorded it. */
 export type RecordedResolution = NonNullable<WorkloadGate['resolution']>;
 
-/** How the portal can end a gate. */
+/** How the controller can end a gate. */
 export type ResolvedState = RecordedResolution['state'];
 
-/** The outcome that the portal wrote into a gate's node. */
+/** The outcome that the controller wrote into a gate's node. */
 export interface NodeResolution {
   state: ResolvedState;
   /** The message before the seal, e.g. `Approved by user:default/ada`. */
@@ -54,7 +54,7 @@ export function describeGateEnd({
     .join('. ');
 }
 
-/** Argo's node says "TimedOut: …". People read the state beside the reason. */
+/** Argo's node message starts with "TimedOut: ", but the UI already shows the state next to the reason. */
 export function stripTimedOutPrefix(reason: string): string {
   return reason.replace(/^TimedOut(: |$)/, '');
 }

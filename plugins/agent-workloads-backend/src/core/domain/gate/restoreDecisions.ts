@@ -12,8 +12,8 @@ export interface RestoredGates {
 }
 
 /**
- * Restores decisions that the archive has and the status lacks. The portal never removes decisions, so somebody else
- * did. Restores nothing else: the portal writes the archive before the status, and the write to the status may have
+ * Restores decisions that the archive has and the status lacks. The backend never removes decisions, so somebody else
+ * did. Restores nothing else: the controller writes the archive before the status, and the write to the status may have
  * failed.
  */
 export function restoreDecisions(
@@ -26,8 +26,8 @@ export function restoreDecisions(
   for (const before of archived) {
     const index = all.findIndex(gate => isSameGate(gate, before));
     const found = all[index];
-    const missing = listMissingDecisions(found, before).filter(one =>
-      isOurs(before, one),
+    const missing = listMissingDecisions(found, before).filter(decision =>
+      isOurs(before, decision),
     );
     if (missing.length === 0) continue;
     const people = missing.map(({ by }) => by).join(', ');

@@ -12,10 +12,7 @@ import { canonicalJson } from '../digest';
 import { isDenied } from './actionVerdicts';
 import { isDoneBefore } from './doneBefore';
 
-/**
- * The text of a selection for the resource. Equal selections have equal texts. Undefined if the approver changes
- * nothing.
- */
+/** Serializes a selection canonically for the resource. Undefined if the approver changed nothing. */
 export function serializeSelection({
   excluded = [],
   included = [],
@@ -39,8 +36,8 @@ export function readSelection({
 }
 
 /**
- * The actions as approvers changed them, with their places in the proposal. What an earlier attempt did only runs again
- * if an approver includes it.
+ * The actions as approvers changed them, with their indexes in the proposal. What an earlier attempt did only runs
+ * again if an approver includes it.
  */
 export function applySelection<
   T extends { id: string; parameters?: Record<string, unknown> },
@@ -49,15 +46,18 @@ export function applySelection<
   { excluded = [], included = [], edited = {} }: Selection,
   doneBefore: string | undefined,
 ): Array<{ action: T; place: number }> {
-  const left = new Set(excluded);
-  const again = new Set(included);
-  return actions.flatMap((action, place) => {
-    const isLeft = isDoneBefore(doneBefore, place) && !again.has(action.id);
-    if (isLeft || left.has(action.id)) return [];
+  const excludedIds = new Set(excluded);
+  const includedIds = new Set(included);
+  return actions.flatMap((action, index) => {
+    const isAlreadyDone =
+      isDoneBefore(doneBefore, index) && !includedIds.has(action.id);
+    if (isAlreadyDone || excludedIds.has(action.id)) return [];
     const parameters = Object.hasOwn(edited, action.id)
       ? edited[action.id]
       : action.parameters;
-    return [{ action: parameters ? { ...action, parameters } : action, place }];
+    return [
+      { action: parameters ? { ...action, parameters } : action, place: index },
+    ];
   });
 }
 
@@ -67,28 +67,28 @@ export function findSelectionProblem(
   verdicts: string | undefined,
   { excluded = [], included = [], edited = {}, answers = {} }: Selection,
 ): string | undefined {
-  const places = new Map(actions.map(({ id }, place) => [id, place]));
+  const indexes = new Map(actions.map(({ id }, index) => [id, index]));
   const known = new Set(questions.map(({ id }) => id));
   const unknown =
     [...excluded, ...included, ...Object.keys(edited)].find(
-      id => !places.has(id),
+      id => !indexes.has(id),
     ) ?? Object.keys(answers).find(id => !known.has(id));
   if (unknown !== undefined)
     return `The proposal has no action or question ${JSON.stringify(unknown)}`;
   for (const [id, parameters] of Object.entries(edited)) {
-    const place = places.get(id) ?? -1;
-    const { schema } = parametersForm(actions[place]?.schema);
+    const index = indexes.get(id) ?? -1;
+    const { schema } = parametersForm(actions[index]?.schema);
     if (!schema)
       return `The action ${id} has no schema that a form can show, so nobody can edit it. Exclude it, or reject`;
     if (excluded.includes(id))
       return `The action ${id} is excluded, so don't edit it`;
-    if (isDenied(verdicts, place))
+    if (isDenied(verdicts, index))
       return `The policy denies the action ${id}, so nobody can edit it`;
     const problem = findParametersProblem(schema, parameters);
     if (problem) return `The action ${id} can't run like this: ${problem}`;
     const hidden = findHiddenChange(
       schema,
-      actions[place]?.parameters,
+      actions[index]?.parameters,
       parameters,
     );
     if (hidden !== undefined)

@@ -38,7 +38,7 @@ export function mergeSharedActionRecords(
   own: readonly ActionRecord[],
   others: readonly OtherGate[],
 ): ActionRecord[] {
-  // An early action that was given up says nothing about the action: people can still approve it.
+  // A cancelled early action is not an outcome: approvers can still approve the action.
   const isOutcome = ({ isEarly, state }: ActionRecord) =>
     !isEarly || state !== 'notDone';
   const known = new Set(own.filter(isOutcome).map(({ place }) => place));
@@ -47,11 +47,11 @@ export function mergeSharedActionRecords(
     const byIndex = new Map(
       items.filter(isOutcome).map(item => [item.place, item]),
     );
-    for (const [place, otherIndex] of indexes) {
+    for (const [index, otherIndex] of indexes) {
       const item = byIndex.get(otherIndex);
-      if (!item || known.has(place)) continue;
-      known.add(place);
-      shared.push({ ...item, place, otherGate: name });
+      if (!item || known.has(index)) continue;
+      known.add(index);
+      shared.push({ ...item, place: index, otherGate: name });
     }
   }
   return [...shared, ...own];

@@ -2,8 +2,9 @@ import type { GatePolicyReport } from '@agent-workloads/backstage-plugin-agent-w
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 
 /**
- * The shipped policy changes with an update of the portal, and nobody decided that for the gates that wait. So each gate
- * keeps the revision that judged it first. Older gates have only that of the last verdict, which includes the settings.
+ * The shipped policy changes with a plugin upgrade, which nobody decided for the gates that are already waiting. So
+ * each gate keeps the revision that first evaluated it. Older gates have only the revision of the last verdict, which
+ * includes the settings.
  */
 export function getInitialPolicyRevision(
   before: Pick<GatePolicyReport, 'shipped' | 'revision'> = {},

@@ -1,6 +1,5 @@
 import type { GateStatistics } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** An ended gate. */
 export interface EndedGate {
   openedAt: string;
   at: string;
@@ -8,7 +7,7 @@ export interface EndedGate {
   byPolicy: boolean;
 }
 
-/** How gates ended, and how long people needed for their decisions. */
+/** How gates ended, and how long approvers took to decide. */
 export function computeGateStatistics(
   name: string,
   gates: readonly EndedGate[],
@@ -20,8 +19,10 @@ export function computeGateStatistics(
     .filter(({ outcome }) => outcome !== 'TimedOut')
     .map(({ openedAt, at }) => (Date.parse(at) - Date.parse(openedAt)) / 1000)
     .sort((a, b) => a - b);
-  const atPart = (part: number) =>
-    seconds[Math.min(seconds.length - 1, Math.floor(seconds.length * part))];
+  const percentile = (fraction: number) =>
+    seconds[
+      Math.min(seconds.length - 1, Math.floor(seconds.length * fraction))
+    ];
   return {
     name,
     gates: gates.length,
@@ -30,13 +31,13 @@ export function computeGateStatistics(
     rejected: count('Rejected'),
     expired: count('TimedOut'),
     ...(seconds.length > 0 && {
-      medianSeconds: Math.round(atPart(0.5) ?? 0),
-      p95Seconds: Math.round(atPart(0.95) ?? 0),
+      medianSeconds: Math.round(percentile(0.5) ?? 0),
+      p95Seconds: Math.round(percentile(0.95) ?? 0),
     }),
   };
 }
 
-/** The same for each value of a field, the largest group first. */
+/** Statistics grouped by name, the largest group first. */
 export function groupGateStatistics<G extends EndedGate>(
   gates: readonly G[],
   nameOf: (gate: G) => string,

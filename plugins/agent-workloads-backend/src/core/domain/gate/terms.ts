@@ -14,13 +14,15 @@ export interface EffectiveTerms {
   tightened: string[];
 }
 
-/** The part of the portal's config that affects terms. */
+/** The part of app-config that affects terms. */
 export type TermsSettings = Pick<
   DomainSettings,
   'approvalFloor' | 'defaultApprovers' | 'unknownRequester'
 >;
 
-/** The terms of an attempt's gates: the strictest of the workload's terms and the floors of portal and pipeline. */
+/**
+ * The terms of an attempt's gates: the strictest of the workload's terms and the floors of app-config and the pipeline.
+ */
 export function computeEffectiveTerms(options: {
   spec: DefaultedSpec;
   pipelineFloor: ApprovalFloor;
@@ -28,7 +30,7 @@ export function computeEffectiveTerms(options: {
   requester: string | undefined;
 }): EffectiveTerms {
   const { spec, pipelineFloor, settings, requester } = options;
-  const wished: GateTerms = {
+  const requested: GateTerms = {
     mode: spec.approval.mode,
     approvers: [...(spec.approval.approvers ?? [])],
     requiredApprovals: spec.approval.requiredApprovals,
@@ -39,17 +41,17 @@ export function computeEffectiveTerms(options: {
     threshold: spec.autoApproveThreshold,
     opaPolicy: spec.opaPolicy,
   };
-  const ofPortal = applyApprovalFloor(wished, settings.approvalFloor);
+  const withConfigFloor = applyApprovalFloor(requested, settings.approvalFloor);
   let terms = applyApprovalFloor(
-    ofPortal,
+    withConfigFloor,
     restrictPipelineFloor(settings.approvalFloor, pipelineFloor),
   );
-  // The requester may also have written the pipeline, so only the portal's config can allow self-approval.
+  // The requester may also have written the pipeline, so only app-config can allow self-approval.
   if (!settings.approvalFloor.allowSelfApproval)
     terms = { ...terms, allowSelfApproval: false };
   if (!terms.approvers?.length)
     terms = { ...terms, approvers: [...settings.defaultApprovers] };
-  // Groups that must take part need the right to.
+  // Groups in `mustInclude` must also be allowed to approve.
   const limited = [settings.approvalFloor, pipelineFloor].some(
     ({ approvers }) => approvers?.length,
   );
@@ -62,7 +64,7 @@ export function computeEffectiveTerms(options: {
       ...terms,
       requiredApprovals: Math.max(terms.requiredApprovals, 2),
     };
-  const tightened = describeTightenedTerms(wished, terms);
+  const tightened = describeTightenedTerms(requested, terms);
   const { mustInclude, escalateTo, ...rest } = terms;
   return {
     terms: {
@@ -75,15 +77,18 @@ export function computeEffectiveTerms(options: {
   };
 }
 
-/** A pipeline may only narrow the portal's approvers. It can't name others: group membership is unknown here. */
+/** A pipeline may only narrow the approvers from app-config. It can't name others: group membership is unknown here. */
 function restrictPipelineFloor(
-  portal: ApprovalFloor,
+  configFloor: ApprovalFloor,
   pipeline: ApprovalFloor,
 ): ApprovalFloor {
   return {
     ...pipeline,
-    approvers: restrictApprovers(pipeline.approvers ?? [], portal.approvers),
-    escalateTo: restrictEscalation(pipeline.escalateTo ?? [], portal),
+    approvers: restrictApprovers(
+      pipeline.approvers ?? [],
+      configFloor.approvers,
+    ),
+    escalateTo: restrictEscalation(pipeline.escalateTo ?? [], configFloor),
   };
 }
 
@@ -119,39 +124,42 @@ export function applyApprovalFloor(
   };
 }
 
-/** A floor that names approvers also limits who decides later, unless it names others for that. */
-function restrictEscalation(wished: string[], floor: ApprovalFloor): string[] {
+/** A floor that names approvers also limits who can decide after an escalation, unless it names others for that. */
+function restrictEscalation(
+  requested: string[],
+  floor: ApprovalFloor,
+): string[] {
   const { approvers = [], escalateTo = [] } = floor;
   const allowed = [...approvers, ...escalateTo];
-  if (allowed.length === 0) return wished;
-  const shared = wished.filter(ref => includesRef(allowed, ref));
+  if (allowed.length === 0) return requested;
+  const shared = requested.filter(ref => includesRef(allowed, ref));
   return shared.length > 0 ? shared : [...escalateTo];
 }
 
-function union(one: readonly string[] = [], other: readonly string[] = []) {
-  return [...one, ...other.filter(ref => !includesRef(one, ref))];
+function union(refs: readonly string[] = [], other: readonly string[] = []) {
+  return [...refs, ...other.filter(ref => !includesRef(refs, ref))];
 }
 
-/** Entity refs are the same in every letter case. */
+/** Entity refs are case-insensitive. */
 function includesRef(refs: readonly string[], ref: string): boolean {
-  return refs.some(one => one.toLowerCase() === ref.toLowerCase());
+  return refs.some(candidate => candidate.toLowerCase() === ref.toLowerCase());
 }
 
 function pickStricter<T extends string>(
   order: readonly T[],
-  wished: T,
+  requested: T,
   floor: T | undefined,
 ): T {
-  if (floor === undefined) return wished;
-  return order.indexOf(floor) > order.indexOf(wished) ? floor : wished;
+  if (floor === undefined) return requested;
+  return order.indexOf(floor) > order.indexOf(requested) ? floor : requested;
 }
 
 function restrictApprovers(
-  wished: string[],
+  requested: string[],
   floor: string[] | undefined,
 ): string[] {
-  if (!floor?.length) return wished;
-  const shared = wished.filter(ref => includesRef(floor, ref));
+  if (!floor?.length) return requested;
+  const shared = requested.filter(ref => includesRef(floor, ref));
   return shared.length > 0 ? shared : [...floor];
 }
 
@@ -166,9 +174,12 @@ const TERM_FIELD_PATHS: ReadonlyArray<[keyof GateTerms, string]> = [
   ['opaPolicy', 'opaPolicy'],
 ];
 
-function describeTightenedTerms(wished: GateTerms, terms: GateTerms): string[] {
+function describeTightenedTerms(
+  requested: GateTerms,
+  terms: GateTerms,
+): string[] {
   return TERM_FIELD_PATHS.flatMap(([key, label]) => {
-    const [before, after] = [wished[key], terms[key]].map(formatTermValue);
+    const [before, after] = [requested[key], terms[key]].map(formatTermValue);
     // Adding approvers is not stricter if the workload names none.
     if (before === after || before === '') return [];
     return [`${label} is ${after} instead of ${before}`];

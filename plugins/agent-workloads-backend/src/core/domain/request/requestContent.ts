@@ -10,11 +10,14 @@ import {
 import { InputError } from '@backstage/errors';
 import { isRecord } from '../run/nodeShape';
 
-/** What a program asks. The digests of gates cover these bytes, so the same request must always give the same ones. */
+/**
+ * The content of a client's request. Gate digests cover these bytes, so the same request must always produce the same
+ * ones.
+ */
 export interface RequestContent {
   /** The text of `proposal.json`. */
   proposal: string;
-  /** Names of the files for people, with their content in Base64. */
+  /** Names of the evidence files, with their content in Base64. */
   evidence: Array<[name: string, base64: string]>;
   /** What the policy sees as the outputs of the step `ask`. */
   outputs: { template: string; parameters: string };
@@ -26,7 +29,7 @@ type RequestFileInput = NonNullable<ApprovalRequest['files']>[number];
 const MAX_BYTES = 512 * 1024;
 const ORIGIN_FILE = 'request.md';
 
-/** Throws what the gate would say, before anybody is asked. */
+/** Throws the errors that the gate would report, before any approver is asked. */
 export function buildRequestContent(request: ApprovalRequest): {
   content: RequestContent;
   proposal: Proposal;
@@ -53,17 +56,18 @@ export function buildRequestContent(request: ApprovalRequest): {
     ...(origin ? [buildOriginFile(origin)] : []),
     ...(request.files ?? []).map(decodeRequestFile),
   ];
-  const twice = files.find(
-    ([name], at) => files.findIndex(([other]) => other === name) < at,
+  const duplicate = files.find(
+    ([name], index) => files.findIndex(([other]) => other === name) < index,
   );
-  if (twice) throw new InputError(`Two files have the name ${twice[0]}`);
+  if (duplicate)
+    throw new InputError(`Two files have the name ${duplicate[0]}`);
   const total = files.reduce((sum, [, file]) => sum + file.length, bytes);
   if (total > MAX_BYTES)
     throw buildTooLargeError('Proposal and files', total, MAX_BYTES);
   return { proposal, content: toRequestContent(text, files, origin ?? {}) };
 }
 
-/** Reads what a program has cut into parameters. If that is no JSON, the gate says why. */
+/** Parses a request that a client split across parameters. If it is not JSON, the gate reports that. */
 export function parseChunkedRequest(text: string): RequestContent {
   let request: unknown;
   try {
@@ -108,7 +112,8 @@ function decodeRequestFile({
   if ((text && base64) || typeof (text ?? base64) !== 'string')
     throw new InputError(`The file ${name} needs either text or base64`);
   if (typeof text === 'string' && !base64) return [name, Buffer.from(text)];
-  // The program base64 breaks lines. Node would skip every other wrong character too, and people would see another file.
+  // The `base64` command wraps lines. Node would skip any other invalid character too, so approvers would see a
+  // different file.
   const packed = (base64 ?? '').replace(/\s/g, '');
   if (!/^[-\w+/]*={0,2}$/.test(packed))
     throw new InputError(
@@ -117,7 +122,7 @@ function decodeRequestFile({
   return [name, Buffer.from(packed, 'base64')];
 }
 
-/** People see the answers of a template's form as they are: Markdown in them has no effect. */
+/** Shows the values of a template's form verbatim: Markdown in them is escaped. */
 function buildOriginFile({
   template = '',
   task,
@@ -145,11 +150,11 @@ function escapeMarkdown(value: unknown): string {
 function buildTooLargeError(
   what: string,
   bytes: number,
-  most: number,
+  maxBytes: number,
 ): InputError {
   return new InputError(
     `${what} have ${Math.ceil(bytes / 1024)} KiB, and ${
-      most / 1024
+      maxBytes / 1024
     } KiB are possible. Send less, or a link`,
   );
 }

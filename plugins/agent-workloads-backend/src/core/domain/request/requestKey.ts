@@ -5,12 +5,12 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunArtifact } from '../run/RunArtifact';
 
-/** Says where the content of a request is: in the portal's database, or in the parameters of its workload. */
+/** Says where the content of a request is: in the backend's database, or in the parameters of its workload. */
 export type RequestKey =
   | { id: string; workloadUid: string; digest: string }
   | { text: string };
 
-/** What people see as the step that stored the files of a request. */
+/** The step name under which the UI shows the files of a request. */
 export const REQUEST_STEP_NAME = 'ask';
 
 /** True for the ids that `POST /approvals` gives to requests and their workloads. */
@@ -18,7 +18,7 @@ export function isRequestId(name: string): boolean {
   return /^approval-[0-9a-f]{16}$/.test(name);
 }
 
-/** Undefined if the workload is no request. */
+/** Undefined if the workload is not a request. */
 export function getRequestKey({
   name,
   workloadUid,
@@ -35,7 +35,7 @@ export function getRequestKey({
   return text === undefined ? undefined : { text };
 }
 
-/** The request of an archived attempt, if the portal holds its files. */
+/** The request of an archived attempt, if the backend holds its files. */
 export function getArchivedRequestKey(
   record: Parameters<typeof getRequestKey>[0] & {
     artifacts: readonly RunArtifact[];

@@ -35,16 +35,16 @@ export function findLostActions(
   const wasOpen =
     terms.mode === 'PolicyThenManual' &&
     isBeforeRestore(openedAt, facts.restoredAt);
-  return actions.flatMap(({ proposed, runs }, place): ActionRecord[] => {
+  return actions.flatMap(({ proposed, runs }, index): ActionRecord[] => {
     const { use, independent } = proposed;
     if (use === undefined) return [];
-    const item = work.find(one => one.place === place);
+    const item = work.find(record => record.place === index);
     const lost = {
-      place,
+      place: index,
       state: 'perhapsDone',
       message: OUTCOME_LOST_MESSAGE,
     } as const;
-    // People can still approve an early action that was given up.
+    // Approvers can still approve an early action that was cancelled.
     const isOpen = !item || (item.isEarly && item.state === 'notDone');
     if (wasApproved && runs && isOpen) {
       const by = resolution.by.at(-1) ?? POLICY_ACTOR;
@@ -56,8 +56,8 @@ export function findLostActions(
         { ...findActionDescriptor(proposed, uses), use },
         facts.withoutPeople,
       ) &&
-      !otherGates.some(({ indexes }) => indexes.has(place)) &&
-      !getPriorMatch(gate, place);
+      !otherGates.some(({ indexes }) => indexes.has(index)) &&
+      !getPriorMatch(gate, index);
     return wasOpen && mayBeEarly && !item
       ? [
           {
@@ -71,24 +71,26 @@ export function findLostActions(
   });
 }
 
-/** Puts lost actions in the place of what was recorded about them. */
+/** Replaces the existing records of lost actions. */
 export function mergeLostActions(
   work: readonly ActionRecord[] = [],
   lost: readonly ActionRecord[],
 ): ActionRecord[] {
-  const places = new Set(lost.map(({ place }) => place));
-  return [...work.filter(({ place }) => !places.has(place)), ...lost];
+  const indexes = new Set(lost.map(({ place }) => place));
+  return [...work.filter(({ place }) => !indexes.has(place)), ...lost];
 }
 
-/** Stands in for lost descriptions of actions, so that a decided gate can end and show its results. None of them runs. */
+/**
+ * Stands in for lost action descriptors, so that a decided gate can end and show its results. None of the actions runs.
+ */
 export function buildPlaceholderDescriptors({
   actions,
 }: Proposal): ActionDescriptors {
-  const marks = { readOnly: false, destructive: true, idempotent: false };
+  const attributes = { readOnly: false, destructive: true, idempotent: false };
   return Object.fromEntries(
-    actions.map(one => [
-      getDescriptorKey(one),
-      { ...marks, title: one.use ?? '', input: {} },
+    actions.map(action => [
+      getDescriptorKey(action),
+      { ...attributes, title: action.use ?? '', input: {} },
     ]),
   );
 }

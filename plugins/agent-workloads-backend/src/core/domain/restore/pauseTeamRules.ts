@@ -6,7 +6,10 @@ const REASON = {
     "A team rule would pass this, but the database was lost or restored today, so it is unknown how much of today's limit is left.",
 };
 
-/** The platform's verdict without the permission for team rules, and with the reason for each action that they would have passed. */
+/**
+ * The platform's verdict without the permission for team rules, and with the reason for each action that they would
+ * have auto-approved.
+ */
 export function pauseTeamRules(
   { teamsMayOverrule: _frame, ...platform }: PolicyVerdict,
   actionIds: readonly string[],

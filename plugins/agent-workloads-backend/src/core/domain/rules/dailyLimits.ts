@@ -6,18 +6,18 @@ import {
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { AutoApproval, TeamRule } from './teamRule';
 
-/** The portal reads all passes of a day to count them. */
+/** The controller reads all of a day's auto-approvals to count them. */
 export const MAX_ACTIONS_PER_DAY = 10_000;
 
 export type TeamRuleLimits = Pick<TeamRule, 'amountPerDay' | 'actionsPerDay'>;
 
-/** What team rules passed. */
+/** What team rules have auto-approved. */
 export interface AutoApprovalTotals {
   actions: number;
   sums: Money[];
 }
 
-/** What passed on one day in a pipeline: by all rules, and by each one. */
+/** One day's auto-approvals in a pipeline: in total, and per rule. */
 export type DailyUsage = ReadonlyMap<string, AutoApprovalTotals>;
 
 /** No rule has this name. */
@@ -25,7 +25,7 @@ export const ALL_RULES = '';
 
 export const EMPTY_TOTALS: AutoApprovalTotals = { actions: 0, sums: [] };
 
-/** Exact, as all sums of the portal. */
+/** Exact, like all sums in the backend. */
 function sumByCurrency(amounts: readonly Money[]): Money[] {
   const actions = amounts.map(({ value: amount, currency }) => ({
     parameters: { amount, currency },
@@ -34,18 +34,23 @@ function sumByCurrency(amounts: readonly Money[]): Money[] {
 }
 
 export function addAutoApprovals(
-  spent: DailyUsage,
-  passes: ReadonlyArray<Omit<AutoApproval, 'place'>>,
+  usage: DailyUsage,
+  autoApprovals: ReadonlyArray<Omit<AutoApproval, 'place'>>,
 ): DailyUsage {
-  const next = new Map(spent);
-  for (const name of new Set([ALL_RULES, ...passes.map(({ rule }) => rule)])) {
-    const own = passes.filter(({ rule }) => [rule, ALL_RULES].includes(name));
-    const { actions, sums } = spent.get(name) ?? EMPTY_TOTALS;
+  const next = new Map(usage);
+  for (const name of new Set([
+    ALL_RULES,
+    ...autoApprovals.map(({ rule }) => rule),
+  ])) {
+    const matching = autoApprovals.filter(({ rule }) =>
+      [rule, ALL_RULES].includes(name),
+    );
+    const { actions, sums } = usage.get(name) ?? EMPTY_TOTALS;
     next.set(name, {
-      actions: actions + own.length,
+      actions: actions + matching.length,
       sums: sumByCurrency([
         ...sums,
-        ...own.flatMap(({ amount }) => amount ?? []),
+        ...matching.flatMap(({ amount }) => amount ?? []),
       ]),
     });
   }
@@ -76,36 +81,36 @@ function findExceededDailyLimit(
   return `${formatMoney(limit, 'en')} a day`;
 }
 
-/** Names the limit of the rule or of the frame that this pass would exceed. Undefined if there is room. */
+/** Names the rule's or the platform's limit that this auto-approval would exceed. Undefined if it is within both. */
 export function findDailyLimitBlocker(
-  spent: DailyUsage,
+  usage: DailyUsage,
   { rule: name, amount }: Omit<AutoApproval, 'place'>,
   { frame, rule }: { frame: TeamFrame; rule: TeamRuleLimits },
 ): string | undefined {
-  const ofRule = findExceededDailyLimit(
+  const ruleLimit = findExceededDailyLimit(
     rule,
-    spent.get(name) ?? EMPTY_TOTALS,
+    usage.get(name) ?? EMPTY_TOTALS,
     amount,
   );
-  if (ofRule) return `it allows ${ofRule}`;
-  const ofFrame = findExceededDailyLimit(
+  if (ruleLimit) return `it allows ${ruleLimit}`;
+  const platformLimit = findExceededDailyLimit(
     frame,
-    spent.get(ALL_RULES) ?? EMPTY_TOTALS,
+    usage.get(ALL_RULES) ?? EMPTY_TOTALS,
     amount,
   );
-  return ofFrame && `the platform allows this pipeline ${ofFrame}`;
+  return platformLimit && `the platform allows this pipeline ${platformLimit}`;
 }
 
-/** The limits of a rule, as far as they count. */
+/** The effective limits of a rule. */
 export function clampToPlatformLimits(
   rule: TeamRuleLimits,
   frame: TeamFrame | undefined,
 ): TeamRuleLimits {
   if (!frame) return rule;
   const { amountPerDay = {}, actionsPerDay } = rule;
-  const amounts = Object.entries(amountPerDay).map(([currency, most]) => [
+  const amounts = Object.entries(amountPerDay).map(([currency, max]) => [
     currency,
-    Math.min(most, frame.amountPerDay?.[currency] ?? 0),
+    Math.min(max, frame.amountPerDay?.[currency] ?? 0),
   ]);
   return {
     amountPerDay: Object.fromEntries(amounts),
@@ -115,7 +120,7 @@ export function clampToPlatformLimits(
   };
 }
 
-/** Limits as the API says them. */
+/** Limits as the API returns them. */
 export function toLimitsView({
   amountPerDay = {},
   actionsPerDay,

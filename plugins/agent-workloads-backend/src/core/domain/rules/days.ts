@@ -1,11 +1,11 @@
 const DAY_MS = 86_400_000;
 
-/** By time zone, because each one takes long to make. */
+/** Cached by time zone, because creating a formatter is slow. */
 const dateFormatters = new Map<string, Intl.DateTimeFormat>();
 
 /** The day in a time zone, e.g. 2026-12-24. */
 export function toLocalDay(time: Date | string, timeZone: string): string {
-  const calendar =
+  const formatter =
     dateFormatters.get(timeZone) ??
     new Intl.DateTimeFormat('en-US', {
       timeZone,
@@ -13,8 +13,8 @@ export function toLocalDay(time: Date | string, timeZone: string): string {
       month: '2-digit',
       day: '2-digit',
     });
-  dateFormatters.set(timeZone, calendar);
-  const parts = calendar.formatToParts(new Date(time));
+  dateFormatters.set(timeZone, formatter);
+  const parts = formatter.formatToParts(new Date(time));
   return ['year', 'month', 'day']
     .map(type => parts.find(part => part.type === type)?.value)
     .join('-');

@@ -1,15 +1,15 @@
 import type { RuleOrigin } from './teamRule';
 
-/** By the name of the rule. A rule that is gone stays, because somebody can load its text again. */
+/** By the name of the rule. A removed rule is kept, because somebody can load its text again. */
 export type RuleOrigins = Readonly<Record<string, RuleOrigin>>;
 
-/** The last change of a policy in the portal. */
+/** The last change of a policy made through the API. */
 export interface LastPolicyChange {
   policy: string;
   origins: RuleOrigins;
 }
 
-/** Undefined if the portal does not know who wrote the rule as it stands in this text. */
+/** Undefined if the author of this version of the rule is unknown. */
 export function findRuleOrigin(
   last: LastPolicyChange | undefined,
   text: string,
@@ -30,18 +30,18 @@ export interface PolicyEdit {
   /** Who made the change, and who proposed it. */
   people: readonly string[];
   at: string;
-  /** Set if the portal changed only this rule. Any line of a text can change every rule otherwise. */
+  /** Set if the backend changed only this rule. Otherwise, any line of the text can affect every rule. */
   only?: { name: string; gates?: RuleOrigin['gates'] };
 }
 
-/** Who is behind each rule after a change. */
+/** The authors of each rule after a change. */
 export function updateRuleOrigins(
   last: LastPolicyChange | undefined,
   edit: PolicyEdit,
 ): RuleOrigins {
   const { before, after, names, only, at } = edit;
   const old = new Map(Object.entries(last?.origins ?? {}));
-  // A new name can be an old rule.
+  // A new name may be a renamed rule.
   const renamed = [...old]
     .filter(([name, { since }]) => since && !only && !names.includes(name))
     .flatMap(([, { people }]) => people);

@@ -33,15 +33,15 @@ export interface OverruleContext {
   platform: PolicyVerdict;
   own: PipelineVerdict | undefined;
   openedAt: string;
-  /** What the rules have passed today. */
+  /** What the rules have auto-approved today. */
   spent: DailyUsage;
-  /** True if the action at this place needs no room: it is counted already, or it does not run. */
-  isFree?(place: number): boolean;
-  /** True if the config takes an unknown requester for nobody who matters. */
+  /** True if the action at this index does not use up the limits: it is already counted, or it does not run. */
+  isFree?(index: number): boolean;
+  /** True if the config lets team rules apply when the requester is unknown. */
   trustsUnknown: boolean;
 }
 
-/** Stands for reasons that did not fit into a verdict, so nobody knows them. */
+/** Stands for reasons that did not fit into a verdict, and are therefore unknown. */
 const TRUNCATED_REASONS_CODE = 'more';
 
 /** Many people write one thousand as 1.000. */
@@ -51,8 +51,8 @@ const NO_AMOUNT_MESSAGE =
   "the daily limit can't count an action without the parameters amount and currency";
 
 /**
- * The only place where a team's rule takes the place of the platform's reasons. Returns the platform's verdict without the
- * reasons that are overruled, and the actions that pass because of that. It never touches a denial.
+ * The only place where a team rule overrules the platform's reasons. Returns the platform's verdict without the
+ * overruled reasons, and the actions that are auto-approved as a result. It never overrules a denial.
  */
 export function overruleWithTeamRules(facts: OverruleContext): {
   platform: PolicyVerdict;
@@ -69,71 +69,76 @@ export function overruleWithTeamRules(facts: OverruleContext): {
   )
     return { platform, passes: [] };
   const passes: AutoApproval[] = [];
-  const passed = new Map<string, ActionVerdict>();
-  const held: ActionVerdict[] = [];
+  const autoApproved = new Map<string, ActionVerdict>();
+  const blocked: ActionVerdict[] = [];
   let { spent } = facts;
-  for (const [place, action] of input.actions.entries()) {
+  for (const [index, action] of input.actions.entries()) {
     const { id } = action;
     if (!mayOverrule(platform, id, frame) || !allowsAction(own, id)) continue;
-    const found = findMatchingRule(action, place, { ...facts, spent, frame });
-    if (found?.why) held.push({ id, verdict: 'review', reasons: [found.why] });
-    else if (found) {
-      passed.set(id, {
+    const match = findMatchingRule(action, index, { ...facts, spent, frame });
+    if (match?.why)
+      blocked.push({ id, verdict: 'review', reasons: [match.why] });
+    else if (match) {
+      autoApproved.set(id, {
         id,
         verdict: 'allow',
-        reasons: [buildAutoApprovalReason(found.rule)],
+        reasons: [buildAutoApprovalReason(match.rule)],
       });
-      passes.push(found.pass);
-      if (!isFree?.(place)) spent = addAutoApprovals(spent, [found.pass]);
+      passes.push(match.pass);
+      if (!isFree?.(index)) spent = addAutoApprovals(spent, [match.pass]);
     }
   }
-  const others = (platform.actions ?? []).filter(({ id }) => !passed.has(id));
+  const others = (platform.actions ?? []).filter(
+    ({ id }) => !autoApproved.has(id),
+  );
   // The reasons against the run are only about what can still run.
   const denied = [...(platform.actions ?? []), ...(own.actions ?? [])]
     .filter(({ verdict }) => verdict === 'deny')
     .map(({ id }) => id);
-  const isWhole =
-    passed.size > 0 &&
-    input.actions.every(({ id }) => passed.has(id) || denied.includes(id));
+  const coversAllActions =
+    autoApproved.size > 0 &&
+    input.actions.every(
+      ({ id }) => autoApproved.has(id) || denied.includes(id),
+    );
   return {
     platform: {
       ...platform,
-      ...(isWhole && { verdict: 'allow', reasons: [] }),
-      actions: [...held, ...others, ...passed.values()],
+      ...(coversAllActions && { verdict: 'allow', reasons: [] }),
+      actions: [...blocked, ...others, ...autoApproved.values()],
     },
     passes,
   };
 }
 
-/** The first rule that passes an action. If none does, the first one that wants to, and why it can't. */
+/** The first rule that auto-approves an action. If none does, the first one that matches, and why it is blocked. */
 function findMatchingRule(
   action: PolicyAction,
-  place: number,
+  index: number,
   facts: OverruleContext & { frame: TeamFrame },
 ): { rule: TeamRule; pass: AutoApproval; why?: PolicyReason } | undefined {
   const { own, spent, frame, isFree } = facts;
   const { amount, problem } = getCountableAmount(action, frame);
-  const tried = (own?.rules ?? [])
+  const candidates = (own?.rules ?? [])
     .filter(rule => rule.origin && rule.actions.includes(action.id))
     .map(rule => {
-      const pass = { place, rule: rule.name, ...(amount && { amount }) };
-      const full =
-        !isFree?.(place) && findDailyLimitBlocker(spent, pass, { frame, rule });
+      const pass = { place: index, rule: rule.name, ...(amount && { amount }) };
+      const exceededLimit =
+        !isFree?.(index) && findDailyLimitBlocker(spent, pass, { frame, rule });
       const uncounted =
         problem ??
         (rule.amountPerDay && !amount ? NO_AMOUNT_MESSAGE : undefined);
       const why =
         findRuleBlocker(rule, facts) ??
         (uncounted ? buildBlockedReason('amount', uncounted) : undefined) ??
-        (full
+        (exceededLimit
           ? buildBlockedReason(
               'limit',
-              `there is no room for it today: ${full}`,
+              `there is no room for it today: ${exceededLimit}`,
             )
           : undefined);
       return { rule, pass, why };
     });
-  return tried.find(({ why }) => !why) ?? tried[0];
+  return candidates.find(({ why }) => !why) ?? candidates[0];
 }
 
 /** The amount that counts against the limits, or why they can't count the action. */
@@ -155,7 +160,7 @@ function getCountableAmount(
     return actionsPerDay === undefined
       ? { problem: 'the platform lets teams pass only actions with an amount' }
       : {};
-  // That would make room for others.
+  // A negative amount would free up the limit for other actions.
   if (amount.value.startsWith('-'))
     return { problem: 'its amount is negative' };
   return Object.hasOwn(amountPerDay, amount.currency)
@@ -180,7 +185,7 @@ function mentionsMoney(value: unknown): boolean {
   );
 }
 
-/** True if the platform leaves the action to people, and only for reasons that the frame names. */
+/** True if the platform requires a review of the action, and only for reasons that teams may overrule. */
 function mayOverrule(
   platform: PolicyVerdict,
   id: string,
@@ -188,7 +193,7 @@ function mayOverrule(
 ): boolean {
   const against = [
     platform,
-    ...(platform.actions ?? []).filter(one => one.id === id),
+    ...(platform.actions ?? []).filter(entry => entry.id === id),
   ].filter(({ verdict }) => verdict !== 'allow');
   return (
     against.length > 0 &&
@@ -205,7 +210,7 @@ function mayOverrule(
 }
 
 function allowsAction(own: PolicyVerdict, id: string): boolean {
-  const named = (own.actions ?? []).filter(one => one.id === id);
+  const named = (own.actions ?? []).filter(entry => entry.id === id);
   return (named.length > 0 ? named : [own]).every(
     ({ verdict }) => verdict === 'allow',
   );
@@ -218,7 +223,7 @@ function buildBlockedReason(code: string, why: string): PolicyReason {
   };
 }
 
-/** Why a rule passes nothing at this gate. */
+/** Why a rule auto-approves nothing at this gate. */
 function findRuleBlocker(
   { origin, until }: TeamRule,
   { input, openedAt, trustsUnknown }: OverruleContext,

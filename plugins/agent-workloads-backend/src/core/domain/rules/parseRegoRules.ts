@@ -16,13 +16,13 @@ export interface RegoRule {
   title?: string;
   /** What its author must correct. */
   problem?: string;
-  /** The codes of reasons that stand in it as texts. */
+  /** The reason codes that appear in it as string literals. */
   codes: string[];
 }
 
 const MAX_TITLE_LENGTH = 240;
 
-/** Comments and texts may contain brackets. */
+/** Comments and strings may contain brackets. */
 export const COMMENT_OR_STRING_PATTERN = /#.*|"(?:[^"\\\n]|\\.)*"|`[^`]*`/g;
 const RULE_HEAD_PATTERN = /^\s*(?:default\s+)?([A-Za-z_]\w*)/;
 /** A rule can continue on the next line without an open bracket. */
@@ -34,7 +34,7 @@ const TEAM_RULE_KEY_PATTERN = new RegExp(
 );
 const REASON_CODE_PATTERN = /"code"\s*:\s*"([^"\\]+)"/g;
 const COMMENT = /^\s*#/;
-/** YAML would refuse such a title, or cut it off. People mean the whole line. */
+/** YAML would refuse such a title, or cut it off. Authors mean the whole line. */
 const PLAIN_TITLE = /^( ?title: +)([^"'>|\s].*(?:: | #).*)$/;
 
 const metadataSchema = z.object({ title: z.string().optional() }).nullable();
@@ -59,7 +59,7 @@ export function parseRegoRules(text: string): RegoRule[] {
     .split('\n');
   const spans: Array<{ head: number; last: number }> = [];
   let depth = 0;
-  for (const [place, line] of bare.entries()) {
+  for (const [lineIndex, line] of bare.entries()) {
     const current = spans.at(-1);
     const isContinued =
       CONTINUATION_PATTERN.test(line) ||
@@ -67,13 +67,13 @@ export function parseRegoRules(text: string): RegoRule[] {
         bare[current?.last ?? -1]?.trimEnd().slice(-16) ?? '',
       );
     if (depth === 0 && RULE_HEAD_PATTERN.test(line) && !isContinued)
-      spans.push({ head: place, last: place });
-    else if (current && line.trim() !== '') current.last = place;
+      spans.push({ head: lineIndex, last: lineIndex });
+    else if (current && line.trim() !== '') current.last = lineIndex;
     depth += line.split(/[{[(]/).length - line.split(/[}\])]/).length;
   }
   return spans
-    .map(({ head, last }, place): RegoRule => {
-      const after = (spans[place - 1]?.last ?? -1) + 1;
+    .map(({ head, last }, index): RegoRule => {
+      const after = (spans[index - 1]?.last ?? -1) + 1;
       const above = lines.slice(after, head);
       const body = code.slice(head, last + 1).join('\n');
       const metadata = above.findLastIndex(line =>
@@ -88,7 +88,9 @@ export function parseRegoRules(text: string): RegoRule[] {
         teamRule: TEAM_RULE_KEY_PATTERN.exec(body)?.[1],
         codes: [
           ...new Set(
-            [...body.matchAll(REASON_CODE_PATTERN)].map(([, one = '']) => one),
+            [...body.matchAll(REASON_CODE_PATTERN)].map(
+              ([, reasonCode = '']) => reasonCode,
+            ),
           ),
         ],
         ...(metadata >= 0 &&
@@ -99,14 +101,14 @@ export function parseRegoRules(text: string): RegoRule[] {
     .map(flagDuplicateRule);
 }
 
-/** The engine takes two rules of one name for one, and fails at the first gate where they differ. */
+/** The engine merges two rules with the same name, and fails at the first gate where they differ. */
 function flagDuplicateRule(
   rule: RegoRule,
-  place: number,
+  index: number,
   all: RegoRule[],
 ): RegoRule {
   const { teamRule } = rule;
-  return teamRule && all.findIndex(one => one.teamRule === teamRule) < place
+  return teamRule && all.findIndex(other => other.teamRule === teamRule) < index
     ? {
         ...rule,
         problem: `The text has two rules ${teamRule}. Give the one in line ${
@@ -120,11 +122,11 @@ function parseMetadataTitle(
   lines: readonly string[],
   line: number,
 ): Pick<RegoRule, 'title' | 'problem'> {
-  const end = [...lines, ''].findIndex(one => !COMMENT.test(one));
-  const yaml = lines.slice(0, end).map(one =>
-    one
+  const end = [...lines, ''].findIndex(text => !COMMENT.test(text));
+  const yaml = lines.slice(0, end).map(text =>
+    text
       .replace(COMMENT, '')
-      // Texts from web pages have such spaces.
+      // Text pasted from web pages can contain non-breaking spaces.
       .replaceAll('\u00a0', ' ')
       .replace(PLAIN_TITLE, (_, key, title) => key + JSON.stringify(title)),
   );

@@ -6,10 +6,10 @@ import type {
 /** The Rego rule that has the team rules of a pipeline, by name. */
 export const TEAM_RULES_ENTRYPOINT = 'pass_alone';
 
-/** The reason of a pass has this code, followed by the name of the rule. */
+/** The reason code of an auto-approval is this prefix, followed by the name of the rule. */
 export const RULE_REASON_PREFIX = 'rule:';
 
-/** A rule in the policy of a pipeline that lets actions pass alone, as it answered for one input. */
+/** A rule in a pipeline's policy that auto-approves actions, as evaluated for one input. */
 export interface TeamRule {
   name: string;
   title?: string;
@@ -20,15 +20,15 @@ export interface TeamRule {
   /** By currency. */
   amountPerDay?: Readonly<Record<string, number>>;
   actionsPerDay?: number;
-  /** Undefined if the portal does not know who wrote it. */
+  /** Undefined if its author is unknown. */
   origin?: Pick<RuleOrigin, 'people' | 'since'>;
 }
 
-/** What the portal knows about the making of a rule. */
+/** Who created or changed a rule, when, and from which gates. */
 export interface RuleOrigin {
   /** Who proposed, accepted or changed it, in lower case. */
   people: readonly string[];
-  /** Its last change. Undefined if the text does not have the rule, or if it came from outside the portal. */
+  /** Its last change. Undefined if the text does not have the rule, or if it was not saved through the API. */
   since?: string;
   /** The newest of the gates that it was made from. */
   gates?: readonly GateLink[];

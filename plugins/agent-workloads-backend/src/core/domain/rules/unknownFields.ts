@@ -20,8 +20,8 @@ export interface UnknownField {
 export function findUnknownFields(decision: unknown): UnknownField[] {
   if (!isObject(decision)) return [];
   const actions = filterObjects(decision.actions);
-  const reasons = [decision, ...actions].flatMap(one =>
-    filterObjects(one.reasons),
+  const reasons = [decision, ...actions].flatMap(object =>
+    filterObjects(object.reasons),
   );
   return [
     ...listUnknownObjectFields(decision, 'decision'),
@@ -81,15 +81,17 @@ function containsVerdicts(value: unknown): boolean {
 
 /** True if the texts differ by at most one letter, or by two swapped neighbors. */
 function isOneEditAway(a: string, b: string): boolean {
-  let at = 0;
-  while (at < a.length && a[at] === b[at]) at += 1;
+  let index = 0;
+  while (index < a.length && a[index] === b[index]) index += 1;
   const restIsEqual = (skipA: number, skipB: number) =>
-    a.slice(at + skipA) === b.slice(at + skipB);
+    a.slice(index + skipA) === b.slice(index + skipB);
   return (
     restIsEqual(1, 1) ||
     restIsEqual(1, 0) ||
     restIsEqual(0, 1) ||
-    (a[at] === b[at + 1] && a[at + 1] === b[at] && restIsEqual(2, 2))
+    (a[index] === b[index + 1] &&
+      a[index + 1] === b[index] &&
+      restIsEqual(2, 2))
   );
 }
 

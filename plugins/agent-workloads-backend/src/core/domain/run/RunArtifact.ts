@@ -6,6 +6,6 @@ export interface RunArtifact {
   key: string;
   /** True if the artifact has the name of a log, and the run has no such container. */
   isOwn?: true;
-  /** True if the portal holds it, and not the object store: it is a part of a request. */
+  /** True if it is part of a request, and so is stored by the backend instead of in S3. */
   inPortal?: true;
 }

@@ -1,6 +1,6 @@
 /**
- * The fields of Argo's resources that the portal reads (argoproj.io/v1alpha1, v3.6 to v4).
- * When the portal writes an object back, it keeps all other fields.
+ * The fields of Argo's resources that the backend reads (argoproj.io/v1alpha1, v3.6 to v4). When the backend writes an
+ * object back, it keeps all other fields.
  */
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
@@ -66,7 +66,7 @@ export interface ArgoNode {
   [other: string]: unknown;
 }
 
-/** What Argo also runs at a moment of a step or of the run, e.g. at its end. */
+/** A lifecycle hook of a step or of the run, e.g. an exit handler. */
 export interface ArgoHook {
   template?: string;
   templateRef?: ArgoTask['templateRef'];
@@ -110,7 +110,7 @@ export interface ArgoWorkflowSpec {
   templates?: ArgoTemplate[];
   /** Argo merges these into every template. */
   templateDefaults?: Partial<ArgoTemplate>;
-  /** For all templates without their own, also gates and groups. */
+  /** For all templates without their own, including gates and groups. */
   retryStrategy?: Record<string, unknown>;
   workflowTemplateRef?: { name: string; clusterScope?: boolean };
   shutdown?: 'Stop' | 'Terminate';

@@ -12,8 +12,8 @@ export function getWorkflowName(
 }
 
 /**
- * Returns the attempt that a pass handles. A new attempt starts only after the previous run has ended.
- * `requested`: attempts from run requests with a valid seal.
+ * Returns the attempt to reconcile. A new attempt starts only after the previous run has ended. `requested`: attempts
+ * from run requests with a valid seal.
  */
 export function getCurrentAttempt(
   workload: Pick<AgentWorkload, 'spec' | 'status'>,

@@ -11,7 +11,9 @@ export const STEP_BLOCKED = 'StepBlocked';
 export function describeBlockedStep(
   steps: readonly NodeView[],
 ): string | undefined {
-  const step = steps.find(one => one.blocked && isPending(one));
+  const step = steps.find(
+    candidate => candidate.blocked && isPending(candidate),
+  );
   return (
     step?.blocked &&
     `${formatBlockedPrefix(step)}${formatBlockedStep(step.blocked)}`
@@ -39,18 +41,21 @@ export function findBlockedMessage({
   )?.message;
 }
 
-/** Adds to a step what only the status knows: the reconciler also reads the events of pods. */
+/** Adds to a step what only the status knows: the controller also reads the events of pods. */
 export function withBlockedStep(
   steps: NodeView[],
   status: Pick<AgentWorkloadStatus, 'conditions'>,
 ): NodeView[] {
   const text = findBlockedMessage(status);
   const step = steps.find(
-    one => isPending(one) && text?.startsWith(formatBlockedPrefix(one)),
+    candidate =>
+      isPending(candidate) && text?.startsWith(formatBlockedPrefix(candidate)),
   );
   if (text === undefined || !step || step.blocked) return steps;
   const blocked = { message: text.slice(formatBlockedPrefix(step).length) };
-  return steps.map(one => (one === step ? { ...one, blocked } : one));
+  return steps.map(candidate =>
+    candidate === step ? { ...candidate, blocked } : candidate,
+  );
 }
 
 /** A step that Argo may retry counts as running while its last try is pending. */

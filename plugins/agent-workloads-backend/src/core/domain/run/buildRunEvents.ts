@@ -16,15 +16,15 @@ const MAX_EVENTS = 500;
 const MAX_TEXT_LENGTH = 2048;
 /** Argo writes it on its events about steps. */
 const NODE_ID_ANNOTATION = 'workflows.argoproj.io/node-id';
-/** Argo says that a step runs also if it failed at once. The next event says so. */
+/** Argo reports a step as running even if it failed immediately. The next event reports the failure. */
 const FAILED_START = /^WorkflowNodeRunning: .+?: /s;
-/** The portal's own events are in plain words already. */
+/** The controller's own events need no rewording. */
 const WORKLOAD_KIND = 'AgentWorkload';
 
 type Run = Pick<AttemptView, 'nodes' | 'workflowName'>;
 type StepRef = Pick<RunEvent['about'], 'step' | 'nodeId'>;
 
-/** What happened in a run, newest first. Counts equal events together. `mask` removes secrets. */
+/** What happened in a run, newest first. Aggregates identical events. `mask` removes secrets. */
 export function buildRunEvents(
   events: readonly KubeEvent[],
   run: Run,
@@ -38,7 +38,7 @@ export function buildRunEvents(
       at: getLastEventTime(event).toISOString(),
       step: stepOf(event),
     }))
-    // Argo also tells about groups of steps, which nobody sees.
+    // Argo also emits events for step groups, which the UI does not show.
     .filter(({ event, step }) => step.nodeId || !getEventNodeId(event))
     .filter(({ event }) => !FAILED_START.test(formatRawEvent(event)))
     .sort(
@@ -48,16 +48,18 @@ export function buildRunEvents(
     );
   for (const { event, at, step } of newestFirst) {
     const { kind = '', name = '' } = event.involvedObject ?? {};
-    const own = kind === WORKLOAD_KIND;
+    const isWorkloadEvent = kind === WORKLOAD_KIND;
     const original = formatRawEvent(event);
-    const message = own ? event.message ?? original : describeKubeEvent(event);
+    const message = isWorkloadEvent
+      ? event.message ?? original
+      : describeKubeEvent(event);
     const view: RunEvent = {
       at,
       count: event.series?.count ?? event.count ?? 1,
       severity: event.type === 'Warning' ? 'Warning' : 'Normal',
       about: { kind, name, ...step },
       message: truncate(mask(message), MAX_TEXT_LENGTH),
-      ...(!own &&
+      ...(!isWorkloadEvent &&
         message !== original && {
           original: truncate(mask(original), MAX_TEXT_LENGTH),
         }),
@@ -70,7 +72,7 @@ export function buildRunEvents(
   return [...found.values()];
 }
 
-/** Finds the step of an event by the pod, or by what Argo wrote on it. */
+/** Finds the step of an event by the pod, or by Argo's node id annotation. */
 function createStepFinder(run: Run): (event: KubeEvent) => StepRef {
   const pods = listRunPods(run).map(({ podName, node, step }) => ({
     podName,

@@ -31,7 +31,7 @@ const LEAF_NODE_TYPES = new Set([
 const MAX_VALUE_LENGTH = 4096;
 /** A step can have many tries. */
 const MAX_FAILURE_LENGTH = 512;
-/** Each item of a loop has a line to each item of the next loop. */
+/** Each item of a loop has an edge to each item of the next loop. */
 const MAX_EDGES = 20_000;
 
 class NodeIndex {
@@ -81,33 +81,36 @@ class NodeIndex {
 }
 
 /**
- * Builds the steps and gates that people see. Includes those that have not started. Leaves out groups and single tries.
- * `children` are the next steps and gates.
+ * Builds the steps and gates that the UI shows. Includes those that have not started. Leaves out groups and single
+ * tries. `children` are the next steps and gates.
  */
 export function buildStepGraph(options: StepGraphOptions): NodeView[] {
   const { plan, workflowName = '' } = options;
   const index = new NodeIndex(options.nodes);
-  const viewsOf = new Map<string, NodeView[]>();
+  const viewsByPath = new Map<string, NodeView[]>();
   for (const step of plan) {
     const members = index.listStepNodes(
       `${workflowName}${step.path}`,
       step.loop,
     );
     const views = members.map(node => toNodeView(node, index));
-    viewsOf.set(
+    viewsByPath.set(
       step.path,
       views.length > 0 ? views : [toPlannedNodeView(step, workflowName, index)],
     );
   }
-  let room = MAX_EDGES;
+  let remainingEdges = MAX_EDGES;
   for (const step of plan)
     for (const before of step.after)
-      for (const view of viewsOf.get(before) ?? []) {
-        const next = (viewsOf.get(step.path) ?? []).slice(0, room);
+      for (const view of viewsByPath.get(before) ?? []) {
+        const next = (viewsByPath.get(step.path) ?? []).slice(
+          0,
+          remainingEdges,
+        );
         view.children.push(...next.map(({ id }) => id));
-        room -= next.length;
+        remainingEdges -= next.length;
       }
-  const planned = [...viewsOf.values()].flat();
+  const planned = [...viewsByPath.values()].flat();
   const shown = new Set(planned.map(view => view.id));
   // A skipped group has a node like a step's. The graph shows the group's steps instead.
   const groups = new Set(
@@ -218,15 +221,15 @@ function getNodeMessage(
 ): string | undefined {
   const last = tries.at(-1)?.message ?? node.message;
   if (!hasFailed(node)) return node.message ?? last;
-  const words = last && describeStepFailure(last);
-  return words && tries.length > 1
-    ? `${words} (tried ${tries.length} times)`
-    : words;
+  const failure = last && describeStepFailure(last);
+  return failure && tries.length > 1
+    ? `${failure} (tried ${tries.length} times)`
+    : failure;
 }
 
-/** Why a step or try failed, in plain words. Of a traceback only the cause, because the log has all of it. */
-function describeStepFailure(written: string): string {
-  const message = withoutTerminalCodes(written);
+/** Why a step or try failed, in readable form. A traceback is reduced to its cause, because the log has the rest. */
+function describeStepFailure(rawMessage: string): string {
+  const message = withoutTerminalCodes(rawMessage);
   return (
     describePodRejection(message) ??
     describeMissingOutput(message) ??
@@ -238,7 +241,7 @@ function describeStepFailure(written: string): string {
 const POD_REJECTED_PATTERN =
   /^(?:task '[^']+' errored: )?(?:pods? "[^"]+" is (?:forbidden|invalid)|admission webhook "[^"]+" denied)/i;
 
-/** Why the cluster refused a pod. Argo gives up at once then, unless only a quota is full. */
+/** Why the cluster rejected a pod. Argo then fails the step immediately, unless the cause is an exceeded quota. */
 function describePodRejection(message: string): string | undefined {
   const problem = POD_REJECTED_PATTERN.test(message)
     ? findKnownPodProblem(message)

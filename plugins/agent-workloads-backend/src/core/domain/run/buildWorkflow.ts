@@ -18,7 +18,7 @@ import type { WorkloadSeals } from '../seals/WorkloadSeals';
 import type { DomainSettings } from '../workload/settings';
 import { applySpecDefaults, type DefaultedSpec } from '../workload/spec';
 
-/** Argo's controllers with an `instanceID` take only what has it. Authors set it on the pipeline. */
+/** An Argo controller with an `instanceID` only handles Workflows with this label. Authors set it on the pipeline. */
 const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
 
 export interface BuildWorkflowOptions {
@@ -33,7 +33,7 @@ export interface BuildWorkflowOptions {
   settings: DomainSettings;
 }
 
-/** Parameters that the portal fills from the workload's own fields. */
+/** Parameters that the controller fills from the workload's own fields. */
 export function getBuiltInParameters(
   workload: AgentWorkload,
   feedback = '',
@@ -66,11 +66,11 @@ export function toResourceParameters(
   resources: DefaultedSpec['resources'],
 ): Record<string, string> {
   const entries = (['requests', 'limits'] as const).flatMap(kind =>
-    (['cpu', 'memory'] as const).flatMap(what => {
-      const value = resources?.[kind]?.[what];
+    (['cpu', 'memory'] as const).flatMap(resource => {
+      const value = resources?.[kind]?.[resource];
       return value === undefined
         ? []
-        : [[RESOURCE_PARAMETERS[kind][what], value] as const];
+        : [[RESOURCE_PARAMETERS[kind][resource], value] as const];
     }),
   );
   return Object.fromEntries(entries);
@@ -157,7 +157,8 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
         }),
       },
       arguments: { parameters: buildWorkflowArguments(options) },
-      // Argo's deadline includes the time at gates and can't change later. The reconciler limits the rest.
+      // Argo's deadline includes the time at gates and can't change later. The controller enforces the execution
+      // timeout.
       activeDeadlineSeconds:
         spec.timeouts.execution + settings.longestHoldSeconds,
       ...(settings.ttlSecondsAfterCompletion !== undefined && {

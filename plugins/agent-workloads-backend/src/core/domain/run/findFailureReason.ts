@@ -11,7 +11,7 @@ import { hasExceededTimeout, willRepeatGates } from './runTime';
 
 /** Returns why the run failed. Undefined if it did not. */
 export function findFailureReason(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   { phase, gates }: { phase: Phase; gates: readonly WorkloadGate[] },
 ): Problem | undefined {
   if (phase !== 'Failed') return undefined;
@@ -20,18 +20,18 @@ export function findFailureReason(
     field: '',
     message,
   });
-  if (o.stage === 'lost')
+  if (observed.stage === 'lost')
     return problem(
       'WorkflowLost',
       `The Workflow ${
-        o.workload.status?.argoWorkflow?.name ?? ''
+        observed.workload.status?.argoWorkflow?.name ?? ''
       } was deleted during the run. The portal does not start it again. Check what the run has done, and run the workload again`,
     );
-  if (o.workload.metadata.deletionTimestamp && !o.run?.ended)
+  if (observed.workload.metadata.deletionTimestamp && !observed.run?.ended)
     return problem(
       'Deleted',
-      o.removedBy
-        ? `${o.removedBy} removed the environment during the run`
+      observed.removedBy
+        ? `${observed.removedBy} removed the environment during the run`
         : 'Somebody deleted the workload during the run',
     );
   const refused = gates.find(
@@ -42,8 +42,9 @@ export function findFailureReason(
       refused.state === 'Rejected' ? 'GateRejected' : 'GateTimedOut',
       describeGateEnd(refused),
     );
-  if (o.isRequestLost) return problem('RequestLost', REQUEST_LOST_MESSAGE);
-  const [replaced] = listGatesWithChangedSteps(o);
+  if (observed.isRequestLost)
+    return problem('RequestLost', REQUEST_LOST_MESSAGE);
+  const [replaced] = listGatesWithChangedSteps(observed);
   if (replaced)
     return problem(
       'PipelineChanged',
@@ -57,33 +58,33 @@ export function findFailureReason(
       'EvidenceChanged',
       `The portal stopped the run, because somebody changed its evidence after the approval at the gate ${changed.name}`,
     );
-  if (o.run?.shutdown && !o.stop && willRepeatGates(o.run))
+  if (observed.run?.shutdown && !observed.stop && willRepeatGates(observed.run))
     return problem(
       'GateRetried',
       "The portal stopped the run before its first gate, because Argo would open its gates again after a rejection. Remove retryStrategy from the pipeline, or from the workflowDefaults of Argo's config",
     );
-  const limit = o.spec.timeouts.execution;
-  if (o.run?.shutdown && o.stop)
+  const limit = observed.spec.timeouts.execution;
+  if (observed.run?.shutdown && observed.stop)
     return problem(
       'Stopped',
-      o.stop.by
-        ? `${o.run.shutdown === 'Terminate' ? 'Terminated' : 'Stopped'} by ${
-            o.stop.by
-          }`
-        : `The run stopped, because spec.shutdown is ${o.run.shutdown}`,
+      observed.stop.by
+        ? `${
+            observed.run.shutdown === 'Terminate' ? 'Terminated' : 'Stopped'
+          } by ${observed.stop.by}`
+        : `The run stopped, because spec.shutdown is ${observed.run.shutdown}`,
     );
-  if (o.run && hasExceededTimeout(o.run, limit, o.now))
+  if (observed.run && hasExceededTimeout(observed.run, limit, observed.now))
     return problem(
       'ExecutionTimeout',
       `The portal stopped the run, because its steps took longer than ${limit} s`,
     );
-  return problem('RunFailed', describeRunFailure(o));
+  return problem('RunFailed', describeRunFailure(observed));
 }
 
-function describeRunFailure(o: ObservedWorkload): string {
-  const step = o.run?.graph.find(
+function describeRunFailure(observed: ObservedWorkload): string {
+  const step = observed.run?.graph.find(
     view => view.phase === 'Failed' || view.phase === 'Error',
   );
-  const run = o.run?.message ?? 'The run failed';
+  const run = observed.run?.message ?? 'The run failed';
   return step ? `Step ${step.displayName}: ${step.message ?? step.phase}` : run;
 }

@@ -1,7 +1,7 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from './argo';
 
-/** Names of the templates whose pods the network lets reach more than the environment. */
+/** Names of the templates whose pods may reach the internet or a model, outside the environment. */
 export interface NetworkAccess {
   internet: ReadonlySet<string>;
   model: ReadonlySet<string>;
@@ -18,7 +18,7 @@ export function readNetworkAccess({ spec, status }: Workflow): NetworkAccess {
     ...(pipeline.templates ?? []),
     ...Object.values(status?.storedTemplates ?? {}),
   ];
-  const having = (label: string) =>
+  const templatesWithLabel = (label: string) =>
     new Set(
       templates
         .filter(
@@ -28,8 +28,8 @@ export function readNetworkAccess({ spec, status }: Workflow): NetworkAccess {
         .map(({ name }) => name),
     );
   return {
-    internet: having(LABELS.reachesInternet),
-    model: having(LABELS.reachesModel),
+    internet: templatesWithLabel(LABELS.reachesInternet),
+    model: templatesWithLabel(LABELS.reachesModel),
   };
 }
 

@@ -10,7 +10,7 @@ const isNamedList = (value: unknown) =>
   Array.isArray(value) &&
   value.every(item => isRecord(item) && typeof item.name === 'string');
 
-/** Checks only the fields that the portal reads. Argo writes null for times that it does not know yet. */
+/** Checks only the fields that the backend reads. Argo writes null for times that it does not know yet. */
 function isNode(node: unknown): boolean {
   if (!isRecord(node)) return false;
   const { startedAt, finishedAt, children, outputs } = node;

@@ -9,7 +9,7 @@ export type NodesReadResult =
   | { nodes: Record<string, ArgoNode>; compression?: NodeCompression }
   | { problem: string; offloaded: boolean };
 
-/** Otherwise a decompression bomb could fill the memory of every portal that watches the run. */
+/** Otherwise a decompression bomb could fill the memory of every replica that watches the run. */
 const MAX_BYTES = 64 * 1024 * 1024;
 
 const limit = { maxOutputLength: MAX_BYTES };
@@ -33,7 +33,7 @@ function zstd(): Pick<typeof zlib, 'zstdDecompressSync' | 'zstdCompressSync'> {
   return zlib;
 }
 
-/** Reads a run's nodes from where Argo keeps them. Prefers the same place as Argo's own reader (workflow/hydrator). */
+/** Reads a run's nodes from where Argo keeps them. Prefers the same source as Argo's own reader (workflow/hydrator). */
 export function readNodes(
   status: ArgoWorkflowStatus | undefined,
 ): NodesReadResult {

@@ -23,7 +23,7 @@ import { computeProgress, buildStepGraph } from './buildStepGraph';
 import type { RunArtifact } from './RunArtifact';
 import { isLogArtifact } from './stepLog';
 
-/** An Argo Workflow, translated into the portal's own model. */
+/** An Argo Workflow, translated into the backend's own model. */
 export interface Run {
   name: string;
   namespace: string;
@@ -51,7 +51,7 @@ export interface Run {
   nodesProblem?: string;
   /** Suspend nodes, waiting and ended, oldest first. */
   gates: ArgoNode[];
-  /** True if Argo tries all templates again, as the pipeline or Argo's own config says. */
+  /** True if Argo retries all templates, because of the pipeline or Argo's own config. */
   repeats: boolean;
   /** Names of the files that the steps read, see {@link listMountedFiles}. */
   mountedFiles: ReadonlySet<string>;
@@ -64,7 +64,7 @@ export interface Run {
   /** Output parameters by the step's display name. If two steps have the same name, the later one counts. */
   outputs: Record<string, { outputs: Record<string, string> }>;
   artifacts: RunArtifact[];
-  /** Set if the portal holds the files of the run. */
+  /** Set if the run is a request, whose files the backend stores. */
   request?: RequestKey;
 }
 
@@ -87,7 +87,7 @@ export function readWorkflow(
   const graph = buildStepGraph({ workflowName: metadata.name, nodes, plan });
   const leaves = listLeafNodes(graph, nodes);
   const phase = status?.phase || 'Pending';
-  const place = {
+  const artifactScope = {
     prefix: context.prefix,
     logs: listLogArtifactNames(workflow),
   };
@@ -132,10 +132,12 @@ export function readWorkflow(
     counts: countPhases(nodes),
     outputs: collectOutputs(leaves),
     artifacts: request
-      ? gates.flatMap(({ id }) => buildRequestArtifacts(id, place.prefix))
+      ? gates.flatMap(({ id }) =>
+          buildRequestArtifacts(id, artifactScope.prefix),
+        )
       : [
-          ...leaves.flatMap(node => listNodeArtifacts(node, place)),
-          ...listRetryLogs(graph, nodes, place),
+          ...leaves.flatMap(node => listNodeArtifacts(node, artifactScope)),
+          ...listRetryLogs(graph, nodes, artifactScope),
         ],
     ...(request && { request }),
   };
@@ -238,10 +240,10 @@ function listNodeArtifacts(
 function listRetryLogs(
   graph: readonly NodeView[],
   nodes: Readonly<Record<string, ArgoNode>>,
-  place: ArtifactScope,
+  artifactScope: ArtifactScope,
 ): RunArtifact[] {
   return graph
     .flatMap(({ tries = [] }) => tries.flatMap(({ id }) => nodes[id] ?? []))
-    .flatMap(node => listNodeArtifacts(node, place))
+    .flatMap(node => listNodeArtifacts(node, artifactScope))
     .filter(isLogArtifact);
 }

@@ -1,6 +1,6 @@
 import type { Run } from './readWorkflow';
 
-/** How long a run has worked, in milliseconds, without the time at its gates. */
+/** How long a run has been executing, in milliseconds, without the time at its gates. */
 export function computeExecutionMs(run: Run, now: Date): number {
   const start = Date.parse(run.startedAt ?? '');
   if (Number.isNaN(start)) return 0;
@@ -20,7 +20,7 @@ export function computeExecutionMs(run: Run, now: Date): number {
   return Math.max(0, end - start - waited);
 }
 
-/** True if the run worked longer than it may. */
+/** True if the run has exceeded its execution timeout. */
 export function hasExceededTimeout(
   run: Run,
   seconds: number,
@@ -31,26 +31,26 @@ export function hasExceededTimeout(
 
 function parseTimeOrDefault(
   text: string | undefined,
-  otherwise: number,
+  fallback: number,
 ): number {
   const time = Date.parse(text ?? '');
-  return Number.isNaN(time) ? otherwise : time;
+  return Number.isNaN(time) ? fallback : time;
 }
 
 /** Argo starts runs within seconds. */
 const START_TIMEOUT_MS = 3 * 60_000;
 
-/** From when on it is odd that Argo has not started a run. */
+/** The time after which a run that Argo has not started is overdue. */
 export function getStartDeadline({ createdAt }: Pick<Run, 'createdAt'>): Date {
   return new Date(Date.parse(createdAt) + START_TIMEOUT_MS);
 }
 
-/** True if no controller of Argo seems to take the run. */
+/** True if no Argo controller seems to have picked up the run. */
 export function isStartOverdue(
   run: Pick<Run, 'createdAt' | 'startedAt' | 'message'>,
   now: Date,
 ): boolean {
-  // A controller that only waits, e.g. for other runs, says so.
+  // A controller that is only waiting, e.g. for other runs, sets a message.
   const isSilent = run.startedAt === undefined && run.message === undefined;
   return isSilent && now >= getStartDeadline(run);
 }
@@ -64,5 +64,7 @@ export function willRepeatGates({
   plan,
   gates,
 }: Pick<Run, 'repeats' | 'plan' | 'gates'>): boolean {
-  return repeats && gates.length === 0 && plan.some(one => one.kind === 'gate');
+  return (
+    repeats && gates.length === 0 && plan.some(step => step.kind === 'gate')
+  );
 }

@@ -10,8 +10,8 @@ const MAX_POD_PREFIX_LENGTH = 242;
 
 /**
  * True for the log of a container, which Argo stores as the artifact `<container>-logs` with a key that ends with
- * `/<container>.log`. Agents can use such names for their own files. So the run says which containers it has, and only in
- * older records the key decides.
+ * `/<container>.log`. Agents can use such names for their own files. So the run's containers decide (`isOwn`), and the
+ * key alone decides only in older records.
  */
 export function isLogArtifact({
   artifact,
@@ -59,7 +59,7 @@ export interface StepPod {
   podName: string;
 }
 
-/** The pods of a run, also those that Argo could not create. */
+/** The pods of a run, including those that Argo could not create. */
 export function listRunPods({
   nodes,
   workflowName,

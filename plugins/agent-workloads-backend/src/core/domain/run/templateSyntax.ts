@@ -4,8 +4,8 @@ import type { ArgoWorkflowSpec } from './argo';
 const REFERENCE = /workflow\.parameters(?:\.|\[\\?["'])?([-\w]*)/g;
 
 /**
- * True if Argo would read the value as a template: `{{…}}` in a value can show the controller's secrets. A brace at the
- * end could meet another one.
+ * True if Argo would read the value as a template: `{{…}}` in a value can expose the Argo controller's secrets. A brace
+ * at the end could combine with another one.
  */
 export function hasTemplateSyntax(value: string): boolean {
   return value.includes('{{') || value.endsWith('{');

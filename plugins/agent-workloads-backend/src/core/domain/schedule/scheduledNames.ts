@@ -5,7 +5,7 @@ import {
 
 const MINUTE_MS = 60_000;
 
-/** The name of the workload for one time of a schedule. So no time is launched twice. */
+/** The workload name for one scheduled time. It is deterministic, so no time is launched twice. */
 export function getScheduledWorkloadName(schedule: string, time: Date): string {
   return `${schedule}-${Math.floor(time.getTime() / MINUTE_MS)}`;
 }
@@ -15,7 +15,10 @@ export function getNextMinute(time: Date): Date {
   return new Date((Math.floor(time.getTime() / MINUTE_MS) + 1) * MINUTE_MS);
 }
 
-/** Dates such as 20261222 are smaller, so a workload of a person that ends with one is no run of a schedule. */
+/**
+ * Dates such as 20261222 are smaller, so a user's workload whose name ends with a date is not mistaken for a scheduled
+ * run.
+ */
 export const MIN_EPOCH_MINUTE = 29_000_000;
 
 /** Whether a schedule gave a workload this name. The archive has no labels. */

@@ -20,14 +20,14 @@ export type SealKind =
   | 'nothing-found'
   | 'node-message';
 
-/** Seals records with an HMAC over their content and place. The config sets the key. */
+/** Seals records with an HMAC over their content and scope. The config sets the key. */
 export interface Sealer {
-  /** Returns the HMAC-SHA-256, in hex, of kind, place and content as canonical JSON (RFC 8785). */
-  seal(kind: SealKind, place: SealScope, content: unknown): string;
+  /** Returns the HMAC-SHA-256, in hex, of kind, scope and content as canonical JSON (RFC 8785). */
+  seal(kind: SealKind, scope: SealScope, content: unknown): string;
   /** Checks a seal in constant time. */
   verify(
     kind: SealKind,
-    place: SealScope,
+    scope: SealScope,
     content: unknown,
     mac: string | undefined,
   ): boolean;

@@ -35,26 +35,26 @@ import { verifyScheduledBy } from './scheduledBy';
 type Escalation = NonNullable<WorkloadGate['escalation']>;
 type NothingFound = NonNullable<WorkloadGate['nothingFound']>;
 
-/** The record of a gate, and what the portal wrote of it. */
+/** A gate record after its seals were verified. */
 export interface VerifiedGate {
-  /** As it is stored, but without additions that the portal did not record. */
+  /** The stored record, without additions that lack a valid seal. */
   record: WorkloadGate;
-  /** False if somebody changed what is fixed since the gate opened. Then nothing in the record counts. */
+  /** False if a field that is fixed when the gate opens was changed. In that case, nothing in the record counts. */
   trusted: boolean;
   /**
-   * The decisions that the portal recorded, in the order in which people made them. People who write to the status can
-   * change its order, and then a withdrawn approval would count again.
+   * The decisions with a valid seal, sorted by time. Anyone with write access to the status can reorder it, which would
+   * make a withdrawn approval count again.
    */
   decisions: GateDecision[];
-  /** The outcome that the portal recorded, unless it took it back. */
+  /** The sealed outcome, unless the controller withdrew it. */
   resolution?: RecordedResolution;
 }
 
-/** What people asked for in the portal. */
+/** The run and stop requests that were made through the backend. */
 export interface VerifiedRequests {
   requests: RunRequest[];
   stopRequest?: StopRequest;
-  /** Messages about requests that somebody else wrote. */
+  /** Messages about requests with an invalid seal. */
   tampered: string[];
 }
 
@@ -67,16 +67,16 @@ export interface AttemptStart {
 }
 
 /**
- * The door for the records of one workload. It tells what the portal wrote from what somebody else wrote, and seals what the
- * portal writes.
+ * The trust boundary for the records of one workload. It seals what the backend writes, and tells those records apart
+ * from what anyone else wrote.
  *
- * Who launched a run and who approved it stands in the workload itself, so that nothing gets lost with the portal. But other
- * people and programs can write there too. Without seals, they could add an approval, loosen the terms of a gate, or name
- * another requester. So each record has an HMAC with a key that only the portal knows. It covers the content, the kind and
- * the place of the record, so a copy is worth nothing at another gate or workload.
+ * The requester and the approvers are stored in the workload itself, so they survive the loss of the backend. But other
+ * users and clients can write there too. Without seals, they could add an approval, loosen the terms of a gate, or name
+ * another requester. So each record has an HMAC with a key that only the backend knows. It covers the content, kind and
+ * scope of the record, so a copy is invalid at another gate or workload.
  *
- * A record without a valid seal does not count. The code behind this door never sees it, and does not check again. Read
- * `contents.ts` first: it says what a seal covers. `docs/decisions/0002-seals.md` lists all records.
+ * A record without a valid seal is ignored. Code behind this boundary never sees it, and does not verify again. Read
+ * `contents.ts` first: it defines what a seal covers. `docs/decisions/0002-seals.md` lists all records.
  */
 export class WorkloadSeals {
   readonly #sealer: Sealer;
@@ -110,7 +110,7 @@ export class WorkloadSeals {
     };
   }
 
-  /** The gate with only what the portal recorded. Undefined if somebody changed the gate itself. */
+  /** The gate with only its validly sealed parts. Undefined if the gate's own seal is invalid. */
   getTrustedGate(stored: WorkloadGate): WorkloadGate | undefined {
     const { record, trusted, decisions, resolution } = this.readGate(stored);
     const { resolution: _resolution, ...rest } = record;
@@ -119,7 +119,7 @@ export class WorkloadSeals {
       : undefined;
   }
 
-  /** True if the portal recorded this decision for this gate. */
+  /** True if the backend recorded this decision for this gate. */
   hasRecorded(gate: GateKey, decision: GateDecision): boolean {
     return this.#verify('decision', bindToGate(gate, decision));
   }
@@ -128,8 +128,8 @@ export class WorkloadSeals {
     runRequests = [],
     stopRequest,
   }: AgentWorkloadStatus = {}): VerifiedRequests {
-    const requests = runRequests.filter(one =>
-      this.#verify('run-request', one),
+    const requests = runRequests.filter(request =>
+      this.#verify('run-request', request),
     );
     const isStopped = stopRequest && this.#verify('stop-request', stopRequest);
     return {
@@ -137,7 +137,7 @@ export class WorkloadSeals {
       ...(isStopped && { stopRequest }),
       tampered: [
         ...runRequests
-          .filter(one => !requests.includes(one))
+          .filter(request => !requests.includes(request))
           .map(({ id }) => `run request ${id} does not hold its seal`),
         ...(stopRequest && !isStopped
           ? [`the stop request of ${stopRequest.by} does not hold its seal`]
@@ -181,14 +181,14 @@ export class WorkloadSeals {
     }
   }
 
-  /** The outcome in the message of a gate's node. Undefined unless the portal wrote it for this gate. */
+  /** The outcome in the message of a gate's node. Undefined unless the controller wrote it for this gate. */
   readNodeMessage(
     gate: GateKey,
     message: string | undefined,
   ): NodeResolution | undefined {
-    const said = parseNodeMessage(message);
-    if (!said) return undefined;
-    const { mac, ...resolution } = said;
+    const parsed = parseNodeMessage(message);
+    if (!parsed) return undefined;
+    const { mac, ...resolution } = parsed;
     return this.#verify('node-message', {
       ...bindToGate(gate, resolution),
       mac,
@@ -197,7 +197,7 @@ export class WorkloadSeals {
       : undefined;
   }
 
-  /** Creates the record of a gate that opens. What it has now never changes. */
+  /** Creates the record of a gate that is opening. The sealed fields never change afterwards. */
   sealGate(gate: SealedGate): WorkloadGate {
     const mac = this.#seal('gate', toSealedGateContent(gate));
     return { ...gate, state: 'Waiting', mac };
@@ -226,7 +226,7 @@ export class WorkloadSeals {
     return this.#sealForGate('resolution', gate, resolution);
   }
 
-  /** Seals why the agent proposed nothing. It has its own seal, because a cluster with older definitions drops it. */
+  /** Seals why the agent proposed nothing. It has its own seal, because a cluster with older CRDs drops it. */
   sealNothingFound(gate: GateKey, found: { summary: string }): NothingFound {
     return this.#sealForGate('nothing-found', gate, found);
   }
@@ -248,8 +248,8 @@ export class WorkloadSeals {
   }
 
   /**
-   * Builds the message of a gate's node. By its seal the portal recognizes its own outcome, even if the record in the
-   * status is lost.
+   * Builds the message of a gate's node. The seal lets the controller recognize its own outcome, even if the record in
+   * the status is lost.
    */
   sealNodeMessage(
     gate: GateKey,
@@ -268,7 +268,7 @@ export class WorkloadSeals {
     );
   }
 
-  /** The portal records no decision after an outcome that counts. So if there is one, it took the outcome back. */
+  /** The API records no decision after a valid outcome, so a later decision means that the outcome was withdrawn. */
   #verifyResolution(
     { resolution, ...gate }: WorkloadGate,
     last: GateDecision | undefined,

@@ -1,8 +1,8 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /**
- * Whether a field of a gate is fixed when the gate opens. The gate's seal covers the fixed ones, so these answers never
- * change. A cluster with older definitions drops a new field. If that field is fixed, nobody can decide there.
+ * Whether each field of a gate is fixed when the gate opens. The gate's seal covers the fixed ones, so these values
+ * must never change. A cluster with older CRDs drops a new field. If that field is fixed, no gate there can be decided.
  */
 const IS_FIXED = {
   name: true,

@@ -16,7 +16,7 @@ const VERSION = 1;
 /** The requester of an attempt. */
 export type Requester =
   | { kind: 'known'; by: string }
-  /** Nobody asked the portal for this attempt. */
+  /** The attempt was not requested through the backend. */
   | { kind: 'unknown' }
   /** A person asked for this attempt, and the spec was changed since. */
   | { kind: 'outdated'; message: string }
@@ -50,7 +50,7 @@ const toSealScope = (
   workloadUid: '',
 });
 
-/** Returns the annotation `requested-by` for a launch through the portal. */
+/** Returns the annotation `requested-by` for a launch through the backend. */
 export function sealLaunch(sealer: Sealer, launch: LaunchIdentity): string {
   const mac = sealer.seal(
     'requester',
@@ -61,13 +61,13 @@ export function sealLaunch(sealer: Sealer, launch: LaunchIdentity): string {
   return JSON.stringify({ version: VERSION, by, at, mac });
 }
 
-/** Finds the requester of a further attempt among the requests that the portal recorded. */
+/** Finds the requester of a further attempt among the verified run requests. */
 export function findAttemptRequester(
   requests: readonly RunRequest[],
   workload: AgentWorkload,
   attempt: number,
 ): Requester {
-  const request = requests.find(asked => asked.attempt === attempt);
+  const request = requests.find(candidate => candidate.attempt === attempt);
   if (!request) return { kind: 'unknown' };
   const { by, changes } = request;
   if (
@@ -92,36 +92,42 @@ export function verifyLaunchRequester(
   const { annotations, namespace, name, creationTimestamp } = workload.metadata;
   const text = annotations?.[ANNOTATIONS.requestedBy];
   if (text === undefined) return { kind: 'unknown' };
-  const said = parseAnnotation(text);
-  if (!said) return toForgedRequester("the portal can't read it");
-  if (said.version !== VERSION)
+  const annotation = parseAnnotation(text);
+  if (!annotation) return toForgedRequester("the portal can't read it");
+  if (annotation.version !== VERSION)
     return toForgedRequester(
-      `it has version ${said.version}, but this portal reads version ${VERSION}`,
+      `it has version ${annotation.version}, but this portal reads version ${VERSION}`,
     );
-  const launch = { clusterUid, namespace, name, spec: workload.spec, ...said };
+  const launch = {
+    clusterUid,
+    namespace,
+    name,
+    spec: workload.spec,
+    ...annotation,
+  };
   if (
     !sealer.verify(
       'requester',
       toSealScope(launch),
       toSealedContent(launch),
-      said.mac,
+      annotation.mac,
     )
   )
     return toForgedRequester(
       'its seal is wrong. Somebody forged or copied it, or changed spec after the launch',
     );
-  const age = Date.parse(creationTimestamp) - Date.parse(said.at);
+  const age = Date.parse(creationTimestamp) - Date.parse(annotation.at);
   if (!(Math.abs(age) <= MAX_LAUNCH_AGE_MS))
     return toForgedRequester(
       'its time does not match the creation of the workload',
     );
-  return { kind: 'known', by: said.by };
+  return { kind: 'known', by: annotation.by };
 }
 
-function toForgedRequester(why: string): Requester {
+function toForgedRequester(reason: string): Requester {
   return {
     kind: 'forged',
-    message: `The annotation ${ANNOTATIONS.requestedBy} is not valid: ${why}`,
+    message: `The annotation ${ANNOTATIONS.requestedBy} is not valid: ${reason}`,
   };
 }
 

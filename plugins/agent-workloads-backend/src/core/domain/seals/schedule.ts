@@ -7,19 +7,19 @@ import { computeDigest } from '../digest';
 import { isRecord } from '../run/nodeShape';
 import { getNonDefaultFields } from '../workload/spec';
 
-/** The person who last changed a schedule in the portal, and when. */
+/** The user who last changed a schedule through the API, and when. */
 export interface ScheduleRequester {
   by: string;
   at: string;
 }
 
-/** What a person is about to write. A new schedule has no uid yet. */
+/** A schedule change that is about to be written. A new schedule has no uid yet. */
 export interface ScheduleChangeIdentity extends ScheduleRequester {
   clusterUid: string;
   namespace: string;
   name: string;
   uid: string;
-  /** The `metadata.generation` that the write makes. */
+  /** The `metadata.generation` that the write produces. */
   generation: number;
   spec: AgentWorkloadSchedule['spec'];
 }
@@ -66,7 +66,7 @@ const toSealedContent = (change: Omit<ScheduleChangeIdentity, 'uid'>) => ({
   at: change.at,
 });
 
-/** Returns the annotation `requested-by` for a change in the portal. It is written together with the spec. */
+/** Returns the annotation `requested-by` for a change through the API. It is written together with the spec. */
 export function sealScheduleRequester(
   sealer: Sealer,
   change: ScheduleChangeIdentity,
@@ -81,18 +81,21 @@ export function sealScheduleRequester(
 }
 
 /**
- * Finds the requester of a schedule's workloads. Undefined if anybody changed the schedule outside the portal since:
- * each change raises the generation.
+ * Finds the requester of a schedule's workloads. Undefined if anybody changed the schedule outside the API since: each
+ * change increments the generation.
  */
 export function verifyScheduleRequester(
   sealer: Sealer,
   clusterUid: string,
   { metadata, spec }: AgentWorkloadSchedule,
 ): ScheduleRequester | undefined {
-  const said = parseAnnotation(metadata.annotations?.[ANNOTATIONS.requestedBy]);
-  if (!said || said.generation !== metadata.generation) return undefined;
+  const annotation = parseAnnotation(
+    metadata.annotations?.[ANNOTATIONS.requestedBy],
+  );
+  if (!annotation || annotation.generation !== metadata.generation)
+    return undefined;
   const { namespace, name, uid, creationTimestamp } = metadata;
-  const { by, at, generation, mac } = said;
+  const { by, at, generation, mac } = annotation;
   const content = toSealedContent({
     clusterUid,
     namespace,
@@ -102,7 +105,7 @@ export function verifyScheduleRequester(
     by,
     at,
   });
-  const holds = (sealedUid: string) =>
+  const isValidFor = (sealedUid: string) =>
     sealer.verify(
       'schedule-requester',
       toSealScope({ clusterUid, namespace, uid: sealedUid }),
@@ -111,16 +114,18 @@ export function verifyScheduleRequester(
     );
   const age = Math.abs(Date.parse(creationTimestamp) - Date.parse(at));
   const isCreation = generation === FIRST_GENERATION && age <= MAX_AGE_MS;
-  return holds(uid) || (isCreation && holds('')) ? { by, at } : undefined;
+  return isValidFor(uid) || (isCreation && isValidFor(''))
+    ? { by, at }
+    : undefined;
 }
 
 function parseAnnotation(
   text = '',
 ): (ScheduleRequester & { generation: number; mac: string }) | undefined {
   try {
-    const said: unknown = JSON.parse(text);
-    if (!isRecord(said)) return undefined;
-    const { by, at, generation, mac } = said;
+    const parsed: unknown = JSON.parse(text);
+    if (!isRecord(parsed)) return undefined;
+    const { by, at, generation, mac } = parsed;
     return typeof by === 'string' &&
       typeof at === 'string' &&
       typeof generation === 'number' &&

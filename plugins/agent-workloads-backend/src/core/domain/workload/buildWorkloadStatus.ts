@@ -25,48 +25,53 @@ const RUN_RETRIED_CONDITION: NewCondition = {
     'Somebody started the ended run again in Argo, without a new decision. The portal ended it. Check what its steps did, and use "Run again" in the portal',
 };
 
-/** Derives the whole status from what the pass observed. Keeps decisions and run requests unchanged. */
-export function buildWorkloadStatus(o: ObservedWorkload): AgentWorkloadStatus {
-  const before = o.workload.status ?? {};
-  const observedGeneration = o.workload.metadata.generation;
-  if (o.stage === 'ended')
+/** Derives the whole status from the observed state. Leaves decisions and run requests unchanged. */
+export function buildWorkloadStatus(
+  observed: ObservedWorkload,
+): AgentWorkloadStatus {
+  const before = observed.workload.status ?? {};
+  const observedGeneration = observed.workload.metadata.generation;
+  if (observed.stage === 'ended')
     return {
       ...before,
-      ...(o.archivedGates && { gates: o.archivedGates }),
-      ...(o.retried && {
+      ...(observed.archivedGates && { gates: observed.archivedGates }),
+      ...(observed.retried && {
         conditions: withCondition(
           before.conditions ?? [],
           RUN_RETRIED_CONDITION,
           {
             generation: observedGeneration,
-            now: toKubeTimestamp(o.now),
+            now: toKubeTimestamp(observed.now),
           },
         ),
       }),
       observedGeneration,
     };
   const base =
-    before.attempt === o.attempt
+    before.attempt === observed.attempt
       ? before
-      : resetStatusForAttempt(before, o.attempt);
-  const phase = computePhase(o);
-  const gates = buildGateRecords(o);
-  const outcome = buildStatusSummary(o, { phase, gates, status: base });
-  const at = { generation: observedGeneration, now: toKubeTimestamp(o.now) };
+      : resetStatusForAttempt(before, observed.attempt);
+  const phase = computePhase(observed);
+  const gates = buildGateRecords(observed);
+  const outcome = buildStatusSummary(observed, { phase, gates, status: base });
+  const at = {
+    generation: observedGeneration,
+    now: toKubeTimestamp(observed.now),
+  };
   const conditions = outcome.conditions.reduce<WorkloadCondition[]>(
     (all, condition) => withCondition(all, condition, at),
     base.conditions ?? [],
   );
-  const runRequests = requestNextRound(o, { ...base, phase });
+  const runRequests = requestNextRound(observed, { ...base, phase });
   const { state, standing = state } = computeStanding({ phase, conditions });
   return withoutUndefined({
     ...base,
     runRequests,
-    ...(o.run && o.stage !== 'lost'
-      ? buildRunFields(o, o.run)
-      : buildLostRunFields(o, base)),
+    ...(observed.run && observed.stage !== 'lost'
+      ? buildRunFields(observed, observed.run)
+      : buildLostRunFields(observed, base)),
     observedGeneration,
-    attempt: o.attempt,
+    attempt: observed.attempt,
     phase,
     // Only for kubectl, which can't derive it.
     state: standing,
@@ -76,7 +81,7 @@ export function buildWorkloadStatus(o: ObservedWorkload): AgentWorkloadStatus {
   });
 }
 
-/** A new attempt keeps only what people have asked for. */
+/** A new attempt keeps only the run and stop requests. */
 function resetStatusForAttempt(
   { runRequests, stopRequest }: AgentWorkloadStatus,
   attempt: number,
@@ -87,20 +92,23 @@ function resetStatusForAttempt(
   };
 }
 
-/** Nobody knows when a lost run ended, so its end is now. */
+/** The end time of a lost run is unknown, so the current time is used. */
 function buildLostRunFields(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   base: AgentWorkloadStatus,
 ): AgentWorkloadStatus {
-  if (o.stage !== 'lost') return {};
+  if (observed.stage !== 'lost') return {};
   return {
     argoPhase: 'Error',
-    finishedAt: base.finishedAt ?? toKubeTimestamp(o.now),
+    finishedAt: base.finishedAt ?? toKubeTimestamp(observed.now),
   };
 }
 
-function buildRunFields(o: ObservedWorkload, run: Run): AgentWorkloadStatus {
-  const suspended = !run.ended && isSuspended(o);
+function buildRunFields(
+  observed: ObservedWorkload,
+  run: Run,
+): AgentWorkloadStatus {
+  const suspended = !run.ended && isSuspended(observed);
   return {
     argoWorkflow: {
       name: run.name,
@@ -111,15 +119,18 @@ function buildRunFields(o: ObservedWorkload, run: Run): AgentWorkloadStatus {
     argoPhase: suspended ? 'Suspended' : run.phase,
     startedAt: run.startedAt,
     finishedAt: run.ended
-      ? run.finishedAt ?? toKubeTimestamp(o.now)
+      ? run.finishedAt ?? toKubeTimestamp(observed.now)
       : undefined,
     // If the nodes are not readable, keep the last known values.
-    ...(run.nodesProblem === undefined && buildNodeFields(o, run)),
+    ...(run.nodesProblem === undefined && buildNodeFields(observed, run)),
   };
 }
 
-function buildNodeFields(o: ObservedWorkload, run: Run): AgentWorkloadStatus {
-  const addresses = buildArtifactUris(o, run);
+function buildNodeFields(
+  observed: ObservedWorkload,
+  run: Run,
+): AgentWorkloadStatus {
+  const addresses = buildArtifactUris(observed, run);
   return {
     progress: `${run.progress.done}/${run.progress.total}`,
     nodes: run.counts,
@@ -129,13 +140,13 @@ function buildNodeFields(o: ObservedWorkload, run: Run): AgentWorkloadStatus {
 
 /** Folder of each step's artifacts. Undefined if the environment names no bucket. */
 function buildArtifactUris(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   run: Run,
 ): Record<string, string> | undefined {
-  const bucket = o.environment?.bucket;
+  const bucket = observed.environment?.bucket;
   if (bucket === undefined || run.request) return undefined;
   const prefix = runPrefix(
-    getRunScope({ ...o.workload, spec: o.spec }),
+    getRunScope({ ...observed.workload, spec: observed.spec }),
     run.uid,
   );
   const stored = run.artifacts.filter(artifact => !isLogArtifact(artifact));

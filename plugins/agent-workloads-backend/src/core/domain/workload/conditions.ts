@@ -8,7 +8,7 @@ type Condition<T extends string> = Omit<WorkloadCondition, 'type'> & {
   type: T;
 };
 
-/** One condition, as a pass sees it. */
+/** A condition as computed by one reconcile, without its transition time and generation. */
 export type NewCondition<T extends string = ConditionType> = Pick<
   Condition<T>,
   'type' | 'status' | 'reason' | 'message'

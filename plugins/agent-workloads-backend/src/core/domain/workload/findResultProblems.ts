@@ -2,12 +2,12 @@ import type { ParsedStepResult } from '../contract/result';
 import { truncate } from '../text';
 import type { NewCondition } from './conditions';
 
-/** What a step says in its file `result.json`. */
+/** The content of a step's `result.json`. */
 export interface StepReport {
   nodeId: string;
   step: string;
   result: ParsedStepResult;
-  /** Only of the portal itself: ids of actions that may have run. */
+  /** Only in the action runner's own report: ids of actions whose outcome is unknown. */
   perhapsDone?: string[];
 }
 
@@ -17,7 +17,7 @@ const ACTIONS_FAILED_MESSAGE = 'Approved actions failed';
 const OUTCOME_UNKNOWN_MESSAGE =
   'The portal does not know how these actions ended';
 
-/** The reason of the condition if the steps did nothing wrong, but could not do everything. */
+/** Condition reason for when the steps stayed within the approval, but did not complete every action. */
 export const ACTIONS_FAILED = 'ActionsFailed';
 
 /** How the results differ from what was approved. */
@@ -38,7 +38,7 @@ export function findResultProblems(
   ];
 }
 
-/** A step can report that an action failed, and still end well. */
+/** A step can report a failed action and still succeed. */
 function describeFailedActions(
   approved: ReadonlySet<string>,
   reports: readonly StepReport[],
@@ -48,10 +48,11 @@ function describeFailedActions(
   const failed = new Set(
     all.map(({ id }) => id).filter(id => approved.has(id) && !done.has(id)),
   );
-  const silent = [...approved].filter(
+  const unreported = [...approved].filter(
     id => !done.has(id) && !failed.has(id),
   ).length;
-  const rest = silent > 0 ? `, and no step reported on ${silent} more` : '';
+  const rest =
+    unreported > 0 ? `, and no step reported on ${unreported} more` : '';
   return failed.size > 0
     ? [`${ACTIONS_FAILED_MESSAGE}: ${failed.size} of ${approved.size}${rest}`]
     : [];

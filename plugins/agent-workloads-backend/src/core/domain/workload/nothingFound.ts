@@ -6,7 +6,7 @@ import { truncate } from '../text';
 /** Reason of the condition `Succeeded` if no gate of the run had anything to decide. */
 export const NOTHING_FOUND = 'NothingFound';
 
-/** What the agent says if its proposal is empty. The gate's record keeps it, because no later pass reads the file. */
+/** The agent's summary of an empty proposal. The gate record stores it, because later reconciles don't read the file. */
 export function getEmptyProposalSummary(
   check: EvidenceCheck | undefined,
 ): { summary: string } | undefined {
@@ -16,7 +16,10 @@ export function getEmptyProposalSummary(
     : undefined;
 }
 
-/** What the agents say why they found nothing. Undefined if a gate had something to decide, or if there was none. */
+/**
+ * The agents' explanations of why they found nothing. Undefined if a gate had something to decide, or there was no
+ * gate.
+ */
 export function listNothingFoundSummaries(
   gates: ReadonlyArray<Pick<ObservedGate, 'record' | 'trusted'>>,
 ): string[] | undefined {

@@ -19,11 +19,14 @@ import type { StopIntent } from './stop';
 /** Reason of a condition: somebody started the ended run again in Argo. */
 export const RUN_RETRIED = 'RunRetried';
 
-/** Everything that one pass knows about a workload. The pass reads it first and then only computes. */
+/**
+ * Everything that one reconcile knows about a workload. The controller reads it up front, and the rest is pure
+ * computation.
+ */
 export interface ObservedWorkload {
   now: Date;
   cluster: string;
-  /** Seals what this pass writes. The pass has checked everything that it read. */
+  /** Seals what this reconcile writes. Everything that it read is already verified. */
   seals: WorkloadSeals;
   settings: DomainSettings;
   workload: AgentWorkload;
@@ -32,9 +35,9 @@ export interface ObservedWorkload {
   /** True if the workload's spec changed after the run started. */
   specChanged: boolean;
   requester: Requester;
-  /** The requests for further attempts that the portal recorded. */
+  /** The requests for further attempts that have a valid seal. */
   requests: readonly RunRequest[];
-  /** The attempt that this pass handles. */
+  /** The attempt being reconciled. */
   attempt: number;
   feedback?: string;
   /** Uids of the Workflows that failed since the last success. Only set before the attempt starts. */
@@ -44,7 +47,7 @@ export interface ObservedWorkload {
   template?: WorkflowTemplate;
   /** Data of the environment's ConfigMap. */
   environment?: Readonly<Record<string, string>>;
-  /** Who removes the environment. */
+  /** Who is removing the environment. */
   removedBy?: string;
   lookup: TemplateLookup;
   /** Gate records of an ended attempt, from the archive. */
@@ -63,17 +66,17 @@ export interface ObservedWorkload {
   isRequestLost?: boolean;
   /** True if somebody started the ended run again in Argo. */
   retried?: boolean;
-  /** When to look again at the events of pods that have not started. */
+  /** When to recheck the events of pods that have not started. */
   lookAgainAt?: Date;
   /** True if a Workflow of another owner has the attempt's name. */
   nameTaken: boolean;
   gates: ObservedGate[];
   /** What the steps of the ended run did, but should not have done. */
   resultProblems?: readonly string[];
-  /** Workflows of this workload that still have the portal's finalizer, including the current attempt's. */
+  /** Workflows of this workload that still have the controller's finalizer, including the current attempt's. */
   held: readonly Workflow[];
   /** Messages about records with an invalid seal. Gates have their own. */
   tampered: string[];
-  /** A problem that an action of this pass met. The pass writes it to the status. */
+  /** A problem that occurred while applying an effect. The controller writes it to the status. */
   trouble?: Problem;
 }

@@ -12,22 +12,23 @@ export function isSuspended({ run, gates }: ObservedWorkload): boolean {
 /** The first rule that matches wins. */
 const PHASE_RULES: ReadonlyArray<{
   phase: Phase;
-  when(o: ObservedWorkload): boolean;
+  when(observed: ObservedWorkload): boolean;
 }> = [
-  // Agents act on the real world, so the portal never repeats a lost run by itself.
-  { phase: 'Failed', when: o => o.stage === 'lost' },
+  // Agents act on the real world, so the controller never retries a lost run automatically.
+  { phase: 'Failed', when: observed => observed.stage === 'lost' },
   {
     phase: 'Failed',
-    when: o =>
-      o.workload.metadata.deletionTimestamp !== undefined && !o.run?.ended,
+    when: observed =>
+      observed.workload.metadata.deletionTimestamp !== undefined &&
+      !observed.run?.ended,
   },
-  { phase: 'Pending', when: o => o.stage === 'new' },
-  { phase: 'Completed', when: o => o.run?.phase === 'Succeeded' },
-  { phase: 'Failed', when: o => o.run?.ended === true },
+  { phase: 'Pending', when: observed => observed.stage === 'new' },
+  { phase: 'Completed', when: observed => observed.run?.phase === 'Succeeded' },
+  { phase: 'Failed', when: observed => observed.run?.ended === true },
   { phase: 'Suspended', when: isSuspended },
 ];
 
-/** Derives the phase from what the pass observed, never from what the portal ordered. */
-export function computePhase(o: ObservedWorkload): Phase {
-  return PHASE_RULES.find(rule => rule.when(o))?.phase ?? 'Running';
+/** Derives the phase from the observed state, never from what the controller requested. */
+export function computePhase(observed: ObservedWorkload): Phase {
+  return PHASE_RULES.find(rule => rule.when(observed))?.phase ?? 'Running';
 }

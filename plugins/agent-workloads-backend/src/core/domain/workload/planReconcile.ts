@@ -33,7 +33,7 @@ import {
   computeExecutionMs,
 } from '../run/runTime';
 
-/** One idempotent effect. After a crash, the next pass does the rest. */
+/** One idempotent effect. After a crash, the next reconcile does the rest. */
 export type Effect =
   | {
       type: 'createWorkflow';
@@ -46,7 +46,7 @@ export type Effect =
   | StartActionsEffect
   | CancelActionsEffect
   | { type: 'stopWorkflow'; workflow: Run; strategy: 'Stop' | 'Terminate' }
-  /** Archives the status of this pass before the workload gets it. */
+  /** Archives the new status before it is written to the workload. */
   | { type: 'archive' }
   | { type: 'hold'; workload: AgentWorkload }
   | {
@@ -57,52 +57,57 @@ export type Effect =
 
 export interface ReconcilePlan {
   actions: Effect[];
-  /** When to start the next pass if no object changes before. */
+  /** When to requeue if no object changes first. */
   recheckAt?: Date;
 }
 
-/** Derives the next actions from the facts and the new status. Pure: no clock, no I/O. */
+/** Derives the next effects from the observed state and the new status. Pure: no clock, no I/O. */
 export function planReconcile(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   next: AgentWorkloadStatus,
 ): ReconcilePlan {
-  if (o.workload.metadata.deletionTimestamp) return planDeletion(o);
-  if (o.stage === 'ended')
+  if (observed.workload.metadata.deletionTimestamp)
+    return planDeletion(observed);
+  if (observed.stage === 'ended')
     return {
       actions: [
-        // The status says it first. Otherwise nobody would learn it if the portal died in between.
-        ...(o.run && isRetryRecorded(o)
-          ? planStop(o.run, 'Terminate').actions
+        // Record the retry in the status before terminating, so that a controller crash in between can't hide it.
+        ...(observed.run && isRetryRecorded(observed)
+          ? planStop(observed.run, 'Terminate').actions
           : []),
-        ...planFinalizerRemoval(o),
+        ...planFinalizerRemoval(observed),
       ],
-      ...(o.retried && { recheckAt: new Date(o.now.getTime() + 1000) }),
+      ...(observed.retried && {
+        recheckAt: new Date(observed.now.getTime() + 1000),
+      }),
     };
   const archive: Effect[] =
-    needsArchiving(o, next) || o.archiveIsBehind ? [{ type: 'archive' }] : [];
-  if (o.run && o.stage === 'running') {
-    const { actions, recheckAt } = planActiveRun(o, o.run);
+    needsArchiving(observed, next) || observed.archiveIsBehind
+      ? [{ type: 'archive' }]
+      : [];
+  if (observed.run && observed.stage === 'running') {
+    const { actions, recheckAt } = planActiveRun(observed, observed.run);
     return { actions: [...archive, ...actions], recheckAt };
   }
-  return { actions: o.stage === 'new' ? planStart(o) : archive };
+  return { actions: observed.stage === 'new' ? planStart(observed) : archive };
 }
 
 function isRetryRecorded({
   retried,
   workload: { status },
 }: ObservedWorkload): boolean {
-  const known = (status?.conditions ?? []).some(
+  const isRecorded = (status?.conditions ?? []).some(
     ({ reason }) => reason === RUN_RETRIED,
   );
-  return retried === true && known;
+  return retried === true && isRecorded;
 }
 
 /** True if something changed that the archive shows. */
 function needsArchiving(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   next: AgentWorkloadStatus,
 ): boolean {
-  const shown = (status: AgentWorkloadStatus | undefined) =>
+  const archivedFields = (status: AgentWorkloadStatus | undefined) =>
     JSON.stringify([
       status?.attempt,
       status?.phase,
@@ -116,22 +121,25 @@ function needsArchiving(
       ]),
     ]);
   return (
-    next.argoWorkflow !== undefined && shown(next) !== shown(o.workload.status)
+    next.argoWorkflow !== undefined &&
+    archivedFields(next) !== archivedFields(observed.workload.status)
   );
 }
 
-/** Archives the end before the status has it, and removes finalizers only after that. */
-function planDeletion(o: ObservedWorkload): ReconcilePlan {
+/** Archives the final state before writing it to the status, and removes finalizers only after that. */
+function planDeletion(observed: ObservedWorkload): ReconcilePlan {
   const archive: Effect[] =
-    o.stage === 'ended' || o.stage === 'new' ? [] : [{ type: 'archive' }];
-  return { actions: [...archive, ...planFinalizerRemoval(o)] };
+    observed.stage === 'ended' || observed.stage === 'new'
+      ? []
+      : [{ type: 'archive' }];
+  return { actions: [...archive, ...planFinalizerRemoval(observed)] };
 }
 
-function planFinalizerRemoval(o: ObservedWorkload): Effect[] {
-  const workflows = o.held.map(
+function planFinalizerRemoval(observed: ObservedWorkload): Effect[] {
+  const workflows = observed.held.map(
     (object): Effect => ({ type: 'release', kind: 'Workflow', object }),
   );
-  const { workload } = o;
+  const { workload } = observed;
   return workload.metadata.finalizers?.includes(ARCHIVE_FINALIZER)
     ? [
         ...workflows,
@@ -140,25 +148,30 @@ function planFinalizerRemoval(o: ObservedWorkload): Effect[] {
     : workflows;
 }
 
-function planStart(o: ObservedWorkload): Effect[] {
-  const { workload, template } = o;
-  if (o.nameTaken || !template || o.problems.length > 0) return [];
+function planStart(observed: ObservedWorkload): Effect[] {
+  const { workload, template } = observed;
+  if (observed.nameTaken || !template || observed.problems.length > 0)
+    return [];
   // Add the finalizer before the run exists. The end of an earlier attempt removes it.
   if (!workload.metadata.finalizers?.includes(ARCHIVE_FINALIZER))
     return [{ type: 'hold', workload }];
-  const asked = { ...workload, spec: o.spec };
-  const { templates } = walkPipeline(template, o.lookup);
+  const effectiveWorkload = { ...workload, spec: observed.spec };
+  const { templates } = walkPipeline(template, observed.lookup);
   const mounted = listMountedFiles(template.spec, templates);
   return [
     {
       type: 'createWorkflow',
       mounted,
-      manifest: buildWorkflow({ ...o, workload: asked, template }),
+      manifest: buildWorkflow({
+        ...observed,
+        workload: effectiveWorkload,
+        template,
+      }),
       files: buildRequestFile({
-        ...o,
-        workflowName: getWorkflowName(workload, o.attempt),
-        workload: asked,
-        series: o.seals.getSeriesId(workload),
+        ...observed,
+        workflowName: getWorkflowName(workload, observed.attempt),
+        workload: effectiveWorkload,
+        series: observed.seals.getSeriesId(workload),
         pipeline: template.spec,
         mounted,
       }),
@@ -166,49 +179,52 @@ function planStart(o: ObservedWorkload): Effect[] {
   ];
 }
 
-function planActiveRun(o: ObservedWorkload, run: Run): ReconcilePlan {
-  const wanted = o.stop?.strategy;
-  const seconds = o.spec.timeouts.execution;
+function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
+  const wanted = observed.stop?.strategy;
+  const seconds = observed.spec.timeouts.execution;
   const stopped = run.shutdown !== undefined;
   if (wanted && run.shutdown !== wanted && run.shutdown !== 'Terminate')
     return planStop(run, wanted);
-  // Argo ends no run that is suspended. Its own server leaves it so.
+  // Argo does not end a suspended run, and Argo Server leaves it suspended too.
   if (run.shutdown && run.suspended) return planStop(run, run.shutdown);
   // Without nodes, the time at gates is unknown. Argo's own deadline still applies.
   if (run.nodesProblem) return { actions: [] };
-  // Terminate skips exit handlers. They can have been replaced too.
-  if (run.shutdown !== 'Terminate' && listGatesWithChangedSteps(o).length > 0)
+  // Terminate skips exit handlers. They may have been replaced too.
+  if (
+    run.shutdown !== 'Terminate' &&
+    listGatesWithChangedSteps(observed).length > 0
+  )
     return planStop(run, 'Terminate');
-  if (!stopped && o.gates.some(hasChangedDuringActions))
+  if (!stopped && observed.gates.some(hasChangedDuringActions))
     return planStop(run, 'Terminate');
-  if (!stopped && o.isRequestLost && o.gates.some(isWaiting))
+  if (!stopped && observed.isRequestLost && observed.gates.some(isWaiting))
     return planStop(run, 'Terminate');
-  if (!stopped && wasRejected(o)) return planStop(run, 'Stop');
+  if (!stopped && wasRejected(observed)) return planStop(run, 'Stop');
   if (!stopped && run.gates.length > MAX_GATES) return planStop(run, 'Stop');
   if (!stopped && willRepeatGates(run)) return planStop(run, 'Stop');
-  if (!stopped && hasExceededTimeout(run, seconds, o.now))
+  if (!stopped && hasExceededTimeout(run, seconds, observed.now))
     return planStop(run, 'Stop');
   if (stopped) return { actions: [] };
-  const gates = o.gates.filter(isWaiting);
-  const decisions = gates.map(gate => planGateActions(o, run, gate));
-  const remaining = seconds * 1000 - computeExecutionMs(run, o.now);
+  const gates = observed.gates.filter(isWaiting);
+  const gatePlans = gates.map(gate => planGateActions(observed, run, gate));
+  const remaining = seconds * 1000 - computeExecutionMs(run, observed.now);
   const times = [
-    ...decisions.flatMap(({ recheckAt }) => (recheckAt ? [recheckAt] : [])),
+    ...gatePlans.flatMap(({ recheckAt }) => (recheckAt ? [recheckAt] : [])),
     ...(gates.length === 0 && run.startedAt
-      ? [new Date(o.now.getTime() + remaining)]
+      ? [new Date(observed.now.getTime() + remaining)]
       : []),
-    ...(o.lookAgainAt ? [o.lookAgainAt] : []),
-    ...(run.startedAt || o.now >= getStartDeadline(run)
+    ...(observed.lookAgainAt ? [observed.lookAgainAt] : []),
+    ...(run.startedAt || observed.now >= getStartDeadline(run)
       ? []
       : [getStartDeadline(run)]),
   ];
   return {
-    actions: decisions.flatMap(({ actions }) => actions),
+    actions: gatePlans.flatMap(({ actions }) => actions),
     recheckAt: findEarliestTime(times),
   };
 }
 
-/** The status says it first, because no pass reads the evidence of a stopped run. */
+/** Waits until the status records the change, because the controller does not read the evidence of a stopped run. */
 function hasChangedDuringActions(
   gate: ObservedWorkload['gates'][number],
 ): boolean {

@@ -8,12 +8,12 @@ import { getCurrentAttempt } from '../run/attempts';
 import { applyRunChanges, type RunSpec } from './spec';
 import type { StopIntent } from './stop';
 
-/** What becomes of a person's request about an attempt. */
+/** The outcome of a user's request to start or stop an attempt. */
 export type AttemptRequestOutcome =
   | {
       kind: 'record';
       attempt: number;
-      /** True if the current attempt must end before. */
+      /** True if the current attempt must end first. */
       endsCurrent?: true;
     }
   /** Nothing is left to do: it happened already, or somebody else was first. */
@@ -42,11 +42,11 @@ export function getNextAttemptSpec(
   return applyRunChanges(rest, last?.changes);
 }
 
-/** Answers a person who has seen attempt `seen`, and wants the next one. */
+/** Evaluates a request for the next attempt, from a user who last saw `seenAttempt`. */
 export function evaluateRunAgain(
   workload: AgentWorkload,
   requests: readonly RunRequest[],
-  seen: number,
+  seenAttempt: number,
 ): AttemptRequestOutcome {
   const { metadata, spec, status = {} } = workload;
   const last = status.attempt ?? 1;
@@ -65,7 +65,7 @@ export function evaluateRunAgain(
     spec.attempt ?? 1,
     ...requests.map(({ attempt }) => attempt),
   );
-  if (newest > seen) {
+  if (newest > seenAttempt) {
     const request = requests.find(({ attempt }) => attempt === newest);
     const who =
       (request && describeRunRequester(request)) ??
@@ -73,7 +73,8 @@ export function evaluateRunAgain(
     const message = `No further attempt was started: ${who} has already asked for attempt ${newest}`;
     return { kind: 'settled', attempt: newest, message };
   }
-  if (newest < seen) return refuseRequest(`There is no attempt ${seen}`);
+  if (newest < seenAttempt)
+    return refuseRequest(`There is no attempt ${seenAttempt}`);
   const isOver = isFinalPhase(status.phase) || isBlocked(workload);
   if (!isOver && !hasOnlyUnapprovableGates(workload))
     return refuseRequest(
@@ -90,12 +91,12 @@ export function evaluateRunAgain(
       );
 }
 
-/** Answers a person who wants to end attempt `seen`. `stop`: what already ends the current attempt. */
+/** Evaluates a request to stop `seenAttempt`. `stop` is the stop that is already in effect, if any. */
 export function evaluateStopRequest(
   workload: AgentWorkload,
   requests: readonly RunRequest[],
   {
-    seen,
+    seen: seenAttempt,
     strategy,
     stop,
   }: {
@@ -113,18 +114,19 @@ export function evaluateStopRequest(
     attempt,
     message,
   });
-  if (attempt < seen) return refuseRequest(`There is no attempt ${seen}`);
-  if (attempt > seen)
+  if (attempt < seenAttempt)
+    return refuseRequest(`There is no attempt ${seenAttempt}`);
+  if (attempt > seenAttempt)
     return settled(
-      `Attempt ${seen} had ended already. Attempt ${attempt} has begun, and it was not stopped`,
+      `Attempt ${seenAttempt} had ended already. Attempt ${attempt} has begun, and it was not stopped`,
     );
   if (isFinalPhase(workload.status?.phase))
-    return settled(`Attempt ${seen} had ended already`);
+    return settled(`Attempt ${seenAttempt} had ended already`);
   if (workload.metadata.deletionTimestamp)
     return settled('The workload is being deleted, which ends its run');
   if (stop && (stop.strategy === 'Terminate' || strategy === 'Stop'))
     return settled(
-      `Attempt ${seen} is already stopping, because ${
+      `Attempt ${seenAttempt} is already stopping, because ${
         stop.by ?? 'spec.shutdown of the resource'
       } asked for it`,
     );
@@ -136,7 +138,8 @@ function isBlocked({ status = {} }: AgentWorkload): boolean {
   return (
     status.argoWorkflow === undefined &&
     (status.conditions ?? []).some(
-      ({ type, status: is }) => type === 'Accepted' && is === 'False',
+      ({ type, status: conditionStatus }) =>
+        type === 'Accepted' && conditionStatus === 'False',
     )
   );
 }

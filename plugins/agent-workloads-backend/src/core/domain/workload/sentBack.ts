@@ -20,43 +20,47 @@ export function getNextRound(
   return (current?.round ?? 0) + 1;
 }
 
-/** Asks for the next attempt when a run has ended that approvers sent back. The requester stays the same. */
+/** Requests the next attempt once a run that approvers sent back has ended. The requester stays the same. */
 export function requestNextRound(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   { phase, runRequests }: AgentWorkloadStatus,
 ): RunRequest[] | undefined {
-  const [sentBack] = o.gates
+  const [sentBack] = observed.gates
     .filter(({ resolution }) => resolution?.sentBack)
     .sort((a, b) => `${a.resolution?.at}`.localeCompare(`${b.resolution?.at}`));
-  // Whoever stops a run wants no other one.
-  if (!sentBack?.resolution || o.stop || !isFinalPhase(phase))
+  // A stopped run gets no further round.
+  if (!sentBack?.resolution || observed.stop || !isFinalPhase(phase))
     return runRequests;
-  const { requests } = o;
-  const round = getNextRound(requests, o.attempt);
-  const status = { ...o.workload.status, attempt: o.attempt, phase };
-  const answer = evaluateRunAgain(
-    { ...o.workload, status },
+  const { requests } = observed;
+  const round = getNextRound(requests, observed.attempt);
+  const status = {
+    ...observed.workload.status,
+    attempt: observed.attempt,
+    phase,
+  };
+  const outcome = evaluateRunAgain(
+    { ...observed.workload, status },
     requests,
-    o.attempt,
+    observed.attempt,
   );
-  if (answer.kind !== 'record' || round > MAX_SEND_BACK_ROUNDS)
+  if (outcome.kind !== 'record' || round > MAX_SEND_BACK_ROUNDS)
     return runRequests;
   const { comment, at } = sentBack.resolution;
-  const { requester } = o.terms;
-  const last = requests.find(({ attempt }) => attempt === o.attempt);
-  const asked = {
-    attempt: answer.attempt,
+  const { requester } = observed.terms;
+  const last = requests.find(({ attempt }) => attempt === observed.attempt);
+  const runRequest = {
+    attempt: outcome.attempt,
     round,
     ...(comment && { feedback: comment }),
     ...(last?.changes && { changes: last.changes }),
-    // Nobody asked for what other people changed in the spec since the run started.
-    specDigest: computeSpecDigest(o.spec),
+    // The request does not cover spec changes that others made after the run started.
+    specDigest: computeSpecDigest(observed.spec),
     ...(requester && { by: requester }),
     at,
   };
-  const id = computeDigest(asked).slice(-32);
+  const id = computeDigest(runRequest).slice(-32);
   return [
-    ...requests.filter(({ attempt }) => attempt === o.attempt),
-    o.seals.sealRunRequest({ id, ...asked }),
+    ...requests.filter(({ attempt }) => attempt === observed.attempt),
+    observed.seals.sealRunRequest({ id, ...runRequest }),
   ];
 }

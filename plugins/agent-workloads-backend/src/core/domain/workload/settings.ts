@@ -3,9 +3,9 @@ import type { WithoutPeople } from '../actions/actionRecords';
 
 /** The part of app-config that the domain needs. */
 export interface DomainSettings {
-  /** Name of the portal that reconciles. Every Workflow has it as a label. */
+  /** Name of the Backstage instance that reconciles. Every Workflow has it as a label. */
   instance: string;
-  /** Without it, the portal runs nothing with its own account. */
+  /** If unset, the action runner runs nothing with the backend's service credentials. */
   withoutPeople?: WithoutPeople;
   /** The least strict terms that a workload can have. */
   approvalFloor: ApprovalFloor;

@@ -131,12 +131,15 @@ export function diffSpecFields(
   before: AgentWorkloadSpec,
   after: AgentWorkloadSpec,
 ): Record<string, unknown> {
-  const [old, now] = [getNonDefaultFields(before), getNonDefaultFields(after)];
-  const names = Object.keys({ ...old, ...now }).filter(
+  const [old, current] = [
+    getNonDefaultFields(before),
+    getNonDefaultFields(after),
+  ];
+  const names = Object.keys({ ...old, ...current }).filter(
     name =>
-      canonicalJson(old[name] ?? null) !== canonicalJson(now[name] ?? null),
+      canonicalJson(old[name] ?? null) !== canonicalJson(current[name] ?? null),
   );
-  return Object.fromEntries(names.map(name => [name, now[name] ?? null]));
+  return Object.fromEntries(names.map(name => [name, current[name] ?? null]));
 }
 
 /** True if two specs ask for the same run. */
@@ -150,7 +153,7 @@ export function areSpecsEquivalent(
   );
 }
 
-/** Returns the fields that differ from their default. So a new field with a default breaks no seal. */
+/** Returns the fields that differ from their default, so that adding a field with a default breaks no seal. */
 export function getNonDefaultFields(
   spec: object,
   defaults: Readonly<Record<string, unknown>> = SPEC_DEFAULTS,
@@ -162,11 +165,11 @@ function omitDefaults(
   values: Readonly<Record<string, unknown>>,
   defaults: Readonly<Record<string, unknown>>,
 ): Record<string, unknown> {
-  const entries = Object.entries(defaults).flatMap(([name, standard]) => {
+  const entries = Object.entries(defaults).flatMap(([name, defaultValue]) => {
     const value = values[name];
-    if (value === undefined || value === standard) return [];
-    if (!isRecord(value) || !isRecord(standard)) return [[name, value]];
-    const inner = omitDefaults(value, standard);
+    if (value === undefined || value === defaultValue) return [];
+    if (!isRecord(value) || !isRecord(defaultValue)) return [[name, value]];
+    const inner = omitDefaults(value, defaultValue);
     return Object.keys(inner).length > 0 ? [[name, inner]] : [];
   });
   return Object.fromEntries(entries);

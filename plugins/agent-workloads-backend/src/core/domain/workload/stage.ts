@@ -4,14 +4,14 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Run } from '../run/readWorkflow';
 
-/** Where the attempt stood when the pass began. */
+/** The state of the attempt at the start of the reconcile. */
 export type Stage =
   /** No Workflow exists yet. */
   | 'new'
   | 'running'
   /** Argo has ended the run, and the status does not say so yet. */
   | 'over'
-  /** The run can't go on: its Workflow is deleted, being deleted, or recreated under the same name. */
+  /** The run can't continue: its Workflow is deleted, being deleted, or recreated under the same name. */
   | 'lost'
   /** The status has the final phase. This stays true after Argo has deleted the Workflow. */
   | 'ended';
@@ -23,12 +23,12 @@ export function computeStage({
 }: {
   workload: Pick<AgentWorkload, 'status'>;
   attempt: number;
-  /** The attempt's own Workflow. One that replaced it under the same name is none. */
+  /** The attempt's own Workflow. One that replaced it under the same name does not count. */
   run?: Run;
 }): Stage {
-  const known = status?.attempt === attempt ? status : undefined;
-  if (isFinalPhase(known?.phase)) return 'ended';
-  if (!run) return known?.argoWorkflow ? 'lost' : 'new';
+  const attemptStatus = status?.attempt === attempt ? status : undefined;
+  if (isFinalPhase(attemptStatus?.phase)) return 'ended';
+  if (!run) return attemptStatus?.argoWorkflow ? 'lost' : 'new';
   if (run.ended) return 'over';
   return run.deleting ? 'lost' : 'running';
 }

@@ -16,7 +16,7 @@ export const GATE_REJECTION_REASONS: readonly string[] = [
   'GateTimedOut',
 ];
 
-/** What people should see instead of the state, if a condition has this reason in this phase. The first match wins. */
+/** The label that the UI shows instead of the state if a condition has this reason in this phase. The first match wins. */
 const STANDINGS: ReadonlyArray<[Phase, reason: string, Standing]> = [
   ['Pending', 'Stopped', 'Stopped'],
   ['Pending', 'ShutdownRequested', 'Stopped'],
@@ -30,7 +30,7 @@ const STANDINGS: ReadonlyArray<[Phase, reason: string, Standing]> = [
   ['Failed', 'Deleted', 'Stopped'],
 ];
 
-/** Returns the phase of a run, its state, and the word that people see instead of the state. */
+/** Returns the phase of a run, its state, and the label that the UI shows instead of the state. */
 export function computeStanding({
   phase = 'Pending',
   conditions = [],

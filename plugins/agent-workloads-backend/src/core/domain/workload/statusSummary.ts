@@ -27,7 +27,7 @@ import { isStartOverdue } from '../run/runTime';
 import { buildResultDiffersCondition } from './findResultProblems';
 import { describeGateEnd, formatResolution } from '../gate/resolution';
 
-/** The message and the conditions of a pass. */
+/** The status message and conditions that one reconcile computes. */
 export interface StatusSummary {
   message: string;
   conditions: NewCondition[];
@@ -39,27 +39,30 @@ interface StatusSnapshot {
   status: AgentWorkloadStatus;
 }
 
-/** Builds the conditions, and the message that people read first. */
+/** Builds the conditions and `status.message`. */
 export function buildStatusSummary(
-  o: ObservedWorkload,
-  seen: StatusSnapshot,
+  observed: ObservedWorkload,
+  snapshot: StatusSnapshot,
 ): StatusSummary {
-  const { problems } = o;
-  const end = findFailureReason(o, seen);
+  const { problems } = observed;
+  const failure = findFailureReason(observed, snapshot);
   const conditions = [
-    buildAcceptedCondition(o, problems),
-    buildWorkflowCreatedCondition(o, problems),
-    ...buildApprovedCondition(seen.gates),
-    buildSucceededCondition(o, seen.phase, end),
-    ...buildTamperedCondition(o),
-    ...buildEvidenceChangedCondition(o.gates, seen),
-    ...buildResultDiffersCondition(o.resultProblems),
+    buildAcceptedCondition(observed, problems),
+    buildWorkflowCreatedCondition(observed, problems),
+    ...buildApprovedCondition(snapshot.gates),
+    buildSucceededCondition(observed, snapshot.phase, failure),
+    ...buildTamperedCondition(observed),
+    ...buildEvidenceChangedCondition(observed.gates, snapshot),
+    ...buildResultDiffersCondition(observed.resultProblems),
   ];
-  return { message: buildStatusMessage(o, seen, problems, end), conditions };
+  return {
+    message: buildStatusMessage(observed, snapshot, problems, failure),
+    conditions,
+  };
 }
 
 function buildAcceptedCondition(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   problems: readonly Problem[],
 ): NewCondition {
   const [first] = problems;
@@ -73,10 +76,10 @@ function buildAcceptedCondition(
   return {
     type: 'Accepted',
     status: 'True',
-    reason: o.tightened.length > 0 ? 'TermsTightened' : 'Valid',
+    reason: observed.tightened.length > 0 ? 'TermsTightened' : 'Valid',
     message:
-      o.tightened.length > 0
-        ? `The approval floor is stricter than this workload, so the portal changed these terms: ${o.tightened.join(
+      observed.tightened.length > 0
+        ? `The approval floor is stricter than this workload, so the portal changed these terms: ${observed.tightened.join(
             '; ',
           )}`
         : 'The workload is valid',
@@ -84,27 +87,28 @@ function buildAcceptedCondition(
 }
 
 function buildWorkflowCreatedCondition(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   problems: readonly Problem[],
 ): NewCondition {
   const type = 'WorkflowCreated' as const;
-  if (o.stage !== 'new')
+  if (observed.stage !== 'new')
     return {
       type,
       status: 'True',
       reason: 'Created',
       message: `Workflow ${
-        o.run?.name ?? o.workload.status?.argoWorkflow?.name
+        observed.run?.name ?? observed.workload.status?.argoWorkflow?.name
       }`,
     };
-  const trouble =
-    o.trouble ?? (o.nameTaken ? buildNameTakenProblem(o) : undefined);
-  if (trouble)
+  const problem =
+    observed.trouble ??
+    (observed.nameTaken ? buildNameTakenProblem(observed) : undefined);
+  if (problem)
     return {
       type,
       status: 'False',
-      reason: trouble.code,
-      message: trouble.message,
+      reason: problem.code,
+      message: problem.message,
     };
   return {
     type,
@@ -117,11 +121,11 @@ function buildWorkflowCreatedCondition(
   };
 }
 
-function buildNameTakenProblem(o: ObservedWorkload): Problem {
+function buildNameTakenProblem(observed: ObservedWorkload): Problem {
   return {
     code: 'WorkflowNameTaken',
     field: 'metadata.name',
-    message: `Workflow ${o.workload.metadata.name}-${o.attempt} exists, but belongs to something else. Delete it, or use another name for the workload`,
+    message: `Workflow ${observed.workload.metadata.name}-${observed.attempt} exists, but belongs to something else. Delete it, or use another name for the workload`,
   };
 }
 
@@ -167,7 +171,7 @@ function buildApprovedCondition(
 function buildSucceededCondition(
   { run, gates }: ObservedWorkload,
   phase: Phase,
-  end: Problem | undefined,
+  failure: Problem | undefined,
 ): NewCondition {
   const type = 'Succeeded' as const;
   if (phase === 'Completed')
@@ -176,8 +180,8 @@ function buildSucceededCondition(
     return {
       type,
       status: 'False',
-      reason: end?.code ?? 'RunFailed',
-      message: end?.message ?? 'The run failed',
+      reason: failure?.code ?? 'RunFailed',
+      message: failure?.message ?? 'The run failed',
     };
   if (run?.nodesProblem)
     return {
@@ -213,11 +217,11 @@ function describeCompletion(
     : { reason: 'Completed', message: 'The run completed' };
 }
 
-function buildTamperedCondition(o: ObservedWorkload): NewCondition[] {
+function buildTamperedCondition(observed: ObservedWorkload): NewCondition[] {
   const found = [
-    ...o.tampered,
-    ...o.gates.flatMap(gate => gate.tampered),
-    ...listGatesWithChangedSteps(o).map(
+    ...observed.tampered,
+    ...observed.gates.flatMap(gate => gate.tampered),
+    ...listGatesWithChangedSteps(observed).map(
       ({ record }) =>
         `somebody changed the steps of the run after the approval at gate ${record?.name}`,
     ),
@@ -236,37 +240,39 @@ function buildTamperedCondition(o: ObservedWorkload): NewCondition[] {
 }
 
 function buildStatusMessage(
-  o: ObservedWorkload,
+  observed: ObservedWorkload,
   { phase, gates }: StatusSnapshot,
   problems: readonly Problem[],
-  end: Problem | undefined,
+  failure: Problem | undefined,
 ): string {
-  if (end) return end.message;
+  if (failure) return failure.message;
   if (phase === 'Completed')
     return [
-      describeCompletion(o.gates).message,
-      ...(o.resultProblems ?? []),
+      describeCompletion(observed.gates).message,
+      ...(observed.resultProblems ?? []),
     ].join('. ');
-  if (o.trouble) return o.trouble.message;
+  if (observed.trouble) return observed.trouble.message;
   if (problems.length > 0) return formatProblems(problems);
-  if (!o.run)
-    return o.nameTaken
-      ? buildNameTakenProblem(o).message
+  if (!observed.run)
+    return observed.nameTaken
+      ? buildNameTakenProblem(observed).message
       : 'Creating the Workflow';
-  if (o.run.nodesProblem) return o.run.nodesProblem;
-  const closed = findGateOpenBlocker(o.gates);
-  if (closed !== undefined) return closed;
-  const words = o.gates.flatMap(gate => describeWaitingGate(gate, gates));
-  if (words.length > 0) return words.join('; ');
-  if (isStartOverdue(o.run, o.now))
+  if (observed.run.nodesProblem) return observed.run.nodesProblem;
+  const blocker = findGateOpenBlocker(observed.gates);
+  if (blocker !== undefined) return blocker;
+  const messages = observed.gates.flatMap(gate =>
+    describeWaitingGate(gate, gates),
+  );
+  if (messages.length > 0) return messages.join('; ');
+  if (isStartOverdue(observed.run, observed.now))
     return 'Argo has not started the run for some minutes. Check that its controller runs. If the controller has an instanceID, the pipeline needs the label workflows.argoproj.io/controller-instanceid';
-  if (o.run.phase === 'Pending')
+  if (observed.run.phase === 'Pending')
     return `Argo has not started the run${
-      o.run.message ? `: ${o.run.message}` : ''
+      observed.run.message ? `: ${observed.run.message}` : ''
     }`;
   return (
-    describeBlockedStep(o.run.graph) ??
-    describeRetriedStep(o.run.graph) ??
+    describeBlockedStep(observed.run.graph) ??
+    describeRetriedStep(observed.run.graph) ??
     'Running'
   );
 }
@@ -300,12 +306,12 @@ function describeWaitingGate(
 ): string[] {
   const record = records.find(other => other.nodeId === gate.nodeId);
   const { work = [] } = gate;
-  // While people decide, the status says what they must do. A rejection waits only for an action that runs.
+  // While the gate is undecided, the status says what approvers must do. A rejection waits only for a running action.
   const isHeld =
     gate.resolution && findCurrentAction(work)?.state === 'running';
-  const working =
+  const progress =
     (isExecutingActions(gate) || isHeld) && describeActionProgress(work);
-  if (working) return [working];
+  if (progress) return [progress];
   if (record && isExecutingActions(gate) && gate.otherGates?.length)
     return [
       `Gate ${

@@ -8,11 +8,11 @@ import type { Problem } from '../pipeline/problem';
 /** An attempt must end before its steps are done. */
 export interface StopIntent {
   strategy: NonNullable<AgentWorkloadSpec['shutdown']>;
-  /** Who stopped it in the portal. Undefined if `spec.shutdown` says it. */
+  /** Who stopped it through the API. Undefined if it comes from `spec.shutdown`. */
   by?: string;
 }
 
-/** Returns the stricter of `spec.shutdown` and the request that the portal recorded for this attempt. */
+/** Returns the stricter of `spec.shutdown` and the request that the API recorded for this attempt. */
 export function getStopIntent(
   { spec: { shutdown } }: Pick<AgentWorkload, 'spec'>,
   attempt: number,
@@ -23,7 +23,7 @@ export function getStopIntent(
     : shutdown && { strategy: shutdown };
 }
 
-/** Explains why an attempt does not start that a person stopped before. `preflight` explains `spec.shutdown`. */
+/** Reports that a user stopped the attempt before it started. `preflight` reports `spec.shutdown`. */
 export function checkStoppedBeforeStart(
   stop: StopIntent | undefined,
   attempt: number,

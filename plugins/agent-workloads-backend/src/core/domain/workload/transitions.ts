@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { describeGateEnd } from '../gate/resolution';
 
-/** A change between two statuses that people want to know about. */
+/** A status change that is worth an event. */
 export interface Transition {
   type: 'Normal' | 'Warning';
   reason: string;
