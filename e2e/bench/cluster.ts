@@ -36,11 +36,11 @@ interface Delay {
 }
 
 /** Asks a portal for the delay of its event loop since the last question. */
-async function delayOf(execution: PortalProcess, file: string): Promise<Delay> {
+async function delayOf(portal: PortalProcess, file: string): Promise<Delay> {
   const changed = async () =>
     (await stat(file).catch(() => undefined))?.mtimeMs;
   const before = await changed();
-  process.kill(execution.pid, 'SIGUSR2');
+  process.kill(portal.pid, 'SIGUSR2');
   await until('the delay is written', async () => (await changed()) !== before);
   return JSON.parse(await readFile(file, 'utf8'));
 }
@@ -97,9 +97,9 @@ async function main(): Promise<void> {
   const portals: PortalProcess[] = [];
   const start = async (port: number) => {
     const preload = join(__dirname, 'loopDelay.cjs');
-    const execution = await PortalProcess.start(admin, port, { preload });
-    portals.push(execution);
-    return execution;
+    const portal = await PortalProcess.start(admin, port, { preload });
+    portals.push(portal);
+    return portal;
   };
   const print = (what: string, ...numbers: number[]) =>
     console.log(
@@ -143,7 +143,7 @@ async function main(): Promise<void> {
   } finally {
     await deleteAll(admin, workloads);
     await admin.delete(`${templates}/${PIPELINE}`);
-    await Promise.all(portals.map(execution => execution.stop()));
+    await Promise.all(portals.map(portal => portal.stop()));
     await rm(folder, { recursive: true });
   }
 }

@@ -96,7 +96,7 @@ function apiOf({ connection, history, sealer }: PortalTarget) {
   const live = new LiveWorkloads({ clusters, sealer, history });
   const all = { includes: () => true };
   const caller = async () => ({ readable: all, decidable: all });
-  const permissions = { ask: caller } as unknown as ConstructorParameters<
+  const permissions = { authorize: caller } as unknown as ConstructorParameters<
     typeof AuthorizedEvents
   >[0]['permissions'];
   const workloads = new AuthorizedWorkloads({

@@ -32,7 +32,9 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 
 /** Everybody may do everything here. These tests are about clusters. */
 const ALLOW = {
-  permissions: { ask: async () => ({ readable: { includes: () => true } }) },
+  permissions: {
+    authorize: async () => ({ readable: { includes: () => true } }),
+  },
   namespacePermissions: { assertAllowed: async () => {} },
   callers: {
     assertPerson: async () => ({ userEntityRef: ADA, ownershipEntityRefs: [] }),

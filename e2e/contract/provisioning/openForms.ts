@@ -22,7 +22,7 @@ import {
 } from '../engine/backend';
 import { SILENT } from '../engine/connect';
 
-type ExecutionServices = Parameters<typeof createApplyAction>[0];
+type Portal = Parameters<typeof createApplyAction>[0];
 type Environments = ConstructorParameters<typeof AuthorizedEnvironments>[0];
 
 /** What an administrator shares with all environments of a cluster. */
@@ -78,7 +78,7 @@ export function openForms(options: {
   const environments = new AuthorizedEnvironments({
     clusters: new Map([[cluster, { store, provisioning }]]),
     namespacePermissions: {
-      ask: async (_: unknown, asked: object) =>
+      authorize: async (_: unknown, asked: object) =>
         Object.fromEntries(Object.keys(asked).map(name => [name, all])),
     } as unknown as Environments['namespacePermissions'],
   });
@@ -94,8 +94,8 @@ export function openForms(options: {
       readManifestStatus: (_, keys) => provisioner.status(keys),
       deleteEnvironment: (_, { dryRun = false } = {}) =>
         remover.remove(namespace, { dryRun }),
-    } satisfies Partial<ExecutionServices['api']>,
-  } as unknown as ExecutionServices;
+    } satisfies Partial<Portal['api']>,
+  } as unknown as Portal;
 
   /** Applies the folder that `write` makes. Returns what this changed in the cluster. */
   async function apply(

@@ -358,7 +358,7 @@ it('tells the next attempt what is done, and runs nothing early after Send back'
   const file = (name: string) =>
     JSON.parse(gate.store.files.get(`competitors-2-${name}`) ?? '');
   expect(file('results').done).toEqual([{ id: 'a', ok: true, attempt: 1 }]);
-  expect(file('previous').execution).toEqual([
+  expect(file('previous').portal).toEqual([
     { id: 'a', state: 'done' },
     { id: 'b', state: 'notDone' },
   ]);

@@ -28,15 +28,15 @@ const org = anOrg({
   },
 });
 
-let execution: Awaited<ReturnType<typeof startNotifications>>;
+let portal: Awaited<ReturnType<typeof startNotifications>>;
 const running = new Set<Notifier>();
 beforeEach(async () => {
-  execution = await startNotifications({ entities: org });
+  portal = await startNotifications({ entities: org });
 });
 afterEach(async () => {
   await Promise.all([...running].map(notifier => notifier.stop()));
   running.clear();
-  await execution.stop();
+  await portal.stop();
 });
 
 type Cluster = Pick<
@@ -48,16 +48,14 @@ function notify(
   { store, history, clock }: Cluster,
   options: Partial<NotifierOptions> = {},
 ) {
-  const notifier = execution.notifierOf(store, { history, clock, ...options });
+  const notifier = portal.notifierOf(store, { history, clock, ...options });
   running.add(notifier);
   notifier.start();
   return notifier;
 }
 
 const titles = async (name: string) =>
-  (await execution.seenBy(name)).map(
-    ({ payload }) => payload.title.split(':')[0],
-  );
+  (await portal.seenBy(name)).map(({ payload }) => payload.title.split(':')[0]);
 
 const sees = (name: string, ...expected: string[]) =>
   soon(async () => expect(await titles(name)).toEqual(expected));
@@ -69,8 +67,8 @@ it('asks the approvers, and tells only the requester how they decided', async ()
   await sees('linus', 'Asked you to decide');
   expect(await titles('ada')).toEqual([]);
 
-  const [asked] = await execution.seenBy('grace');
-  await execution.markRead('grace', [asked?.id ?? '']);
+  const [asked] = await portal.seenBy('grace');
+  await portal.markRead('grace', [asked?.id ?? '']);
   await cluster.decide({ by: 'user:default/grace' });
   await cluster.settle();
   await sees('ada', 'Approved');
@@ -78,7 +76,7 @@ it('asks the approvers, and tells only the requester how they decided', async ()
   cluster.argo('succeeded');
   await cluster.settle();
   await sees('ada', 'Completed');
-  expect(await execution.seenBy('grace')).toEqual([
+  expect(await portal.seenBy('grace')).toEqual([
     { ...asked, read: expect.any(Number) },
   ]);
 });
@@ -103,9 +101,7 @@ it('reminds once of those who have not decided', async () => {
 
 it('tells a person once that somebody counts on them', async () => {
   const cluster = await waitingCluster();
-  const send = jest.fn(
-    execution.notifications.send.bind(execution.notifications),
-  );
+  const send = jest.fn(portal.notifications.send.bind(portal.notifications));
   const first = notify(cluster, { notifications: { send } });
   await sees('linus', 'Asked you to decide');
   await cluster.decide({
@@ -161,9 +157,7 @@ it('tells the requester that no approver is left', async () => {
 
 it('repeats nothing after a restart, and forgets gates that are gone', async () => {
   const cluster = await waitingCluster();
-  const send = jest.fn(
-    execution.notifications.send.bind(execution.notifications),
-  );
+  const send = jest.fn(portal.notifications.send.bind(portal.notifications));
   const first = notify(cluster, { notifications: { send } });
   await sees('grace', 'Asked you to decide');
   await first.stop();
@@ -178,10 +172,10 @@ it('repeats nothing after a restart, and forgets gates that are gone', async () 
   await cluster.settle();
   expect(cluster.store.workloads.get(KEY)).toBeUndefined();
   const { clusterUid } = cluster.store;
-  expect(await execution.log.listOpenWorkloads(clusterUid)).toEqual([KEY]);
+  expect(await portal.log.listOpenWorkloads(clusterUid)).toEqual([KEY]);
   notify(cluster, { notifications: { send } });
   await soon(async () =>
-    expect(await execution.log.listOpenWorkloads(clusterUid)).toEqual([]),
+    expect(await portal.log.listOpenWorkloads(clusterUid)).toEqual([]),
   );
   expect(send).toHaveBeenCalledTimes(1);
 });
@@ -199,7 +193,7 @@ it('tries again while Backstage takes no notifications, and complains once', asy
   expect(logger.warn.mock.calls[0]?.[0]).toContain(
     '@backstage/plugin-notifications-backend',
   );
-  send.mockImplementation(options => execution.notifications.send(options));
+  send.mockImplementation(options => portal.notifications.send(options));
   await soon(async () => {
     await cluster.clock.advance(60_000);
     expect(await titles('grace')).toEqual(['Asked you to decide']);
@@ -207,7 +201,7 @@ it('tries again while Backstage takes no notifications, and complains once', asy
 });
 
 it('leaves people alone who turned a topic off', async () => {
-  await execution.turnOff('grace', 'gate-waiting');
+  await portal.turnOff('grace', 'gate-waiting');
   const cluster = await waitingCluster();
   notify(cluster);
   await sees('linus', 'Asked you to decide');
@@ -251,7 +245,7 @@ it('asks the right people about 200 gates that open together, in 10 seconds of w
   }
   for (const name of people) {
     await sees(name, 'Asked you to decide');
-    const [seen] = await execution.seenBy(name);
+    const [seen] = await portal.seenBy(name);
     expect(seen?.payload.link).toContain(`/demo/${name}/gate`);
   }
   expect(process.cpuUsage(begun).user).toBeLessThan(10_000_000);

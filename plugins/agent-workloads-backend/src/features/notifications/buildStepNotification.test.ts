@@ -14,11 +14,11 @@ const NOTIFICATION = {
   text: 'Lamp: 49 EUR\nDesk: see https://shop.test',
 };
 
-let execution: Awaited<ReturnType<typeof startNotifications>>;
+let portal: Awaited<ReturnType<typeof startNotifications>>;
 let notifiers: Notifier[];
 beforeEach(async () => {
   notifiers = [];
-  execution = await startNotifications({
+  portal = await startNotifications({
     entities: anOrg({
       users: ['ada', 'grace', 'linus'],
       groups: { risk: { members: ['grace'] }, pricing: { members: ['linus'] } },
@@ -27,13 +27,13 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await Promise.all(notifiers.map(notifier => notifier.stop()));
-  await execution.stop();
+  await portal.stop();
 });
 
 /** Starts a notifier, as a replica does that becomes the leader. */
 function startNotifier(cluster: Cluster, owner?: string): Notifier {
   const { store, history, clock, artifacts } = cluster;
-  const notifier = execution.notifierOf(store, {
+  const notifier = portal.notifierOf(store, {
     clock,
     history: {
       list: query => history.list(query),
@@ -70,7 +70,7 @@ async function finish(
 }
 
 const messagesOf = async (name: string) =>
-  (await execution.seenBy(name)).filter(
+  (await portal.seenBy(name)).filter(
     ({ payload }) => payload.topic === 'run-message',
   );
 
@@ -80,7 +80,7 @@ const receives = (name: string) =>
 /** Resolves when the log has no open entry left. */
 const isIdle = ({ store }: Cluster) =>
   soon(async () =>
-    expect(await execution.log.listOpenWorkloads(store.clusterUid)).toEqual([]),
+    expect(await portal.log.listOpenWorkloads(store.clusterUid)).toEqual([]),
   );
 
 it('sends the notification of a step to the owner, as plain text', async () => {
@@ -107,7 +107,7 @@ it('sends it to the requester without an owner, and neither reads nor sends it a
   await isIdle(cluster);
   await first.stop();
   const { reads } = cluster.stored;
-  const send = jest.spyOn(execution.notifications, 'send');
+  const send = jest.spyOn(portal.notifications, 'send');
   const get = jest.spyOn(cluster.history, 'get');
   const second = startNotifier(cluster);
   await soon(async () => expect(get).toHaveBeenCalled());

@@ -51,12 +51,12 @@ const slack = createServer(async (request, response) => {
   response.end(JSON.stringify({ ok: true, ts: '1' }));
 });
 
-let execution: Awaited<ReturnType<typeof startNotifications>>;
+let portal: Awaited<ReturnType<typeof startNotifications>>;
 beforeAll(async () => {
   const port = await listen(smtp.server);
   redirectSlack(`http://127.0.0.1:${await listen(slack)}/api/`);
   const fast = { concurrencyLimit: 100, throttleInterval: { milliseconds: 1 } };
-  execution = await startNotifications({
+  portal = await startNotifications({
     entities: anOrg({
       users: ['ada', 'grace'],
       groups: { risk: { members: ['ada', 'grace'] } },
@@ -81,7 +81,7 @@ beforeEach(() => {
   messages.length = 0;
 });
 afterAll(async () => {
-  await execution.stop();
+  await portal.stop();
   await new Promise<void>(resolve => {
     smtp.close(resolve);
   });
@@ -91,7 +91,7 @@ afterAll(async () => {
 
 it('reaches approvers by mail and Slack, with a link to the gate', async () => {
   const cluster = await waitingCluster();
-  const notifier = execution.notifierOf(cluster.store, cluster);
+  const notifier = portal.notifierOf(cluster.store, cluster);
   notifier.start();
   const link =
     'https://portal.example.com/agent-workloads/embedded/demo/competitors/gate?attempt=1';
@@ -152,7 +152,7 @@ it('has the same words for the readers of mails and of Slack', async () => {
         mails.length = 0;
         messages.length = 0;
         const shown = neutralizeMarkup(`Says ${said} end`);
-        await execution.notifications.send({
+        await portal.notifications.send({
           recipients: { type: 'entity', entityRef: 'user:default/grace' },
           payload: { title: shown, description: shown, link: '/x' },
         });

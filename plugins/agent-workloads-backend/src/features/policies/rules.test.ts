@@ -59,7 +59,7 @@ async function start(requiredClaim?: string) {
   const execution = {
     requests: new RequestStore(db),
     work: new ActionStore(db, new FakeClock()),
-    registry: { read: async () => () => use },
+    registry: { loadDescriptors: async () => () => use },
   } as unknown as ExecutionServices;
   const approvalsConfig = approvalsSchema.parse({
     ...{ cluster: 'embedded', namespace: 'demo' },

@@ -307,8 +307,8 @@ describe('GET /environments', () => {
       items: [],
       incomplete: [],
     });
-    const [execution] = (await get('/setup')).body.sections;
-    expect(execution.lines[0]).toMatchObject({
+    const [portal] = (await get('/setup')).body.sections;
+    expect(portal.lines[0]).toMatchObject({
       healthy: false,
       reason: expect.stringContaining('agentworkload.environment.read'),
     });
