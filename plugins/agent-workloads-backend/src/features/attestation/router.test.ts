@@ -27,8 +27,8 @@ import {
 } from '../../testUtils';
 import { openRecord } from '../../testUtils/openRecord';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { anArchivedAttempt } from '../../testUtils/anArchivedAttempt';
-import { startApi } from '../../testUtils/startApi';
+import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const RUN = 'runs/demo/workload-uid-1/competitors/workflow-uid-1';
 const ATTEMPT =

@@ -5,7 +5,7 @@ import request from 'supertest';
 import type { KubeEvent } from '../../core/domain/pods/KubeEvent';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { aWorkflow, aWorkload, NODE_IDS } from '../../testUtils';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const EVENTS =
   '/api/agent-workloads/workloads/embedded/demo/competitors/attempts/1/events';

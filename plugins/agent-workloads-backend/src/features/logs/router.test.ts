@@ -6,7 +6,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { aWorkflow, aWorkload, NODE_IDS } from '../../testUtils';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const RUN = 'runs/demo/workload-uid-1/competitors/workflow-uid-1';
 const ATTEMPT =

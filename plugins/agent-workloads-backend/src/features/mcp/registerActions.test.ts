@@ -3,7 +3,7 @@ import type { JsonObject } from '@backstage/types';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { InMemoryObjects } from '../provisioning/__testUtils__/InMemoryObjects';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const ADA = mockCredentials.user('user:default/ada');
 const remove = jest.fn();

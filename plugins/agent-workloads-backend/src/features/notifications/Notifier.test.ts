@@ -1,6 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { anArchivedAttempt } from '../../testUtils/anArchivedAttempt';
+import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import {
   FakeClock,
   InMemoryClusterStore,

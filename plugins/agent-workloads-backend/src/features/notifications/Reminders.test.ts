@@ -1,8 +1,11 @@
 import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { migrate } from '../../core/storage/history/migrate';
-import { putLaunched, putWaiting } from '../../testUtils/putWorkloads';
-import { startApi } from '../../testUtils/startApi';
+import {
+  putLaunched,
+  putWaiting,
+} from '../../core/wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aGate } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 

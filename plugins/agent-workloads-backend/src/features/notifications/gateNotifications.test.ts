@@ -1,6 +1,6 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { buildDossier } from '../../core/domain/gate/dossier';
-import { anArchivedAttempt } from '../../testUtils/anArchivedAttempt';
+import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { InMemoryClusterStore, aGate } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import {

@@ -16,7 +16,7 @@ import { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
 import { OrphanedPolicies } from '../../core/policy/OrphanedPolicies';
 import { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import { RegoEngine } from '../../core/policy/RegoEngine';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 // A busy machine may need seconds to start a thread.
 

@@ -23,7 +23,7 @@ import { RuleDigests } from './RuleDigests';
 import { AutoApprovalStore } from './AutoApprovalStore';
 import { aTemplate, FakeClock } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const BASE =
   '/api/agent-workloads/pipelines/embedded/demo/visual-analysis-template';

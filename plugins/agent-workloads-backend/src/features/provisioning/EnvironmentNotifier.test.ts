@@ -2,8 +2,11 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
 import { InMemoryObjects } from './__testUtils__/InMemoryObjects';
-import { putLaunched, putWaiting } from '../../testUtils/putWorkloads';
-import { startApi } from '../../testUtils/startApi';
+import {
+  putLaunched,
+  putWaiting,
+} from '../../core/wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { anEnvironment } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 

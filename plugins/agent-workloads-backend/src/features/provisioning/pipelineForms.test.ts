@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {

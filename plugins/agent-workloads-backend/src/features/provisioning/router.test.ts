@@ -3,7 +3,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { InMemoryObjects, refusal } from './__testUtils__/InMemoryObjects';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const OUTCOME = {
   apiVersion: 'v1',

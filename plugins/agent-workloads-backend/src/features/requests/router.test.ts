@@ -21,7 +21,7 @@ import { ActionStore } from '../../core/storage/ActionStore';
 import { RequestStore } from './RequestStore';
 import { aTemplate, FakeClock, requesterOf } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/approvals';
 const ADA = mockCredentials.user.header('user:default/ada');

@@ -17,7 +17,7 @@ import {
   aScheduled,
   aTemplate,
 } from '../../testUtils';
-import { startApi } from '../../testUtils/startApi';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/schedules';
 const NIGHTLY = `${BASE}/embedded/demo/nightly`;

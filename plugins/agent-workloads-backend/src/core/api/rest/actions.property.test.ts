@@ -2,7 +2,7 @@ import { TestDatabases } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
 import { HEARTBEAT_TTL_MS } from '../../storage/ActionStore';
 import type { Task } from '../../../testUtils/advanceWorkflow';
-import { startPipeline } from '../../../testUtils/startPipeline';
+import { startPipeline } from '../../wiring/__testUtils__/startPipeline';
 
 // Plays random decisions and faults over parallel gates, and compares the backend with a model of what people said.
 

@@ -8,7 +8,7 @@ import { computeDigest } from '../../domain/digest';
 import type { ArgoArtifact } from '../../domain/run/argo';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const RUN = 'runs/demo/workload-uid-1/competitors/workflow-uid-1';
 const ATTEMPT =

@@ -5,7 +5,7 @@ import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/workloads';
 const WORKLOAD = `${BASE}/embedded/demo/competitors`;

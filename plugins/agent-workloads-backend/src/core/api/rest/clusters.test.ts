@@ -3,8 +3,11 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aTemplate, anEnvironment, aWorkflow } from '../../../testUtils';
-import { putLaunched, putWaiting } from '../../../testUtils/putWorkloads';
-import { startApi } from '../../../testUtils/startApi';
+import {
+  putLaunched,
+  putWaiting,
+} from '../../wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads';
 const as = (user: string) =>

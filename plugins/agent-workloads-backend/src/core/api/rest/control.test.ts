@@ -7,8 +7,11 @@ import type {
 import request from 'supertest';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { requesterOf } from '../../../testUtils';
-import { putLaunched, putWaiting } from '../../../testUtils/putWorkloads';
-import { startApi } from '../../../testUtils/startApi';
+import {
+  putLaunched,
+  putWaiting,
+} from '../../wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/workloads/embedded/demo';
 const KEY = { namespace: 'demo', name: 'competitors' };

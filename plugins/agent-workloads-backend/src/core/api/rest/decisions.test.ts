@@ -13,7 +13,7 @@ import {
   TEST_PLACE,
   TEST_SEALS,
 } from '../../../testUtils';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const GATE = aGate();
 const PATH = `/api/agent-workloads/workloads/embedded/demo/competitors/gates/${GATE.nodeId}/decisions`;

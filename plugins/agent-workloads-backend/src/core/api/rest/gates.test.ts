@@ -9,7 +9,7 @@ import {
   NODE_IDS,
 } from '../../../testUtils';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const refund = (id: string, amount: number) => ({
   ...{ id, title: `Refund ${amount} EUR` },

@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { anEnvironment, aTemplate, requesterOf } from '../../../testUtils';
 import { InMemoryObjects } from '../../../features/provisioning/__testUtils__/InMemoryObjects';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads';
 const DENY = { result: AuthorizeResult.DENY } as const;

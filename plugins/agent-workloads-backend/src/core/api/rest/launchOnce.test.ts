@@ -3,7 +3,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import request from 'supertest';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aTemplate } from '../../../testUtils';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const REQUEST = {
   cluster: 'embedded',

@@ -10,7 +10,7 @@ import {
   aTemplate,
   aWorkload,
 } from '../../../testUtils';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/clusters';
 let api: Awaited<ReturnType<typeof startApi>>;

@@ -11,9 +11,12 @@ import {
   createAgentWorkloadConditionalDecision,
 } from '../permissions';
 import { aWorkload } from '../../../testUtils';
-import { anArchivedAttempt } from '../../../testUtils/anArchivedAttempt';
-import { putLaunched, putWaiting } from '../../../testUtils/putWorkloads';
-import { startApi } from '../../../testUtils/startApi';
+import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
+import {
+  putLaunched,
+  putWaiting,
+} from '../../wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads';
 const DENY = { result: AuthorizeResult.DENY } as const;

@@ -1,6 +1,6 @@
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
-import { startPipeline } from '../../../testUtils/startPipeline';
+import { startPipeline } from '../../wiring/__testUtils__/startPipeline';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const DAY_MS = 24 * 60 * 60_000;

@@ -1,6 +1,6 @@
 import { TestDatabases } from '@backstage/backend-test-utils';
 import type { Task } from '../../../testUtils/advanceWorkflow';
-import { startPipeline } from '../../../testUtils/startPipeline';
+import { startPipeline } from '../../wiring/__testUtils__/startPipeline';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const REFUND = {

@@ -12,7 +12,7 @@ import {
   GateEvaluationStore,
   type GateEvaluation,
 } from '../../policy/GateEvaluationStore';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/gates';
 const START = Date.parse('2026-11-20T12:00:00Z');

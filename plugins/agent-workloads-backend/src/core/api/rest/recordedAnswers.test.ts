@@ -31,9 +31,9 @@ import {
   aWorkflow,
   TEST_SEALER,
 } from '../../../testUtils';
-import { anArchivedAttempt } from '../../../testUtils/anArchivedAttempt';
-import { putLaunched } from '../../../testUtils/putWorkloads';
-import { startApi } from '../../../testUtils/startApi';
+import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
+import { putLaunched } from '../../wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 /*
  * The tests of the pages and their development mode read these answers. So the pages are tested with what this API

@@ -3,7 +3,7 @@ import request from 'supertest';
 import { spec } from '../../../schema/openapi.generated';
 import { aGate, aWorkload } from '../../../testUtils';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const GATE = aGate();
 const LAUNCH = {

@@ -3,7 +3,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkload, TEST_SEALS } from '../../../testUtils';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const RISK = 'group:default/risk';
 const WORKLOAD = '/api/agent-workloads/workloads/embedded/demo/competitors';

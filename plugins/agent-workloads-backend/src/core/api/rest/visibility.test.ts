@@ -11,7 +11,7 @@ import {
   createAgentWorkloadNamespaceConditionalDecision,
 } from '../permissions';
 import { anEnvironment, aTemplate } from '../../../testUtils';
-import { startApi } from '../../../testUtils/startApi';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads';
 const ADA = mockCredentials.user.header('user:default/ada');

@@ -8,9 +8,12 @@ import {
   createAgentWorkloadConditionalDecision,
 } from '../permissions';
 import { aGate, aWorkflow, aWorkload } from '../../../testUtils';
-import { anArchivedAttempt } from '../../../testUtils/anArchivedAttempt';
-import { putLaunched, putWaiting } from '../../../testUtils/putWorkloads';
-import { startApi } from '../../../testUtils/startApi';
+import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
+import {
+  putLaunched,
+  putWaiting,
+} from '../../wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads';
 const as = (user: string) =>

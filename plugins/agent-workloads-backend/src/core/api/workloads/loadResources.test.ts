@@ -10,9 +10,9 @@ import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
 } from '../permissions';
-import { anArchivedAttempt } from '../../../testUtils/anArchivedAttempt';
-import { putLaunched } from '../../../testUtils/putWorkloads';
-import { startApi } from '../../../testUtils/startApi';
+import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
+import { putLaunched } from '../../wiring/__testUtils__/putWorkloads';
+import { startApi } from '../../wiring/__testUtils__/startApi';
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {

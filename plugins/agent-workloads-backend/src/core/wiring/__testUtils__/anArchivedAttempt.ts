@@ -1,5 +1,9 @@
-import type { AttemptRecord } from '../core/storage/history/History';
-import { aWorkload, type InMemoryClusterStore, NODE_IDS } from '.';
+import type { AttemptRecord } from '../../storage/history/History';
+import {
+  aWorkload,
+  type InMemoryClusterStore,
+  NODE_IDS,
+} from '../../../testUtils';
 
 /** An archived attempt of a workload that ada launched and that is gone from the cluster. */
 export const anArchivedAttempt = ({

@@ -2,8 +2,13 @@ import {
   ANNOTATIONS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { sealLaunch } from '../core/domain/seals/launch';
-import { aGate, aWorkload, type InMemoryClusterStore, TEST_SEALER } from '.';
+import { sealLaunch } from '../../domain/seals/launch';
+import {
+  aGate,
+  aWorkload,
+  type InMemoryClusterStore,
+  TEST_SEALER,
+} from '../../../testUtils';
 
 /** Adds a workload that ada launched through the portal. */
 export function putLaunched(

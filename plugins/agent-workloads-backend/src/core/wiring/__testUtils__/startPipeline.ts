@@ -10,20 +10,24 @@ import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { ConflictError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import request from 'supertest';
-import { ObjectionStore } from '../core/storage/ObjectionStore';
-import { approvalsSchema } from '../core/config/approvalsConfig';
-import { canonicalJson } from '../core/domain/digest';
-import { toKubeTimestamp } from '../core/domain/time';
-import { DatabaseHistory } from '../core/storage/history';
-import { KubeGateResolver } from '../core/kube/KubeGateResolver';
-import { aBackstage } from '../core/execution/__testUtils__/aBackstage';
-import { ActionStore } from '../core/storage/ActionStore';
-import { reconcile } from '../core/reconciler/reconcile';
-import { RequestStore } from '../features/requests/RequestStore';
-import { aTemplate, aWorkload, FakeClock } from '.';
-import { aDagSpec, advanceWorkflow, type Task } from './advanceWorkflow';
-import { InMemoryHistory } from './InMemoryHistory';
-import { aCluster, SETTINGS } from './reconcilerHarness';
+import { ObjectionStore } from '../../storage/ObjectionStore';
+import { approvalsSchema } from '../../config/approvalsConfig';
+import { canonicalJson } from '../../domain/digest';
+import { toKubeTimestamp } from '../../domain/time';
+import { DatabaseHistory } from '../../storage/history';
+import { KubeGateResolver } from '../../kube/KubeGateResolver';
+import { aBackstage } from '../../execution/__testUtils__/aBackstage';
+import { ActionStore } from '../../storage/ActionStore';
+import { reconcile } from '../../reconciler/reconcile';
+import { RequestStore } from '../../../features/requests/RequestStore';
+import { aTemplate, aWorkload, FakeClock } from '../../../testUtils';
+import {
+  aDagSpec,
+  advanceWorkflow,
+  type Task,
+} from '../../../testUtils/advanceWorkflow';
+import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
+import { aCluster, SETTINGS } from '../../../testUtils/reconcilerHarness';
 import { startApi } from './startApi';
 
 const BASE = '/api/agent-workloads/workloads/embedded/demo';

@@ -20,34 +20,34 @@ import {
   type PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import type { DomainSettings } from '../core/domain/workload/settings';
-import type { History } from '../core/storage/history/History';
+import type { DomainSettings } from '../../domain/workload/settings';
+import type { History } from '../../storage/history/History';
 import {
   anEnvironment,
   aTemplate,
   FakeClock,
   InMemoryClusterStore,
   TEST_SEALER,
-} from '.';
-import { IDLE_EXECUTION } from './idleExecution';
-import { createApi, type Api, type ApiOptions } from '../core/wiring/createApi';
-import type { ClusterProvisioning } from '../features/provisioning/AuthorizedProvisioning';
-import { GroupMembership } from '../core/api/gates/GroupMembership';
-import { ApproverValidator } from '../core/api/workloads/ApproverValidator';
-import { createValidationRouter } from '../core/api/rest/validation';
+} from '../../../testUtils';
+import { IDLE_EXECUTION } from '../../../testUtils/idleExecution';
+import { createApi, type Api, type ApiOptions } from '../createApi';
+import type { ClusterProvisioning } from '../../../features/provisioning/AuthorizedProvisioning';
+import { GroupMembership } from '../../api/gates/GroupMembership';
+import { ApproverValidator } from '../../api/workloads/ApproverValidator';
+import { createValidationRouter } from '../../api/rest/validation';
 import { InMemoryArtifactStore } from './InMemoryArtifactStore';
-import { provisioningSchema } from '../core/config/provisioningConfig';
-import type { RegoEngine } from '../core/policy/RegoEngine';
-import type { Signer } from '../features/attestation/Signer';
-import { attestationFeature } from '../features/attestation/feature';
-import { logsFeature } from '../features/logs/feature';
-import { mcpFeature } from '../features/mcp/feature';
-import { notificationsFeature } from '../features/notifications/feature';
-import { policiesFeature } from '../features/policies/feature';
-import { provisioningFeature } from '../features/provisioning/feature';
-import { requestsFeature } from '../features/requests/feature';
-import { schedulesFeature } from '../features/schedules/feature';
-import { setupFeature } from '../features/setup/feature';
+import { provisioningSchema } from '../../config/provisioningConfig';
+import type { RegoEngine } from '../../policy/RegoEngine';
+import type { Signer } from '../../../features/attestation/Signer';
+import { attestationFeature } from '../../../features/attestation/feature';
+import { logsFeature } from '../../../features/logs/feature';
+import { mcpFeature } from '../../../features/mcp/feature';
+import { notificationsFeature } from '../../../features/notifications/feature';
+import { policiesFeature } from '../../../features/policies/feature';
+import { provisioningFeature } from '../../../features/provisioning/feature';
+import { requestsFeature } from '../../../features/requests/feature';
+import { schedulesFeature } from '../../../features/schedules/feature';
+import { setupFeature } from '../../../features/setup/feature';
 
 const VALIDATION = createValidationRouter({ responses: true });
 
