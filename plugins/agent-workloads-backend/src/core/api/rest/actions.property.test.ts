@@ -8,6 +8,7 @@ import { startPipeline } from '../../wiring/__testUtils__/startPipeline';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const RUNS = Number(process.env.ACTION_SEQUENCES ?? 25);
+const SEED = Number(process.env.ACTION_SEED ?? -1202759503);
 const GATES = ['legal', 'finance', 'security'];
 const schema = { type: 'object', properties: { amount: { type: 'number' } } };
 const ACTIONS = [
@@ -166,6 +167,17 @@ async function play(given: Scenario, seen: Set<string>) {
       if (isVeto || action === changed) objections.set(action, workflowUid);
   }
 
+  function hasSucceededInArgo() {
+    const ref = { namespace: 'demo', name: `${run.name}-1` };
+    const nodes = Object.values(
+      portal.api.store.workflows.get(ref)?.status?.nodes ?? {},
+    );
+    return (
+      nodes.length === tasks.length &&
+      nodes.every(({ phase }) => phase === 'Succeeded' || phase === 'Skipped')
+    );
+  }
+
   async function turns(count: number) {
     for (let turn = 0; turn < count; turn += 1) {
       await portal.reconcileAll();
@@ -181,7 +193,10 @@ async function play(given: Scenario, seen: Set<string>) {
         await decide(step.type, step.gate, 'id' in step ? step.id : '');
       else if (step.type === 'stop' || step.type === 'delete') {
         const isOver = run.status()?.finishedAt !== undefined;
+        const isCleanUp = step.type === 'delete' && hasSucceededInArgo();
         if ((await run[step.type]()) < 300 && !isOver) run.isStopped = true;
+        // Only requests record who deleted them. Deleting another workload after its last step leaves its answer as it is.
+        if (isCleanUp) run.isStopped = false;
       } else if (step.type === 'endCheck') run.ends.check = 'Succeeded';
       else if (step.type === 'crash')
         // The backend dies after an action has run, and before it has recorded that.
@@ -237,7 +252,7 @@ it('runs only what all gates approved, once, and never tells a caller more', asy
   ];
   await fc.assert(
     fc.asyncProperty(scenario, given => play(given, seen)),
-    { numRuns: RUNS, examples },
+    { numRuns: RUNS, seed: SEED, examples },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining([

@@ -1,4 +1,5 @@
 import type {
+  AgentWorkloadStatus,
   Approval,
   DecisionRequest,
   GateDossier,
@@ -143,7 +144,12 @@ export async function startPipeline(knex: Knex) {
       }
     };
     runs.push({ name, advance });
-    const status = () => store.workloads.get(ref)?.status;
+    let lastStatus: AgentWorkloadStatus | undefined;
+    /** The last one stays readable after a deletion. */
+    const status = () => {
+      lastStatus = store.workloads.get(ref)?.status ?? lastStatus;
+      return lastStatus;
+    };
     const gate = (task: string): WorkloadGate | undefined =>
       status()?.gates?.find(one => one.name === task);
     const call = (
