@@ -64,7 +64,7 @@ function tasksOf({ gates, last }: Scenario): Task[] {
   ];
 }
 
-async function play(given: Scenario, seen: Set<string>) {
+async function play(given: Scenario, seen: Set<string>, isStrict = false) {
   const portal = await startPipeline(await databases.init('SQLITE_3'));
   const tasks = tasksOf(given);
   const deciding = tasks.filter(task => task.gate && !task.isSkipped);
@@ -195,8 +195,8 @@ async function play(given: Scenario, seen: Set<string>) {
         const isOver = run.status()?.finishedAt !== undefined;
         const isCleanUp = step.type === 'delete' && hasSucceededInArgo();
         if ((await run[step.type]()) < 300 && !isOver) run.isStopped = true;
-        // Only requests record who deleted them. Deleting another workload after its last step leaves its answer as it is.
-        if (isCleanUp) run.isStopped = false;
+        // A known gap, which the last test holds.
+        if (isCleanUp && !isStrict) run.isStopped = false;
       } else if (step.type === 'endCheck') run.ends.check = 'Succeeded';
       else if (step.type === 'crash')
         // The backend dies after an action has run, and before it has recorded that.
@@ -265,3 +265,16 @@ it('runs only what all gates approved, once, and never tells a caller more', asy
     ]),
   );
 }, 1_800_000);
+
+// Only requests record their deletion. Once other workloads do too, expect this to resolve, and remove `isStrict`.
+it('known gap: a workload that is deleted just after its last step still answers Approved', async () => {
+  const steps: Scenario['steps'] = [
+    [{ type: 'approve', gate: 'legal' }, 1],
+    [{ type: 'approve', gate: 'legal' }, 2],
+    [{ type: 'approve', gate: 'legal' }, 1],
+    [{ type: 'delete' }, 0],
+  ];
+  await expect(
+    play({ gates: 1, last: 'parallel', steps }, new Set(), true),
+  ).rejects.toMatchObject({ matcherResult: { expected: [false, []] } });
+});
