@@ -1,10 +1,10 @@
 export const commonMessages = {
-  /** Language of these texts, to format dates and numbers. */
+  /** The language of these texts, used to format dates and numbers. */
   locale: 'en',
   title: 'Agent Workloads',
   retry: 'Try again',
   signIn: 'Sign in again',
-  staleTitle: 'This page shows old data',
+  staleTitle: 'This page may be out of date',
   loading: 'Loading…',
   changePipeline: 'Change this pipeline',
   changeEnvironment: 'Change this environment',
@@ -46,8 +46,8 @@ export const commonMessages = {
   gateChip: {
     forYou: 'For you',
     forOthers: 'Waiting',
-    left: '{{left}}',
-    late: 'time is up',
+    left: '{{left}} left',
+    late: 'overdue',
   },
   waitingForYou: 'Waiting for you',
   progress: '{{done}} of {{total}} steps',

@@ -1,7 +1,7 @@
 import Tooltip from '@material-ui/core/Tooltip';
 import { useNow } from '../hooks/useNow';
 import { useTimeWords } from '../hooks/useTimeWords';
-import { durationBetween } from '../format/time';
+import { durationBetween, timeLeft } from '../format/time';
 import { useText } from '../hooks/useText';
 
 /** A relative time. The exact time is shown on hover and read by screen readers. */
@@ -41,6 +41,20 @@ export const Elapsed = (props: { from?: string; to?: string }) => {
   const now = useNow(props.from && !props.to ? 1000 : 60_000);
   const ms = durationBetween(props.from, props.to, now);
   return <>{ms === undefined ? '–' : say.duration(ms)}</>;
+};
+
+/** The time until a deadline, e.g. "2 days left". The exact deadline is shown on hover. */
+export const TimeLeft = ({ deadline }: { deadline: string }) => {
+  const t = useText();
+  const words = useTimeWords();
+  const ms = timeLeft(deadline, useNow());
+  return (
+    <time dateTime={deadline} title={words.exact(deadline)}>
+      {ms === undefined
+        ? t('common.gateChip.late')
+        : t('common.gateChip.left', { left: words.left(ms) })}
+    </time>
+  );
 };
 
 /** The local time. */

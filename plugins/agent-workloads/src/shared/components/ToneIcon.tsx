@@ -4,8 +4,8 @@ import CheckCircleIcon from '@material-ui/icons/CheckCircle';
 import ErrorIcon from '@material-ui/icons/Error';
 import LoopIcon from '@material-ui/icons/Loop';
 import PanToolIcon from '@material-ui/icons/PanTool';
-import RadioButtonUncheckedIcon from '@material-ui/icons/RadioButtonUnchecked';
 import ReplayIcon from '@material-ui/icons/Replay';
+import ScheduleIcon from '@material-ui/icons/Schedule';
 import SearchIcon from '@material-ui/icons/Search';
 import StopIcon from '@material-ui/icons/Stop';
 import ThumbDownIcon from '@material-ui/icons/ThumbDown';
@@ -26,7 +26,7 @@ const ICONS: Record<Tone, ComponentType<SvgIconProps>> = {
   expired: TimerOffIcon,
   retrying: ReplayIcon,
   stopped: StopIcon,
-  idle: RadioButtonUncheckedIcon,
+  idle: ScheduleIcon,
   skipped: BlockIcon,
 };
 

@@ -23,9 +23,10 @@ describe('a duration', () => {
 
 describe('what is left', () => {
   it.each([
-    [12 * MINUTE + 40 * SECOND, '12 min'],
-    [40 * SECOND, '40 sec'],
-    [3 * HOUR + 5 * MINUTE, '3 hr 5 min'],
+    [12 * MINUTE + 40 * SECOND, '12 minutes'],
+    [40 * SECOND, '40 seconds'],
+    [HOUR + 59 * MINUTE, '1 hour'],
+    [72 * HOUR - SECOND, '2 days'],
   ])('says %d ms as %s', (ms, words) => {
     expect(say.left(ms)).toBe(words);
   });

@@ -4,6 +4,7 @@ const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
 type Unit = 'day' | 'hour' | 'minute' | 'second';
+type Part = { unit: Unit; count: number };
 
 const SIZES: ReadonlyArray<[Unit, number]> = [
   ['day', DAY],
@@ -16,7 +17,7 @@ const SIZES: ReadonlyArray<[Unit, number]> = [
 export type TimeWords = {
   /** A duration in its two largest units, e.g. "1 hr 4 min" or "12 sec". */
   duration(ms: number): string;
-  /** The remaining time for small places: minutes, or seconds in the last minute. */
+  /** The remaining time in its largest unit, e.g. "2 days". Rounds down, so that nobody misses a deadline. */
   left(ms: number): string;
   /** E.g. "3 minutes ago" or "tomorrow". Days change at midnight in the time zone, or else in the browser's. */
   relative(
@@ -38,33 +39,29 @@ export type TimeWords = {
 };
 
 export function timeWords(locale: string): TimeWords {
-  const formatOf = (unit: Unit) =>
-    new Intl.NumberFormat(locale, {
-      style: 'unit',
-      unit,
-      unitDisplay: 'short',
-    });
-  const formats: Record<Unit, Intl.NumberFormat> = {
-    day: formatOf('day'),
-    hour: formatOf('hour'),
-    minute: formatOf('minute'),
-    second: formatOf('second'),
+  const createFormatter = (unitDisplay: 'short' | 'long') => {
+    const formats = new Map(
+      SIZES.map(([unit]) => [
+        unit,
+        new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay }),
+      ]),
+    );
+    return (parts: Part[]) =>
+      parts.map(({ unit, count }) => formats.get(unit)?.format(count)).join(' ');
   };
-  const duration = (ms: number) =>
-    partsOf(ms)
-      .map(({ unit, count }) => formats[unit].format(count))
-      .join(' ');
-  const exact = (iso: string) =>
-    new Intl.DateTimeFormat(locale, {
-      dateStyle: 'medium',
-      timeStyle: 'long',
-    }).format(new Date(iso));
+  const formatShort = createFormatter('short');
+  const formatLong = createFormatter('long');
+  const exactFormat = new Intl.DateTimeFormat(locale, {
+    dateStyle: 'medium',
+    timeStyle: 'long',
+  });
+  const exact = (iso: string) => exactFormat.format(new Date(iso));
   // The first day of 2023 was a Sunday.
   const inFirstWeek = (day: number, time: string) =>
     new Date(`2023-01-0${day + 1}T${time}Z`);
   return {
-    duration,
-    left: ms => duration(MINUTE <= ms && ms < HOUR ? ms - (ms % MINUTE) : ms),
+    duration: ms => formatShort(splitDuration(ms)),
+    left: ms => formatLong(splitDuration(ms).slice(0, 1)),
     relative(iso, now, style = 'long', timeZone) {
       const at = Date.parse(iso);
       const ms = at - now;
@@ -73,7 +70,7 @@ export function timeWords(locale: string): TimeWords {
         style,
       });
       const days =
-        Math.abs(ms) >= DAY ? dayOf(at, timeZone) - dayOf(now, timeZone) : 0;
+        Math.abs(ms) >= DAY ? getDayNumber(at, timeZone) - getDayNumber(now, timeZone) : 0;
       // A day can have 25 hours, when the clocks change.
       if (days !== 0) return format.format(days, 'day');
       const [unit, size] = SIZES.slice(1).find(
@@ -120,7 +117,7 @@ export function timeWords(locale: string): TimeWords {
 }
 
 /** The number of the calendar day in a time zone. */
-function dayOf(ms: number, timeZone?: string): number {
+function getDayNumber(ms: number, timeZone?: string): number {
   try {
     // Swedes write dates like 2026-12-25.
     const date = new Intl.DateTimeFormat('sv', { timeZone }).format(ms);
@@ -128,7 +125,7 @@ function dayOf(ms: number, timeZone?: string): number {
   } catch (error) {
     // The server may know time zones that this browser does not know.
     if (timeZone === undefined) throw error;
-    return dayOf(ms);
+    return getDayNumber(ms);
   }
 }
 
@@ -152,7 +149,7 @@ function isLocale(tag: string): boolean {
   }
 }
 
-function partsOf(ms: number): Array<{ unit: Unit; count: number }> {
+function splitDuration(ms: number): Part[] {
   const whole = Math.max(0, ms);
   const first = SIZES.findIndex(([, size]) => whole >= size);
   if (first === -1) {
