@@ -338,6 +338,7 @@ describe('the steps of a template', () => {
       0,
     ],
     [{ if: '${{ parameters.notify }}', input: { useBackstageToken: true } }, 1],
+    [{ if: '${{ parameters.large }}', action: 'agent-workload:approval' }, 1],
   ])('can have %j, with %i warnings', async (step, count) => {
     const { warnings = [] } = await openGate({ steps: [step] }, store({}));
     expect(warnings).toHaveLength(count);

@@ -22,6 +22,8 @@ const TOKEN =
 const PASSWORD_FIELD = /"(ui:widget|format)":"password"/;
 const PASSWORD_WARNING =
   'has a password field. Its value is stored as plain text, and everybody who may read the gate sees it';
+const APPROVAL_WARNING =
+  'may ask for approval itself. If it does, its task stops there and the outcome of this action is unknown';
 
 export function inspectTemplate(spec: Schema): TemplateFindings {
   const steps = listTemplateSteps(spec);
@@ -38,29 +40,44 @@ export function inspectTemplate(spec: Schema): TemplateFindings {
     return refuse(
       'needs secrets, or values that only its own form can get. The portal stores no secret, so a person must start it in Create',
     );
-  if (hasApprovalStep(spec))
+  const approvalSteps = steps.filter(isApprovalStep);
+  if (approvalSteps.some(alwaysRuns))
     return refuse(
       'asks for approval itself, with the step agent-workload:approval. Start it in Create, or use a template without that step',
     );
   const withToken = steps.filter(needsFullToken);
   const certain = withToken.find(alwaysRuns);
-  const step = certain ?? withToken[0];
-  if (!step)
-    return PASSWORD_FIELD.test(JSON.stringify(spec.parameters ?? {}))
-      ? { warning: PASSWORD_WARNING, readsUser }
-      : { readsUser };
+  if (certain)
+    return refuse(`${describeTokenUse(certain)}. Start it in Create`);
+  const warnings = [
+    ...withToken
+      .slice(0, 1)
+      .map(
+        step =>
+          `${describeTokenUse(step)}. The task fails if that step uses it`,
+      ),
+    ...(approvalSteps.length > 0 ? [APPROVAL_WARNING] : []),
+    ...(PASSWORD_FIELD.test(JSON.stringify(spec.parameters ?? {}))
+      ? [PASSWORD_WARNING]
+      : []),
+  ];
+  return warnings.length > 0
+    ? { warning: warnings.join('. It also '), readsUser }
+    : { readsUser };
+}
+
+function describeTokenUse(step: Schema): string {
   const name = truncate(String(step.id ?? step.name ?? step.action), 64);
-  const why = `needs the user's full Backstage token in the step ${name}, and a task that starts after an approval has only a limited one`;
-  return certain
-    ? refuse(`${why}. Start it in Create`)
-    : { warning: `${why}. The task fails if that step uses it`, readsUser };
+  return `needs the user's full Backstage token in the step ${name}, and a task that starts after an approval has only a limited one`;
 }
 
 /** Such a step ends its task as failed until somebody selects Retry. Accepts the spec of a template or of a task. */
 export function hasApprovalStep(spec: unknown): boolean {
-  return listTemplateSteps(asRecord(spec)).some(
-    ({ action }) => action === 'agent-workload:approval',
-  );
+  return listTemplateSteps(asRecord(spec)).some(isApprovalStep);
+}
+
+function isApprovalStep({ action }: Schema): boolean {
+  return action === 'agent-workload:approval';
 }
 
 function listTemplateSteps({ steps }: Schema): Schema[] {
