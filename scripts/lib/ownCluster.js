@@ -141,14 +141,23 @@ function portalEnv(env, { settings, cluster, found }) {
  * Writes the settings that variables cannot express. The file comes between app-config.cluster.yaml and
  * app-config.local.yaml.
  */
-function writeConfig({ dataDir }, { namespaces }, env) {
+function writeConfig({ dataDir, clusterName }, { namespaces }, env) {
   const file = join(dataDir, 'app-config.yaml');
   const policy = env.AGENT_WORKLOADS_OPA_URL
     ? {}
     : { policy: { engine: 'built-in', opa: null } };
   // Use exactly these namespaces. `null` removes a setting of app-config.cluster.yaml.
   const config = {
-    agentWorkloads: { namespaces, namespaceSelector: null, ...policy },
+    agentWorkloads: {
+      namespaces,
+      namespaceSelector: null,
+      // With several namespaces, each request names its own.
+      approvals: {
+        cluster: clusterName,
+        namespace: namespaces.length === 1 ? namespaces[0] : null,
+      },
+      ...policy,
+    },
   };
   fs.writeFileSync(file, `${JSON.stringify(config, null, 2)}\n`);
   return file;
@@ -257,7 +266,11 @@ const startAgainst = ({ tools, settings, cluster, ...options }) =>
       ],
       signal,
     });
-    const notes = await notesOn(env, found.notes);
+    const onlyApprovals =
+      found.namespaces.length === 1 &&
+      found.environment &&
+      !found.environment.bucket;
+    const notes = onlyApprovals ? found.notes : await notesOn(env, found.notes);
     return { print: () => printReady({ settings, cluster, found, notes }) };
   });
 

@@ -3,7 +3,11 @@ import {
   ENVIRONMENT_IMAGES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError } from '@backstage/errors';
-import { anEnvironment, InMemoryClusterStore } from '../../testUtils';
+import {
+  anEnvironment,
+  aTemplate,
+  InMemoryClusterStore,
+} from '../../testUtils';
 import { InMemoryObjects } from '../provisioning/__testUtils__/InMemoryObjects';
 import { SetupChecker } from './SetupChecker';
 
@@ -125,6 +129,29 @@ it('names a namespace that the portal watches, and that is no environment', asyn
       reason: expect.stringContaining('agent-workloads-environment'),
     },
   ]);
+});
+
+it('needs no bucket for an environment until one of its pipelines has steps', async () => {
+  const { setup, store } = aSetup();
+  const findLine = async () =>
+    (await setup.report(ALL)).sections[1]?.lines.find(({ what }) =>
+      what.includes('demo'),
+    );
+  store.put({ ...anEnvironment(), data: undefined });
+  const spec = {
+    entrypoint: 'main',
+    templates: [
+      { name: 'main', dag: { tasks: [{ name: 'gate', template: 'gate' }] } },
+      { name: 'gate', suspend: {} },
+    ],
+  };
+  store.put({ ...aTemplate(), spec });
+  expect(await findLine()).toMatchObject({ healthy: true });
+  store.put(aTemplate());
+  expect(await findLine()).toMatchObject({
+    healthy: false,
+    reason: expect.stringContaining('names no bucket'),
+  });
 });
 
 it('says for each environment what runs lack there, with the repair', async () => {

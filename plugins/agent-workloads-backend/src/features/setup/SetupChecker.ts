@@ -5,11 +5,13 @@ import {
   type SetupSection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
+import { listStepRequirements } from '../../core/domain/pipeline/lint';
 import { getErrorMessage } from '../../core/domain/text';
 import { listVisibleNamespaces } from '../../core/api/inventory/cacheGaps';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { KINDS } from '../../core/kube/kinds';
+import { createTemplateLookup } from '../../core/kube/templates';
 import type { Cluster } from '../../core/wiring/openCluster';
 import type { AllowedNamespaces } from '../../core/api/permissions';
 import type { PolicyHealth } from '../../core/policy';
@@ -194,6 +196,13 @@ export class SetupChecker {
     const lines = targetNamespaces
       .slice(0, MAX_ENVIRONMENTS)
       .map(async namespace => {
+        if (isApprovalsOnly(store, namespace))
+          return [
+            {
+              what: `The environment ${namespace} is ready for approval requests`,
+              healthy: true,
+            },
+          ];
         if (
           account &&
           !environments.get({ namespace, name }) &&
@@ -276,6 +285,21 @@ export class SetupChecker {
       return unhealthy(getErrorMessage(error));
     }
   }
+}
+
+/** An environment without a bucket is complete as long as its pipelines start no pods. */
+function isApprovalsOnly(store: ClusterStore, namespace: string): boolean {
+  const name = ENVIRONMENT_CONFIGMAP;
+  const environment = store.environments.get({ namespace, name });
+  if (!environment || environment.data?.bucket) return false;
+  const lookup = createTemplateLookup(store, namespace);
+  const pipelines = store.templates.list(namespace);
+  return (
+    pipelines.length > 0 &&
+    pipelines.every(
+      pipeline => listStepRequirements(pipeline, lookup)?.length === 0,
+    )
+  );
 }
 
 async function isNamespaceTerminating(

@@ -1,0 +1,7 @@
+# Everything that a cluster with Argo Workflows needs for approval requests: `kubectl apply --server-side -k install/approvals`.
+# Requests run no pods, so this needs no image, bucket, browser or model. Guide: docs/how-to/quick-start.md.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - ../base
+  - namespace

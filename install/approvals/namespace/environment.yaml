@@ -1,0 +1,39 @@
+# The smallest environment. It can only run pipelines that consist of a gate.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: agent-workloads-approvals
+  labels:
+    agent-workloads.io/environment: 'true'
+    pod-security.kubernetes.io/enforce: restricted
+    pod-security.kubernetes.io/enforce-version: latest
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: agent-workloads-environment
+  annotations:
+    agent-workloads.io/title: Approvals
+    agent-workloads.io/owner: group:default/platform
+---
+# This namespace has no network policies, so nothing may run in it.
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: no-pods
+spec:
+  hard:
+    pods: '0'
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: agent-workloads-portal
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: agent-workloads-portal-environment
+subjects:
+  - kind: ServiceAccount
+    name: agent-workloads-portal
+    namespace: agent-workloads-system
