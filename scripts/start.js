@@ -21,7 +21,7 @@ const { prepare } = require('./lib/toolchain');
 
 function printReady(
   { portalPort, kubeconfig, namespace, logsDir, dataDir },
-  { workload, modelLines },
+  { modelLines },
   since,
 ) {
   const examples = relative('.', inRoot('examples/workloads'));
@@ -29,20 +29,19 @@ function printReady(
 ${bold('Agent Workloads is running')} ${dim(`(${seconds(since)})`)}
 
   Portal       ${bold(`http://localhost:${portalPort}/agent-workloads`)}
-               sign in as Rita, who launches jobs, as Adam, who approves them, or as Petra, who makes environments
   Model        ${modelLines.join('\n               ')}
   Kubeconfig   ${kubeconfig}
   Watch        kubectl --kubeconfig "${kubeconfig}" get aw -n ${namespace} -w
   Logs         ${logsDir}
 
-  Next: the example workload ${bold(
-    workload,
-  )} is on its way to its gate. As Rita you see why it waits and
-  that you may not decide; sign in as Adam, look at the evidence, approve, and read the report.
-  Launch your own with "Launch workload", or apply one: kubectl … apply -f ${examples}
+  Next: sign in as ${bold('Adam')}, open ${bold(
+    'Refund the open complaints of this week',
+  )} (refunds) and approve it.
+  Then select "Switch user" in the sidebar: Rita launches workloads, and Petra manages environments.
+  You can also apply a workload: kubectl … apply -f ${examples}
 
   For development only: everything listens on loopback. Ctrl-C stops it. Its data is in ${dataDir}; delete the
-  folder to start anew.
+  folder to start over.
 `);
 }
 

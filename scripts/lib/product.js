@@ -164,7 +164,7 @@ const approvalPolicy = () => ({
   },
 });
 
-/** Creates the examples that do not exist. Returns the name of the last one. */
+/** Creates the examples that do not exist. */
 async function launchExamples(cluster, { namespace }) {
   const { parse } = require('yaml'); // installed only after this file loads
   const shop = new URL(cluster.endpoints.shop).host;
@@ -176,7 +176,6 @@ async function launchExamples(cluster, { namespace }) {
   const examples = files.map(file =>
     parse(readExample(file).replaceAll('127.0.0.1:21006', shop)),
   );
-  let name;
   for (const object of [approvalPolicy(), ...examples]) {
     object.metadata.namespace = namespace;
     const api = object.apiVersion === 'v1' ? 'api' : 'apis';
@@ -196,9 +195,7 @@ async function launchExamples(cluster, { namespace }) {
           response.status
         } ${await response.text()}`,
       );
-    name = object.metadata.name;
   }
-  return name;
 }
 
 /** Values that were changed with kubectl survive a restart, and then take precedence over `--model`. */
@@ -293,13 +290,10 @@ const startProduct = ({
       ],
       signal,
     });
-    const workload = example
-      ? await launchExamples(cluster, settings)
-      : undefined;
+    if (example) await launchExamples(cluster, settings);
     const isUrlPatched = await isModelUrlPatched(cluster, settings);
     return {
       cluster,
-      workload,
       modelLines: describeModel(model, isUrlPatched),
     };
   });

@@ -21,6 +21,7 @@ import MenuIcon from '@material-ui/icons/Menu';
 import NotificationsIcon from '@material-ui/icons/Notifications';
 import SearchIcon from '@material-ui/icons/Search';
 import { useLocation } from 'react-router-dom';
+import { SwitchUserItem } from '../signIn';
 import { SidebarLogo } from './SidebarLogo';
 
 /** The page's title is the name of the portal, so this item has a shorter one. */
@@ -88,6 +89,7 @@ export const sidebarContent = NavContentBlueprint.make({
             {nav.take('page:scaffolder')}
             <SidebarDivider />
             {docs && <DocumentationItem {...docs} />}
+            <SwitchUserItem />
             <SidebarScrollWrapper>
               {nav.rest({ sortBy: 'title' })}
             </SidebarScrollWrapper>

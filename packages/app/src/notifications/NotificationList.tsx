@@ -19,6 +19,8 @@ import Typography from '@material-ui/core/Typography';
 import { NotificationItem } from './NotificationItem';
 
 const PAGE_SIZE = 20;
+/** Keeps each request below the backend's size limit. */
+const BATCH_SIZE = 500;
 /** Backstage's colour for the pointer is nearly white in both themes, and stays after a tap. */
 const PLAIN = { background: 'none' };
 
@@ -45,6 +47,15 @@ export const NotificationList = () => {
     api
       .updateNotifications({ ids: [id], read: true })
       .then(retry, failure => errors.post(failure));
+  const markAllRead = async () => {
+    const { notifications } = await api.getNotifications({ read: false });
+    const ids = notifications.map(({ id }) => id);
+    while (ids.length > 0)
+      await api.updateNotifications({
+        ids: ids.splice(0, BATCH_SIZE),
+        read: true,
+      });
+  };
   const turn = (by: number) => {
     setPlace({ isAll, offset: offset + by });
     window.scrollTo(0, 0);
@@ -52,7 +63,7 @@ export const NotificationList = () => {
   return (
     <Content>
       <Tabs
-        aria-label="Which notifications"
+        aria-label="Filter notifications"
         indicatorColor="primary"
         value={isAll ? 'all' : 'unread'}
         onChange={(_, tab) => setPlace({ isAll: tab === 'all', offset: 0 })}
@@ -65,8 +76,20 @@ export const NotificationList = () => {
       {value?.totalCount === 0 && (
         <Box py={3}>
           <Typography color="textSecondary">
-            {isAll ? 'You have no notifications.' : 'You have read everything.'}
+            {isAll ? 'No notifications yet.' : 'You’re all caught up.'}
           </Typography>
+        </Box>
+      )}
+      {value?.notifications.some(({ read }) => !read) && (
+        <Box mt={1} textAlign="right">
+          <Button
+            color="primary"
+            onClick={() =>
+              markAllRead().then(retry, failure => errors.post(failure))
+            }
+          >
+            Mark all as read
+          </Button>
         </Box>
       )}
       <List>

@@ -7,14 +7,14 @@ import { UserNotificationSettingsCard } from '@backstage/plugin-notifications';
 
 const ORIGINS = { 'plugin:agent-workloads': 'Agent Workloads' };
 const TOPICS = {
-  'gate-waiting': 'A gate waits for you',
-  'gate-reminder': 'A reminder to decide',
-  'gate-result': 'The decision about your run',
-  'run-result': 'Your run has failed or completed',
-  'run-message': 'A message from one of your workloads',
-  'environment-given': 'A new environment for your team',
-  'environment-removed': 'The removal of an environment with your runs',
-  'rules-weekly': 'What your rules passed last week',
+  'gate-waiting': 'Approval requests',
+  'gate-reminder': 'Approval reminders',
+  'gate-result': 'Decisions on your runs',
+  'run-result': 'Completed and failed runs',
+  'run-message': 'Messages from your workloads',
+  'environment-given': 'New environments for your team',
+  'environment-removed': 'Removed environments that had your runs',
+  'rules-weekly': 'Weekly summary of auto-approvals',
 };
 
 const notificationsPage = SubPageBlueprint.make({

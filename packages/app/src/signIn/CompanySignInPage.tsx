@@ -10,7 +10,7 @@ export const CompanySignInPage = (props: SignInPageProps) => (
     provider={{
       id: 'oidc',
       title: 'Sign in',
-      message: 'Use the account of your company.',
+      message: 'Use your company account.',
       apiRef: oidcAuthApiRef,
     }}
   />

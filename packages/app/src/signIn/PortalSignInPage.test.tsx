@@ -7,6 +7,7 @@ import { configApiRef } from '@backstage/core-plugin-api';
 import { screen } from '@testing-library/react';
 import { oidcAuthApiRef } from './oidcAuth';
 import { PortalSignInPage } from './PortalSignInPage';
+import { SwitchUserItem } from './SwitchUserItem';
 
 const show = (environment: string) =>
   renderInTestApp(
@@ -22,12 +23,14 @@ const show = (environment: string) =>
       ]}
     >
       <PortalSignInPage onSignInSuccess={() => {}} />
+      <SwitchUserItem />
     </TestApiProvider>,
   );
 
 it('offers example users in development only', async () => {
   const { unmount } = show('development');
   expect(await screen.findByText(/For development only/)).toBeInTheDocument();
+  expect(screen.getByLabelText('Switch user')).toBeInTheDocument();
   unmount();
 
   show('production');
@@ -35,4 +38,5 @@ it('offers example users in development only', async () => {
     await screen.findByRole('button', { name: 'Sign In' }),
   ).toBeInTheDocument();
   expect(screen.queryByText(/For development only/)).not.toBeInTheDocument();
+  expect(screen.queryByLabelText('Switch user')).not.toBeInTheDocument();
 });

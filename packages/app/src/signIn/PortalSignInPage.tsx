@@ -1,15 +1,12 @@
-import { configApiRef, useApi } from '@backstage/core-plugin-api';
 import type { SignInPageProps } from '@backstage/plugin-app-react';
 import { CompanySignInPage } from './CompanySignInPage';
 import { DevelopmentSignInPage } from './DevelopmentSignInPage';
+import { useIsDevelopment } from './useIsDevelopment';
 
 /** In development, people choose an example user. */
-export const PortalSignInPage = (props: SignInPageProps) => {
-  const environment =
-    useApi(configApiRef).getOptionalString('auth.environment');
-  return environment === 'development' ? (
+export const PortalSignInPage = (props: SignInPageProps) =>
+  useIsDevelopment() ? (
     <DevelopmentSignInPage {...props} />
   ) : (
     <CompanySignInPage {...props} />
   );
-};

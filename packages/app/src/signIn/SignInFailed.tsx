@@ -14,7 +14,7 @@ export const SignInFailed = (props: {
       Couldn’t sign in as {props.user.name}
     </Typography>
     <Typography role="alert" paragraph>
-      {props.error?.message ?? 'The portal’s backend did not answer.'}
+      {props.error?.message ?? 'The backend didn’t respond.'}
     </Typography>
     <Typography color="textSecondary" paragraph>
       The backend may still be starting. Try again in a few seconds.

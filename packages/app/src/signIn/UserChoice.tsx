@@ -58,7 +58,7 @@ export const UserChoice = (props: {
         Agent Workloads
       </Typography>
       <Typography variant="h6" component="p" color="textSecondary" paragraph>
-        Who do you want to be?
+        Choose a sample user
       </Typography>
       <Grid container spacing={3}>
         {props.users.map(user => (
@@ -72,8 +72,8 @@ export const UserChoice = (props: {
         color="textSecondary"
         className={classes.note}
       >
-        For development only: anyone on this machine can be either. Sign out in
-        Settings to switch.
+        For development only: anyone on this machine can sign in as these users.
+        To change later, select Switch user in the sidebar.
       </Typography>
     </SignInLayout>
   );

@@ -9,28 +9,28 @@ export type DevelopmentUser = {
 
 export const DEVELOPMENT_USERS: readonly DevelopmentUser[] = [
   {
-    ref: 'user:default/rita',
-    name: 'Rita Reyes',
-    initials: 'RR',
-    does: 'launches jobs',
-    explains:
-      'Works in Market Research. Launches workloads and reads their reports, and can’t approve her own.',
-  },
-  {
     ref: 'user:default/adam',
     name: 'Adam Osei',
     initials: 'AO',
     does: 'approves',
     explains:
-      'Is one of the Approvers. Sees what an agent found and proposes, and decides whether it may go on.',
+      'Start here. Adam reviews what agents propose, and a few refunds are waiting for him.',
+  },
+  {
+    ref: 'user:default/rita',
+    name: 'Rita Reyes',
+    initials: 'RR',
+    does: 'launches workloads',
+    explains:
+      'Rita works in Market Research. She launches workloads and reads their reports, but can’t approve her own.',
   },
   {
     ref: 'user:default/petra',
     name: 'Petra Lind',
     initials: 'PL',
-    does: 'provisions',
+    does: 'manages environments',
     explains:
-      'Is a platform engineer. Sets up the environments in which teams run their pipelines, and removes them.',
+      'Petra is a platform engineer. She creates and removes the environments where teams run their pipelines.',
   },
 ];
 
