@@ -99,7 +99,12 @@ test('people run an ended workload again, may not approve that themselves, and d
   await confirm(rita, 'Stop');
 
   await open(adam, '/agent-workloads');
-  await adam.getByRole('link', { name, exact: true }).click();
+  await adam
+    .getByRole('row')
+    .filter({ has: adam.getByText(name, { exact: true }) })
+    .getByRole('link')
+    .first()
+    .click();
   await adam.getByRole('button', { name: 'Run again', exact: true }).click();
   await confirm(adam, 'Run again');
   await expect(step(adam, 'gate Waiting')).toBeVisible();
@@ -112,5 +117,5 @@ test('people run an ended workload again, may not approve that themselves, and d
   await rita.getByRole('menuitem', { name: /^Delete/ }).click();
   await confirm(rita, 'Delete');
   await open(rita, `/agent-workloads?q=${name}`);
-  await expect(rita.getByText('No workload matches')).toBeVisible();
+  await expect(rita.getByText('No matching results')).toBeVisible();
 });

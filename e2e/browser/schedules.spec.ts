@@ -40,7 +40,7 @@ test('a person repeats a workload, and it is launched at its time until they sus
   await expect(rita).toHaveURL(new RegExp(`/schedules/.*/${name}`));
 
   await missOneTime(name);
-  const run = rita.getByRole('link', { name: new RegExp(`^${name}-\\d+$`) });
+  const run = rita.getByText(new RegExp(`^${name}-\\d+$`));
   await expect(run.first()).toBeVisible();
 
   const press = async (action: string) => {

@@ -81,7 +81,7 @@ export const PAGES: Shown[] = [
     ...asAdam,
     path: own('/approvals'),
     empty: true,
-    says: 'Nothing waits for you',
+    says: 'Nothing is waiting for you',
   },
   {
     name: 'approvals',
@@ -93,7 +93,7 @@ export const PAGES: Shown[] = [
     name: 'approvals-decided',
     ...asAdam,
     path: own('/approvals?view=decided'),
-    says: 'The last 30 days',
+    says: 'Last 30 days',
   },
   {
     name: 'schedules',
@@ -157,7 +157,7 @@ export const PAGES: Shown[] = [
     name: 'list-no-match',
     ...asAdam,
     path: own('?q=nothing-has-this-name'),
-    says: 'No workload matches',
+    says: 'No matching results',
   },
   {
     name: 'run-waiting',

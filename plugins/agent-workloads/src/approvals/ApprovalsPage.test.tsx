@@ -7,27 +7,28 @@ import { draftOf } from '../gate/decision/selection';
 
 const PATH = '/approvals';
 
-const SMALL = { actions: [{ id: 'a', title: 'Refund' }] };
+const SMALL = { actions: [{ id: 'a', title: 'Refund', destructive: false }] };
 const SIMPLE = { proposal: SMALL, artifacts: [] };
 const TWO = ['first', 'second'].map(name =>
   aWorkload(Date.now(), { name, uid: name }),
 );
 
 describe('ApprovalsPage', () => {
-  it('approves the chosen gates, and says what the portal saved', async () => {
+  it('approves the chosen gates, and says what was saved', async () => {
     const { api } = await renderPages(PATH, SIMPLE);
     const gates = await screen.findByRole('list', { name: 'Approvals' });
     const [box] = await within(gates).findAllByRole('checkbox');
     await screen.findAllByText(/^1 action/);
     await userEvent.click(box as HTMLElement);
     await userEvent.click(screen.getByRole('button', { name: 'Approve 1' }));
-    expect(await screen.findByText(/saved your decision/)).toBeVisible();
+    expect(await screen.findByText(/Decision saved/)).toBeVisible();
     expect(api.sent('/decisions')).toMatchObject([{ decision: 'approve' }]);
   });
 
   it('shows what one click pays, and approves nothing else', async () => {
     const pay = (customer: string, amount: number) => ({
       id: customer,
+      destructive: false,
       title: `Refund ${customer}`,
       parameters: { amount, currency: 'EUR', reason: 'The tent leaks' },
     });
@@ -41,12 +42,12 @@ describe('ApprovalsPage', () => {
     expect(row).toHaveTextContent(
       /Refund Lee.*4800.*The tent leaks.*Refund Kim/,
     );
-    for (const box of screen.getAllByRole('checkbox', { name: /^Choose/ }))
+    for (const box of screen.getAllByRole('checkbox', { name: /\)$/ }))
       await userEvent.click(box);
     await userEvent.click(
       screen.getByRole('button', { name: 'Approve 2 · 9,601.00 EUR' }),
     );
-    await screen.findAllByText(/saved your decision/);
+    await screen.findAllByText(/Decision saved/);
     const [gate] = TWO[0]?.gateHistory ?? [];
     expect(api.sent('/decisions')).toMatchObject([
       { evidenceDigest: gate?.evidenceDigest },
@@ -74,10 +75,10 @@ describe('ApprovalsPage', () => {
       expect(screen.getAllByText(/^1 action/)).toHaveLength(2),
     );
     await userEvent.click(
-      screen.getByRole('checkbox', { name: /approve-europe$/ }),
+      screen.getByRole('checkbox', { name: /approve-europe\)$/ }),
     );
     await userEvent.click(screen.getByRole('button', { name: 'Approve 1' }));
-    expect(await screen.findByText(/, approve-europe:/)).toBeVisible();
+    expect(await screen.findByText(/, approve-europe\):/)).toBeVisible();
     expect(api.sent('/gates/europe/decisions')).toHaveLength(1);
   });
 
@@ -88,10 +89,10 @@ describe('ApprovalsPage', () => {
         questions: [{ id: 'q', text: 'Why?', type: 'string' }],
       },
     });
-    const [why] = await screen.findAllByText(/open it to answer a question/);
+    const [why] = await screen.findAllByText(/Open to answer a question/);
     expect(why).toBeVisible();
     screen
-      .getAllByRole('checkbox', { name: /^Choose/ })
+      .getAllByRole('checkbox', { name: /\)$/ })
       .forEach(box => expect(box).toBeDisabled());
   });
 
@@ -102,19 +103,19 @@ describe('ApprovalsPage', () => {
     const draft = { ...draftOf(), excluded: new Set(['a']) };
     keepDraft(draftName(RITA, first, gate), draft);
     await renderPages(PATH, { workloads: TWO, ...SIMPLE });
-    const why = await screen.findAllByText(/open it to go on with your draft/);
+    const why = await screen.findAllByText(/Open to continue your draft/);
     expect(why).toHaveLength(1);
     const box = (name: RegExp) => screen.getByRole('checkbox', { name });
-    expect(box(/^Choose first/)).toBeDisabled();
-    expect(box(/^Choose second/)).toBeEnabled();
+    expect(box(/\(first\)$/)).toBeDisabled();
+    expect(box(/\(second\)$/)).toBeEnabled();
   });
 
   it('sends people to the gate if it has evidence', async () => {
     await renderPages(PATH, { proposal: SMALL });
     expect(
-      await screen.findByText(/open it to review the evidence/),
+      await screen.findByText(/Open to review the evidence/),
     ).toBeVisible();
-    expect(screen.getByRole('checkbox', { name: /^Choose/ })).toBeDisabled();
+    expect(screen.getByRole('checkbox', { name: /\)$/ })).toBeDisabled();
   });
 
   it('shows the first picture of a run', async () => {
@@ -130,7 +131,7 @@ describe('ApprovalsPage', () => {
 
   it('asks for the next decided gates only in their own list', async () => {
     const { api } = await renderPages(`${PATH}?view=decided&cursor=next`);
-    await screen.findByRole('table', { name: 'The last 30 days' });
+    await screen.findByRole('table', { name: 'Last 30 days' });
     await waitFor(() => expect(api.queries).not.toEqual([]));
     expect(api.queries).not.toContainEqual(
       expect.objectContaining({ cursor: 'next' }),
@@ -173,16 +174,14 @@ describe('ApprovalsPage', () => {
 
     await userEvent.click(gates);
     await userEvent.keyboard('?jjx');
-    expect(screen.getByText(/j and k move/)).toBeVisible();
-    expect(
-      screen.getByRole('checkbox', { name: /^Choose second/ }),
-    ).toBeChecked();
+    expect(screen.getByText(/j and k: move/)).toBeVisible();
+    expect(screen.getByRole('checkbox', { name: /\(second\)$/ })).toBeChecked();
     await expectNoA11yProblems(container);
     await userEvent.keyboard('a');
     expect(api.sent('/decisions')).toEqual([]);
     expect(screen.getByRole('button', { name: 'Approve 1' })).toHaveFocus();
     await userEvent.keyboard('{Enter}');
-    expect(await screen.findByText(/saved your decision/)).toBeVisible();
+    expect(await screen.findByText(/Decision saved/)).toBeVisible();
     await waitFor(() => expect(gates).toHaveFocus());
   });
 
@@ -192,9 +191,7 @@ describe('ApprovalsPage', () => {
       ...SIMPLE,
     });
     await screen.findAllByText(/^1 action/);
-    await userEvent.click(
-      screen.getByRole('checkbox', { name: /^Choose first/ }),
-    );
+    await userEvent.click(screen.getByRole('checkbox', { name: /\(first\)$/ }));
     const [first] = TWO;
     const gate = first?.gateHistory[0];
     if (!first || !gate) throw new Error('The recorded run has no gate');
@@ -240,7 +237,7 @@ describe('ApprovalsPage', () => {
     await userEvent.clear(field);
     await userEvent.paste('Approved:\n- invoice 17\n- invoice 18');
     await userEvent.click(screen.getByRole('button', { name: /^Approve/ }));
-    await screen.findByText('The portal saved your decision.');
+    await screen.findByText('Decision saved.');
     expect(JSON.stringify(api.sent('/decisions'))).toContain(
       'Approved:\\n- invoice 17',
     );

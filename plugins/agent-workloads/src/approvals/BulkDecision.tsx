@@ -4,7 +4,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import { type Decided, useDecideAll } from './useDecideAll';
 import type { Approvable } from './approvable';
-import { sayMoney } from './sayActions';
+import { formatTotal } from './formatActions';
 import { CommentField } from '../gate/decision/CommentField';
 import { commentProblem, type Vote } from '../gate/gates';
 import { ControlBar } from '../shared/components/ControlBar';
@@ -44,7 +44,7 @@ export const BulkDecision = (props: {
     setTried(undefined);
     onDone();
   };
-  const money = sayMoney(
+  const money = formatTotal(
     t,
     gates.flatMap(({ actions }) => actions),
   );

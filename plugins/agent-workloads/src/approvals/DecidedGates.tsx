@@ -1,5 +1,5 @@
-import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
+import type { DecidedGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useDecidedGates } from './useGates';
 import { changed, isNarrowed, type ListFilters } from '../list/listFilters';
@@ -10,30 +10,33 @@ import { Pager } from '../shared/components/Pager';
 import { GateStateLabel } from '../shared/components/PhaseLabel';
 import { PickedFields } from '../list/PickedFields';
 import { RefText } from '../shared/components/RefText';
-import { RunSkeleton } from '../shared/components/RunSkeleton';
+import { ListRow, ListSkeleton, useListStyles } from '../list/ListRow';
 import { Moment } from '../shared/components/Times';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import { useText } from '../shared/hooks/useText';
 
 const FILTERS = ['pipeline', 'namespace', 'cluster'] as const;
 
-const useStyles = makeStyles(theme => ({
-  field: { flex: '1 1 140px', maxWidth: 220 },
-  list: { listStyle: 'none', margin: 0, padding: theme.spacing(0, 2) },
-  gate: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'flex-start',
-    gap: theme.spacing(0.5, 1.5),
-    padding: theme.spacing(1.25, 0),
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
-  },
-  words: { flex: '1 1 240px', minWidth: 0, overflowWrap: 'anywhere' },
-  name: { fontWeight: 600 },
-  quiet: { color: theme.palette.text.secondary },
-}));
+const useStyles = makeStyles({ field: { flex: '1 1 140px', maxWidth: 220 } });
 
-/** The last gates that ended, page by page. */
+function DecidedRow({ gate }: { gate: DecidedGate }) {
+  const t = useText();
+  const by = t('approvals.by', { people: gate.by.join(', ') });
+  return (
+    <ListRow
+      title={gate.objective}
+      to={useLinks().workload(gate, 'gate', { attempt: gate.attempt })}
+      end={<GateStateLabel state={gate.outcome} />}
+    >
+      <div className={useListStyles().quiet}>
+        {gate.name} · {gate.by.length > 0 && <RefText text={`${by} · `} />}
+        <Moment at={gate.at} />
+      </div>
+    </ListRow>
+  );
+}
+
+/** Closed gates, newest first. */
 export const DecidedGates = (props: {
   filters: ListFilters;
   onChange(filters: ListFilters): void;
@@ -41,7 +44,7 @@ export const DecidedGates = (props: {
   const { filters, onChange } = props;
   const t = useText();
   const classes = useStyles();
-  const links = useLinks();
+  const { list, inset } = useListStyles();
   const change = (what: Partial<ListFilters>) =>
     onChange(changed(filters, what));
   const query = useDecidedGates(filters);
@@ -59,14 +62,14 @@ export const DecidedGates = (props: {
       <Await
         query={query}
         failed={t('approvals.failed')}
-        skeleton={<RunSkeleton />}
+        skeleton={<ListSkeleton />}
       >
         {({ items: gates, nextCursor }) =>
           gates.length === 0 && !nextCursor ? (
             <Nothing
               title={t(
                 isNarrowed(filters)
-                  ? 'approvals.noMatch'
+                  ? 'list.noMatch.title'
                   : 'approvals.noneDecided',
               )}
               text={t('approvals.noneText')}
@@ -74,37 +77,11 @@ export const DecidedGates = (props: {
           ) : (
             <>
               <ul
-                className={classes.list}
+                className={`${list} ${inset}`}
                 aria-label={t('approvals.view.decided')}
               >
                 {gates.map(gate => (
-                  <li
-                    key={`${gate.at}/${gate.nodeId}`}
-                    className={classes.gate}
-                  >
-                    <div className={classes.words}>
-                      <Link
-                        to={links.workload(gate, 'gate', {
-                          attempt: gate.attempt,
-                        })}
-                        className={classes.name}
-                      >
-                        {gate.name}
-                      </Link>{' '}
-                      {gate.objective}
-                      <div className={classes.quiet}>
-                        {gate.by.length > 0 && (
-                          <RefText
-                            text={t('approvals.by', {
-                              people: gate.by.join(', '),
-                            })}
-                          />
-                        )}{' '}
-                        <Moment at={gate.at} />
-                      </div>
-                    </div>
-                    <GateStateLabel state={gate.outcome} />
-                  </li>
+                  <DecidedRow key={`${gate.at}/${gate.nodeId}`} gate={gate} />
                 ))}
               </ul>
               <Pager trail={trail} next={nextCursor} />

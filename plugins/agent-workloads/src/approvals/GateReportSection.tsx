@@ -99,9 +99,7 @@ function Line({ row, name }: { row: GateStatistics; name: string }) {
       <TableCell>{row.gates}</TableCell>
       <TableCell>{row.byPolicy}</TableCell>
       <TableCell>
-        {decided === 0
-          ? '–'
-          : `${Math.round((100 * row.approved) / decided)} %`}
+        {decided === 0 ? '–' : `${Math.round((100 * row.approved) / decided)}%`}
       </TableCell>
       <TableCell>{row.expired}</TableCell>
       <TableCell>{time(row.medianSeconds)}</TableCell>

@@ -1,5 +1,4 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
-import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type {
   WorkloadPage,
@@ -10,23 +9,17 @@ import { Await } from '../shared/components/Await';
 import { BulkDecision } from './BulkDecision';
 import { ListFilterBar } from '../list/ListFilterBar';
 import { pressListKey } from './listKeys';
+import { NoMatches } from '../list/NoMatches';
 import { Nothing } from '../shared/components/Nothing';
 import { Pager } from '../shared/components/Pager';
-import { RunSkeleton } from '../shared/components/RunSkeleton';
+import { ListSkeleton, useListStyles } from '../list/ListRow';
 import { useText } from '../shared/hooks/useText';
 import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import type { Approvable } from './approvable';
-import { cleared, isNarrowed, type ListFilters } from '../list/listFilters';
+import { isNarrowed, type ListFilters } from '../list/listFilters';
 
 const useStyles = makeStyles(theme => ({
-  list: {
-    listStyle: 'none',
-    margin: 0,
-    padding: theme.spacing(0, 2),
-    // A click into the list gives it the focus, for its keys.
-    outline: 'none',
-  },
   keys: {
     margin: 0,
     padding: theme.spacing(1, 2, 0),
@@ -38,7 +31,7 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** A run can wait at several gates. */
-const rowsOf = (workloads: readonly WorkloadSummary[], forMe: boolean) =>
+const toRows = (workloads: readonly WorkloadSummary[], forMe: boolean) =>
   workloads.flatMap(workload =>
     workload.gates
       .filter(({ waitingForMe }) => waitingForMe === forMe)
@@ -59,13 +52,14 @@ export const WaitingGates = (props: {
   const { forMe, query, filters, onChange } = props;
   const t = useText();
   const classes = useStyles();
+  const { list, inset } = useListStyles();
   const trail = useCursorTrail(filters, onChange);
   const frame = useRef<HTMLDivElement>(null);
   const [chosen, setChosen] = useState<ReadonlyMap<string, Approvable>>(
     new Map(),
   );
   const [showsKeys, setShowsKeys] = useState(false);
-  const rows = rowsOf(query.data?.items ?? [], forMe);
+  const rows = toRows(query.data?.items ?? [], forMe);
   const choose = (key: string, gate: Approvable | undefined) =>
     setChosen(before => {
       const after = new Map(before);
@@ -95,7 +89,11 @@ export const WaitingGates = (props: {
           find('ul')?.focus({ preventScroll: true });
         }}
       />
-      <Await query={query} failed={t('list.failed')} skeleton={<RunSkeleton />}>
+      <Await
+        query={query}
+        failed={t('list.failed')}
+        skeleton={<ListSkeleton />}
+      >
         {({ total, waitingGates = total, nextCursor }) =>
           total === 0 ? (
             <NoGates {...props} />
@@ -106,7 +104,7 @@ export const WaitingGates = (props: {
               </p>
               <div role="presentation" onKeyDown={press}>
                 <ul
-                  className={classes.list}
+                  className={`${list} ${inset}`}
                   aria-label={t('approvals.title')}
                   tabIndex={-1}
                 >
@@ -134,25 +132,12 @@ export const WaitingGates = (props: {
   );
 };
 
-function NoGates({
-  forMe,
-  filters,
-  onChange,
-}: Parameters<typeof WaitingGates>[0]) {
+function NoGates(props: Parameters<typeof WaitingGates>[0]) {
   const t = useText();
-  return isNarrowed(filters) ? (
+  if (isNarrowed(props.filters)) return <NoMatches {...props} />;
+  return (
     <Nothing
-      title={t('approvals.noMatch')}
-      text={t('list.noMatch.text')}
-      action={
-        <Button variant="outlined" onClick={() => onChange(cleared(filters))}>
-          {t('list.filter.clear')}
-        </Button>
-      }
-    />
-  ) : (
-    <Nothing
-      title={t(forMe ? 'approvals.noneForMe' : 'approvals.noneForOthers')}
+      title={t(props.forMe ? 'approvals.noneForMe' : 'approvals.noneForOthers')}
       text={t('approvals.noneText')}
     />
   );

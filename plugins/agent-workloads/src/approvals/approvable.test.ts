@@ -12,7 +12,12 @@ const selected = {
   at: '2026-12-01T12:00:00Z',
   selection: { excluded: ['a'] },
 };
-const pay = (parameters = {}) => ({ id: 'a', title: 'Pay', parameters });
+const pay = (parameters = {}) => ({
+  id: 'a',
+  title: 'Pay',
+  parameters,
+  destructive: false,
+});
 type Facts = NonNullable<Parameters<typeof aDossier>[2]>;
 
 const dossier = (
@@ -70,6 +75,11 @@ it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
     'a destructive action',
     dossier([{ id: 'a', title: 'Delete', destructive: true }]),
     'destructive',
+  ],
+  [
+    'an action that does not say whether it can be undone',
+    dossier([pay(), { id: 'b', title: 'Delete' }]),
+    'maybeDestructive',
   ],
   [
     'an amount that is not readable',

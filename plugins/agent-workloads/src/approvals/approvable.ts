@@ -15,8 +15,10 @@ const MAX_LETTERS = 300;
 
 /** A gate that the user can decide without its page. */
 export type Approvable = {
+  /** Identifies the gate in the results. */
+  label: string;
   workload: WorkloadRef;
-  gate: Pick<GateView, 'nodeId' | 'name' | 'evidenceDigest'>;
+  gate: Pick<GateView, 'nodeId' | 'evidenceDigest'>;
   /** What an approval runs. */
   actions: readonly ProposedAction[];
 };
@@ -47,6 +49,7 @@ export function needsPage(
   | 'question'
   | 'perhapsDone'
   | 'destructive'
+  | 'maybeDestructive'
   | 'objection'
   | 'permissions'
   | 'evidence'
@@ -71,6 +74,8 @@ export function needsPage(
   if (running.some(({ use }) => use !== undefined)) return 'permissions';
   if (!files) return 'problem';
   if (hasEvidence(files)) return 'evidence';
+  if (running.some(({ destructive }) => destructive !== false))
+    return 'maybeDestructive';
   if (addAmounts(running).unreadable > 0) return 'amount';
   const isShown =
     running.length > 0 &&

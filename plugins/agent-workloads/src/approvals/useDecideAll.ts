@@ -19,8 +19,7 @@ export function useDecideAll() {
   ): Promise<void> => {
     const { decision, comment } = input;
     const results: Decided[] = [];
-    for (const { workload, gate } of gates) {
-      const name = `${workload.name}, ${gate.name}`;
+    for (const { label: name, workload, gate } of gates) {
       const { nodeId, evidenceDigest } = gate;
       const body = { decision, evidenceDigest, ...(comment && { comment }) };
       try {

@@ -38,6 +38,7 @@ const run = (name: string, ago: number, change = {}) =>
   aWorkload(now, {
     name,
     uid: name,
+    objective: name,
     phase: 'Completed',
     gates: [],
     createdAt: minutes(now, -ago),
@@ -45,7 +46,9 @@ const run = (name: string, ago: number, change = {}) =>
   });
 const gate = (waitingForMe: boolean) => ({
   phase: 'Suspended' as const,
-  gates: [{ nodeId: 'n', name: 'gate', waitingForMe }],
+  gates: [
+    { nodeId: 'n', name: 'gate', deadline: minutes(now, 30), waitingForMe },
+  ],
 });
 const workloads = [
   run('newest', 1),
@@ -91,7 +94,7 @@ describe('the card of an environment', () => {
     });
     expect(await screen.findByText('3 of 16')).toBeVisible();
     expect(screen.getByText('40')).toBeVisible();
-    expect(screen.getByText('1 thing does not work')).toBeVisible();
+    expect(screen.getByText('1 check failed')).toBeVisible();
     expect(screen.getByText(/^Older/)).toBeVisible();
     expect(screen.getByRole('link', { name: 'refunds' })).toHaveAttribute(
       'href',
@@ -111,7 +114,7 @@ describe('the card of an environment', () => {
       answers: detail({ checks: [] }),
       pages: on(ENVIRONMENT, <EntityEnvironmentCard />),
     });
-    expect(await screen.findByText('Everything works')).toBeVisible();
+    expect(await screen.findByText('All checks passed')).toBeVisible();
     expect(screen.queryByRole('link', { name: /^Change/ })).toBeNull();
   });
 });
@@ -133,7 +136,7 @@ describe('the card on an entity page', () => {
       'failed-one',
       'old-3',
     ]);
-    expect(screen.getByText(/For you/).closest('a')).toHaveAttribute(
+    expect(screen.getByText(/Waiting for you/).closest('a')).toHaveAttribute(
       'href',
       expect.stringMatching(/waits-for-me\/gate\?gate=n$/),
     );

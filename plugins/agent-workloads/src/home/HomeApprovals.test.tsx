@@ -12,17 +12,17 @@ it('lists the first gates that wait for the user on the home page', async () => 
   const runs = await screen.findByRole('list', { name: 'Workloads' });
   expect(within(runs).getAllByRole('listitem')).toHaveLength(5);
   const [gate] = within(runs).getAllByRole('link', {
-    name: /For you · \d+ min/,
+    name: /Waiting for you · \d+ minutes left/,
   });
   expect(gate).toHaveAttribute('href', expect.stringMatching(/run-0\/gate/));
   expect(
-    screen.getByRole('link', { name: '6 gates wait for you' }),
+    screen.getByRole('link', { name: '6 approvals are waiting for you' }),
   ).toHaveAttribute('href', '/agent-workloads/approvals');
 });
 
 it('says on the home page that nothing waits', async () => {
   await renderPages('', { workloads: [], pages: <HomeAgentApprovalsCard /> });
-  expect(await screen.findByText('Nothing waits for you')).toBeVisible();
+  expect(await screen.findByText('Nothing is waiting for you')).toBeVisible();
 });
 
 it('counts the gates in the sidebar', async () => {
@@ -32,7 +32,7 @@ it('counts the gates in the sidebar', async () => {
   });
   expect(
     await screen.findByRole('link', {
-      name: 'Approvals: 6 gates wait for you',
+      name: 'Approvals: 6 approvals are waiting for you',
     }),
   ).toHaveAttribute('href', '/agent-workloads/approvals');
 });

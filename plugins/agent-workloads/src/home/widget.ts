@@ -2,7 +2,7 @@
 export const APPROVALS_WIDGET = {
   name: 'AgentApprovals',
   title: 'Approvals',
-  description: 'Gates of agent workloads that wait for you',
+  description: 'Agent workloads that are waiting for your approval',
   components: () => import('./HomeApprovals'),
   layout: { width: { defaultColumns: 6 }, height: { defaultRows: 6 } },
 };

@@ -1,48 +1,57 @@
 import { Link } from '@backstage/core-components';
+import { useEntityPresentation } from '@backstage/plugin-catalog-react';
 import { makeStyles } from '@material-ui/core/styles';
-import { useNow } from '../shared/hooks/useNow';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { timeLeft } from '../shared/format/time';
 import { StatusLabel } from '../shared/components/StatusLabel';
+import { TimeLeft } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 
-/** A gate that waits for people. */
+/** A gate that is waiting for a decision. */
 export type WaitingGate = WorkloadSummary['gates'][number];
 
 const useStyles = makeStyles({
-  link: { textDecoration: 'none', '&:hover': { textDecoration: 'underline' } },
+  // A long name must not push the time out of the column.
+  name: {
+    display: 'inline-block',
+    maxWidth: 170,
+    overflow: 'hidden',
+    textOverflow: 'ellipsis',
+    verticalAlign: 'bottom',
+  },
 });
 
-/** The column of a list has room for this and the time. */
-const MAX_NAME = 16;
-const fitName = (name: string) =>
-  name.length > MAX_NAME ? `${name.slice(0, MAX_NAME - 1)}…` : name;
+const DisplayName = ({ entityRef }: { entityRef: string }) => (
+  <>{useEntityPresentation(entityRef).primaryTitle}</>
+);
 
-/** A link to the gate. Says for whom it waits, and how long. */
+function WaitingFor({ gate }: { gate: WaitingGate }) {
+  const t = useText();
+  const [first, ...others] = gate.approvers ?? [];
+  if (gate.waitingForMe) return <>{t('common.waitingForYou')}</>;
+  if (!first) return <>{t('common.gateState.Waiting')}</>;
+  return (
+    <>
+      {t('list.waitingFor', { approver: <DisplayName entityRef={first} /> })}
+      {others.length > 0 && ` +${others.length}`}
+    </>
+  );
+}
+
+/** A link to the gate, e.g. "Waiting for Approvers · 2 days left". */
 export const GateChip = (props: {
   gate: WaitingGate;
-  /** True if the run waits at other gates too. */
+  /** Shows the gate's name instead, for runs that wait at several gates. */
   isNamed?: boolean;
   to: string;
 }) => {
   const { gate, isNamed, to } = props;
-  const t = useText();
-  const classes = useStyles();
-  const say = useTimeWords();
-  const now = useNow();
-  const ms = timeLeft(gate.deadline, now);
-  const whom = gate.waitingForMe ? 'forYou' : 'forOthers';
-  const left = ms === undefined ? undefined : say.left(ms);
-  const name = fitName(gate.name);
   return (
-    <Link to={to} className={classes.link} title={gate.name}>
+    <Link to={to} title={isNamed ? gate.name : undefined}>
       <StatusLabel tone={gate.waitingForMe ? 'waiting' : 'idle'}>
-        {isNamed ? name : t(`common.gateChip.${whom}`)}
-        {' · '}
-        {left === undefined
-          ? t('common.gateChip.late')
-          : t('common.gateChip.left', { left })}
+        <span className={useStyles().name}>
+          {isNamed ? gate.name : <WaitingFor gate={gate} />}
+        </span>{' '}
+        · <TimeLeft deadline={gate.deadline} />
       </StatusLabel>
     </Link>
   );

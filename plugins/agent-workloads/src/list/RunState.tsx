@@ -1,25 +1,37 @@
-import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  errorCause,
+  type WorkloadSummary,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Links } from '../shared/hooks/useLinks';
 import { GateChip } from './GateChip';
+import { Clipped } from '../shared/components/Clipped';
 import { StateLabel } from '../shared/components/PhaseLabel';
+import { shownState } from '../shared/theme/tone';
 
-/** For whom a run waits, at each gate, or else its state. */
-export const RunState = (props: { run: WorkloadSummary; links: Links }) => {
-  const { run, links } = props;
-  if (run.gates.length === 0) {
-    return <StateLabel of={run} />;
-  }
-  return (
-    <>
-      {run.gates.map(gate => (
-        <div key={gate.nodeId} style={{ whiteSpace: 'nowrap' }}>
-          <GateChip
-            gate={gate}
-            isNamed={run.gates.length > 1}
-            to={links.gate(run, gate)}
-          />
-        </div>
-      ))}
-    </>
-  );
+/** Who a run is waiting for at each gate, or else its state. */
+export const RunState = ({
+  run,
+  links,
+}: {
+  run: WorkloadSummary;
+  links: Links;
+}) => (
+  <div style={{ display: 'grid', justifyItems: 'start', gap: 2 }}>
+    {run.gates.length === 0 && <StateLabel of={run} />}
+    {run.gates.map(gate => (
+      <GateChip
+        key={gate.nodeId}
+        gate={gate}
+        isNamed={run.gates.length > 1}
+        to={links.gate(run, gate)}
+      />
+    ))}
+  </div>
+);
+
+/** Why a run failed or can't start. */
+export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
+  const failure = shownState(run) === 'Failed' ? run.message : undefined;
+  const problem = failure ? errorCause(failure) ?? failure : run.blocked;
+  return problem ? <Clipped text={problem} lines={2} /> : null;
 };

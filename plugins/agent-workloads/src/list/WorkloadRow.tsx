@@ -9,53 +9,24 @@ import { Clipped } from '../shared/components/Clipped';
 import { EntityLink } from '../shared/components/EntityLink';
 import { useRowStyles } from './ListFrame';
 import { ProgressBar } from '../shared/components/ProgressBar';
-import { RunState } from './RunState';
-import { secondLine } from './secondLine';
-import { StatusLabel } from '../shared/components/StatusLabel';
+import { RunProblem, RunState } from './RunState';
 import { Elapsed, Moment } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 
-const STATE = { overflow: 'hidden', minHeight: 26 };
-
-/** Why the run can't go on, or else its state and progress. */
-function State({
-  workload,
-  links,
-}: {
-  workload: WorkloadSummary;
-  links: Links;
-}) {
-  const { blocked, progress } = workload;
-  if (blocked && workload.gates.length === 0) {
-    return (
-      <StatusLabel tone="blocked" plain sentence>
-        <Clipped text={blocked} lines={2} />
-      </StatusLabel>
-    );
-  }
-  return (
-    <>
-      <div style={STATE}>
-        <RunState run={workload} links={links} />
-      </div>
-      {progress && <ProgressBar progress={progress} of={workload} />}
-    </>
-  );
-}
-
-/** One workload of the list. `memo` renders it again only after a change. */
+/** One row of the table. Memoized, so that only changed rows render again. */
 export const WorkloadRow = memo(
   (props: {
     workload: WorkloadSummary;
     links: Links;
-    /** Undefined if people can't choose workloads. */
+    /** Undefined if rows can't be selected. */
     chosen?: boolean;
     onChoose(uid: string, chosen: boolean): void;
   }) => {
     const { workload, links, chosen, onChoose } = props;
     const t = useText();
     const classes = useRowStyles();
-    const { name, pipeline, attempt, startedAt, finishedAt } = workload;
+    const { name, objective, pipeline, attempt } = workload;
+    const { progress, startedAt, finishedAt } = workload;
     const tries =
       attempt > 1
         ? `${t('list.attempt', { attempt: String(attempt) })} · `
@@ -64,23 +35,27 @@ export const WorkloadRow = memo(
       <TableRow hover className={classes.row} selected={chosen}>
         {chosen !== undefined && (
           <ChoiceCell
-            label={t('control.choose', { name })}
+            label={t('control.choose', { name: `${objective} (${name})` })}
             checked={chosen}
             onChange={is => onChoose(workload.uid, is)}
           />
         )}
         <TableCell>
-          <Clipped text={name}>
+          <Clipped text={objective}>
             <Link to={links.workload(workload)} className={classes.name}>
-              {name}
+              {objective}
             </Link>
           </Clipped>
           <span className={classes.quiet}>
-            <Clipped text={`${tries}${secondLine(workload)}`} />
+            <Clipped text={`${tries}${name}`} />
           </span>
         </TableCell>
         <TableCell title={workload.blocked ? undefined : workload.message}>
-          <State workload={workload} links={links} />
+          <RunState run={workload} links={links} />
+          <RunProblem run={workload} />
+          {progress && workload.state === 'Running' && !workload.blocked && (
+            <ProgressBar progress={progress} of={workload} />
+          )}
         </TableCell>
         <TableCell>
           <Clipped text={pipeline.title ?? pipeline.name} />

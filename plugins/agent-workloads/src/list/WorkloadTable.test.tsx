@@ -8,9 +8,10 @@ import { WorkloadTable } from './WorkloadTable';
 const NOW = Date.now();
 const ROWS = Array.from({ length: 100 }, (_, i) =>
   aWorkload(NOW, {
-    name: `job-${i}`,
+    name: `run-${i}`,
     uid: `u${i}`,
     owner: undefined,
+    phase: 'Running',
     gates: [],
   }),
 );
@@ -35,7 +36,7 @@ describe('WorkloadTable', () => {
     );
     expect(screen.getByText('4/5')).toBeInTheDocument();
     expect(new Set(drawn.mock.calls.map(([{ name }]) => name))).toEqual(
-      new Set(['job-7']),
+      new Set(['run-7']),
     );
   });
 });

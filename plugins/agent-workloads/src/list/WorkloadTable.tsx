@@ -1,15 +1,14 @@
-import { type ReactNode, useCallback, useRef } from 'react';
-import { makeStyles, type Theme } from '@material-ui/core/styles';
+import { useCallback, useRef } from 'react';
+import type { Theme } from '@material-ui/core/styles';
 import TableCell from '@material-ui/core/TableCell';
-import TableRow from '@material-ui/core/TableRow';
 import TableSortLabel from '@material-ui/core/TableSortLabel';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
-import Skeleton from '@material-ui/lab/Skeleton';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Links } from '../shared/hooks/useLinks';
 import { type ListSort, sortedBy } from './listFilters';
 import { ChoiceCell } from './ChoiceCell';
 import { ListFrame } from './ListFrame';
+import { useListStyles } from './ListRow';
 import { RunList } from './RunList';
 import { useText } from '../shared/hooks/useText';
 import { WorkloadRow } from './WorkloadRow';
@@ -17,17 +16,11 @@ import { WorkloadRow } from './WorkloadRow';
 /** Column, sort key of the server, and width. The name gets the remaining width. */
 const COLUMNS = [
   ['workload', 'name', undefined],
-  ['state', 'state', 256],
-  ['pipeline', 'pipeline', 168],
-  ['owner', 'owner', 160],
-  ['launched', 'created', 176],
+  ['state', 'state', 312],
+  ['pipeline', 'pipeline', 160],
+  ['owner', 'owner', 144],
+  ['launched', 'created', 152],
 ] as const;
-
-const SKELETON_ROWS = 6;
-
-const useStyles = makeStyles(theme => ({
-  list: { padding: theme.spacing(0.5, 2) },
-}));
 
 /** The chosen workloads, by uid. */
 export type Selection = {
@@ -41,48 +34,13 @@ type Sorting = {
   onSort?(sort: ListSort): void;
 };
 
-function Frame({
-  sort,
-  onSort,
-  chooseAll,
-  children,
-}: Sorting & { chooseAll?: ReactNode; children: ReactNode }) {
+function ColumnHead(props: Sorting & { column: (typeof COLUMNS)[number] }) {
+  const { column, sort = '-created', onSort } = props;
+  const [name, by, width] = column;
   const t = useText();
-  return (
-    <ListFrame
-      label={t('list.table')}
-      head={
-        <>
-          {chooseAll}
-          {COLUMNS.map(([column, by, width]) => (
-            <ColumnHead
-              key={column}
-              by={by}
-              width={width}
-              sort={sort}
-              onSort={onSort}
-            >
-              {t(`list.column.${column}`)}
-            </ColumnHead>
-          ))}
-        </>
-      }
-    >
-      {children}
-    </ListFrame>
-  );
-}
-
-function ColumnHead(
-  props: Sorting & {
-    by: (typeof COLUMNS)[number][1];
-    width?: number;
-    children: ReactNode;
-  },
-) {
-  const { by, width, sort = '-created', onSort, children } = props;
+  const label = t(`list.column.${name}`);
   if (!onSort) {
-    return <TableCell style={{ width }}>{children}</TableCell>;
+    return <TableCell style={{ width }}>{label}</TableCell>;
   }
   const active = sort.replace('-', '') === by;
   const direction = sort.startsWith('-') ? 'desc' : 'asc';
@@ -91,9 +49,10 @@ function ColumnHead(
       <TableSortLabel
         active={active}
         direction={active ? direction : 'asc'}
+        title={by === 'name' ? t('list.sortById') : undefined}
         onClick={() => onSort(sortedBy(by, sort))}
       >
-        {children}
+        {label}
       </TableSortLabel>
     </TableCell>
   );
@@ -119,31 +78,35 @@ export const WorkloadTable = (
     else chosen.delete(uid);
     latest.current?.onChoose(chosen);
   }, []);
-  const classes = useStyles();
+  const classes = useListStyles();
   const narrow = useMediaQuery<Theme>(theme => theme.breakpoints.down('sm'));
   if (narrow) {
     return (
-      <div className={classes.list}>
+      <div className={classes.inset}>
         <RunList runs={workloads} links={links} />
       </div>
     );
   }
   return (
-    <Frame
-      sort={sort}
-      onSort={onSort}
-      chooseAll={
-        selection && (
-          <ChoiceCell
-            label={t('control.chooseAll')}
-            checked={workloads.every(({ uid }) => selection.chosen.has(uid))}
-            onChange={all =>
-              selection.onChoose(
-                new Set(all ? workloads.map(({ uid }) => uid) : []),
-              )
-            }
-          />
-        )
+    <ListFrame
+      label={t('list.table')}
+      head={
+        <>
+          {selection && (
+            <ChoiceCell
+              label={t('control.chooseAll')}
+              checked={workloads.every(({ uid }) => selection.chosen.has(uid))}
+              onChange={all =>
+                selection.onChoose(
+                  new Set(all ? workloads.map(({ uid }) => uid) : []),
+                )
+              }
+            />
+          )}
+          {COLUMNS.map(column => (
+            <ColumnHead key={column[0]} {...{ column, sort, onSort }} />
+          ))}
+        </>
       }
     >
       {workloads.map(workload => (
@@ -155,22 +118,8 @@ export const WorkloadTable = (
           onChoose={choose}
         />
       ))}
-    </Frame>
+    </ListFrame>
   );
 };
 
-/** Placeholder for the table while it loads. */
-export const WorkloadTableSkeleton = () => (
-  <Frame>
-    {Array.from({ length: SKELETON_ROWS }, (_, row) => (
-      <TableRow key={row} style={{ height: 64 }}>
-        {COLUMNS.map(([column]) => (
-          <TableCell key={column}>
-            <Skeleton width={column === 'workload' ? '80%' : '60%'} />
-            {column === 'workload' && <Skeleton width="95%" />}
-          </TableCell>
-        ))}
-      </TableRow>
-    ))}
-  </Frame>
-);
+export { ListSkeleton as WorkloadTableSkeleton } from './ListRow';

@@ -48,7 +48,7 @@ describe('SchedulePage', () => {
     });
     const runs = await screen.findByRole('region', { name: 'Runs' });
     expect(await within(runs).findByText('1 run')).toBeVisible();
-    expect(within(runs).getByRole('link', { name: run })).toBeVisible();
+    expect(within(runs).getByText(run)).toBeVisible();
   });
 
   it('can launch something else, with the old values in the form', async () => {

@@ -20,14 +20,14 @@ describe('a workload among search results', () => {
     const { container } = await renderInTestApp(
       <WorkloadSearchResult result={RESULT} />,
     );
-    expect(
-      screen.getByRole('link', { name: 'competitor-analysis' }),
-    ).toHaveAttribute('href', RESULT.location);
+    expect(screen.getByRole('link', { name: RESULT.text })).toHaveAttribute(
+      'href',
+      RESULT.location,
+    );
     expect(screen.getByText('Waiting')).toBeVisible();
-    expect(screen.getByText(RESULT.text)).toBeVisible();
     expect(
       screen.getByText(
-        'visual-analysis-template in demo on embedded · group:default/market-research',
+        'competitor-analysis · visual-analysis-template in demo on embedded · group:default/market-research',
       ),
     ).toBeVisible();
     await expectNoA11yProblems(container);

@@ -31,20 +31,13 @@ export type WorkloadSearchResultProps = {
 const useStyles = makeStyles(theme => ({
   item: { display: 'flex', width: '100%' },
   words: { flex: 1, minWidth: 0 },
-  head: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(0.5, 1.5),
-  },
-  title: { ...theme.typography.h6, overflowWrap: 'anywhere' },
-  text: {
+  title: {
+    ...theme.typography.h6,
     display: '-webkit-box',
     overflow: 'hidden',
     WebkitBoxOrient: 'vertical',
-    WebkitLineClamp: 3,
+    WebkitLineClamp: 2,
     overflowWrap: 'anywhere',
-    margin: theme.spacing(0.5, 0),
   },
   quiet: { color: theme.palette.text.secondary, fontSize: '0.8125rem' },
 }));
@@ -69,16 +62,14 @@ function Item(props: WorkloadSearchResultProps & { result: WorkloadDocument }) {
     <div className={classes.item}>
       {icon && <ListItemIcon>{icon}</ListItemIcon>}
       <div className={classes.words}>
-        <div className={classes.head}>
-          <Link noTrack to={result.location} className={classes.title}>
-            <Marked field="title" text={result.title} highlight={highlight} />
-          </Link>
-          {state && <StateLabel of={{ ...result, state }} />}
-        </div>
-        <div className={classes.text}>
+        {/* The index has the id as its title, and the workload's title as its text. */}
+        <Link noTrack to={result.location} className={classes.title}>
           <Marked field="text" text={result.text} highlight={highlight} />
-        </div>
+        </Link>
         <div className={classes.quiet}>
+          {state && <StateLabel of={{ ...result, state }} />}{' '}
+          <Marked field="title" text={result.title} highlight={highlight} />
+          {' · '}
           {t('search.where', { pipeline, namespace, cluster })}
           {owner && ` · ${owner}`}
         </div>

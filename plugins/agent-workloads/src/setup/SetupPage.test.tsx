@@ -21,10 +21,10 @@ it('says what does not work, and how to repair it', async () => {
       ],
     },
   });
-  const portal = await screen.findByRole('region', { name: 'Portal' });
-  expect(portal).toHaveTextContent('Everything works');
+  const portal = await screen.findByRole('region', { name: 'Backstage' });
+  expect(portal).toHaveTextContent('All checks passed');
   const cluster = screen.getByRole('region', { name: 'production' });
-  expect(cluster).toHaveTextContent('1 thing does not work');
+  expect(cluster).toHaveTextContent('1 check failed');
   expect(cluster).toHaveTextContent('Argo Workflows is not installed.');
   await waitFor(() =>
     expect(cluster).toHaveTextContent('kubectl apply -k install'),
@@ -52,8 +52,8 @@ it('says what is not checked, and never that everything works then', async () =>
     },
   });
   const cluster = await screen.findByRole('region', { name: 'production' });
-  expect(cluster).toHaveTextContent('1 thing is not checked');
-  expect(cluster).not.toHaveTextContent(/Everything works|not work/);
+  expect(cluster).toHaveTextContent('1 check skipped');
+  expect(cluster).not.toHaveTextContent(/checks? (passed|failed)/);
 
   await userEvent.click(screen.getByRole('button', { name: 'Check again' }));
   const asked = () => api.asked.map(({ method, path }) => `${method} ${path}`);

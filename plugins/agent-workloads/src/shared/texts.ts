@@ -44,8 +44,6 @@ export const commonMessages = {
     Cancelled: 'Cancelled',
   },
   gateChip: {
-    forYou: 'For you',
-    forOthers: 'Waiting',
     left: '{{left}} left',
     late: 'overdue',
   },

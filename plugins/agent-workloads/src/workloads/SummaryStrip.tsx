@@ -91,7 +91,7 @@ function SummaryTile(props: {
       onClick={onChoose}
     >
       <span className={classes.icon}>
-        <ToneIcon tone={tone === 'idle' ? 'idle' : TONES[tile]} />
+        <ToneIcon tone={TONES[tile]} isStill={!count} />
       </span>
       <span className={classes.count}>{count ?? '–'}</span>{' '}
       <span className={classes.name}>{t(`list.summary.${tile}`)}</span>

@@ -12,9 +12,14 @@ describe('WorkloadsPage', () => {
   it('shows what needs me, what runs and what failed', async () => {
     await renderPages();
     const row = await screen.findByRole('row', { name: /competitor-analysis/ });
-    expect(within(row).getByText('3/5')).toBeInTheDocument();
+    expect(within(row).getAllByRole('link')[0]).toHaveTextContent(
+      'Compare the prices of both outdoor shops.',
+    );
+    expect(within(row).queryByRole('progressbar')).toBeNull();
     expect(
-      within(row).getByRole('link', { name: /For you · 2\d min/ }),
+      within(row).getByRole('link', {
+        name: /^Waiting for you · 2\d minutes left$/,
+      }),
     ).toHaveAttribute(
       'href',
       '/agent-workloads/embedded/agent-workloads-demo/competitor-analysis/gate?gate=competitor-analysis-1-gate',
@@ -25,6 +30,20 @@ describe('WorkloadsPage', () => {
     expect(
       screen.getByRole('button', { name: /1 Waiting for me/ }),
     ).toHaveAttribute('aria-pressed', 'false');
+  });
+
+  it('says who a gate is waiting for', async () => {
+    const approvers = ['group:default/risk', 'user:default/grace'];
+    const waiting = aWorkload(NOW);
+    const gates = waiting.gates.map(gate => ({
+      ...gate,
+      approvers,
+      waitingForMe: false,
+    }));
+    await renderPages('', { workloads: [{ ...waiting, gates }] });
+    expect(
+      await screen.findByRole('link', { name: /^Waiting for risk \+1 · / }),
+    ).toBeVisible();
   });
 
   it('filters by a tile, and the server does the filtering', async () => {
@@ -69,7 +88,7 @@ describe('WorkloadsPage', () => {
     await screen.findByText('competitor-analysis');
     await userEvent.click(screen.getByRole('button', { name: 'Filters' }));
     await userEvent.click(screen.getByRole('button', { name: /Newest first/ }));
-    await userEvent.click(screen.getByRole('option', { name: 'Name, A to Z' }));
+    await userEvent.click(screen.getByRole('option', { name: 'ID, A to Z' }));
     await waitFor(() =>
       expect(api.queries.at(-1)).toMatchObject({ sort: 'name' }),
     );
@@ -95,7 +114,7 @@ describe('WorkloadsPage', () => {
       ],
     });
     const title = await screen.findByText(
-      'The portal can’t read all data of the cluster “embedded”',
+      'Some data in cluster “embedded” can’t be read',
     );
     expect(title.parentElement).toHaveTextContent(
       'team-x: templates: forbidden',
@@ -105,20 +124,20 @@ describe('WorkloadsPage', () => {
 
   it('goes through pages and back', async () => {
     const workloads = Array.from({ length: 60 }, (_, i) =>
-      aWorkload(NOW, { name: `job-${i}`, uid: `u${i}` }),
+      aWorkload(NOW, { name: `run-${i}`, uid: `u${i}` }),
     );
     await renderPages('', { workloads });
-    expect(await screen.findByText('job-0')).toBeInTheDocument();
+    expect(await screen.findByText('run-0')).toBeInTheDocument();
     const turn = async (name: string, first: string) => {
       await userEvent.click(screen.getByRole('button', { name }));
       expect(await screen.findByText(first)).toBeInTheDocument();
     };
-    await turn('Next page', 'job-25');
-    expect(screen.queryByText('job-0')).toBeNull();
-    await turn('Next page', 'job-50');
+    await turn('Next page', 'run-25');
+    expect(screen.queryByText('run-0')).toBeNull();
+    await turn('Next page', 'run-50');
     expect(screen.getByRole('button', { name: 'Next page' })).toBeDisabled();
-    await turn('Previous page', 'job-25');
-    await turn('Previous page', 'job-0');
+    await turn('Previous page', 'run-25');
+    await turn('Previous page', 'run-0');
   });
 
   it('does not let an empty list of a silent cluster pass for good news', async () => {
@@ -134,7 +153,7 @@ describe('WorkloadsPage', () => {
       ],
     });
     expect(
-      await screen.findByText(/The cluster “far-away” does not answer/),
+      await screen.findByText(/Can’t reach cluster “far-away”/),
     ).toBeInTheDocument();
     expect(screen.getByText('connect ECONNREFUSED')).toBeInTheDocument();
   });
@@ -147,17 +166,17 @@ describe('WorkloadsPage', () => {
       ],
     });
     expect(
-      await screen.findByText(/can’t start runs in the cluster “shared”/),
+      await screen.findByText(/Can’t start runs in cluster “shared”/),
     ).toBeInTheDocument();
     expect(screen.getByText(writeProblem)).toBeInTheDocument();
   });
 
   it('stays in the archive when its filters are cleared', async () => {
-    const { api } = await renderPages('?q=no-such-job&archived=true');
-    await screen.findByText('No workload matches these filters');
+    const { api } = await renderPages('?q=no-such-run&archived=true');
+    await screen.findByText('No matching results');
     const [clear] = screen.getAllByRole('button', { name: 'Clear filters' });
     await userEvent.click(clear as HTMLElement);
-    expect(await screen.findByText('No run has ended yet')).toBeInTheDocument();
+    expect(await screen.findByText('No finished runs yet')).toBeInTheDocument();
     expect(api.queries.at(-1)).toMatchObject({ archived: 'true' });
   });
 
@@ -184,7 +203,7 @@ describe('WorkloadsPage', () => {
     await userEvent.click(
       await screen.findByRole('checkbox', { name: 'Choose all' }),
     );
-    await userEvent.click(screen.getByRole('checkbox', { name: 'Choose two' }));
+    await userEvent.click(screen.getByRole('checkbox', { name: /\(two\)$/ }));
     expect(screen.getByText('2 chosen')).toBeInTheDocument();
     await userEvent.click(screen.getByRole('button', { name: 'Stop' }));
     const dialog = await screen.findByRole('dialog', {

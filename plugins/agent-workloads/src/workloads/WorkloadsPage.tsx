@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { Link } from '@backstage/core-components';
-import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
 import Typography from '@material-ui/core/Typography';
 import type { WorkloadPage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -9,13 +8,15 @@ import { BulkControls } from './BulkControls';
 import { ClusterNotice } from './ClusterNotice';
 import { LaunchLink } from '../shared/components/LaunchLink';
 import { ListFilterBar } from '../list/ListFilterBar';
+import { ListSkeleton } from '../list/ListRow';
 import { ListTitle } from '../list/ListTitle';
+import { NoMatches } from '../list/NoMatches';
 import { Nothing } from '../shared/components/Nothing';
 import { Pager } from '../shared/components/Pager';
 import { PageContent } from '../shared/components/PageContent';
 import { SummaryStrip } from './SummaryStrip';
 import { useText } from '../shared/hooks/useText';
-import { WorkloadTable, WorkloadTableSkeleton } from '../list/WorkloadTable';
+import { WorkloadTable } from '../list/WorkloadTable';
 import { useClusters } from '../shared/hooks/useClusters';
 import {
   type CursorTrail,
@@ -26,7 +27,6 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { useListFilters } from '../list/useListFilters';
 import { useWorkloads } from '../list/useWorkloads';
 import {
-  cleared,
   changed,
   isNarrowed,
   type ListFilters,
@@ -63,7 +63,7 @@ export const WorkloadsPage = () => {
         <Await
           query={query}
           failed={t('list.failed')}
-          skeleton={<WorkloadTableSkeleton />}
+          skeleton={<ListSkeleton />}
         >
           {page => (
             <PageOfWorkloads
@@ -122,22 +122,10 @@ function NoWorkloads(props: {
   filters: ListFilters;
   onChange(filters: ListFilters): void;
 }) {
-  const { filters, onChange } = props;
+  const { filters } = props;
   const t = useText();
   const links = useLinks();
-  if (isNarrowed(filters)) {
-    return (
-      <Nothing
-        title={t('list.noMatch.title')}
-        text={t('list.noMatch.text')}
-        action={
-          <Button variant="outlined" onClick={() => onChange(cleared(filters))}>
-            {t('list.filter.clear')}
-          </Button>
-        }
-      />
-    );
-  }
+  if (isNarrowed(filters)) return <NoMatches {...props} />;
   const what = filters.archived ? 'archiveEmpty' : 'empty';
   return (
     <Nothing

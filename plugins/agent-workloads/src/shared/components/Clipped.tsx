@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import { makeStyles, type Theme } from '@material-ui/core/styles';
+import { makeStyles } from '@material-ui/core/styles';
 import Tooltip from '@material-ui/core/Tooltip';
 
-const useStyles = makeStyles<Theme, { lines: number }>({
+const useStyles = makeStyles({
   text: {
     display: 'block',
     overflow: 'hidden',
@@ -15,7 +15,6 @@ const useStyles = makeStyles<Theme, { lines: number }>({
     whiteSpace: 'normal',
     overflowWrap: 'anywhere',
     WebkitBoxOrient: 'vertical',
-    WebkitLineClamp: ({ lines }) => lines,
   },
 });
 
@@ -26,11 +25,15 @@ export const Clipped = (props: {
   children?: ReactNode;
 }) => {
   const { text, lines = 1, children } = props;
-  const classes = useStyles({ lines });
+  const classes = useStyles();
   const clamp = lines > 1 ? classes.lines : '';
   return (
     <Tooltip title={text} enterDelay={600} interactive>
-      <span dir="auto" className={`${classes.text} ${clamp}`}>
+      <span
+        dir="auto"
+        className={`${classes.text} ${clamp}`}
+        style={{ WebkitLineClamp: lines }}
+      >
         {children ?? text}
       </span>
     </Tooltip>

@@ -43,9 +43,10 @@ const useStyles = makeStyles({
 });
 
 /** Icon of a tone. Screen readers skip it, so always put text next to it. */
-export const ToneIcon = ({ tone }: { tone: Tone }) => {
+export const ToneIcon = (props: { tone: Tone; isStill?: boolean }) => {
+  const { tone, isStill } = props;
   const classes = useStyles();
   const Icon = ICONS[tone];
-  const turning = tone === 'running' ? classes.turning : '';
+  const turning = tone === 'running' && !isStill ? classes.turning : '';
   return <Icon aria-hidden className={`${classes.icon} ${turning}`} />;
 };

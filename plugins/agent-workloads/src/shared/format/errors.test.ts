@@ -7,7 +7,7 @@ it.each([
   [new ApiError(401, 'Invalid token'), /Sign in again/, true],
   [
     new ApiError(0, OFFLINE, 'ServiceUnavailableError'),
-    /^The portal does not answer\. Check your connection/,
+    /^Can’t reach Backstage\. Check your connection/,
     false,
   ],
   [new ApiError(409, 'It changed.'), /^It changed\.$/, false],

@@ -3,7 +3,7 @@ import { ApiError } from '@agent-workloads/backstage-plugin-agent-workloads-comm
 const LOST_SESSION =
   'Your session has ended. Sign in again in a new tab, then try again here. This page keeps what you typed.';
 const NO_CONNECTION =
-  'The portal does not answer. Check your connection, then try again.';
+  'Can’t reach Backstage. Check your connection and try again.';
 
 /** The error in words for people. Browsers say only "Failed to fetch", and backends "Invalid token". */
 export function asError(cause: unknown): Error {

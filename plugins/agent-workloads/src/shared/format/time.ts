@@ -47,7 +47,9 @@ export function timeWords(locale: string): TimeWords {
       ]),
     );
     return (parts: Part[]) =>
-      parts.map(({ unit, count }) => formats.get(unit)?.format(count)).join(' ');
+      parts
+        .map(({ unit, count }) => formats.get(unit)?.format(count))
+        .join(' ');
   };
   const formatShort = createFormatter('short');
   const formatLong = createFormatter('long');
@@ -70,7 +72,9 @@ export function timeWords(locale: string): TimeWords {
         style,
       });
       const days =
-        Math.abs(ms) >= DAY ? getDayNumber(at, timeZone) - getDayNumber(now, timeZone) : 0;
+        Math.abs(ms) >= DAY
+          ? getDayNumber(at, timeZone) - getDayNumber(now, timeZone)
+          : 0;
       // A day can have 25 hours, when the clocks change.
       if (days !== 0) return format.format(days, 'day');
       const [unit, size] = SIZES.slice(1).find(

@@ -12,7 +12,7 @@ import {
 } from './useServerQuery';
 
 const SIGNAL = { uid: 'w' };
-const LATE = { message: 'The portal did not answer within 20 seconds.' };
+const LATE = { message: 'The backend didn’t respond within 20 seconds.' };
 
 const VALUE = { data: 'value', error: null };
 const LOADING = { data: undefined, error: null };

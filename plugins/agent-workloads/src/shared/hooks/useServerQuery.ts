@@ -203,7 +203,7 @@ async function inTime<T>(
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
       const seconds = TIME_LIMIT_MS / 1000;
-      const message = `The portal did not answer within ${seconds} seconds.`;
+      const message = `The backend didn’t respond within ${seconds} seconds.`;
       reject(new ApiError(0, message));
       controller.abort();
     }, TIME_LIMIT_MS);

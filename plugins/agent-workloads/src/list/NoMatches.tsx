@@ -1,0 +1,24 @@
+import Button from '@material-ui/core/Button';
+import { Nothing } from '../shared/components/Nothing';
+import { useText } from '../shared/hooks/useText';
+import { cleared, type ListFilters } from './listFilters';
+
+/** The empty state of a filtered list. */
+export const NoMatches = (props: {
+  filters: ListFilters;
+  onChange(filters: ListFilters): void;
+}) => {
+  const t = useText();
+  const clear = () => props.onChange(cleared(props.filters));
+  return (
+    <Nothing
+      title={t('list.noMatch.title')}
+      text={t('list.noMatch.text')}
+      action={
+        <Button variant="outlined" onClick={clear}>
+          {t('list.filter.clear')}
+        </Button>
+      }
+    />
+  );
+};
