@@ -114,13 +114,13 @@ it('says nothing of the shipped pipeline', () => {
   }
 });
 
-it('says nothing of the pipeline in the tutorial, which has at most 40 lines, and of the example', () => {
-  const tutorial = readFileSync(
-    join(ROOT, 'docs/tutorial/your-agent.md'),
+it('says nothing of the pipeline in the guide, which has at most 40 lines, and of the example', () => {
+  const guide = readFileSync(
+    join(ROOT, 'docs/how-to/write-a-pipeline.md'),
     'utf8',
   );
   const [, pipeline = ''] =
-    /```yaml\n(apiVersion: .*?)\n *```/s.exec(tutorial) ?? [];
+    /```yaml\n(apiVersion: .*?)\n *```/s.exec(guide) ?? [];
   expect(pipeline.trim().split('\n').length).toBeLessThanOrEqual(40);
   const example = readFileSync(
     join(ROOT, 'examples/refund-agent/pipeline.yaml'),
