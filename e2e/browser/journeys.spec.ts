@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { freshName } from './freshName';
 import { open, openTab, step, test } from './portal';
 import { applyRefunds, harmless, pageOf, runRefunds } from './refunds';
+import { pick } from './templates';
 
 /** Confirms what a button asks. */
 async function confirm(page: Page, action: string): Promise<void> {
@@ -20,18 +21,16 @@ test('an approver comes from a notification and rejects, and the requester learn
   await open(rita, '/agent-workloads');
   // An empty list has another one.
   await rita.getByRole('link', { name: 'Launch workload' }).first().click();
-  await rita.getByRole('button', { name: pipeline }).click();
+  await pick(rita, /^Pipeline/, pipeline);
+  await rita.getByRole('button', { name: 'Advanced' }).click();
   await rita.getByRole('textbox', { name: /^Name/ }).fill(name);
   await rita.getByRole('textbox', { name: /^Objective/ }).fill(objective);
   await rita.getByRole('button', { name: /Approval rules/ }).click();
   // No run reaches this confidence, so people have to decide.
   await rita
-    .getByRole('textbox', { name: /Confidence for approval by the policy/ })
+    .getByRole('textbox', { name: /Confidence threshold/ })
     .fill('1.00');
-  await rita.getByRole('button', { name: 'Review', exact: true }).click();
-  await expect(
-    rita.getByText('The cluster accepts this workload.'),
-  ).toBeVisible();
+  await expect(rita.getByText(/^Needs 1 approval from/)).toBeVisible();
   await rita.getByRole('button', { name: 'Launch', exact: true }).click();
   await expect(rita).toHaveURL(new RegExp(pageOf(name)));
 

@@ -31,10 +31,11 @@ test('an own agent gets a pipeline from the form, and does what is approved', as
   await expect(rita.getByText('kind: WorkflowTemplate')).toBeVisible();
 
   await rita.getByRole('link', { name: 'Launch a workload' }).click();
+  await rita.getByRole('button', { name: 'Advanced' }).click();
   await field(/^Name/).fill(name);
   await field(/^Objective/).fill('Greet somebody.');
+  await rita.getByRole('button', { name: 'Parameters' }).click();
   await choose(rita, /^Who/, 'Sam');
-  await rita.getByRole('button', { name: 'Review', exact: true }).click();
   await rita.getByRole('button', { name: 'Launch', exact: true }).click();
   await expect(rita).toHaveURL(new RegExp(pageOf(name)));
 

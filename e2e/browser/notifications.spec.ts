@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { freshName } from './freshName';
 import { open, openTab, signIn, test, USERS } from './portal';
 import { applyRefunds } from './refunds';
+import { pick } from './templates';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -13,9 +14,8 @@ async function launch(
   const pipeline = await applyRefunds(change);
   const objective = freshName('Pay');
   await open(page, '/agent-workloads/launch');
-  await page.getByRole('button', { name: new RegExp(pipeline) }).click();
+  await pick(page, /^Pipeline/, pipeline);
   await page.getByRole('textbox', { name: /^Objective/ }).fill(objective);
-  await page.getByRole('button', { name: 'Review', exact: true }).click();
   await page.getByRole('button', { name: 'Launch', exact: true }).click();
   await expect(page.getByRole('tab', { name: 'Overview' })).toBeVisible();
   return objective;

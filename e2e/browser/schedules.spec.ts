@@ -4,6 +4,7 @@ import { EmbeddedApi } from './EmbeddedApi';
 import { freshName } from './freshName';
 import { open, test } from './portal';
 import { applyRefunds } from './refunds';
+import { pick } from './templates';
 
 /** Its next time can be a minute away. But a schedule that missed its last time launches at once. */
 async function missOneTime(name: string): Promise<void> {
@@ -25,17 +26,17 @@ test('a person repeats a workload, and it is launched at its time until they sus
   const pipeline = await applyRefunds();
   const name = freshName('every-minute');
   await open(rita, '/agent-workloads/launch?repeat=true');
-  await rita.getByRole('button', { name: pipeline }).click();
+  await pick(rita, /^Pipeline/, pipeline);
+  await rita.getByRole('button', { name: 'Advanced' }).click();
   await rita.getByRole('textbox', { name: /^Name/ }).fill(name);
   await rita
     .getByRole('textbox', { name: /^Objective/ })
     .fill('Refund the complaints of the last minute.');
   await rita.getByRole('button', { name: /How often/ }).click();
-  await rita.getByRole('option', { name: 'Own cron expression' }).click();
+  await rita.getByRole('option', { name: 'Custom cron expression' }).click();
   await rita
     .getByRole('textbox', { name: /Cron expression/ })
     .fill('* * * * *');
-  await rita.getByRole('button', { name: 'Review', exact: true }).click();
   await rita.getByRole('button', { name: 'Create schedule' }).click();
   await expect(rita).toHaveURL(new RegExp(`/schedules/.*/${name}`));
 

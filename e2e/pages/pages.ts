@@ -25,15 +25,14 @@ const own = (path = '') => `/agent-workloads${path}`;
 const asRita = { user: USERS.requester };
 const asAdam = { user: USERS.approver };
 
-const reviewWithoutInput = async (page: Page) => {
-  await page.getByRole('button', { name: /Price watch/ }).click();
-  await page.getByRole('button', { name: 'Review', exact: true }).click();
+const choosePipeline = async (page: Page) => {
+  await page.getByRole('textbox', { name: /^Pipeline/ }).click();
+  await page.getByRole('option', { name: /Price watch/ }).click();
 };
 
-const review = async (page: Page) => {
-  await page.getByRole('button', { name: /Price watch/ }).click();
-  await page.getByRole('textbox', { name: /^Objective/ }).fill('Try it.');
-  await page.getByRole('button', { name: 'Review', exact: true }).click();
+const launchWithoutInput = async (page: Page) => {
+  await choosePipeline(page);
+  await page.getByRole('button', { name: 'Launch', exact: true }).click();
 };
 
 const POLICY = {
@@ -137,7 +136,7 @@ export const PAGES: Shown[] = [
     name: 'launch-repeat',
     ...asRita,
     path: own('/launch?repeat=true'),
-    act: page => page.getByRole('button', { name: /Price watch/ }).click(),
+    act: choosePipeline,
     says: 'Next runs',
   },
   {
@@ -280,26 +279,31 @@ export const PAGES: Shown[] = [
     path: own(`${pathOf(RUNS.completed)}/yaml`),
     says: 'AgentWorkload',
   },
-  { name: 'launch', ...asRita, path: own('/launch'), says: 'Price watch' },
+  {
+    name: 'launch',
+    ...asRita,
+    path: own('/launch'),
+    says: 'Repeat on a schedule',
+  },
   {
     name: 'launch-refused',
     user: USERS.platform,
     path: own('/launch'),
-    says: 'Price watch',
+    says: 'You don’t have permission to launch workloads.',
   },
   {
     name: 'launch-invalid',
     ...asRita,
     path: own('/launch'),
-    act: reviewWithoutInput,
+    act: launchWithoutInput,
     says: 'Enter a value.',
   },
   {
-    name: 'launch-review',
+    name: 'launch-form',
     ...asRita,
     path: own('/launch'),
-    act: review,
-    says: 'The cluster accepts this workload.',
+    act: choosePipeline,
+    says: /^Needs \d approval/,
   },
   {
     name: 'artifact-file',

@@ -1,4 +1,4 @@
-/** How many addresses a launch can have. @public */
+/** How many URLs a launch can have. @public */
 export const MAX_TARGET_URLS = 50;
 
 /**
@@ -6,78 +6,76 @@ export const MAX_TARGET_URLS = 50;
  * @public
  */
 export const LAUNCH_TEXTS = {
-  task: { title: 'What the agent should do', description: '' },
+  task: { title: 'Describe the workload', description: '' },
   objective: { title: 'Objective', description: 'What should the agent do?' },
   targetUrls: {
-    title: 'Pages to look at',
-    description: `Enter up to ${MAX_TARGET_URLS} addresses, e.g. shop.example. You can paste a list.`,
+    title: 'URLs',
+    description: `Up to ${MAX_TARGET_URLS} pages to visit. You can paste a list.`,
   },
   name: {
     title: 'Name',
-    description:
-      'Use lower-case letters, digits and dashes. If this is empty, the portal makes a name.',
+    description: 'Lowercase letters, digits and dashes. Generated if empty.',
   },
   owner: {
     title: 'Owner',
-    description: 'Choose yourself or one of your groups.',
+    description: 'You or one of your groups.',
   },
   parameters: {
-    title: 'Parameters of this pipeline',
-    description: 'If a field is empty, the default of the pipeline applies.',
+    title: 'Parameters',
+    description: 'Empty fields use the pipeline’s defaults.',
   },
   storage: {
-    title: 'Job and storage',
-    description: 'If a field is empty, the portal fills it in.',
+    title: 'Storage',
+    description: 'These fields are optional.',
   },
   jobId: {
     title: 'Job ID',
-    description: 'All attempts use the same job ID. Default: the name.',
+    description: 'Shared by all attempts. Defaults to the name.',
   },
   targetPrefix: {
-    title: 'Prefix for artifacts',
-    description:
-      'The names of all artifacts start with this text. Default: the prefix of the environment.',
+    title: 'Artifact prefix',
+    description: 'Defaults to the environment’s prefix.',
   },
   approval: {
     title: 'Approval rules',
-    description: 'If a field is empty, the rule of the pipeline applies.',
+    description: 'Empty fields use the pipeline’s rules.',
   },
-  mode: { title: 'Who decides', description: '' },
+  mode: { title: 'Approval mode', description: '' },
   opaPolicy: { title: 'Policy', description: '' },
   autoApproveThreshold: {
-    title: 'Confidence for approval by the policy',
-    description: 'Enter a number from 0 to 1.',
+    title: 'Confidence threshold',
+    description: 'Needed for auto-approval, from 0 to 1.',
   },
-  requiredApprovals: { title: 'Number of approvals', description: '' },
+  requiredApprovals: { title: 'Required approvals', description: '' },
   mustInclude: {
-    title: 'Groups that must take part',
+    title: 'Required groups',
     description: 'A member of each group must approve.',
   },
   runMinutes: {
-    title: 'Time limit of the steps, in minutes',
+    title: 'Run timeout (minutes)',
     description: 'Default: 30.',
   },
   gateMinutes: {
-    title: 'Time limit of each gate, in minutes',
+    title: 'Approval timeout (minutes)',
     description: 'A day has 1440 minutes.',
   },
   onTimeout: {
-    title: 'When the time for a decision is up',
+    title: 'On timeout',
     description: '',
   },
-  escalateTo: { title: 'Who else can decide then', description: '' },
+  escalateTo: { title: 'Escalate to', description: '' },
 };
 
 /** English names of the choices in the launch form, by value. @public */
 export const LAUNCH_CHOICES = {
-  PolicyThenManual: 'The policy, then people',
-  Manual: 'Only people',
-  Policy: 'Only the policy',
+  PolicyThenManual: 'Policy, then approvers',
+  Manual: 'Approvers only',
+  Policy: 'Policy only',
   strict: 'Strict',
   permissive: 'Permissive',
   Reject: 'Reject',
-  Hold: 'Wait',
-  Escalate: 'Ask others too',
+  Hold: 'Keep waiting',
+  Escalate: 'Escalate',
   true: 'Yes',
   false: 'No',
 };
@@ -85,13 +83,13 @@ export const LAUNCH_CHOICES = {
 /** English texts about wrong values. @public */
 export const LAUNCH_PROBLEMS = {
   integer: 'Enter a whole number.',
-  point: 'Enter a number with a point, for example 0.5.',
-  noUrl: 'Add at least one page.',
+  point: 'Enter a number with a decimal point, for example 0.5.',
+  noUrl: 'Add at least one URL.',
   nobody: 'Choose at least one person or group.',
   threshold:
     'Enter a number from 0 to 1 with at most two decimals, for example 0.95.',
   label:
-    'Use lower-case letters, digits and dashes. Start and end with a letter or a digit.',
+    'Use lowercase letters, digits and dashes. Start and end with a letter or digit.',
   prefix:
     'Use letters, digits, dashes and single dots, with / between the parts, for example team/prices.',
 };

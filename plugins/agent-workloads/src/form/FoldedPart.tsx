@@ -10,9 +10,9 @@ const useStyles = makeStyles(theme => ({
   root: {
     background: 'transparent',
     border: `1px solid ${theme.palette.divider}`,
-    borderRadius: theme.shape.borderRadius,
     boxShadow: 'none',
     '&::before': { display: 'none' },
+    '& + &': { marginTop: -1 },
   },
   fields: {
     display: 'grid',
@@ -22,10 +22,10 @@ const useStyles = makeStyles(theme => ({
   help: { marginBottom: theme.spacing(2) },
 }));
 
-/** Rarely used fields. Opens by itself if one of them has a problem. */
+/** Rarely used fields. */
 export const FoldedPart = (props: {
   title: string;
-  help: ReactNode;
+  help?: ReactNode;
   open: boolean;
   onToggle(open: boolean): void;
   children: ReactNode;
@@ -41,14 +41,16 @@ export const FoldedPart = (props: {
         <Typography style={{ fontWeight: 600 }}>{props.title}</Typography>
       </AccordionSummary>
       <AccordionDetails style={{ display: 'block' }}>
-        <Typography
-          variant="body2"
-          color="textSecondary"
-          component="div"
-          className={classes.help}
-        >
-          {props.help}
-        </Typography>
+        {props.help && (
+          <Typography
+            variant="body2"
+            color="textSecondary"
+            component="div"
+            className={classes.help}
+          >
+            {props.help}
+          </Typography>
+        )}
         <div className={classes.fields}>{props.children}</div>
       </AccordionDetails>
     </Accordion>

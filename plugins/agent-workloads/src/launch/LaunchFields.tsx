@@ -1,15 +1,16 @@
 import { type ReactNode, useState } from 'react';
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
-import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
 import {
   launchForm,
+  ownParameters,
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { TermsList } from '../gate/decision/TermsList';
 import { FoldedPart } from '../form/FoldedPart';
 import { FormField } from '../form/FormField';
+import { LazyDetails } from '../shared/components/LazyDetails';
 import { PeoplePicker } from '../shared/components/PeoplePicker';
+import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { useText } from '../shared/hooks/useText';
 import {
   fieldsOf,
@@ -21,110 +22,137 @@ import { ParameterList } from './ParameterList';
 import { SchemaField } from '../form/SchemaField';
 import { UrlListField } from './UrlListField';
 
-const useStyles = makeStyles(theme => ({
-  fields: { display: 'grid', gap: theme.spacing(2.5) },
-  pair: {
-    display: 'grid',
-    gridTemplateColumns: 'repeat(auto-fit, minmax(260px, 1fr))',
-    gap: theme.spacing(2),
-  },
-  heading: { fontWeight: 600, marginBottom: theme.spacing(1.5) },
-}));
-
 type Props = {
-  pipeline: PipelineView;
+  pipeline: Pick<PipelineView, 'parameters'>;
   form: LaunchForm;
-  /** Who can own the run. */
+  /** Who can own the run. The first one is the default. */
   owners?: readonly string[];
   /** Says what is wrong with a field. */
   say(field: string): string | undefined;
   onChange(change: Partial<LaunchForm>): void;
 };
 
-const isAboutTheRun = ({ name }: ShownField): boolean =>
+const isAdvanced = ({ name }: ShownField): boolean =>
   name === 'name' || name === 'owner';
 
-/** What the agent should find out, and where. */
+/** What the agent should do, and where. */
 export const TaskFields = (props: Props) => {
   const { task } = launchForm(props.pipeline);
-  const fields = fieldsOf(task, props.form).filter(f => !isAboutTheRun(f));
+  const fields = fieldsOf(task, props.form).filter(f => !isAdvanced(f));
   return <Fields {...props} fields={fields} />;
 };
 
-/** The parameters of a pipeline that people set. */
-export const ParameterFields = ({ pipeline, form, say, onChange }: Props) => {
-  const t = useText();
-  const classes = useStyles();
-  if (!launchForm(pipeline).parameters) return null;
+/** The parameters of a pipeline that users can set. */
+export const ParameterFields = (props: Props & { names?: string[] }) => {
+  const { pipeline, names, form, say, onChange } = props;
+  if ((names ?? ownParameters(pipeline)).length === 0) return null;
   return (
-    <div>
-      <Typography component="h3" className={classes.heading}>
-        {t('launch.field.parameters.title')}
-      </Typography>
-      <ParameterList
-        pipeline={pipeline}
-        values={form.parameters}
-        say={name => say(`parameters.${name}`)}
-        onChange={parameters => onChange({ parameters })}
-      />
-    </div>
+    <ParameterList
+      pipeline={pipeline}
+      names={names}
+      values={form.parameters}
+      say={name => say(`parameters.${name}`)}
+      onChange={parameters => onChange({ parameters })}
+    />
   );
 };
 
-/** All fields of a launch. Rarely used ones are folded. */
+/** All fields of a launch. Those with a default are folded. */
 export const LaunchFields = (
-  props: Props & { /** Hides the name. */ isNamed?: boolean },
+  props: Props & {
+    pipeline: PipelineView;
+    hasName: boolean;
+    /** From the dry run. */
+    manifest?: string;
+  },
 ) => {
-  const classes = useStyles();
-  const { task } = launchForm(props.pipeline);
-  const { gates, terms, gateSeconds = 1800 } = props.pipeline;
-  const others = fieldsOf(task, props.form).filter(
-    field => isAboutTheRun(field) && !(props.isNamed && field.name === 'name'),
-  );
+  const { pipeline, form, owners = [], say, hasName, manifest } = props;
+  const t = useText();
+  const { gates, terms = {}, gateSeconds = 1800 } = pipeline;
+  const { fixedParameters: fixed = [] } = pipeline;
+  const { task, storage, approval } = launchForm(pipeline);
+  const own = ownParameters(pipeline);
+  const asked = own.filter(each => each.required || each.default === undefined);
+  const preset = own.filter(each => !asked.includes(each));
+  const rules = fieldsOf(approval, form);
+  const advanced = [
+    ...fieldsOf(task, form).filter(isAdvanced),
+    ...fieldsOf(storage, form),
+  ].filter(({ name }) => hasName || name !== 'name');
+  const getState = (fields: ShownField[]) => ({
+    isFilled: fields.some(({ name }) =>
+      name === 'owner' ? form.owner !== owners[0] : form[name].length > 0,
+    ),
+    hasProblem: fields.some(({ name }) => say(name)),
+  });
   return (
-    <div className={classes.fields}>
+    <>
       <TaskFields {...props} />
-      <div className={classes.pair}>
-        <Fields {...props} fields={others} />
-      </div>
-      <ParameterFields {...props} />
-      <FoldedFields {...props} page="storage" />
-      <FoldedFields {...props} page="approval">
-        {gates.length > 0 && (
-          <TermsList
-            terms={terms ?? {}}
-            seconds={secondsOf(props.form.gateMinutes) || gateSeconds}
-          />
+      <ParameterFields {...props} names={asked.map(({ name }) => name)} />
+      <div>
+        {preset.length + fixed.length > 0 && (
+          <Fold
+            title={t('launch.field.parameters.title')}
+            help={
+              fixed.length > 0 &&
+              t('launch.pipeline.fixed', { names: fixed.join(', ') })
+            }
+            isFilled={preset.some(({ name }) =>
+              Object.hasOwn(form.parameters, name),
+            )}
+            hasProblem={preset.some(({ name }) => say(`parameters.${name}`))}
+          >
+            <ParameterFields
+              {...props}
+              names={preset.map(({ name }) => name)}
+            />
+          </Fold>
         )}
-      </FoldedFields>
-    </div>
+        <Fold
+          title={t('launch.field.approval.title')}
+          help={
+            <>
+              {t('launch.field.approval.description')}
+              {gates.length > 0 && (
+                <TermsList
+                  terms={terms}
+                  seconds={secondsOf(form.gateMinutes) || gateSeconds}
+                />
+              )}
+            </>
+          }
+          {...getState(rules)}
+        >
+          <Fields {...props} fields={rules} />
+        </Fold>
+        <Fold title={t('launch.form.advanced')} {...getState(advanced)}>
+          <Fields {...props} fields={advanced} />
+          {manifest && (
+            <div style={{ gridColumn: '1 / -1', minWidth: 0 }}>
+              <LazyDetails summary={t('launch.form.manifest')}>
+                <YamlSnippet text={manifest} />
+              </LazyDetails>
+            </div>
+          )}
+        </Fold>
+      </div>
+    </>
   );
 };
 
-/** Opens by itself if one of its fields has a problem. */
-function FoldedFields(
-  props: Props & { page: 'storage' | 'approval'; children?: ReactNode },
-) {
-  const { page, pipeline, form, say, children } = props;
-  const t = useText();
-  const [open, setOpen] = useState(false);
-  const fields = fieldsOf(launchForm(pipeline)[page], form);
-  if (fields.length === 0) return null;
-  return (
-    <FoldedPart
-      title={t(`launch.field.${page}.title`)}
-      help={
-        <>
-          {t(`launch.field.${page}.description`)}
-          {children}
-        </>
-      }
-      open={open || fields.some(({ name }) => say(name) !== undefined)}
-      onToggle={setOpen}
-    >
-      <Fields {...props} fields={fields} />
-    </FoldedPart>
-  );
+/** Starts open if a link, a draft or an earlier run filled it in, so that nobody launches values they haven't seen. */
+function Fold(props: {
+  title: string;
+  help?: ReactNode;
+  isFilled: boolean;
+  hasProblem: boolean;
+  children: ReactNode;
+}) {
+  const { isFilled, hasProblem, ...part } = props;
+  const [open, setOpen] = useState(isFilled);
+  // It stays open while the user corrects the problem.
+  if (hasProblem && !open) setOpen(true);
+  return <FoldedPart {...part} open={open} onToggle={setOpen} />;
 }
 
 function Fields({

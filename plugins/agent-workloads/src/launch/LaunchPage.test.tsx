@@ -4,6 +4,7 @@ import { Link } from 'react-router-dom';
 import {
   type AgentWorkloadsApi,
   ApiError,
+  type ApprovalRules,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { anEnvironment, aPipeline, aWorkload } from '../../dev/examples';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
@@ -12,6 +13,10 @@ import { AgentWorkloadsRouter } from '../AgentWorkloadsRouter';
 const field = (name: RegExp) => screen.findByRole('textbox', { name });
 const press = async (name: string | RegExp) =>
   userEvent.click(await screen.findByRole('button', { name }));
+async function choosePipeline(name: RegExp) {
+  await userEvent.click(await field(/^Pipeline/));
+  await userEvent.click(await screen.findByRole('option', { name }));
+}
 
 const LAUNCH =
   '/launch?pipeline=embedded/agent-workloads-demo/WorkflowTemplate';
@@ -23,90 +28,115 @@ describe('LaunchPage', () => {
 
   it('says what is wrong, and moves the focus there', async () => {
     const { container } = await renderPages(VISUAL);
-    await userEvent.type(await field(/^Page 1/), 'ftp://example.com/');
-    await press('Review');
+    await userEvent.type(await field(/^URL 1/), 'ftp://example.com/');
+    await press('Launch');
     expect(await screen.findByText('Enter a value.')).toBeInTheDocument();
-    expect(await field(/^Page 1/)).toBeInvalid();
+    expect(await field(/^URL 1/)).toBeInvalid();
     expect(await field(/^Objective/)).toHaveFocus();
     await expectNoA11yProblems(container);
   });
 
-  it('says that a floor has replaced a value', async () => {
-    await renderPages(
-      `${VISUAL}&objective=Look&url=https://a.example/&threshold=0.10`,
+  it('shows what a link filled in and what is overruled, and launches nothing by itself', async () => {
+    const { api } = await renderPages(
+      `${VISUAL}&objective=Look&url=https://a.example/&threshold=0.10&parameters.max_pages=7&step=review`,
     );
-    await press('Review');
+    const launch = jest.spyOn(api, 'launch');
     expect(
-      await screen.findByText(/you entered 0.10, but 0.\d\d counts/),
+      await screen.findByText(/“0.95” is enforced instead of your “0.10”/),
     ).toBeVisible();
+    expect(await field(/^Max pages/)).toBeVisible();
+    expect(await field(/^Confidence threshold/)).toBeVisible();
+    expect(launch).not.toHaveBeenCalled();
+  });
+
+  it('folds parameters that have a default', async () => {
+    const parameters = [
+      { name: 'customer', required: true },
+      { name: 'limit', default: '5', required: false },
+    ];
+    await renderPages(VISUAL, { pipelines: [aPipeline({ parameters })] });
+    expect(await field(/^Customer/)).toBeVisible();
+    expect(screen.getByLabelText('Limit')).not.toBeVisible();
   });
 
   it('takes typed pages apart, but only after the user has left the field', async () => {
     await renderPages(VISUAL);
-    const first = await field(/^Page 1/);
+    const first = await field(/^URL 1/);
     await userEvent.type(first, 'a.example,b.example');
     expect(first).toHaveValue('a.example,b.example');
     await userEvent.tab();
     expect(first).toHaveValue('a.example');
-    expect(await field(/^Page 2/)).toHaveValue('b.example');
+    expect(await field(/^URL 2/)).toHaveValue('b.example');
   });
 
   it('launches another pipeline once, although the one before should repeat', async () => {
-    await renderPages(VISUAL);
+    const refunds = aPipeline({ name: 'refunds', title: 'Refunds' });
+    await renderPages(VISUAL, { pipelines: [aPipeline(), refunds] });
     const repeat = () => screen.findByRole('checkbox', { name: /^Repeat/ });
     await userEvent.click(await repeat());
     expect(await repeat()).toBeChecked();
-    await press('Back');
-    await press(/Visual analysis/);
+    await choosePipeline(/^Refunds/);
     expect(await repeat()).not.toBeChecked();
   });
 
   it.each([
-    { gates: ['review'], rules: 1 },
-    { gates: [], rules: 0 },
-  ])('reviews the rules of the gates $gates', async ({ gates, rules }) => {
-    const pipelines = [aPipeline({ gates })];
-    await renderPages(`${VISUAL}&${LIKE}&repeat=true`, { pipelines });
-    await press('Review');
-    const next = await screen.findByRole('region', { name: 'Next runs' });
-    const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-    expect(next.textContent?.split(timeZone)).toEqual([
-      expect.stringMatching(/Every day at 6:00 AM, $/),
-      expect.any(String),
-    ]);
-    await screen.findByRole('region', { name: 'What each launch creates' });
-    expect(screen.queryAllByText('Who must approve')).toHaveLength(rules);
-    expect(screen.queryAllByText(/People have .* to decide/)).toHaveLength(
-      rules,
+    [{}, 1, /^Needs 1 approval from \S+, unless the policy auto-approves it.$/],
+    [{ mode: 'Manual' }, 1, /^Needs 1 approval from \S+\.$/],
+    [
+      { mode: 'Manual', requiredApprovals: 2, mustInclude: ['legal'] },
+      2,
+      /^Needs 2 approvals from \S+ \(including someone from legal\) at each of its 2 gates.$/,
+    ],
+    [{ mode: 'Policy' }, 1, /^Only the policy can approve this run/],
+    [{}, 0, /^Runs without approval.$/],
+  ] satisfies Array<[ApprovalRules, number, RegExp]>)(
+    'says who approves with %j and %d gates',
+    async (change, count, line) => {
+      const terms = { ...aPipeline().terms, approvers: ['team'], ...change };
+      const gates = ['first', 'second'].slice(0, count);
+      await renderPages(VISUAL, { pipelines: [aPipeline({ terms, gates })] });
+      expect(await screen.findByText(line)).toBeVisible();
+    },
+  );
+
+  it('holds the launch once for a warning that was not on the page', async () => {
+    const { api } = await renderPages(`${VISUAL}&${LIKE}`);
+    await waitFor(() => expect(api.sent('/workloads')).not.toEqual([]));
+    const previewLaunch = api.previewLaunch.bind(api);
+    jest.spyOn(api, 'previewLaunch').mockImplementation(async request => ({
+      ...(await previewLaunch(request)),
+      warnings: ['The Secret crm-login does not exist'],
+    }));
+    const launch = jest.spyOn(api, 'launch');
+    await press('Launch');
+    expect(await screen.findByText(/The Secret crm-login/)).toBeVisible();
+    expect(launch).not.toHaveBeenCalled();
+    await press('Launch');
+    await waitFor(() => expect(launch).toHaveBeenCalled());
+  });
+
+  it('shows a problem of the dry run at its field, and does not launch', async () => {
+    const { api } = await renderPages(
+      `${VISUAL}&${LIKE}&name=competitor-analysis`,
     );
+    const launch = jest.spyOn(api, 'launch');
+    await press('Launch');
+    const name = await field(/^Name/);
+    await waitFor(() => expect(name).toHaveFocus());
+    expect(name).toHaveAccessibleDescription(/exists already/);
+    expect(launch).not.toHaveBeenCalled();
   });
 
-  it('warns of what the cluster lacks, instead of saying that it accepts the workload', async () => {
-    const warnings = ['The Secret crm-login does not exist'];
-    await renderPages(`${VISUAL}&${LIKE}`, { warnings });
-    await press('Review');
-    expect(await screen.findByText(/The Secret crm-login/)).toBeInTheDocument();
-    expect(screen.queryByText(/The cluster accepts/)).toBeNull();
-    expect(screen.getByRole('button', { name: 'Launch' })).toBeEnabled();
-  });
-
-  it('finds a pipeline among many, with the keyboard', async () => {
+  it('asks for a pipeline, and finds one among many with the keyboard', async () => {
     const pipelines = Array.from({ length: 9 }, (_, i) =>
       aPipeline({ name: `p-${i}`, title: `Pipeline ${i}` }),
     );
     await renderPages('/launch', { pipelines });
-    const search = await field(/^Search pipelines/);
-    await userEvent.type(search, 'pipeline 7');
-    await waitFor(() =>
-      expect(screen.getAllByRole('listitem')).toHaveLength(1),
-    );
-    await userEvent.tab();
-    await userEvent.tab();
-    await userEvent.keyboard('{Enter}');
-    expect(
-      await screen.findByRole('heading', { name: 'Pipeline 7' }),
-    ).toBeInTheDocument();
-    expect(await field(/^Objective/)).toBeInTheDocument();
+    await press('Launch');
+    expect(await screen.findByText('Choose a pipeline.')).toBeVisible();
+    await userEvent.keyboard('pipeline 7{Enter}');
+    expect(await field(/^URL 1/)).toBeVisible();
+    expect(await field(/^Pipeline/)).toHaveDisplayValue(/^Pipeline 7/);
   });
 
   it('keeps the input over a reload, and clears it when asked', async () => {
@@ -142,13 +172,13 @@ describe('LaunchPage', () => {
   it('starts with the values of an earlier run, also if its pipeline is gone', async () => {
     await renderPages(`${LAUNCH}/old-template&${LIKE}`);
     expect(
-      await screen.findByText(/The pipeline “old-template” does not exist/),
+      await screen.findByText(/The pipeline “old-template” no longer exists/),
     ).toBeInTheDocument();
-    await press(/Visual analysis/);
+    await choosePipeline(/Visual analysis/);
     expect(await field(/^Objective/)).toHaveValue(
       'Compare the prices of both outdoor shops.',
     );
-    expect(await field(/^Name/)).toHaveValue('');
+    expect(screen.getByLabelText('Name')).toHaveValue('');
   });
 
   it('copies who may approve, and a text that is empty on purpose', async () => {
@@ -176,14 +206,15 @@ describe('LaunchPage', () => {
         }),
       ],
     });
-    expect(await screen.findByText(/copy does not have the CPU/)).toBeVisible();
-    expect(screen.getByText(/petra/)).toBeInTheDocument();
+    expect(
+      await screen.findByText(/CPU and memory settings aren’t copied/),
+    ).toBeVisible();
     expect(screen.getAllByText('Stays empty')).toHaveLength(2);
     await userEvent.type(await field(/^Place/), 'x{Backspace}');
     expect(screen.getAllByText('Stays empty')).toHaveLength(1);
-    await press('Review');
+    const launch = jest.spyOn(api, 'launch');
     await press('Launch');
-    await waitFor(() => expect(api.sent('/workloads')).not.toEqual([]));
+    await waitFor(() => expect(launch).toHaveBeenCalled());
     expect(api.sent('/workloads').at(-1)).toMatchObject({
       parameters: { greeting: '' },
       approval: spec.approval,
@@ -211,10 +242,10 @@ describe('LaunchPage', () => {
         .spyOn(api, what)
         .mockRejectedValue(new ApiError(0, 'The answer was lost.'));
       const tryIt = async () => {
-        await press('Review');
+        const count = create.mock.calls.length;
         await press(button);
+        await waitFor(() => expect(create).toHaveBeenCalledTimes(count + 1));
         await screen.findByText('The answer was lost.');
-        await press('Change details');
       };
       await tryIt();
       await tryIt();
@@ -233,7 +264,7 @@ describe('LaunchPage', () => {
     const environments = [anEnvironment({ mayLaunch: false })];
     await renderPages('', { environments });
     expect(
-      await screen.findByText('You may not launch workloads.'),
+      await screen.findByText('You don’t have permission to launch workloads.'),
     ).toBeInTheDocument();
     expect(screen.queryByRole('link', { name: 'Launch workload' })).toBeNull();
   });

@@ -12,7 +12,7 @@ import { PageTitle } from '../shared/components/PageTitle';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { formParams, likeOf } from './launchStart';
-import { LaunchSteps } from './LaunchSteps';
+import { LaunchPanel } from './LaunchPanel';
 import { useLaunchStart } from './useLaunchStart';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 
@@ -69,7 +69,7 @@ export const LaunchPage = () => {
               </Alert>
             )}
             {items.length > 0 ? (
-              <LaunchSteps
+              <LaunchPanel
                 key={formParams(params).toString()}
                 pipelines={items}
                 user={user}

@@ -21,31 +21,35 @@ const useStyles = makeStyles(theme => ({
 
 /** The parameters of a pipeline that people set. */
 export const ParameterList = (props: {
-  pipeline: PipelineView;
+  pipeline: Pick<PipelineView, 'parameters'>;
+  /** Default: all of them. */
+  names?: readonly string[];
   values: Record<string, string>;
   /** Says what is wrong with a parameter. */
   say(name: string): string | undefined;
   onChange(values: Record<string, string>): void;
 }) => {
-  const { pipeline, values, say, onChange } = props;
+  const { pipeline, names, values, say, onChange } = props;
   const classes = useStyles();
   return (
     <div className={classes.fields}>
-      {parameterFields(pipeline).map(({ parameter, field }) => (
-        <SchemaField
-          key={parameter.name}
-          schema={field}
-          required={parameter.required}
-          value={parameterValue(values, parameter.name)}
-          staysEmpty={values[parameter.name] === ''}
-          problem={say(parameter.name)}
-          onChange={value => {
-            const { [parameter.name]: _, ...others } = values;
-            // Who clears a field wants the default.
-            onChange(value ? { ...others, [parameter.name]: value } : others);
-          }}
-        />
-      ))}
+      {parameterFields(pipeline)
+        .filter(({ parameter }) => !names || names.includes(parameter.name))
+        .map(({ parameter, field }) => (
+          <SchemaField
+            key={parameter.name}
+            schema={field}
+            required={parameter.required}
+            value={parameterValue(values, parameter.name)}
+            staysEmpty={values[parameter.name] === ''}
+            problem={say(parameter.name)}
+            onChange={value => {
+              const { [parameter.name]: _, ...others } = values;
+              // Who clears a field wants the default.
+              onChange(value ? { ...others, [parameter.name]: value } : others);
+            }}
+          />
+        ))}
     </div>
   );
 };

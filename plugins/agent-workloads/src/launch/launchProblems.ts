@@ -1,8 +1,10 @@
 import {
   launchForm,
+  type LaunchPreview,
   MAX_TARGET_URLS,
   ownParameters,
   type PipelineView,
+  takesField,
   validateTargetUrl,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { FieldProblem } from '../form/fieldProblem';
@@ -38,6 +40,27 @@ export function launchProblems(
       return [`parameters.${each.name}`, parameterProblem(each, value, before)];
     }),
   ]);
+}
+
+/** Assigns the problems of a dry run to the fields that the form shows. The others belong to the whole launch. */
+export function placeDryRunProblems(
+  problems: LaunchPreview['problems'],
+  { pipeline, hasName }: { pipeline?: PipelineView; hasName: boolean },
+): { byField: Map<string, string>; others: string[] } {
+  const shown = pipeline && [
+    ...(hasName ? ['name'] : []),
+    ...(takesField(pipeline, 'targetUrls') ? ['targetUrls'] : []),
+    ...ownParameters(pipeline).map(({ name }) => `parameters.${name}`),
+  ];
+  const byField = new Map<string, string>();
+  const others: string[] = [];
+  for (const { field: path = '', message } of problems) {
+    const field = path.replace(/^spec\.(orchestration\.)?/, '');
+    if (shown?.includes(field) && !byField.has(field))
+      byField.set(field, message);
+    else others.push(message);
+  }
+  return { byField, others };
 }
 
 /** Problems of the URLs only: `targetUrls`, `targetUrls.0`… */

@@ -165,7 +165,7 @@ export function withHidden(
   };
 }
 
-/** The parameters of the URL that fill in the form. The others are the step and the pipeline. */
+/** The parameters of the URL that fill in the form. `step` is left over from links of earlier versions. */
 export function formParams(params: URLSearchParams): URLSearchParams {
   const start = new URLSearchParams(params);
   start.delete('pipeline');

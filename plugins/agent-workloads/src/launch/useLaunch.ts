@@ -1,55 +1,102 @@
+import { useState } from 'react';
 import { useNavigate } from 'react-router-dom';
 import type {
+  AgentWorkloadsApi,
   LaunchPreview,
   LaunchRequest,
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type TimingForm, timingOf } from '../schedules/timingForm';
-import type { ServerQuery } from '../shared/hooks/useServerQuery';
-import { useLinks } from '../shared/hooks/useLinks';
+import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
 import {
   type ServerMutation,
   useServerMutation,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
+import { useSettled } from '../shared/hooks/useSettled';
+import { useText } from '../shared/hooks/useText';
+import { formatOverruled } from './formatOverruled';
 
-/** Checks a launch, and launches it, or creates or changes its schedule. Then it opens the page of that. */
+const getPipelineKey = (request: LaunchRequest): string =>
+  pipelineKey({ ...request, kind: 'WorkflowTemplate', ...request.pipeline });
+
+/**
+ * Dry-runs a valid form whenever typing pauses. `launch` runs it once more, and holds the launch if that finds a problem,
+ * or a warning that was not on the page yet. Otherwise it launches the workload, or saves its schedule, and opens that.
+ */
 export function useLaunch(options: {
-  request: LaunchRequest;
+  /** Undefined while the form is invalid. */
+  request?: LaunchRequest;
+  hasGates: boolean;
   /** Undefined if the workload is launched once. */
   repeat?: TimingForm;
-  /** The schedule that launches this from now on. */
+  /** The schedule whose workload is edited. */
   schedule?: ScheduleView;
+  /** Changes with every input. */
   idempotencyKey: string;
+  onHeld(): void;
   onLaunched(): void;
-}): { preview: ServerQuery<LaunchPreview>; launch: ServerMutation<void> } {
-  const { request, repeat, schedule, idempotencyKey, onLaunched } = options;
+}): {
+  dryRun?: LaunchPreview;
+  launch: ServerMutation<'launched' | 'held', LaunchRequest>;
+} {
+  const { request, hasGates, repeat, schedule, idempotencyKey } = options;
+  const t = useText();
   const links = useLinks();
   const navigate = useNavigate();
-  // Each run of a schedule gets its own name.
-  const previewed = repeat ? { ...request, name: undefined } : request;
-  const preview = useServerQuery(
-    ['preview', previewed, idempotencyKey],
-    (api, { signal }) =>
-      api.previewLaunch(previewed, { signal, idempotencyKey }),
-  );
-  const launch = useServerMutation(async api => {
-    const once = { idempotencyKey };
-    const create = async () => {
-      if (schedule) {
-        const { generation, timing } = schedule;
-        const change = { generation, timing, launch: request };
-        return links.schedule(await api.changeSchedule(schedule, change));
-      }
-      if (!repeat) return links.workload(await api.launch(request, once));
-      const timing = timingOf(repeat);
-      return links.schedule(
-        await api.createSchedule({ launch: request, timing }, once),
-      );
+  // The last result stays while the next one loads, so that the page doesn't jump.
+  const [last, setLast] = useState<{ key: string; result: LaunchPreview }>();
+  const dryRun =
+    request && last?.key === getPipelineKey(request) ? last.result : undefined;
+  const check = async (
+    api: AgentWorkloadsApi,
+    checked: LaunchRequest,
+    signal?: AbortSignal,
+  ) => {
+    const preview = await api.previewLaunch(
+      // Each run of a schedule gets its own name.
+      repeat ? { ...checked, name: undefined } : checked,
+      { signal, idempotencyKey },
+    );
+    const overruled = hasGates
+      ? formatOverruled(t, checked, preview.terms)
+      : [];
+    const result = {
+      ...preview,
+      warnings: [...overruled, ...preview.warnings],
     };
-    const page = await create();
-    onLaunched();
+    if (!signal?.aborted) setLast({ key: getPipelineKey(checked), result });
+    return result;
+  };
+  const isSettled = useSettled(idempotencyKey) === idempotencyKey;
+  // A failure needs no message here: the launch repeats the dry run, and reports it.
+  useServerQuery(
+    ['preview', request, idempotencyKey],
+    async (api, { signal }) => request && check(api, request, signal),
+    { enabled: request !== undefined && isSettled },
+  );
+  const create = async (api: AgentWorkloadsApi, launch: LaunchRequest) => {
+    const once = { idempotencyKey };
+    if (schedule) {
+      const { generation, timing } = schedule;
+      const change = { generation, timing, launch };
+      return links.schedule(await api.changeSchedule(schedule, change));
+    }
+    if (!repeat) return links.workload(await api.launch(launch, once));
+    const timing = timingOf(repeat);
+    return links.schedule(await api.createSchedule({ launch, timing }, once));
+  };
+  const launch = useServerMutation(async (api, input: LaunchRequest) => {
+    const seen = dryRun?.warnings ?? [];
+    const { problems, warnings } = await check(api, input);
+    if (problems.length > 0 || warnings.some(text => !seen.includes(text))) {
+      options.onHeld();
+      return 'held' as const;
+    }
+    const page = await create(api, input);
+    options.onLaunched();
     navigate(page);
+    return 'launched' as const;
   });
-  return { preview, launch };
+  return { dryRun, launch };
 }

@@ -19,7 +19,7 @@ describe('SchedulePage', () => {
     const times = within(next).getAllByRole('listitem');
     expect(times).toHaveLength(5);
     expect(times[0]).toHaveTextContent(/^Mon, .*06:00/);
-    await screen.findByText('This schedule has not launched anything yet.');
+    await screen.findByText('No runs yet.');
     await expectNoA11yProblems(container);
   });
 
@@ -64,7 +64,6 @@ describe('SchedulePage', () => {
     expect(screen.queryByRole('textbox', { name: /^Name/ })).toBeNull();
     await userEvent.clear(objective);
     await userEvent.type(objective, 'Compare tents.');
-    await press('Review');
     await press('Save schedule');
     expect(
       await screen.findByRole('heading', { name: 'weekly-prices' }),
@@ -115,7 +114,7 @@ describe('SchedulePage', () => {
     };
     await confirm('Suspend');
     expect(
-      await screen.findByText(/launches nothing until somebody resumes it/),
+      await screen.findByText(/Nothing is launched until it’s resumed/),
     ).toBeInTheDocument();
     await confirm('Resume');
     expect(

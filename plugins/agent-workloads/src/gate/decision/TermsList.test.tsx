@@ -18,19 +18,34 @@ describe('TermsList', () => {
   it('says who decides, by when and how strictly', async () => {
     expect((await say(terms)).split('\n')).toEqual([
       expect.stringMatching(/^This gate needs/),
-      expect.stringMatching(/^The policy can approve alone/),
-      'The requester can’t approve their own run.',
-      'When the time is up, the gate rejects the run.',
+      expect.stringMatching(/^The policy can auto-approve/),
+      'Requesters can’t approve their own runs.',
+      'On timeout, the run is rejected.',
       'The strict policy applies.',
     ]);
   });
 
   it.each([
-    ['people always decide', { mode: 'Manual' }, 'This gate needs', 'alone'],
-    ['people never decide', { mode: 'Policy' }, 'Only the policy', 'requester'],
-    ['self-approval is allowed', { allowSelfApproval: true }, 'may', 'can’t'],
-    ['the gate goes on', { onTimeout: 'Hold' }, 'still waits', 'rejects'],
-    ['it asks others', { onTimeout: 'Escalate' }, 'can decide too', 'Hold'],
+    [
+      'people always decide',
+      { mode: 'Manual' },
+      'This gate needs',
+      'auto-approve',
+    ],
+    [
+      'people never decide',
+      { mode: 'Policy' },
+      'Only the policy',
+      'Requesters',
+    ],
+    [
+      'self-approval is allowed',
+      { allowSelfApproval: true },
+      'Requesters can approve',
+      'can’t',
+    ],
+    ['the gate goes on', { onTimeout: 'Hold' }, 'keeps waiting', 'rejected'],
+    ['it asks others', { onTimeout: 'Escalate' }, 'can approve too', 'Hold'],
   ] as const)('when %s', async (_, change, said, unsaid) => {
     const words = await say({ ...terms, ...change });
     expect(words).toContain(said);
@@ -48,7 +63,7 @@ describe('TermsList', () => {
 
   it('says of a floor only what it sets', async () => {
     expect(await say({ threshold: '0.50' })).toBe(
-      'The policy can approve alone if the confidence is 0.50 or more.',
+      'The policy can auto-approve if the confidence is at least 0.50.',
     );
   });
 });

@@ -1,0 +1,229 @@
+import type { BackstageUserIdentity } from '@backstage/core-plugin-api';
+import Button from '@material-ui/core/Button';
+import FormControlLabel from '@material-ui/core/FormControlLabel';
+import Paper from '@material-ui/core/Paper';
+import { makeStyles } from '@material-ui/core/styles';
+import Switch from '@material-ui/core/Switch';
+import Alert from '@material-ui/lab/Alert';
+import { useSearchParams } from 'react-router-dom';
+import type {
+  PipelineView,
+  ScheduleView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { sayProblem } from '../form/sayProblem';
+import { useTries } from '../form/useTries';
+import { TimingFields } from '../schedules/TimingFields';
+import { repeatProblems, startTiming } from '../schedules/timingForm';
+import { ChangeLink } from '../shared/components/ChangeLink';
+import { Failure } from '../shared/components/Failure';
+import { RefText } from '../shared/components/RefText';
+import { pipelineKey } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+import { formatApproval } from './formatApproval';
+import { LaunchFields, TaskFields } from './LaunchFields';
+import { toLaunchRequest } from './launchForm';
+import { LaunchNotices } from './LaunchNotices';
+import { launchProblems, placeDryRunProblems } from './launchProblems';
+import {
+  formParams,
+  hiddenTerms,
+  startOf,
+  startOfSchedule,
+  withHidden,
+} from './launchStart';
+import { PipelineSelect } from './PipelineSelect';
+import { useLaunch } from './useLaunch';
+import { useLaunchDraft } from './useLaunchDraft';
+
+const useStyles = makeStyles(theme => ({
+  form: {
+    display: 'grid',
+    gridTemplateColumns: 'minmax(0, 1fr)',
+    gap: theme.spacing(2),
+    maxWidth: 860,
+    padding: theme.spacing(2),
+    overflowWrap: 'anywhere',
+  },
+  buttons: { display: 'flex', justifyContent: 'space-between' },
+}));
+
+/** The launch form. The URL holds the pipeline, and can prefill the fields. */
+export const LaunchPanel = (props: {
+  pipelines: PipelineView[];
+  user: BackstageUserIdentity;
+  /** The run whose values fill in the form. */
+  earlier?: WorkloadDetail;
+  /** The schedule whose workload is edited. */
+  schedule?: ScheduleView;
+}) => {
+  const { user, earlier, schedule } = props;
+  const t = useText();
+  const classes = useStyles();
+  const tries = useTries<HTMLDivElement>();
+  const [params, setParams] = useSearchParams();
+  const chosen = params.get('pipeline');
+  const pipelines = props.pipelines.filter(
+    each =>
+      (!each.forPrograms || pipelineKey(each) === chosen) &&
+      (!schedule ||
+        (each.cluster === schedule.cluster &&
+          each.namespace === schedule.namespace)),
+  );
+  const pipeline = pipelines.find(each => pipelineKey(each) === chosen);
+  const { userEntityRef: me, ownershipEntityRefs: refs } = user;
+  const owners = [...refs.filter(ref => ref !== me), me];
+  const start = {
+    typed: schedule
+      ? startOfSchedule(schedule, pipeline)
+      : startOf(params, earlier && { ...pipeline, spec: earlier.spec }),
+    repeat: params.get('repeat') === 'true' ? startTiming() : undefined,
+  };
+  // If somebody else edits the schedule, the form starts again from their version.
+  const draft = useLaunchDraft(
+    schedule ? `${me} ${schedule.generation}` : me,
+    start,
+  );
+  const { typed, repeat } = draft;
+  const owner = owners.includes(typed.owner) ? typed.owner : owners[0] ?? me;
+  const form = { ...typed, owner };
+  const source = schedule ?? earlier ?? {};
+  const problems = {
+    ...(pipeline && launchProblems(pipeline, form, start.typed.parameters)),
+    ...repeatProblems(repeat, form.name),
+  };
+  const request =
+    pipeline && Object.keys(problems).length === 0
+      ? withHidden(toLaunchRequest(pipeline, form), source)
+      : undefined;
+  const { dryRun, launch } = useLaunch({
+    ...draft,
+    request,
+    schedule,
+    hasGates: Boolean(pipeline?.gates.length),
+    onHeld: tries.refuse,
+    onLaunched: draft.forget,
+  });
+  const placed = placeDryRunProblems(dryRun?.problems ?? [], {
+    pipeline,
+    hasName: !schedule,
+  });
+  const fields = {
+    form,
+    owners,
+    say: (field: string) =>
+      placed.byField.get(field) ??
+      (tries.isTried ? sayProblem(t, problems[field]) : undefined),
+    onChange: (change: Partial<typeof form>) =>
+      draft.change({ typed: { ...typed, ...change } }),
+  };
+  const terms = dryRun?.terms ?? { ...pipeline?.terms, ...hiddenTerms(source) };
+  const formatAction = (key: 'button' | 'pending' | 'failed') => {
+    if (schedule) return t(`schedule.change.${key}`);
+    return t(repeat ? `schedule.repeat.${key}` : `launch.submit.${key}`);
+  };
+  return (
+    <Paper variant="outlined" className={classes.form} ref={tries.form}>
+      {chosen && !pipeline && (
+        <Alert severity="warning">
+          {t('launch.pipeline.gone', {
+            name: chosen.slice(chosen.lastIndexOf('/') + 1),
+          })}
+        </Alert>
+      )}
+      {schedule?.owner && !owners.includes(schedule.owner) && (
+        <Alert severity="warning">
+          <RefText
+            text={t('schedule.change.owner', { owner: schedule.owner })}
+          />
+        </Alert>
+      )}
+      {earlier?.spec.resources !== undefined && (
+        <Alert severity="info">{t('launch.notCopied')}</Alert>
+      )}
+      <PipelineSelect
+        pipelines={pipelines}
+        value={pipeline}
+        problem={
+          tries.isTried && !pipeline ? t('launch.pipeline.choose') : undefined
+        }
+        onChange={next => {
+          // Another pipeline is another launch. It repeats only if a link asks for that.
+          draft.change({ repeat: pipeline ? start.repeat && repeat : repeat });
+          tries.reset();
+          const query = formParams(params);
+          query.set('pipeline', pipelineKey(next));
+          setParams(query, { replace: true });
+        }}
+      />
+      {pipeline?.kind === 'WorkflowTemplate' && !schedule && (
+        <ChangeLink {...pipeline} pipeline={pipeline.name} />
+      )}
+      {pipeline ? (
+        <LaunchFields
+          {...fields}
+          key={chosen}
+          pipeline={{ ...pipeline, terms }}
+          hasName={!schedule}
+          manifest={dryRun?.manifest}
+        />
+      ) : (
+        <TaskFields {...fields} pipeline={{ parameters: [] }} />
+      )}
+      {!schedule && (
+        <FormControlLabel
+          label={t('schedule.repeat.switch')}
+          control={
+            <Switch
+              color="primary"
+              checked={repeat !== undefined}
+              onChange={(_, on) =>
+                draft.change({ repeat: on ? startTiming() : undefined })
+              }
+            />
+          }
+        />
+      )}
+      {repeat && (
+        <TimingFields
+          form={repeat}
+          onChange={next => draft.change({ repeat: next })}
+        />
+      )}
+      <LaunchNotices
+        problems={dryRun ? placed.others : pipeline?.problems ?? []}
+        warnings={dryRun?.warnings ?? []}
+      />
+      {launch.error && (
+        <Failure title={formatAction('failed')} error={launch.error} />
+      )}
+      {pipeline && (
+        <div>
+          <RefText text={formatApproval(t, terms, pipeline.gates.length)} />
+        </div>
+      )}
+      <div className={classes.buttons}>
+        <Button
+          variant="contained"
+          color="primary"
+          // Enabled while pending, so that it keeps the focus if the launch is held.
+          disabled={launch.data === 'launched'}
+          onClick={() => (request ? launch.mutate(request) : tries.refuse())}
+        >
+          {formatAction(launch.isPending ? 'pending' : 'button')}
+        </Button>
+        {JSON.stringify({ typed, repeat }) !== JSON.stringify(start) && (
+          <Button
+            onClick={() => {
+              draft.change(start);
+              tries.reset();
+              tries.form.current?.querySelector('textarea')?.focus();
+            }}
+          >
+            {t('launch.form.reset')}
+          </Button>
+        )}
+      </div>
+    </Paper>
+  );
+};

@@ -1,0 +1,71 @@
+import { useMemo } from 'react';
+import { makeStyles } from '@material-ui/core/styles';
+import TextField from '@material-ui/core/TextField';
+import Typography from '@material-ui/core/Typography';
+import Autocomplete from '@material-ui/lab/Autocomplete';
+import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useEnvironments } from '../shared/hooks/useEnvironments';
+import { useText } from '../shared/hooks/useText';
+import { findPipelines } from './findPipelines';
+import { placesOf } from './placesOf';
+
+const useStyles = makeStyles({
+  // A launch needs a pipeline, so it can only be replaced.
+  clear: { display: 'none' },
+  option: { overflowWrap: 'anywhere' },
+});
+
+/** A searchable list of pipelines. */
+export const PipelineSelect = (props: {
+  pipelines: PipelineView[];
+  value?: PipelineView;
+  problem?: string;
+  onChange(pipeline: PipelineView): void;
+}) => {
+  const { pipelines, value, problem, onChange } = props;
+  const t = useText();
+  const classes = useStyles();
+  const environments = useEnvironments().data?.items;
+  const formatPlace = useMemo(
+    () => placesOf(t, pipelines, environments),
+    [t, pipelines, environments],
+  );
+  // All environments come from one template, so their pipelines often differ only in their place.
+  const formatLabel = (pipeline: PipelineView) =>
+    `${pipeline.title} · ${formatPlace(pipeline)}`;
+  return (
+    <Autocomplete
+      // The input keeps its first label, although the environment's title can load later.
+      key={value && !environments ? 'loading' : 'loaded'}
+      classes={{ clearIndicator: classes.clear }}
+      autoHighlight
+      value={value ?? null}
+      options={pipelines}
+      getOptionLabel={formatLabel}
+      filterOptions={(all, { inputValue }) =>
+        findPipelines(all, inputValue, formatPlace)
+      }
+      noOptionsText={t('launch.pipeline.noMatch')}
+      onChange={(_, pipeline) => pipeline && onChange(pipeline)}
+      renderOption={pipeline => (
+        <div className={classes.option}>
+          <strong>{pipeline.title}</strong> · {formatPlace(pipeline)}
+          <Typography variant="body2" color="textSecondary">
+            {pipeline.problems.length > 0
+              ? t('launch.pipeline.problems')
+              : pipeline.description}
+          </Typography>
+        </div>
+      )}
+      renderInput={params => (
+        <TextField
+          {...params}
+          required
+          label={t('launch.pipeline.title')}
+          error={problem !== undefined}
+          helperText={problem ?? value?.description}
+        />
+      )}
+    />
+  );
+};

@@ -1,0 +1,29 @@
+import type { ApprovalRules } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Text } from '../shared/hooks/useText';
+
+/** One line on who will approve a run. */
+export function formatApproval(
+  t: Text,
+  terms: ApprovalRules,
+  gateCount: number,
+): string {
+  const { mode, approvers = [], mustInclude = [] } = terms;
+  if (gateCount === 0) return t('launch.approval.none');
+  if (mode === 'Policy') return t('launch.approval.policy');
+  const approvals = [
+    t('launch.approval.from', {
+      count: terms.requiredApprovals ?? 1,
+      from: approvers.join(t('launch.terms.or')) || t('launch.terms.nobody'),
+    }),
+    mustInclude.length > 0 &&
+      t('launch.approval.including', {
+        groups: mustInclude.join(t('launch.terms.and')),
+      }),
+    gateCount > 1 && t('launch.approval.gates', { gates: String(gateCount) }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  return t(`launch.approval.${mode === 'Manual' ? 'always' : 'unlessAuto'}`, {
+    approvals,
+  });
+}
