@@ -27,7 +27,7 @@ const nameNamespace = (page: Page, namespace: string) =>
 /** Goes from the page with the namespace to the review, and accepts all defaults. */
 async function acceptTheRest(page: Page): Promise<void> {
   await next(page);
-  await expect(page.getByText('Object store for artifacts')).toBeVisible();
+  await expect(page.getByText('S3 storage for artifacts')).toBeVisible();
   await next(page);
   await expect(page.getByText('Delivery')).toBeVisible();
 }
@@ -57,14 +57,14 @@ test('an environment is set up, a person launches there, another approves, both 
   await openTemplate(petra, 'pipeline-environment');
   await describeEnvironment(petra, title);
   await nameNamespace(petra, namespace);
-  await expect(petra.getByText(/This name is free in/)).toBeVisible();
+  await expect(petra.getByText(/This name is available in/)).toBeVisible();
   await acceptTheRest(petra);
   await createFrom(
     petra,
     `Namespace ${namespace} in cluster embedded is set up`,
   );
   await expect(
-    petra.getByRole('link', { name: /Launch a first workload/i }),
+    petra.getByRole('link', { name: /View workloads/i }),
   ).toBeVisible();
 
   // The cluster has the requested objects, and the Job is complete.
@@ -86,12 +86,12 @@ test('an environment is set up, a person launches there, another approves, both 
     .getByRole('textbox', { name: /^Objective/ })
     .fill('Compare the prices of this shop.');
   await rita
-    .getByRole('textbox', { name: 'Page 1', exact: true })
+    .getByRole('textbox', { name: 'URL 1', exact: true })
     .fill(`${SHOP_URL}/alpine-outfitters/`);
   await next(rita);
   // No run reaches this confidence, so people have to decide.
   await rita.getByRole('textbox', { name: /^Confidence/ }).fill('1.00');
-  await createFrom(rita, /is launched in/);
+  await createFrom(rita, /was launched in/);
   await rita.getByRole('link', { name: /Open the run/i }).click();
   await expect(rita).toHaveURL(
     new RegExp(`/agent-workloads/embedded/${namespace}/`),
@@ -159,28 +159,33 @@ test('an environment is set up, a person launches there, another approves, both 
   await expect(
     petra.getByRole('textbox', { name: /^Namespace/ }),
   ).not.toBeEditable();
-  await petra.getByRole('textbox', { name: /^Limit of CPUs/ }).fill('12');
+  await petra.getByRole('textbox', { name: /^CPU limit/ }).fill('12');
   // A reload loses nothing.
   await expect(petra).toHaveURL(/cpu%22%3A%2212/);
   await petra.reload();
   await next(petra);
   await acceptTheRest(petra);
   await expect(petra.getByRole('listitem').filter({ hasText: '→' })).toHaveText(
-    'Limit of CPUs: 16 → 12',
+    'CPU limit: 16 → 12',
   );
   await createFrom(
     petra,
     `Namespace ${namespace} in cluster embedded is set up`,
+    'CPU limit: 16 → 12',
   );
   const quota = await cluster.get<{ spec: { hard: object } }>(
     `/api/v1/namespaces/${namespace}/resourcequotas/agent-workloads`,
   );
   expect(quota?.spec.hard).toMatchObject({ 'limits.cpu': '12', pods: '40' });
 
-  await openTemplate(petra, 'remove-environment');
-  await choose(petra, /^Environment/, new RegExp(title));
+  await open(petra, `/catalog/default/resource/${environment}`);
+  await petra.getByRole('link', { name: 'Remove', exact: true }).click();
   await petra.getByRole('textbox', { name: /^Type the name/ }).fill(namespace);
-  await createFrom(petra, `The environment ${namespace} is gone`);
+  await createFrom(
+    petra,
+    `The environment ${namespace} was removed`,
+    /can’t be undone/,
+  );
 
   expect(await cluster.everythingIn(namespace)).toEqual([]);
   await untilNoEntity(petra, environment);
@@ -197,9 +202,9 @@ test('the review has the titles of the form, and no answers that people took bac
   await describeEnvironment(petra, 'Review');
   await next(petra);
   const select = (name: string) => petra.getByRole('radio', { name }).click();
-  await select('Use my own S3 store');
+  await select('Use my own S3 storage');
   await petra
-    .getByRole('textbox', { name: /^Address of the store/ })
+    .getByRole('textbox', { name: /^S3 endpoint URL/ })
     .fill('https://taken.back');
   await petra
     .getByRole('radio', { name: 'Shared by the platform' })
@@ -210,7 +215,7 @@ test('the review has the titles of the form, and no answers that people took bac
   await expect(petra.getByText('This is new.')).toBeVisible();
   await petra.getByRole('button', { name: 'Review', exact: true }).click();
   await expect(
-    petra.getByRole('row', { name: /Size of the database's volume/ }),
+    petra.getByRole('row', { name: /Database volume size/ }),
   ).toContainText('5Gi');
   await expect(petra.getByText('taken.back')).toBeHidden();
 });
@@ -228,7 +233,7 @@ test('the form tells of a namespace that is taken, no name, or not allowed, and 
   ).toBeVisible();
   await nameNamespace(rita, 'Team_Prices');
   await expect(
-    rita.getByText(/Use only lower-case letters, digits and dashes/),
+    rita.getByText(/Use only lowercase letters, digits and dashes/),
   ).toBeVisible();
   await nameNamespace(rita, namespace);
   const refusal = rita.getByText(
@@ -238,8 +243,8 @@ test('the form tells of a namespace that is taken, no name, or not allowed, and 
   await next(rita);
   // The form stays on this page and shows the error above its fields.
   await expect(
-    rita.getByText(/^'Namespace' The portal can’t create this namespace/),
+    rita.getByText(/^'Namespace' Can’t create this namespace/),
   ).toBeVisible();
-  await expect(rita.getByText('Object store for artifacts')).toBeHidden();
+  await expect(rita.getByText('S3 storage for artifacts')).toBeHidden();
   expect(await new EmbeddedApi().everythingIn(namespace)).toEqual([]);
 });

@@ -24,7 +24,7 @@ export async function choose(
   await page.getByRole('option', { name: option }).first().click();
 }
 
-/** Selects an entity in the scaffolder's own pickers, which need typing. */
+/** Selects an option of a field that needs typing, such as an entity or the launch page's pipeline. */
 export async function pick(
   page: Page,
   field: string | RegExp,
@@ -38,13 +38,21 @@ export async function pick(
 export async function createFrom(
   page: Page,
   ending: string | RegExp,
+  /** A text that the review must show. */
+  inReview?: string | RegExp,
 ): Promise<void> {
   const review = page.getByRole('button', { name: 'Review', exact: true });
   await expect(review).toBeVisible();
   // The form first reads what it would change.
   await expect(page.getByLabel('Loading…')).toHaveCount(0);
   await review.click();
-  await page.getByRole('button', { name: 'Create', exact: true }).click();
+  if (inReview) {
+    await expect(page.getByRole('table')).toContainText(inReview);
+    await expect(page.getByRole('table')).not.toContainText('❌');
+  }
+  await page
+    .getByRole('button', { name: /^(Apply|Create|Launch|Remove)$/ })
+    .click();
   await expect(page).toHaveURL(/\/create\/tasks\//);
   await expect(page.getByText(ending).first()).toBeVisible(TASK);
 }

@@ -35,6 +35,12 @@ function typesOf(schema) {
 const valuesOf = schema =>
   'const' in schema ? [schema.const] : schema.enum ?? [];
 
+/** A boolean with both of its values only gives them names. */
+const limitsValues = schema =>
+  schema.type === 'boolean'
+    ? valuesOf(schema).length === 1
+    : valuesOf(schema).length > 0;
+
 /** What programs must respect when they write the data. */
 function limitsOf(schema) {
   const { pattern, format, required = [] } = schema;
@@ -50,7 +56,7 @@ function limitsOf(schema) {
       ...rules.map(({ rule }) => `has the rule ${rule}`),
       ...(pattern ? [`has the pattern ${pattern}`] : []),
       ...(format ? [`has the format ${format}`] : []),
-      ...(valuesOf(schema).length > 0 ? ['accepts only some values'] : []),
+      ...(limitsValues(schema) ? ['accepts only some values'] : []),
       ...(schema.additionalProperties === false ? ['has no other fields'] : []),
     ].map(text => ({ text, demand: 0 })),
   ];

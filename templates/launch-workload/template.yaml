@@ -3,11 +3,13 @@ kind: Template
 metadata:
   name: launch-workload
   title: Launch an agent workload
-  description: An AI agent visits websites, takes screenshots, reads data and writes a report. It waits for a decision before it acts.
+  description: Run an AI agent with one of your pipelines. Its actions wait at a gate until they are approved.
   tags: [ai, agents, analysis]
 spec:
   type: workload
   owner: group:default/market-research
+  presentation:
+    buttonLabels: { createButtonText: Launch }
   parameters:
     - title: Choose a pipeline
       required: [cluster, namespace, pipeline]
@@ -24,7 +26,7 @@ spec:
           title: Pipeline
           type: string
           ui:field: AgentWorkloadPipelinePicker
-    - title: Describe the job
+    - title: Describe the workload
       required: [objective]
       properties:
         objective:
@@ -36,7 +38,7 @@ spec:
           ui:widget: textarea
           ui:autofocus: true
         targetUrls:
-          title: Pages to look at
+          title: URLs
           type: array
           ui:field: AgentWorkloadUrls
           # The field shows its errors itself.
@@ -44,33 +46,36 @@ spec:
           items: { type: string }
         owner:
           title: Owner
-          description: Choose yourself or one of your groups.
+          description: You or one of your groups.
           type: string
           ui:field: MyGroupsPicker
         parameters:
-          title: Parameters of this pipeline
+          title: Parameters
           type: object
           ui:field: AgentWorkloadParameters
           # The field shows its errors itself.
           ui:hideError: true
     - title: Approval rules
-      description: If a field is empty, the rule of the pipeline applies.
+      description: Empty fields use the pipeline’s rules.
       properties:
         mode:
-          title: Who decides
+          title: Approval mode
           type: string
           enum: [PolicyThenManual, Manual, Policy]
-          enumNames: ['The policy, then people', Only people, Only the policy]
+          enumNames: ['Policy, then approvers', Approvers only, Policy only]
         autoApproveThreshold:
-          title: Confidence for approval by the policy
-          description: Enter a number from 0 to 1.
+          title: Confidence threshold
+          description: Needed for auto-approval, from 0 to 1.
           type: string
           pattern: '^(0?[.,][0-9]{1,2}|0|1([.,]0{1,2})?)$'
           errorMessage: { pattern: 'Enter a number from 0 to 1 with at most two decimals, for example 0.95.' }
         wait:
           title: Wait for the run
-          description: The task ends when the run waits at a gate or has ended.
+          description: Keep this task open until the run reaches a gate or finishes.
           type: boolean
+          # Without names, the review shows a red cross for no.
+          enum: [true, false]
+          enumNames: ['Yes', 'No']
           default: false
   steps:
     - id: launch
@@ -101,8 +106,8 @@ spec:
         icon: dashboard
         url: ${{ steps.launch.output.url }}
     text:
-      - title: What happens now
+      - title: Next steps
         default: true
         content: |
-          The workload **${{ steps.launch.output.name }}** is launched in `${{ parameters.namespace }}`. Its run may wait at a gate until another person decides.
-          Its page shows who can decide.
+          The workload **${{ steps.launch.output.name }}** was launched in `${{ parameters.namespace }}`.
+          Open the run to follow its progress and see who can approve it.

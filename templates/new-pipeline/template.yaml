@@ -3,18 +3,20 @@ kind: Template
 metadata:
   name: new-pipeline
   title: New pipeline
-  description: Runs your own agent behind a gate. One step proposes actions, and another one does what is approved.
+  description: Run your own agent behind an approval gate. One step proposes actions, and another carries out the approved ones.
   tags: [ai, agents, pipeline]
 spec:
   type: pipeline
   owner: group:default/platform
+  presentation:
+    buttonLabels: { createButtonText: Apply }
   parameters:
     - title: Name the pipeline
       required: [name, title, owner, cluster, namespace]
       properties:
         name:
           title: Name
-          description: Use lower-case letters, digits and dashes. Start with a letter.
+          description: Use lowercase letters, digits and dashes. Start with a letter.
           type: string
           pattern: '^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'
           ui:field: AgentWorkloadPipelineName
@@ -28,12 +30,12 @@ spec:
           errorMessage: { pattern: Enter a title that has more than spaces. }
         description:
           title: Description
-          description: Say in one sentence what the agent does.
+          description: What the agent does, in one sentence.
           type: string
           maxLength: 500
         owner:
           title: Owner
-          description: Choose the team that owns the pipeline.
+          description: The team that owns the pipeline.
           type: string
           ui:field: AgentWorkloadEntityPicker
           ui:options:
@@ -53,12 +55,12 @@ spec:
         draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
     - title: Describe the agent
       description: >-
-        The steps exchange files in the folder `$AGENT_DIR`. The cluster of `npm start` ignores images: there, write the full path of your program on this machine.
+        The steps share files through `$AGENT_DIR`. The local cluster of `npm start` ignores images, so use the full path of your script there.
       required: [propose, act]
       properties:
         propose:
-          title: The step that proposes actions
-          description: It writes `$AGENT_DIR/out/proposal.json`.
+          title: Step that proposes actions
+          description: Writes `$AGENT_DIR/out/proposal.json`.
           type: object
           required: [image, command]
           properties:
@@ -68,7 +70,7 @@ spec:
               type: string
               maxLength: 255
               pattern: &image '^[a-z0-9][-a-z0-9._/:@]*(:[-A-Za-z0-9._]+|@sha256:[0-9a-f]{64})$'
-              errorMessage: { pattern: &imageProblem 'Enter an image with its version, e.g. python:3.13-slim.' }
+              errorMessage: { pattern: &imageProblem 'Enter an image with a tag, e.g. python:3.13-slim.' }
             command:
               title: Command
               description: For example `python3 agent.py propose`. The step runs it with `sh -c`.
@@ -76,27 +78,32 @@ spec:
               minLength: 1
               maxLength: 8000
               pattern: &noTags '^((?!\{\{)[\s\S])*$'
-              errorMessage: { pattern: &tagsProblem 'Remove {{, because Argo fills in what follows it.' }
+              errorMessage: { pattern: &tagsProblem 'Remove {{. Argo would treat it as a template expression.' }
               ui:widget: textarea
               ui:options: { rows: 2 }
             model:
-              title: Give it access to the model of the environment
-              description: The OpenAI libraries find it, because OPENAI_BASE_URL and OPENAI_API_KEY are set.
+              title: Allow access to the environment's model
+              description: Sets OPENAI_BASE_URL and OPENAI_API_KEY.
               type: boolean
+              # Without names, the review shows a red cross for no.
+              enum: [true, false]
+              enumNames: ['Yes', 'No']
               default: false
             internet:
-              title: Let it connect to the internet
+              title: Allow internet access
               type: boolean
+              enum: [true, false]
+              enumNames: ['Yes', 'No']
               default: false
         act:
-          title: The step that does what is approved
-          description: It runs after the gate, and reads `$AGENT_DIR/in/approved.json`. It is not repeated if it fails.
+          title: Step that carries out approved actions
+          description: Runs after the gate and reads `$AGENT_DIR/in/approved.json`. It isn't retried if it fails.
           type: object
           required: [command]
           properties:
             image:
               title: Image after the gate
-              description: If this is empty, the step uses the same image.
+              description: Defaults to the same image.
               type: string
               maxLength: 255
               pattern: *image
@@ -113,22 +120,24 @@ spec:
               ui:options: { rows: 2 }
             secret:
               title: Secret
-              description: Enter the name of a Secret that is in the environment. Its keys become variables of this step, and of no other step.
+              description: A Secret in the environment. Its keys become environment variables of this step only.
               type: string
               pattern: '^(?!agent-workloads-litellm-master$)[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$'
-              errorMessage: { pattern: 'Use lower-case letters, digits, dots and dashes, e.g. crm-login. No step may read agent-workloads-litellm-master.' }
+              errorMessage: { pattern: 'Use lowercase letters, digits, dots and dashes, e.g. crm-login. No step may read agent-workloads-litellm-master.' }
             internet:
-              title: Let it connect to the internet after the gate
+              title: Allow internet access after the gate
               type: boolean
+              enum: [true, false]
+              enumNames: ['Yes', 'No']
               default: true
         parameters:
-          title: Questions on the launch page
-          description: The answers are in `$AGENT_DIR/in/request.json`, below `parameters`.
+          title: Launch parameters
+          description: Asked on the launch page. The values are under `parameters` in `$AGENT_DIR/in/request.json`.
           type: array
           maxItems: 20
           ui:field: AgentWorkloadNamedList
           items:
-            title: Question
+            title: Parameter
             type: object
             required: [name, type]
             properties:
@@ -137,7 +146,7 @@ spec:
                 type: string
                 # The portal fills these itself.
                 pattern: '^(?!(agent_image|browserless_url|litellm_url|postgres_dsn|bucket|allowed_hosts|job_id|target_urls|objective|revision_feedback|prefix|continues)$)[a-z][a-z0-9_]{0,39}$'
-                errorMessage: { pattern: 'Use lower-case letters, digits and underscores. The portal uses some names itself, e.g. job_id.' }
+                errorMessage: { pattern: 'Use lowercase letters, digits and underscores. Some names are reserved, e.g. job_id.' }
               type:
                 title: Type
                 type: string
@@ -152,7 +161,7 @@ spec:
                       type: { enum: [text] }
                       text:
                         title: Default
-                        description: If this is empty, people must enter a value.
+                        description: Leave empty to make the parameter required.
                         type: string
                         maxLength: 1000
                         pattern: *noTags
@@ -161,43 +170,43 @@ spec:
                       type: { enum: [number] }
                       number:
                         title: Default
-                        description: If this is empty, people must enter a value.
+                        description: Leave empty to make the parameter required.
                         type: number
                   - required: [choices]
                     properties:
                       type: { enum: [choice] }
                       choices:
                         title: Choices
-                        description: Write each choice on a line of its own. The first one is the default.
+                        description: One per line. The first is the default.
                         type: string
                         maxLength: 1000
                         # Older links have commas instead of lines. In "0,5 %, 1,0 %" and "1,000, 2,000" they would cut the numbers.
                         pattern: '^(?!\s*(?=.*, )(.*, )?([0-9]+,[0-9]+(%| [^0-9\s,])|[1-9][0-9]*,0[0-9]{2}).*\s*$)(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
-                        errorMessage: { pattern: 'Write each choice on a line of its own, without {{.' }
+                        errorMessage: { pattern: 'Enter one choice per line, without {{.' }
                         ui:widget: textarea
                         ui:options: { rows: 3 }
                   - properties:
                       type: { enum: [yesNo] }
                       yes:
-                        title: The default is yes
+                        title: Default to yes
                         type: boolean
                         default: false
         draft: *draft
-    - title: Who decides
+    - title: Approval
       required: [mode, approvers, requiredApprovals, delivery]
       properties:
         mode:
-          title: Who decides
+          title: Approval mode
           type: string
           default: Manual
           enum: [Manual, PolicyThenManual]
           enumNames:
-            - People decide on every run.
-            - The policy approves runs that are safe and certain. People decide on the others.
+            - Every run needs approval
+            - The policy auto-approves low-risk runs, and the rest need approval
           ui:widget: radio
         approvers:
           title: Approvers
-          description: Choose people and groups. Nobody can approve their own run.
+          description: Users and groups. Nobody can approve their own run.
           type: array
           minItems: 1
           maxItems: 16
@@ -210,28 +219,35 @@ spec:
             type: string
             pattern: '^(user|group):[a-zA-Z0-9][-a-zA-Z0-9_.]*\/[a-zA-Z0-9][-a-zA-Z0-9_.]*$'
         requiredApprovals:
-          title: Number of approvals
+          title: Required approvals
           type: integer
           default: 1
           minimum: 1
           maximum: 10
         delivery:
-          title: When you select Create
+          title: Delivery
           type: string
           default: apply
           enum: [apply, pullRequest]
           enumNames:
             - Apply the pipeline now
-            - Only open a pull request. Your GitOps tool applies the pipeline.
+            - Open a pull request for your GitOps tool to apply
           ui:widget: radio
         basis:
           title: What changes
           type: string
           ui:field: AgentWorkloadChanges
-          ui:options:
+          ui:options: &changes
             pipelineField: name
-            ignoredFields: [delivery, repoUrl]
+            ignoredFields: [basis, summary, delivery, repoUrl]
           ui:backstage: { review: { show: false } }
+        summary:
+          title: What changes
+          type: array
+          items: { type: string }
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          ui:options: *changes
         draft: *draft
       dependencies:
         delivery:
@@ -314,17 +330,17 @@ spec:
           ````yaml
           ${{ steps.apply.output.manifest }}
           ````
-      - title: The new text
+      - title: Updated manifest
         default: true
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers != '' }}
         content: |
-          ${{ steps.apply.output.managers }} owns **${{ parameters.name }}**, so the portal has not changed it. Give this text to the owner, e.g. in the repository that a GitOps tool reads.
+          ${{ steps.apply.output.managers }} owns **${{ parameters.name }}**, so nothing was changed. Apply this manifest there, for example by committing it to your GitOps repository.
 
           ````yaml
           ${{ steps.apply.output.manifest }}
           ````
-      - title: What happens now
+      - title: Next steps
         default: true
         if: ${{ parameters.delivery == 'pullRequest' }}
         content: |
-          The portal has not applied anything. The pull request adds the file `pipelines/${{ parameters.name }}/pipeline.yaml`. Merge it, and wait until your GitOps tool has applied it.
+          Nothing has been applied yet. The pull request adds the file `pipelines/${{ parameters.name }}/pipeline.yaml`. Merge it, and wait until your GitOps tool has applied it.

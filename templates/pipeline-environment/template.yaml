@@ -3,18 +3,20 @@ kind: Template
 metadata:
   name: pipeline-environment
   title: Set up a pipeline environment
-  description: Creates or changes a namespace in which a team can run pipelines. It has limits, network rules, services and a first pipeline.
+  description: Create or change a namespace where a team runs pipelines, with quotas, network policies, services and a first pipeline.
   tags: [ai, agents, kubernetes, platform]
 spec:
   type: environment
   owner: group:default/platform
+  presentation:
+    buttonLabels: { createButtonText: Apply }
   parameters:
     - title: Name and owner
       required: [title, owner]
       properties:
         title:
           title: Title
-          description: Enter a name for people.
+          description: The display name.
           type: string
           minLength: 1
           maxLength: 100
@@ -27,7 +29,7 @@ spec:
           maxLength: 500
         owner:
           title: Owner
-          description: Choose the team that runs pipelines here.
+          description: The team that runs pipelines here.
           type: string
           ui:field: AgentWorkloadEntityPicker
           ui:options:
@@ -35,15 +37,15 @@ spec:
               kind: Group
         system:
           title: System
-          description: Choose the system in the catalog that the environment belongs to.
+          description: The catalog system that the environment belongs to.
           type: string
           ui:field: AgentWorkloadEntityPicker
           ui:options:
             catalogFilter:
               kind: System
         approvers:
-          title: Who decides if the policy asks for people
-          description: Choose a group. In the first pipeline, the policy approves alone what is safe and certain. A launch can only make the rules stricter.
+          title: Approvers
+          description: The group that approves runs of the first pipeline, unless the policy auto-approves them. A launch can only make the rules stricter.
           type: string
           default: group:default/approvers
           ui:field: AgentWorkloadEntityPicker
@@ -70,37 +72,37 @@ spec:
           # The field shows its errors itself.
           ui:hideError: true
         cpu:
-          title: Limit of CPUs
-          description: A run needs up to 5 CPUs. Each installed service needs 1 to 2. If this is empty, the limit is 16.
+          title: CPU limit
+          description: A run needs up to 5 CPUs. Each installed service needs 1 to 2. Defaults to 16.
           type: string
           default: '16'
           pattern: '^(?=.*[1-9])[0-9]+(\.[0-9]+)?m?$'
           errorMessage: { pattern: 'Enter a number of CPUs, e.g. 8 or 0.5.' }
         memory:
-          title: Limit of memory
+          title: Memory limit
           type: string
-          description: A run needs up to 5 Gi. Each installed service needs up to 2 Gi. If this is empty, the limit is 24Gi.
+          description: A run needs up to 5 Gi. Each installed service needs up to 2 Gi. Defaults to 24Gi.
           default: 24Gi
           # A large number without a unit is in bytes.
           pattern: '^(?=.*[1-9])([0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$'
           errorMessage: &sizeProblem { pattern: 'Enter a size with its unit, without a space, e.g. 24Gi.' }
         pods:
-          title: Limit of pods
-          description: If this is empty, the limit is 40.
+          title: Pod limit
+          description: Defaults to 40.
           type: integer
           default: 40
           minimum: 5
           maximum: 1000
         storage:
-          title: Limit of storage in all volumes
-          description: If this is empty, the limit is 20Gi.
+          title: Storage limit (all volumes)
+          description: Defaults to 20Gi.
           type: string
           default: 20Gi
           pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
           errorMessage: *sizeProblem
         draft: *draft
     - title: Services
-      description: Runs need these services. You can share those of the platform, use your own, or install new ones in the namespace.
+      description: Runs need these services. Use the platform's, bring your own, or install them in the namespace. The local cluster of `npm start` can't run installed services.
       required: [s3, postgres, browserless, litellm]
       # What a choice asks for stands right below it.
       ui:order:
@@ -138,19 +140,20 @@ spec:
         - '*'
       properties:
         s3:
-          title: Object store for artifacts
+          title: S3 storage for artifacts
           type: string
           default: shared
           enum: [shared, bring, versitygw, install]
-          enumNames: [Shared by the platform, Use my own S3 store, Install Versity S3 Gateway, 'MinIO, only for environments that have it']
+          enumNames: [Shared by the platform, Use my own S3 storage, Install Versity S3 Gateway, MinIO (existing environments only)]
+          ui:enumDisabled: [install]
           ui:widget: radio
         bucket:
           title: Bucket
-          description: The portal creates the bucket if it does not exist. If this is empty, the name is the namespace and -artifacts.
+          description: Created if it doesn't exist. Defaults to the namespace followed by -artifacts.
           type: string
           maxLength: 63
           pattern: '^([a-z0-9][-a-z0-9.]{1,61}[a-z0-9])?$'
-          errorMessage: { pattern: 'Enter 3 to 63 lower-case letters, digits, dots and hyphens, e.g. team-files.' }
+          errorMessage: { pattern: 'Enter 3 to 63 lowercase letters, digits, dots and hyphens, e.g. team-files.' }
         postgres:
           title: PostgreSQL for checkpoints
           type: string
@@ -177,35 +180,35 @@ spec:
           type: string
           default: portal
           enum: [portal, install]
-          enumNames: [Use the policy engine of the portal, Install OPA with the portal's policy. An administrator must then add it to the portal's config.]
+          enumNames: [Use the built-in policy engine, Install OPA with the same policy (an administrator must add it to app-config.yaml)]
           ui:widget: radio
         allowedHosts:
           title: Private hosts that steps may reach
-          description: "Enter each host as host:port, with commas between them. If this is empty, the portal's config decides."
+          description: Comma-separated, as host:port. Defaults to the value in app-config.yaml.
           type: string
           maxLength: 2000
           pattern: '^[\s,]*(([-a-zA-Z0-9.]+|\[[0-9a-fA-F:.]+\]):[1-9][0-9]{0,4}([\s,]+|$))*$'
           errorMessage: { pattern: 'Enter each host with its port and without https://, e.g. crm.example:443.' }
         proxyUrl:
-          title: Proxy to the internet
-          description: "Fill this in if your network reaches public addresses only through a proxy. If this is empty, the portal's config decides."
+          title: Outbound proxy
+          description: Needed if your network reaches the internet only through a proxy. Defaults to the value in app-config.yaml.
           type: string
           maxLength: 2000
           pattern: '^(https?://\S+)?$'
-          errorMessage: &urlProblem { pattern: 'Enter an address that starts with http:// or https://.' }
+          errorMessage: &urlProblem { pattern: 'Enter a URL that starts with http:// or https://.' }
         noProxy:
-          title: Hosts that steps reach without the proxy
-          description: 'Enter hosts, domains that start with a dot, and address ranges, with commas between them. Without a proxy, the environment does not keep this list.'
+          title: Hosts that bypass the proxy
+          description: 'Comma-separated hosts, domains with a leading dot, and CIDR ranges. Only saved if there is a proxy.'
           type: string
           maxLength: 2000
         serviceCidrs:
-          title: Private addresses that steps may connect to
-          description: Fill this in if the proxy, or a service of your own, has a private address outside this cluster.
+          title: Private IP ranges that steps may connect to
+          description: Needed if the proxy or one of your own services has a private IP address outside this cluster.
           type: array
           maxItems: 20
           items:
             type: string
-            title: Address range
+            title: CIDR range
             pattern: '^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$'
             errorMessage: { pattern: 'Enter a range, e.g. 10.1.2.0/24, or 10.1.2.3/32 for one address.' }
         draft: *draft
@@ -221,32 +224,37 @@ spec:
                 - required: [s3Endpoint]
                   properties:
                     s3: { enum: [bring] }
-                    s3Endpoint: { title: Address of the store, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
-                    s3Region: { title: Region, type: string, default: us-east-1, pattern: '^[-a-z0-9]+$', errorMessage: { pattern: 'Enter lower-case letters, digits and hyphens, e.g. eu-central-1.' } }
+                    s3Endpoint: { title: S3 endpoint URL, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
+                    s3Region: { title: Region, type: string, default: us-east-1, pattern: '^[-a-z0-9]+$', errorMessage: { pattern: 'Enter lowercase letters, digits and hyphens, e.g. eu-central-1.' } }
                     s3Secret:
-                      title: Keys of the store
-                      description: &secretHelp 'Enter existing if you create the Secret yourself. Enter config:NAME to use a value from agentWorkloads.provisioning.secrets in the config of the portal.'
+                      title: S3 credentials
+                      description: &secretHelp 'Enter existing if you create the Secret yourself. Enter config:NAME to use a value from agentWorkloads.provisioning.secrets in app-config.yaml.'
                       type: string
                       default: existing
                       pattern: &secretPattern '^(existing|config:[a-z0-9]([-a-z0-9]*[a-z0-9])?)$'
                       errorMessage: &secretProblem { pattern: 'Enter existing, or config: and a name, e.g. config:shared-store.' }
                     s3TemporaryKeys:
-                      title: The keys are temporary
+                      title: The credentials are temporary
                       description: The Secret agent-workloads-s3 then also needs the key sessiontoken.
                       type: boolean
+                      # Without names, the review shows a red cross for no.
+                      enum: [true, false]
+                      enumNames: ['Yes', 'No']
                     s3OwnAuthority:
-                      title: The store has a certificate of your company's authority
-                      description: The Secret agent-workloads-s3 then also needs the key cacert, with the certificate of the authority.
+                      title: The endpoint uses a private certificate authority
+                      description: The Secret agent-workloads-s3 then also needs the key cacert, with the CA certificate.
                       type: boolean
+                      enum: [true, false]
+                      enumNames: ['Yes', 'No']
                     s3Namespaces:
-                      title: Namespaces in which the store runs
-                      description: &namespacesHelp Fill this in only if the service runs in this cluster. The network rules then allow access.
+                      title: Namespaces of the S3 server
+                      description: &namespacesHelp Only if the service runs in this cluster. The network policies then allow access to it.
                       type: array
                       maxItems: 10
                       items: &namespaceItem { type: string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', errorMessage: { pattern: 'Enter the name of a namespace, e.g. shared-services.' } }
                 - properties:
                     s3: { enum: [versitygw, install] }
-                    s3Size: { title: Size of the store's volume, type: string, default: 10Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
+                    s3Size: { title: S3 volume size, type: string, default: 10Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
         - dependencies:
             postgres:
               oneOf:
@@ -255,23 +263,23 @@ spec:
                 - required: [postgresDsn]
                   properties:
                     postgres: { enum: [bring] }
-                    postgresDsn: { title: 'Address of the database (DSN without user and password)', type: string, pattern: '^postgres(ql)?://[^@\s]+$', errorMessage: { pattern: 'Enter the address without user and password, e.g. postgresql://db.example:5432/checkpoints.' } }
+                    postgresDsn: { title: 'Database DSN (without user and password)', type: string, pattern: '^postgres(ql)?://[^@\s]+$', errorMessage: { pattern: 'Enter the DSN without user and password, e.g. postgresql://db.example:5432/checkpoints.' } }
                     postgresSecret:
-                      title: User and password of the database
+                      title: Database credentials
                       description: *secretHelp
                       type: string
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
                     postgresNamespaces:
-                      title: Namespaces in which the database runs
+                      title: Namespaces of the database
                       description: *namespacesHelp
                       type: array
                       maxItems: 10
                       items: *namespaceItem
                 - properties:
                     postgres: { enum: [install] }
-                    postgresSize: { title: Size of the database's volume, type: string, default: 5Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
+                    postgresSize: { title: Database volume size, type: string, default: 5Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
         - dependencies:
             browserless:
               oneOf:
@@ -280,16 +288,16 @@ spec:
                 - required: [browserlessUrl]
                   properties:
                     browserless: { enum: [bring] }
-                    browserlessUrl: { title: Address of the browser (CDP), type: string, pattern: '^(wss?|https?)://\S+$', errorMessage: { pattern: 'Enter an address that starts with ws://, wss://, http:// or https://.' } }
+                    browserlessUrl: { title: Browser URL (CDP), type: string, pattern: '^(wss?|https?)://\S+$', errorMessage: { pattern: 'Enter a URL that starts with ws://, wss://, http:// or https://.' } }
                     browserlessSecret:
-                      title: Token of the browser
+                      title: Browser token
                       description: *secretHelp
                       type: string
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
                     browserlessNamespaces:
-                      title: Namespaces in which the browser runs
+                      title: Namespaces of the browser
                       description: *namespacesHelp
                       type: array
                       maxItems: 10
@@ -304,17 +312,17 @@ spec:
                 - required: [litellmUrl]
                   properties:
                     litellm: { enum: [bring] }
-                    litellmUrl: { title: Address of the endpoint, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
-                    modelName: { title: Name of the vision model, type: string, default: agent-vision, maxLength: 100 }
+                    litellmUrl: { title: Model endpoint URL, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
+                    modelName: { title: Vision model name, type: string, default: agent-vision, maxLength: 100 }
                     litellmSecret:
-                      title: Key of the endpoint
+                      title: Endpoint API key
                       description: *secretHelp
                       type: string
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
                     litellmNamespaces:
-                      title: Namespaces in which the endpoint runs
+                      title: Namespaces of the model endpoint
                       description: *namespacesHelp
                       type: array
                       maxItems: 10
@@ -322,10 +330,10 @@ spec:
                 - required: [upstreamModel]
                   properties:
                     litellm: { enum: [install] }
-                    upstreamModel: { title: Name of the model in LiteLLM, description: 'For example openai/gpt-5-vision.', type: string, maxLength: 200, pattern: '^\S+$', errorMessage: { pattern: 'Enter the name without spaces.' } }
-                    upstreamUrl: { title: Address of the model, description: 'If this is empty, LiteLLM uses the address of the provider.', type: string, pattern: '^(https?://\S+)?$', errorMessage: *urlProblem }
+                    upstreamModel: { title: Model name in LiteLLM, description: 'For example openai/gpt-5-vision.', type: string, maxLength: 200, pattern: '^\S+$', errorMessage: { pattern: 'Enter the name without spaces.' } }
+                    upstreamUrl: { title: Model URL, description: 'Defaults to the URL of the provider.', type: string, pattern: '^(https?://\S+)?$', errorMessage: *urlProblem }
                     upstreamSecret:
-                      title: Key of the model
+                      title: Model API key
                       description: *secretHelp
                       type: string
                       default: existing
@@ -338,10 +346,17 @@ spec:
           title: What changes
           type: string
           ui:field: AgentWorkloadChanges
-          ui:options:
-            ignoredFields: [removeData, delivery, repoUrl]
+          ui:options: &changes
+            ignoredFields: [basis, summary, removeData, delivery, repoUrl]
             dataFields: [bucket, s3, s3Endpoint, postgres, postgresDsn]
           ui:backstage: { review: { show: false } }
+        summary:
+          title: What changes
+          type: array
+          items: { type: string }
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          ui:options: *changes
         delivery:
           title: Delivery
           type: string
@@ -350,8 +365,8 @@ spec:
           enumNames:
             - Apply the environment now
             - Apply the environment now, and save its manifests in a new repository
-            - Only open a pull request. Your GitOps tool applies the environment.
-            - Only show the manifests. You apply them with kubectl.
+            - Open a pull request for your GitOps tool to apply
+            - Show the manifests, to apply them with kubectl
           ui:widget: radio
         draft: *draft
       # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
@@ -365,9 +380,11 @@ spec:
             - properties:
                 basis: { pattern: '^([0-9a-f]{8}|unconfirmed)$' }
                 removeData:
-                  title: Delete the files and checkpoints of installed services that the environment does not use any more
-                  description: An installed object store or database that you replace goes on running, so you can copy its files first.
+                  title: Delete the data of installed services that are no longer used
+                  description: Otherwise a replaced S3 server or database keeps running, so that you can copy its data first.
                   type: boolean
+                  enum: [true, false]
+                  enumNames: ['Yes', 'No']
                   default: false
         delivery:
           oneOf:
@@ -448,7 +465,7 @@ spec:
         targetPath: environment
         values: ${{ steps.values.output.values }}
     - id: apply
-      name: Apply the manifests and wait until all is ready
+      name: Apply the manifests and wait until they are ready
       if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
       action: kubernetes:apply
       input:
@@ -496,39 +513,35 @@ spec:
         description: ${{ parameters.description or parameters.title }}
   output:
     links:
-      - title: The environment in the catalog
+      - title: Open the environment
         icon: catalog
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
         url: /catalog/default/resource/${{ steps.values.output.values.environmentEntity }}
-      - title: Workloads of the environment
+      - title: View workloads
         icon: dashboard
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
         url: /agent-workloads?cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}
-      - title: Launch a first workload
-        icon: dashboard
-        if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
-        url: /agent-workloads/launch?pipeline=${{ parameters.cluster }}%2F${{ parameters.namespace }}%2FWorkflowTemplate%2Fvisual-analysis-template
-      - title: The pipeline in the catalog
+      - title: Open the pipeline
         icon: catalog
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
         url: /catalog/default/resource/${{ steps.values.output.values.pipelineEntity }}
-      - title: The repository
+      - title: Open the repository
         icon: github
         if: ${{ parameters.delivery == "repository" }}
         url: ${{ steps.publish.output.remoteUrl }}
-      - title: The pull request
+      - title: Open the pull request
         icon: github
         if: ${{ parameters.delivery == "pullRequest" }}
         url: ${{ steps.pullRequest.output.remoteUrl }}
     text:
-      - title: What happens now
+      - title: Next steps
         default: true
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
         content: |
-          Namespace **${{ parameters.namespace }}** in cluster **${{ parameters.cluster }}** is set up. You can see it in the catalog in a few seconds.
-          To remove it, use the template "Remove a pipeline environment".
+          Namespace **${{ parameters.namespace }}** in cluster **${{ parameters.cluster }}** is set up. It appears in the catalog in a few seconds.
+          You can add pipelines, change it or remove it from there.
           {% if steps.apply.output.lacking.length %}
-          **Runs can't work there yet:**
+          **Before runs can work:**
           {% for each in steps.apply.output.lacking %}
           - ${{ each.reason }}
 
@@ -536,17 +549,17 @@ spec:
             ${{ each.command }}
             ````
           {% endfor %}{% endif %}
-      - title: What happens now
+      - title: Next steps
         default: true
         if: ${{ parameters.delivery == "pullRequest" }}
         content: |
-          The portal has not applied anything. Merge the pull request, and create the Secrets that its README lists. Wait until your GitOps tool has applied
+          Nothing has been applied yet. Merge the pull request, and create the Secrets that its README lists. Wait until your GitOps tool has applied
           the environment. Then register its `catalog-info.yaml` in the catalog.
       - title: The manifests
         default: true
         if: ${{ parameters.delivery == "show" }}
         content: |
-          The portal has not applied anything. Save this text as `environment.yaml`, and apply it with `kubectl apply --server-side -f environment.yaml`.
+          Nothing has been applied yet. Save this text as `environment.yaml`, and apply it with `kubectl apply --server-side -f environment.yaml`.
 
           ````yaml
           ${{ steps.show.output.manifest }}

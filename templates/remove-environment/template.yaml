@@ -3,11 +3,13 @@ kind: Template
 metadata:
   name: remove-environment
   title: Remove a pipeline environment
-  description: Ends and archives all workloads of the environment. Then deletes its namespace with everything in it.
+  description: Stop and archive an environment's workloads, then delete its namespace and everything in it.
   tags: [ai, agents, kubernetes, platform]
 spec:
   type: environment
   owner: group:default/platform
+  presentation:
+    buttonLabels: { createButtonText: Remove }
   parameters:
     - title: Choose the environment
       required: [cluster, namespace, confirmation]
@@ -21,11 +23,18 @@ spec:
           type: string
           ui:field: AgentWorkloadEnvironmentPicker
         confirmation:
-          title: Type the name of the namespace
-          description: This deletes everything in the namespace, also databases and volumes. You cannot undo it.
+          title: Type the namespace to confirm
           type: string
           ui:field: AgentWorkloadRemoval
           maxLength: 63
+          ui:backstage: { review: { show: false } }
+        summary:
+          title: Warning
+          type: array
+          items: { type: string }
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          ui:options: { removal: true }
   steps:
     - id: remove
       name: Remove the environment
@@ -36,11 +45,11 @@ spec:
         confirmation: ${{ parameters.confirmation }}
   output:
     links:
-      - title: Archived runs of the environment
+      - title: View archived runs
         icon: dashboard
         url: /agent-workloads?archived=true&cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}
     text:
-      - title: The environment is removed
+      - title: Environment removed
         default: true
         content: |
-          The environment **${{ parameters.namespace }}** is gone from cluster **${{ parameters.cluster }}**, with its pipelines and schedules. Its runs stay in the portal's archive, and their files in ${{ "the bucket **" + steps.remove.output.bucket + "**" if steps.remove.output.bucket else "their bucket" }}.
+          The environment **${{ parameters.namespace }}** was removed from cluster **${{ parameters.cluster }}**, with its pipelines and schedules. Its runs stay in the archive, and their files in ${{ "the bucket **" + steps.remove.output.bucket + "**" if steps.remove.output.bucket else "their bucket" }}.

@@ -64,6 +64,7 @@ describe('the plugin in the new frontend system', () => {
       'AgentWorkloadPipelineName',
       'AgentWorkloadPipelinePicker',
       'AgentWorkloadRemoval',
+      'AgentWorkloadSummary',
       'AgentWorkloadUrls',
     ]);
   });

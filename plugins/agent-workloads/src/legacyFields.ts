@@ -16,6 +16,7 @@ import {
   pipelineName,
   pipelinePicker,
   removal,
+  summary,
   urls,
 } from './fields/definitions';
 import type { FormSources } from './fields/fieldProps';
@@ -56,3 +57,5 @@ export const AgentWorkloadNamedList = provide(namedList);
 export const AgentWorkloadRemoval = provide(removal);
 /** Form field that shows nothing, and keeps the answers of its form during a reload. @public */
 export const AgentWorkloadDraft = provide(draft);
+/** Form field that shows nothing, and repeats in the review what a template changes or removes. @public */
+export const AgentWorkloadSummary = provide(summary);

@@ -393,7 +393,7 @@ describe('templates/pipeline-environment', () => {
 
   it('leads to just the workloads of the new environment', () => {
     const link = template.spec.output.links.find(
-      ({ title }: JsonObject) => title === 'Workloads of the environment',
+      ({ title }: JsonObject) => title === 'View workloads',
     );
     expect(
       renderer.renderValue(link.url, {

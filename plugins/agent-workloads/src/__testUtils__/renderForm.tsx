@@ -19,6 +19,7 @@ import {
   pipelineName,
   pipelinePicker,
   removal,
+  summary,
   urls,
 } from '../fields/definitions';
 import { rootRouteRef } from '../routes';
@@ -37,6 +38,7 @@ const FIELDS = [
   namedList,
   pipelineName,
   removal,
+  summary,
 ].map(field => ({ ...field, schema: field.schema.schema }));
 
 /** Instead of the field that asks the catalog. */

@@ -1,10 +1,13 @@
 import { EntityInfoCard, useEntity } from '@backstage/plugin-catalog-react';
 import { Link } from '@backstage/core-components';
+import { useRouteRef } from '@backstage/core-plugin-api';
+import Box from '@material-ui/core/Box';
 import Skeleton from '@material-ui/lab/Skeleton';
 import {
   type EnvironmentDetail,
   pipelineEntityName,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { templateRouteRef } from '../routes';
 import { Await } from '../shared/components/Await';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
@@ -15,7 +18,7 @@ import { useEnvironment } from '../shared/hooks/useEnvironments';
 import { useText } from '../shared/hooks/useText';
 import { placeOfEntity } from './entityPlace';
 
-/** Limits, pipelines, state and version of an environment, and the way to change it. */
+/** Limits, pipelines, state and version of an environment, with links to the templates that change it. */
 export const EntityEnvironmentCard = () => {
   const t = useText();
   const links = useLinks();
@@ -23,12 +26,35 @@ export const EntityEnvironmentCard = () => {
     placeOfEntity(useEntity().entity) ?? {};
   const place = { cluster, namespace };
   const query = useEnvironment(place);
+  const templateRoute = useRouteRef(templateRouteRef);
+  const formData = new URLSearchParams({ formData: JSON.stringify(place) });
+  const renderTemplateLink = (templateName: string, label: string) =>
+    templateRoute && (
+      <Link
+        to={`${templateRoute({
+          namespace: 'default',
+          templateName,
+        })}?${formData}`}
+      >
+        {label}
+      </Link>
+    );
   return (
     <EntityInfoCard
       title={t('entity.environment')}
       footerActions={
-        query.data?.form && (
-          <Link to={links.change(place)}>{t('common.changeEnvironment')}</Link>
+        query.data && (
+          <Box display="flex" flexWrap="wrap" gridGap="8px 24px">
+            {renderTemplateLink('new-pipeline', t('entity.addPipeline'))}
+            {query.data.form && (
+              <Link to={links.change(place)}>
+                {t('common.changeEnvironment')}
+              </Link>
+            )}
+            {/* Only users who may change or remove it get its content. */}
+            {query.data.content &&
+              renderTemplateLink('remove-environment', t('entity.remove'))}
+          </Box>
         )
       }
     >

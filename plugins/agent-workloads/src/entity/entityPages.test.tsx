@@ -95,7 +95,7 @@ describe('the card of an environment', () => {
     expect(await screen.findByText('3 of 16')).toBeVisible();
     expect(screen.getByText('40')).toBeVisible();
     expect(screen.getByText('1 check failed')).toBeVisible();
-    expect(screen.getByText(/^Older/)).toBeVisible();
+    expect(screen.getByText(/^Outdated/)).toBeVisible();
     expect(screen.getByRole('link', { name: 'refunds' })).toHaveAttribute(
       'href',
       expect.stringContaining('embedded.team-a.refunds'),
@@ -204,7 +204,7 @@ describe('the card on an entity page', () => {
       pages: on(PIPELINE, <EntityRunsCard />),
     });
     expect(
-      await screen.findByText('No agent workload has run for this entity yet.'),
+      await screen.findByText('No workloads have run for this entity yet.'),
     ).toBeVisible();
   });
 
@@ -234,7 +234,7 @@ describe('the tab on an entity page', () => {
       workloads: Array.from({ length: 60 }, (_, i) => run(`run-${i}`, i)),
       pages: on(PIPELINE, <EntityRunsContent />),
     });
-    expect(await screen.findByText(/^You see the newest 50\./)).toBeVisible();
+    expect(await screen.findByText(/^Showing the latest 50\./)).toBeVisible();
   });
 
   it('leads to a first launch when nothing has run', async () => {
@@ -256,7 +256,7 @@ describe('the tab on an entity page', () => {
     });
     expect(
       await screen.findByText(
-        'You may not launch workloads in agent-workloads-demo.',
+        'You don’t have permission to launch workloads in agent-workloads-demo.',
       ),
     ).toBeVisible();
   });

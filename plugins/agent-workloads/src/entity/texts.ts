@@ -1,13 +1,15 @@
 /* Texts on entity pages. */
 export const entityMessages = {
   title: 'Agent workloads',
-  empty: 'No agent workload has run for this entity yet.',
+  empty: 'No workloads have run for this entity yet.',
   all: 'All runs',
   environment: 'Environment',
-  unread: 'The portal could not read the environment',
+  unread: 'Couldn’t load the environment',
   state: 'State',
   pipelines: 'Pipelines',
   noPipelines: 'None',
+  addPipeline: 'Add a pipeline',
+  remove: 'Remove',
   limits: {
     cpu: 'CPUs',
     memory: 'Memory',
@@ -17,8 +19,8 @@ export const entityMessages = {
   used: '{{used}} of {{limit}}',
   version: 'Version',
   versions: {
-    current: 'Newest',
-    older: 'Older. To renew it, change the environment.',
+    current: 'Up to date',
+    older: 'Outdated. Select “Change this environment” to update it.',
   },
-  newest: 'You see the newest {{max}}. The list of workloads has all of them.',
+  newest: 'Showing the latest {{max}}. See Workloads for all runs.',
 } as const;

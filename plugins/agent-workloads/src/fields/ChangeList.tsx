@@ -2,7 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { RefText } from '../shared/components/RefText';
-import { useText } from '../shared/hooks/useText';
+import { type Text, useText } from '../shared/hooks/useText';
 import { type Change, differentLines } from './listChanges';
 import type { Existing } from './useExisting';
 
@@ -24,35 +24,49 @@ const useStyles = makeStyles(theme => ({
   warning: { marginTop: theme.spacing(1), overflowWrap: 'anywhere' },
 }));
 
-/** What a form changes, and whom that concerns. */
-export const ChangeList = (props: {
-  form: TemplateForm;
-  uses: Existing['uses'];
+type Props = Pick<Existing, 'form' | 'uses' | 'isOlder'> & {
   changes: readonly Change[];
-  isOlder?: boolean;
-}) => {
-  const { form, changes, isOlder } = props;
-  const { waiting = [], schedules = [] } = props.uses;
-  const t = useText();
-  const classes = useStyles();
-  const { missing = [] } = form;
-  const warnings = [
+};
+
+export const formatChangesTitle = (
+  t: Text,
+  { answers }: TemplateForm,
+): string =>
+  t('fields.changes.some', {
+    name: String(answers.title ?? answers.name ?? answers.namespace),
+  });
+
+/** Side effects of applying the form. None if it changes nothing. */
+export function listChangeWarnings(
+  t: Text,
+  { form, uses: { waiting = [], schedules = [] }, changes }: Props,
+): string[] {
+  const { missing = [], notInForm, managers } = form;
+  if (changes.length + notInForm.length + missing.length === 0) return [];
+  return [
     missing.length > 0 &&
       t('fields.changes.missing', { parts: missing.join(', ') }),
-    form.notInForm.length > 0 &&
-      t('fields.changes.notInForm', { parts: form.notInForm.join(', ') }),
-    form.managers.length > 0 &&
-      t('fields.changes.managed', { managers: form.managers.join(' and ') }),
+    notInForm.length > 0 &&
+      t('fields.changes.notInForm', { parts: notInForm.join(', ') }),
+    managers.length > 0 &&
+      t('fields.changes.managed', { managers: managers.join(' and ') }),
     waiting.length > 0 &&
       t('fields.changes.waiting', { names: waiting.join(', ') }),
     schedules.length > 0 &&
       t('fields.changes.schedules', { names: schedules.join(', ') }),
   ].filter(text => text !== false);
+}
+
+/** What a form changes, and whom that concerns. */
+export const ChangeList = (props: Props) => {
+  const { form, changes, isOlder } = props;
+  const t = useText();
+  const classes = useStyles();
   return (
     <>
       {changes.length > 0 ? (
         <>
-          <div>{t('fields.changes.some')}</div>
+          <div>{formatChangesTitle(t, form)}</div>
           <ul className={classes.list}>
             {changes.map(change => (
               <li key={change.title}>
@@ -63,17 +77,16 @@ export const ChangeList = (props: {
         </>
       ) : (
         !isOlder &&
-        missing.length === 0 && (
+        !form.missing?.length && (
           <Alert severity="info">{t('fields.changes.none')}</Alert>
         )
       )}
       {isOlder && <Alert severity="info">{t('fields.changes.renews')}</Alert>}
-      {[...changes, ...form.notInForm, ...missing].length > 0 &&
-        warnings.map(text => (
-          <Alert key={text} severity="warning" className={classes.warning}>
-            <RefText text={text} />
-          </Alert>
-        ))}
+      {listChangeWarnings(t, props).map(text => (
+        <Alert key={text} severity="warning" className={classes.warning}>
+          <RefText text={text} />
+        </Alert>
+      ))}
     </>
   );
 };

@@ -44,6 +44,33 @@ describe('AgentWorkloadChanges', () => {
     );
   });
 
+  it('repeats the changes and their warnings in the review', async () => {
+    const options = {
+      pipelineField: 'name',
+      ignoredFields: ['basis', 'summary'],
+    };
+    const form = page({
+      ...formOf(options).schema.properties,
+      summary: {
+        type: 'array',
+        items: { type: 'string' },
+        'ui:field': 'AgentWorkloadSummary',
+        'ui:options': options,
+      },
+    });
+    await renderForm([form], {
+      answers: new Map([[PATH, { ...FORM, managers: ['flux'] }]]),
+      initial: { ...FORM.answers, command: 'b' },
+    });
+    await screen.findByText('Changes to refunds:');
+    await press('Review');
+    expect(
+      await screen.findByRole('row', { name: /^Summary/ }),
+    ).toHaveTextContent(
+      /Changes to refunds:Command: a → bThis is managed by flux/,
+    );
+  });
+
   it('says that nothing exists, or that nothing changes', async () => {
     const { answers: initial } = FORM;
     const { created } = await renderForm([PIPELINE], { initial });
@@ -65,7 +92,7 @@ describe('AgentWorkloadChanges', () => {
     });
     expect(await screen.findByText(/A step “check”\./)).toBeVisible();
     expect(
-      screen.getByText(/^This belongs to argocd-controller/),
+      screen.getByText(/^This is managed by argocd-controller/),
     ).toBeVisible();
   });
 
@@ -78,11 +105,13 @@ describe('AgentWorkloadChanges', () => {
       ]),
       initial: { ...FORM.answers, bucket: 'other' },
     });
-    expect(await screen.findByText(/decision: prices\./)).toBeVisible();
+    expect(await screen.findByText(/approval: prices\./)).toBeVisible();
     expect(screen.getByText(/use it: nightly\./)).toBeVisible();
     await press('Review');
     expect(await screen.findAllByText(/^Confirm that/)).not.toHaveLength(0);
-    await userEvent.click(screen.getByRole('checkbox', { name: /I know/ }));
+    await userEvent.click(
+      screen.getByRole('checkbox', { name: /I understand/ }),
+    );
     await press('Review');
     await press('Create');
     expect(created).toHaveBeenCalledWith(
@@ -110,14 +139,16 @@ describe('AgentWorkloadChanges', () => {
     expect(
       await screen.findByText(/with their data: postgres\./),
     ).toBeVisible();
-    expect(screen.getByText(/size of the volume of versitygw/)).toBeVisible();
-    expect(screen.getByText(/do not fit into the limit/)).toBeVisible();
+    expect(
+      screen.getByText(/volume of versitygw can’t be resized/),
+    ).toBeVisible();
+    expect(screen.getByText(/exceed the storage limit/)).toBeVisible();
     await renderForm([formOf({})], {
       answers,
       initial: { ...before, removeData: true },
     });
     expect(
-      (await screen.findByText('deleted for good')).closest('li'),
+      (await screen.findByText('permanently deleted')).closest('li'),
     ).toHaveTextContent('The service postgres with all its data');
   });
 
@@ -127,11 +158,13 @@ describe('AgentWorkloadChanges', () => {
       initial: { ...FORM.answers, command: 'older', basis: '00000000' },
     });
     expect(
-      await screen.findByText(/^The form did not begin with/),
+      await screen.findByText(/^The current configuration differs/),
     ).toBeVisible();
     await press('Review');
     expect(await screen.findAllByText(/^Confirm that/)).not.toHaveLength(0);
-    await userEvent.click(screen.getByRole('checkbox', { name: /each line/ }));
+    await userEvent.click(
+      screen.getByRole('checkbox', { name: /every change/ }),
+    );
     await press('Review');
     expect(await screen.findByRole('button', { name: 'Create' })).toBeVisible();
   });
@@ -163,7 +196,9 @@ describe('AgentWorkloadChanges', () => {
       await screen.findByText('The cluster does not answer.'),
     ).toBeVisible();
     await press('Review');
-    expect(await screen.findAllByText(/^Wait until/)).not.toHaveLength(0);
+    expect(await screen.findAllByText(/^Wait for the list/)).not.toHaveLength(
+      0,
+    );
     expect(screen.queryByRole('button', { name: 'Create' })).toBeNull();
   });
 });

@@ -9,16 +9,8 @@ import { Readable } from '../shared/components/Readable';
 import { useText } from '../shared/hooks/useText';
 import { ChangeList } from './ChangeList';
 import { EnvironmentHints } from './EnvironmentHints';
-import {
-  type FormSources,
-  isVersion,
-  placeOf,
-  UNCONFIRMED,
-  UNREAD,
-} from './fieldProps';
-import { listChanges } from './listChanges';
-import { useExisting } from './useExisting';
-import { unusedServices } from './volumes';
+import { isVersion, UNCONFIRMED, UNREAD } from './fieldProps';
+import { type ChangeOptions, useChanges } from './useChanges';
 
 /** The task applies nothing then. It can still open a pull request. */
 const UNREADABLE = 'unreadable';
@@ -26,42 +18,17 @@ const UNREADABLE = 'unreadable';
 /** The value for something that does not exist yet. */
 const NEW = 'new';
 
-type Options = FormSources & {
-  /** Fields about the task, and not about what it makes. */
-  ignoredFields?: string[];
-  /** Fields that say where data is. */
-  dataFields?: string[];
-};
-
 /** Says what the form changes. The value is the version of what the user saw, or "new". */
 export const ChangesField = (
-  props: FieldExtensionComponentProps<string, Options>,
+  props: FieldExtensionComponentProps<string, ChangeOptions>,
 ) => {
-  const { name, schema, formData, formContext, onChange } = props;
-  const {
-    pipelineField,
-    ignoredFields = [],
-    dataFields = [],
-  } = props.uiSchema['ui:options'] ?? {};
+  const { schema, formData, onChange } = props;
+  const { pipelineField, dataFields = [] } = props.uiSchema['ui:options'] ?? {};
   const t = useText();
   const [isConfirmed, setConfirmed] = useState(false);
   const [opened] = useState(formData);
-  const query = useExisting(placeOf(props), pipelineField !== undefined);
+  const { query, answers, unused, changes } = useChanges(props);
   const { existing, refusal } = query.data ?? {};
-  const answers = formContext?.formData ?? {};
-  const unused = unusedServices(existing?.dataServices ?? [], answers);
-  const deletions = (answers.removeData ? unused : []).map(service => ({
-    field: 'removeData',
-    title: t('fields.changes.service', { service }),
-    before: t('fields.changes.kept'),
-    after: t('fields.changes.deleted'),
-  }));
-  const changes = existing
-    ? listChanges(existing.pages, [existing.form.answers, answers], {
-        yes: t('fields.changes.yes'),
-        no: t('fields.changes.no'),
-      }).filter(({ field }) => ![name, ...ignoredFields].includes(field))
-    : [];
   const losesData = changes.some(({ field }) => dataFields.includes(field));
   const isOutdated =
     existing !== undefined &&
@@ -82,7 +49,7 @@ export const ChangesField = (
         {({ hasEarlierRuns }) =>
           existing ? (
             <>
-              <ChangeList {...existing} changes={[...changes, ...deletions]} />
+              <ChangeList {...existing} changes={changes} />
               {isOutdated && (
                 <Alert severity="warning">{t('fields.changes.outdated')}</Alert>
               )}

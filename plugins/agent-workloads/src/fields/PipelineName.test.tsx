@@ -39,7 +39,7 @@ it('no list has two items with one name', async () => {
     userEvent.click(await screen.findByRole('button', { name }));
   await press('Review');
   expect(
-    await screen.findAllByText(/Two of them have the name “max_amount”/),
+    await screen.findAllByText(/The name “max_amount” is used twice/),
   ).not.toHaveLength(0);
   const [, second] = screen.getAllByRole('textbox', { name: 'Name' });
   await userEvent.type(second ?? document.body, '_2');

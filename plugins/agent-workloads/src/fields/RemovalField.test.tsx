@@ -6,7 +6,15 @@ import { page, renderForm } from '../__testUtils__/renderForm';
 
 const PLACE = { cluster: 'embedded', namespace: 'team-a' };
 const FORM = page(
-  { confirmation: { type: 'string', 'ui:field': 'AgentWorkloadRemoval' } },
+  {
+    confirmation: { type: 'string', 'ui:field': 'AgentWorkloadRemoval' },
+    summary: {
+      type: 'array',
+      items: { type: 'string' },
+      'ui:field': 'AgentWorkloadSummary',
+      'ui:options': { removal: true },
+    },
+  },
   ['confirmation'],
 );
 const show = (detail: object) =>
@@ -14,7 +22,12 @@ const show = (detail: object) =>
     answers: new Map([
       [
         '/environments/embedded/team-a',
-        { ...anEnvironment(), pipelines: ['refunds'], checks: [], ...detail },
+        {
+          ...anEnvironment(PLACE),
+          pipelines: ['refunds'],
+          checks: [],
+          ...detail,
+        },
       ],
     ]),
     initial: PLACE,
@@ -34,11 +47,12 @@ describe('AgentWorkloadRemoval', () => {
     });
     expect(await screen.findByRole('alert')).toHaveTextContent(
       [
-        'These runs wait for a decision, and end without it: first, second.',
-        '1 other run ends.',
-        'These schedules end: week.',
-        'These pipelines go: refunds.',
-        'Files in the bucket files stay.',
+        'Deletes the namespace team-a and everything in it, including databases and volumes. This can’t be undone.',
+        'Stops these runs, which are waiting for approval: first, second.',
+        'Stops 1 active run.',
+        'Deletes these schedules: week.',
+        'Deletes these pipelines: refunds.',
+        'Files in the bucket files are kept.',
       ].join(''),
     );
     await expectNoA11yProblems(container);
@@ -52,14 +66,21 @@ describe('AgentWorkloadRemoval', () => {
     await userEvent.click(box);
     await userEvent.paste(' team-a ');
     await press('Review');
+    expect(
+      await screen.findByRole('row', { name: /^Summary/ }),
+    ).toHaveTextContent(/can’t be undone.*first, second/);
     await press('Create');
-    expect(created).toHaveBeenCalledWith({ ...PLACE, confirmation: 'team-a' });
+    expect(created).toHaveBeenCalledWith(
+      expect.objectContaining({ ...PLACE, confirmation: 'team-a' }),
+    );
   });
 
   it('says that somebody may not remove the environment', async () => {
     await show({});
     expect(
-      await screen.findByText('You may not remove this environment.'),
+      await screen.findByText(
+        'You don’t have permission to remove this environment.',
+      ),
     ).toBeVisible();
   });
 });

@@ -4,7 +4,7 @@ import type { EnvironmentDetail } from '@agent-workloads/backstage-plugin-agent-
 import { Await } from '../shared/components/Await';
 import { Readable } from '../shared/components/Readable';
 import { useEnvironment } from '../shared/hooks/useEnvironments';
-import { useText } from '../shared/hooks/useText';
+import { type Text, useText } from '../shared/hooks/useText';
 import { type FieldProps, frameOf, placeOf } from './fieldProps';
 
 /** Says what ends with the chosen environment, and asks for its name. */
@@ -38,13 +38,18 @@ export const RemovalField = (props: FieldProps<string>) => {
   );
 };
 
-function WhatEnds({ environment }: { environment: EnvironmentDetail }) {
-  const t = useText();
+/** What the removal does. Without `environment`, only the general warning. */
+export function listRemovalEffects(
+  t: Text,
+  namespace: string,
+  environment?: EnvironmentDetail,
+): string[] {
+  const warning = t('fields.removal.warning', { namespace });
+  if (!environment?.content) return [warning];
   const { content, pipelines, bucket } = environment;
-  if (!content)
-    return <Alert severity="error">{t('fields.removal.refused')}</Alert>;
   const { waiting, running, schedules } = content;
-  const texts = [
+  return [
+    warning,
     waiting.length > 0 &&
       t('fields.removal.waiting', { names: waiting.join(', ') }),
     running > 0 && t('fields.removal.running', { count: running }),
@@ -56,6 +61,13 @@ function WhatEnds({ environment }: { environment: EnvironmentDetail }) {
       ? t('fields.removal.bucket', { bucket })
       : t('fields.removal.noBucket'),
   ].filter(text => text !== false);
+}
+
+function WhatEnds({ environment }: { environment: EnvironmentDetail }) {
+  const t = useText();
+  if (!environment.content)
+    return <Alert severity="error">{t('fields.removal.refused')}</Alert>;
+  const texts = listRemovalEffects(t, environment.namespace, environment);
   return (
     <Alert severity="warning" style={{ overflowWrap: 'anywhere' }}>
       {texts.map(text => (

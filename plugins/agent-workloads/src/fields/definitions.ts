@@ -11,6 +11,7 @@ import { ParametersField } from './ParametersField';
 import { PipelineName } from './PipelineName';
 import { PipelinePicker } from './PipelinePicker';
 import { RemovalField } from './RemovalField';
+import { SummaryField } from './SummaryField';
 import { UrlsField } from './UrlsField';
 import {
   validateChanges,
@@ -39,6 +40,22 @@ const sources =
         ]),
       ),
     );
+
+const changeOptions = (z: Zod) =>
+  sources(
+    'cluster',
+    'namespace',
+    'pipeline',
+  )(z).extend({
+    ignoredFields: z
+      .array(z.string())
+      .describe('Fields about the task, e.g. `delivery`')
+      .optional(),
+    dataFields: z
+      .array(z.string())
+      .describe('Fields whose change leaves data behind. People confirm it')
+      .optional(),
+  });
 
 export const clusterPicker = {
   name: 'AgentWorkloadClusterPicker',
@@ -116,21 +133,7 @@ export const changes = {
   validation: validateChanges,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: z =>
-      sources(
-        'cluster',
-        'namespace',
-        'pipeline',
-      )(z).extend({
-        ignoredFields: z
-          .array(z.string())
-          .describe('Fields about the task, e.g. `delivery`')
-          .optional(),
-        dataFields: z
-          .array(z.string())
-          .describe('Fields whose change leaves data behind. People confirm it')
-          .optional(),
-      }),
+    uiOptions: changeOptions,
   }),
 };
 export const pipelineName = {
@@ -162,4 +165,18 @@ export const draft = {
   name: 'AgentWorkloadDraft',
   component: DraftField,
   schema: makeFieldSchema({ output: z => z.null() }),
+};
+export const summary = {
+  name: 'AgentWorkloadSummary',
+  component: SummaryField,
+  schema: makeFieldSchema({
+    output: z => z.array(z.string()),
+    uiOptions: z =>
+      changeOptions(z).extend({
+        removal: z
+          .boolean()
+          .describe('Summarize the removal of the environment, not a change')
+          .optional(),
+      }),
+  }),
 };

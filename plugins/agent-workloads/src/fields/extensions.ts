@@ -31,4 +31,5 @@ export const formFields = [
   extension('named-list', 'namedList'),
   extension('removal', 'removal'),
   extension('draft', 'draft'),
+  extension('summary', 'summary'),
 ];

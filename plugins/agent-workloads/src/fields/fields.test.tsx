@@ -84,7 +84,7 @@ describe('the fields of a launching template', () => {
     await renderForm([PAGE], { environments });
     expect(
       await screen.findByText(
-        'You may not launch workloads in agent-workloads-demo.',
+        'You don’t have permission to launch workloads in agent-workloads-demo.',
       ),
     ).toBeVisible();
   });
@@ -121,9 +121,9 @@ it('the pages to look at become rows, and only valid ones pass', async () => {
       },
     }),
   ]);
-  await userEvent.click(await screen.findByRole('textbox', { name: 'Page 1' }));
+  await userEvent.click(await screen.findByRole('textbox', { name: 'URL 1' }));
   await userEvent.paste('https://a.test/ https://b.test/');
-  const second = screen.getByRole('textbox', { name: 'Page 2' });
+  const second = screen.getByRole('textbox', { name: 'URL 2' });
   await userEvent.type(second, '%2e%2e');
   expect(second).toBeInvalid();
   await press('Review');
@@ -154,15 +154,15 @@ it('only pipelines that take pages ask for them', async () => {
       initial: { ...place, pipeline: 'visual-analysis-template' },
     },
   );
-  const url = await screen.findByRole('textbox', { name: 'Page 1' });
+  const url = await screen.findByRole('textbox', { name: 'URL 1' });
   await press('Review');
-  expect(await screen.findAllByText('Add at least one page.')).not.toHaveLength(
+  expect(await screen.findAllByText('Add at least one URL.')).not.toHaveLength(
     0,
   );
   await userEvent.type(url, 'https://a.test/');
   await choose(/^Pipeline/, /Refunds/);
   expect(
-    await screen.findByText('This pipeline takes no pages.'),
+    await screen.findByText('This pipeline doesn’t take URLs.'),
   ).toBeVisible();
   await press('Review');
   await press('Create');
@@ -177,12 +177,12 @@ it('a generated template asks who else can decide if others are asked', async ()
   const { title, ...approval } = launchForm({ parameters: [] }).approval;
   const schema = { ...page({}).schema, ...approval, title };
   const { created } = await renderForm([{ title, schema }]);
-  await choose(/^When the time/, /^Ask others too$/);
+  await choose(/^On timeout/, /^Escalate$/);
   await press('Review');
   expect(
     await screen.findAllByText(/Choose at least one person or group\./),
   ).not.toHaveLength(0);
-  await press('Who else can decide then: []');
+  await press('Escalate to: []');
   await press('Review');
   await press('Create');
   expect(created).toHaveBeenCalledWith({

@@ -12,6 +12,7 @@ export interface LaunchTemplate extends Entity {
   spec: {
     type: string;
     owner: string;
+    presentation: JsonObject;
     parameters: JsonObject[];
     steps: [{ id: string; name: string; action: string; input: JsonObject }];
     output: JsonObject;
@@ -65,6 +66,7 @@ export function templateEntity(pipeline: PipelineView): LaunchTemplate {
     spec: {
       type: 'agent-workload',
       owner: ownerOf(pipeline.owner),
+      presentation: { buttonLabels: { createButtonText: 'Launch' } },
       parameters: [
         task,
         ...(parameters

@@ -39,7 +39,7 @@ export const examples = examplesOf(
         },
       ],
     },
-    'Only say what would be done': {
+    'Only report what would change': {
       cluster: 'embedded',
       namespace: 'team-a',
       path: 'environment',

@@ -252,7 +252,7 @@ describe('kubernetes:apply', () => {
       'Not everything was applied in embedded: 1 created, 1 failed, 1 skipped.',
       'ConfigMap team-a/two: no reason was given',
       'Applied, and left as it is: ConfigMap team-a/one (created).',
-      'Correct the reason and start the task again: what is there already is not made twice.',
+      'Correct the reason and start the task again: existing objects are not created twice.',
       'To undo it, delete what was created, last first: ConfigMap team-a/one.',
     ]);
     expect([...checkpoints.keys()]).toEqual([]);
@@ -297,7 +297,7 @@ describe('kubernetes:apply', () => {
       await new Promise(resolve => setTimeout(resolve, 5));
     controller.abort();
     expect((await ended)?.message).toBe(
-      'The task was cancelled. What was applied until then stays; start the task again to go on.',
+      'The task was cancelled. What was applied until then stays; start the task again to continue.',
     );
   });
 
@@ -378,12 +378,12 @@ describe('kubernetes:apply', () => {
     [
       'an address',
       { ...INPUT, cluster: 'https://10.0.0.1' },
-      'is an address; clusters are chosen by their names',
+      'is a URL; choose a cluster by its name',
     ],
     [
       'a cluster that can be none',
       { ...INPUT, cluster: '../x' },
-      'is no name of a cluster',
+      'is not a cluster name',
     ],
     [
       'two clusters',

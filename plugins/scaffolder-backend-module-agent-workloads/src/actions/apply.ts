@@ -93,7 +93,7 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
             )
             .optional(),
         dryRun: z =>
-          z.boolean().describe('Only say what would be done').optional(),
+          z.boolean().describe('Only report what would change').optional(),
       },
       output: {
         objects: z =>
@@ -122,7 +122,7 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
     handler: ctx =>
       plainly(
         ctx.signal,
-        'What was applied until then stays; start the task again to go on.',
+        'What was applied until then stays; start the task again to continue.',
         async () => {
           const { input } = ctx;
           const cluster = clusterOf(input);

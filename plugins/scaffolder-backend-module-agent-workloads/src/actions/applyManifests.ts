@@ -121,7 +121,7 @@ async function waitForReady(
     );
     if (gone)
       throw new ManifestsFailedError(
-        `Somebody removed the environment ${gone.name}. To make it again, open the form again.`,
+        `Someone removed the environment ${gone.name}. To recreate it, open the form again.`,
       );
     const failed = last.filter(({ state }) => state === 'Failed');
     const isMissing = last.some(({ state }) => state === 'Missing');

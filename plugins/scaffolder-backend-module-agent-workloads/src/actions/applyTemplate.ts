@@ -27,7 +27,7 @@ export const createApplyTemplateAction = (portal: Portal) =>
   createTemplateAction({
     id: 'argo:workflow-template:apply',
     description:
-      'Checks a WorkflowTemplate as the portal and Argo would, then applies it: it can be launched at once',
+      'Validates a WorkflowTemplate as the controller and Argo would, then applies it so that it can be launched',
     supportsDryRun: true,
     examples,
     schema: {
@@ -45,9 +45,9 @@ export const createApplyTemplateAction = (portal: Portal) =>
             .describe('To add: an object, or "name=value; name=value"')
             .optional(),
         failOnWarnings: z =>
-          z.boolean().describe('Refuse it for advice, too').optional(),
+          z.boolean().describe('Treat lint warnings as errors').optional(),
         dryRun: z =>
-          z.boolean().describe('Only say what would be done').optional(),
+          z.boolean().describe('Only report what would change').optional(),
         basis: z =>
           z
             .string()

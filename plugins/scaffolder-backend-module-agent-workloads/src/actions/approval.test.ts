@@ -164,7 +164,7 @@ it('goes on at once if the policy approves', async () => {
   ]);
 });
 
-it('ends while people decide, and gives what they approved after Retry', async () => {
+it('ends while the task waits for approval, and gives what they approved after Retry', async () => {
   const found = aPortal();
   const first = await run();
   expect(first.error?.message).toBe(

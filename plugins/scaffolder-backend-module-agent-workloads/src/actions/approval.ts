@@ -16,13 +16,13 @@ export const createApprovalAction = (options: ApprovalOptions) =>
   createTemplateAction({
     id: 'agent-workload:approval',
     description:
-      'Asks people or the policy before the template goes on. The next steps run only after an approval',
+      'Requests an approval. The next steps run only once it is approved',
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         title: z =>
-          z.string().min(1).max(1024).describe('What people decide about'),
+          z.string().min(1).max(1024).describe('Title of the request'),
         description: z => z.string().max(4096).optional(),
         ...proposalInput,
         approvers: z =>
@@ -32,12 +32,15 @@ export const createApprovalAction = (options: ApprovalOptions) =>
             .optional(),
         requiredApprovals: z => z.number().int().min(1).max(10).optional(),
         mustInclude: z =>
-          z.array(z.string()).describe('Groups that must take part').optional(),
+          z
+            .array(z.string())
+            .describe('Groups from each of which a member must approve')
+            .optional(),
         mode: z =>
           z
             .enum(['Manual', 'PolicyThenManual'])
             .describe(
-              'PolicyThenManual: the policy can approve alone; default: Manual, people always decide',
+              'PolicyThenManual lets the policy auto-approve. Default: Manual, which always needs approval',
             )
             .optional(),
         timeout: z =>
@@ -46,19 +49,21 @@ export const createApprovalAction = (options: ApprovalOptions) =>
             .int()
             .min(30)
             .max(604_800)
-            .describe('Seconds that people have; default: three days')
+            .describe('Approval timeout in seconds. Default: three days')
             .optional(),
         parameters: z =>
           z
             .record(z.any())
             .describe(
-              'Answers of the form that people and the policy see; default: all, without secrets',
+              'Form values that approvers and the policy see. Default: all except secrets',
             )
             .optional(),
         cluster: z =>
           z
             .string()
-            .describe("Where people are asked; default: the portal's config")
+            .describe(
+              'Where the request is created. Default: from app-config.yaml',
+            )
             .optional(),
         namespace: z => z.string().optional(),
         pipeline: z => z.string().optional(),
@@ -84,7 +89,7 @@ export const createApprovalAction = (options: ApprovalOptions) =>
     handler: ctx =>
       plainly(
         ctx.signal,
-        'If people were asked already, they can still decide.',
+        'If the approval was already requested, it stays open.',
         async () => {
           const act = ctx.isDryRun ? rehearse : decide;
           const { url, approved } = await act(options, ctx);

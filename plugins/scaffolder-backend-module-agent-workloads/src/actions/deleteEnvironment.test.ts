@@ -130,7 +130,7 @@ describe('agent-workload:environment:delete', () => {
     backend(removing);
     const { error } = await run({ input: { ...INPUT, timeout: 1 } });
     expect(error?.message).toBe(
-      'After 1 seconds team-a is not removed from embedded. Removing; Its workloads are being archived; still there: Pod team-a/web-0. Start the task again to go on, or look at what remains',
+      'After 1 seconds team-a is not removed from embedded. Removing; Its workloads are being archived; still there: Pod team-a/web-0. Start the task again to continue, or look at what remains',
     );
   });
 

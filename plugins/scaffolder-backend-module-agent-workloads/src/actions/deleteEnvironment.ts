@@ -34,7 +34,7 @@ export const createDeleteEnvironmentAction = (
         confirmation: z =>
           z
             .string()
-            .describe('What a person typed as the namespace; must be the same')
+            .describe('The namespace as the user typed it. Must match')
             .optional(),
         timeout: z =>
           z
@@ -54,13 +54,13 @@ export const createDeleteEnvironmentAction = (
     handler: ctx =>
       plainly(
         ctx.signal,
-        'What is deleted stays deleted, and the environment stays closed to launches; start the task again to go on, or set the environment up again to open it.',
+        'What is deleted stays deleted, and the environment stays closed to launches; start the task again to continue, or set the environment up again to open it.',
         async () => {
           const { input } = ctx;
           const { namespace, confirmation = namespace } = input;
           if (confirmation.trim() !== namespace)
             throw new InputError(
-              `The portal removed nothing: you typed "${confirmation}", but the namespace is "${namespace}". Start over, and type its name`,
+              `Nothing was removed: you typed "${confirmation}", but the namespace is "${namespace}". Start over, and type its name`,
             );
           const environment = {
             cluster: clusterOf(input),
@@ -115,7 +115,7 @@ export const createDeleteEnvironmentAction = (
               });
               if (!removed)
                 throw new TimedOutError(
-                  `After ${seconds} seconds ${environment.namespace} is not removed from ${environment.cluster}. ${lastStatus}. Start the task again to go on, or look at what remains`,
+                  `After ${seconds} seconds ${environment.namespace} is not removed from ${environment.cluster}. ${lastStatus}. Start the task again to continue, or look at what remains`,
                 );
             },
           });

@@ -24,7 +24,7 @@ export const examples = examplesOf(
         litellm: 'shared',
       },
     },
-    'An environment with a database and an object store of its own': {
+    'An environment with a database and its own S3 server': {
       cluster: 'embedded',
       values: {
         ...values,

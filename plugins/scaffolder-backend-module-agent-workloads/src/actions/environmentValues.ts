@@ -26,11 +26,11 @@ export const createEnvironmentValuesAction = (
     schema: {
       input: {
         cluster: z =>
-          z.string().min(1).describe("Cluster's name in the portal"),
+          z.string().min(1).describe('Name of the cluster in app-config.yaml'),
         values: z =>
           z
             .record(z.unknown())
-            .describe('What was answered; what may be left out may be empty'),
+            .describe('The form values. Optional ones may be empty'),
         services: z => {
           const source = z.enum(['shared', 'bring', 'install']);
           return z
@@ -41,7 +41,7 @@ export const createEnvironmentValuesAction = (
               litellm: source.optional(),
             })
             .describe(
-              'Where each service comes from: shared by the platform, brought (its address is among the values), or installed. Default: brought',
+              'Where each service comes from: shared by the platform, your own (with its URL in values), or installed. Default: bring',
             )
             .optional();
         },
@@ -49,7 +49,7 @@ export const createEnvironmentValuesAction = (
           z
             .string()
             .describe(
-              "If this is set, what exists and the answers do not show stays. The version that a person saw in the form, or empty for programs. These can't change the owner, and where files and checkpoints are",
+              "If set, existing settings that the form doesn't show are kept. The version that the user saw in the form, or empty for API clients, which can't change the owner or where files and checkpoints are stored",
             )
             .optional(),
       },
@@ -89,7 +89,7 @@ export const createEnvironmentValuesAction = (
         );
         if ('problems' in completed)
           throw new InputError(
-            `No environment can be made of these values. ${completed.problems.join(
+            `These values are not valid for an environment. ${completed.problems.join(
               '. ',
             )}`,
           );

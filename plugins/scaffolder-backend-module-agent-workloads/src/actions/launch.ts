@@ -25,12 +25,13 @@ export const createLaunchAction = (portal: Portal) =>
   createTemplateAction({
     id: 'agent-workload:launch',
     description:
-      'Launches an AI agent workload; it runs on its own and may wait at its gates for people',
+      'Launches an AI agent workload. It runs in the background and may wait for approval at its gates',
     supportsDryRun: true,
     examples,
     schema: {
       input: {
-        cluster: z => z.string().describe("Cluster's name in the portal"),
+        cluster: z =>
+          z.string().describe('Name of the cluster in app-config.yaml'),
         namespace: z => z.string().describe('Environment to run in'),
         name: z =>
           z
@@ -41,10 +42,9 @@ export const createLaunchAction = (portal: Portal) =>
         pipeline: z => z.string().describe('Name of the WorkflowTemplate'),
         pipelineKind: z =>
           z.enum(['WorkflowTemplate', 'ClusterWorkflowTemplate']).optional(),
-        objective: z =>
-          z.string().min(1).describe('What the agent should find out'),
+        objective: z => z.string().min(1).describe('What the agent should do'),
         targetUrls: z =>
-          z.array(z.string()).max(50).describe('Sites to look at').optional(),
+          z.array(z.string()).max(50).describe('URLs to visit').optional(),
         owner: z =>
           z
             .string()
@@ -62,7 +62,7 @@ export const createLaunchAction = (portal: Portal) =>
           z
             .string()
             .describe(
-              'Confidence from "0.00" to "1.00" at which the policy may approve alone',
+              'Confidence from "0.00" to "1.00" needed for auto-approval',
             )
             .optional(),
         opaPolicy: z => z.enum(['strict', 'permissive']).optional(),
@@ -74,18 +74,18 @@ export const createLaunchAction = (portal: Portal) =>
               requiredApprovals: z.number().int().min(1).max(10).optional(),
               mustInclude: z
                 .array(z.string())
-                .describe('Groups that must take part')
+                .describe('Groups from each of which a member must approve')
                 .optional(),
               allowSelfApproval: z.boolean().optional(),
               onTimeout: z.enum(['Reject', 'Hold', 'Escalate']).optional(),
               escalateTo: z
                 .array(z.string())
-                .describe('Who else can decide after the deadline')
+                .describe('Who can also approve after the timeout')
                 .optional(),
               threshold: z.string().optional(),
               opaPolicy: z.enum(['strict', 'permissive']).optional(),
             })
-            .describe("Who decides at the workload's gates")
+            .describe("Approval rules for the workload's gates")
             .optional(),
         timeouts: z =>
           z
@@ -94,7 +94,7 @@ export const createLaunchAction = (portal: Portal) =>
               suspendGate: z.number().int().optional(),
             })
             .describe(
-              "Seconds of work, and of waiting at a gate; default: 1800, and the pipeline's",
+              "Run timeout (default: 1800) and approval timeout (default: the pipeline's), in seconds",
             )
             .optional(),
       },
@@ -108,7 +108,7 @@ export const createLaunchAction = (portal: Portal) =>
     handler: ctx =>
       plainly(
         ctx.signal,
-        'If the workload was launched already, it goes on.',
+        'If the workload was already launched, it keeps running.',
         async () => {
           const { pipeline, pipelineKind, ...rest }: Input = ctx.input;
           const draft: LaunchRequest = {

@@ -130,7 +130,7 @@ export function applyFailure(
         .join(', ')}.`,
     );
   lines.push(
-    'Correct the reason and start the task again: what is there already is not made twice.',
+    'Correct the reason and start the task again: existing objects are not created twice.',
   );
   if (created.length > 0)
     lines.push(

@@ -238,7 +238,7 @@ describe('agent-workload:wait', () => {
     });
     setTimeout(() => controller.abort(), 100);
     await expect(slow.handler(context)).rejects.toThrow(
-      'The task was cancelled. The workload goes on; its page says how it ends.',
+      'The task was cancelled. The workload keeps running. Follow it on its page.',
     );
   });
 

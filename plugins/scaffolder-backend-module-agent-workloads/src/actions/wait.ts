@@ -34,7 +34,7 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
   createTemplateAction({
     id: 'agent-workload:wait',
     description:
-      'Waits until an AI agent workload waits for a decision, has completed or has failed',
+      'Waits until an AI agent workload needs approval, completes or fails',
     supportsDryRun: true,
     examples,
     schema: {
@@ -72,19 +72,19 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
             .string()
             .describe('The phase, or Rejected when its gate ended the run'),
         shown: z =>
-          z.string().describe('The word that people see, e.g. NothingFound'),
+          z.string().describe('The state that the UI shows, e.g. NothingFound'),
         gates: z =>
           z
             .array(z.object({ name: z.string(), deadline: z.string() }))
-            .describe('Gates that wait for a decision'),
-        message: z => z.string().describe('What the workload says of itself'),
+            .describe('Gates that are waiting for approval'),
+        message: z => z.string().describe('Status message of the workload'),
         url: z => z.string().describe("Path of the workload's page"),
       },
     },
     handler: ctx =>
       plainly(
         ctx.signal,
-        'The workload goes on; its page says how it ends.',
+        'The workload keeps running. Follow it on its page.',
         async () => {
           const { input, logger, signal } = ctx;
           const ref: WorkloadRef = {
@@ -186,7 +186,7 @@ function describe(workload: WorkloadDetail) {
 function explained(error: unknown, ref: WorkloadRef): unknown {
   if (!AuthenticationError.is(error)) return error;
   return new InputError(
-    `The sign-in of whoever started the task has run out, so the step can't look any longer. The workload goes on; see ${workloadPath(
+    `The credentials of the user who started the task have expired, so this step can't keep watching. The workload keeps running; see ${workloadPath(
       ref,
     )}, and use a shorter timeout`,
   );

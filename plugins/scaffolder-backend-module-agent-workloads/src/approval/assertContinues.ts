@@ -24,7 +24,7 @@ export function keepsFiles(config: Config): boolean {
 }
 
 /**
- * Throws if the task could not go on after a decision of people. It says so before anybody is asked, and not days later.
+ * Throws if the task could not continue after a decision of people. It says so before anybody is asked, and not days later.
  */
 export async function assertContinues(
   ctx: Pick<
@@ -53,10 +53,10 @@ export async function assertContinues(
     throw new InputError(
       `The form has secrets (${secrets.join(
         ', ',
-      )}). Backstage deletes them while people decide, and does not ask again. Use scaffolder.defaultEnvironment.secrets of the portal's config instead`,
+      )}). Backstage deletes them while the task waits for approval, and does not ask again. Use scaffolder.defaultEnvironment.secrets in app-config.yaml instead`,
     );
   if (!options.keepsFiles && (await readdir(ctx.workspacePath)).length > 0)
     throw new InputError(
-      'Steps before this one wrote files, and Backstage deletes them while people decide. Move this step before them, or set scaffolder.taskRecovery.workspaceProvider',
+      'Steps before this one wrote files, and Backstage deletes them while the task waits for approval. Move this step before them, or set scaffolder.taskRecovery.workspaceProvider',
     );
 }

@@ -174,7 +174,7 @@ function termsText({
   requiredApprovals,
 }: LaunchPreview['terms']): string {
   return [
-    mode === 'Manual' ? 'People decide' : 'The policy decides, or people do',
+    mode === 'Manual' ? 'Needs approval' : 'The policy may auto-approve',
     `approvals: ${requiredApprovals}`,
     `approvers: ${approvers.join(', ')}`,
     ...(mustInclude.length > 0

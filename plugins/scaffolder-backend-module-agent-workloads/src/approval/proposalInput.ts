@@ -27,7 +27,7 @@ export const proposalInput = {
     z
       .array(described(z, actions.items.properties))
       .min(1)
-      .describe('What the next steps do, as people should see it'),
+      .describe('What the next steps do, as shown to approvers'),
   questions: (z: typeof zod) =>
     z
       .array(

@@ -23,7 +23,7 @@ export function proposalOf(request: Asked): Proposal {
   for (const [, id] of outputsOf(proposal))
     if (RESERVED.includes(id))
       throw new InputError(
-        `Choose another id than ${id}. Backstage reserves it, so this task could not go on after an approval`,
+        `Choose another id than ${id}. Backstage reserves it, so this task could not continue after an approval`,
       );
   // JSON has no undefined fields.
   return JSON.parse(JSON.stringify(proposal));

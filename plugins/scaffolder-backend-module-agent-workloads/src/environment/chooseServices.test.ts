@@ -73,6 +73,6 @@ describe('chooseServices', () => {
         sources: { s3: 'shared' },
         shared: undefined,
       }),
-    ).toThrow('shares no object store in cluster other');
+    ).toThrow('shares no S3 storage in cluster other');
   });
 });

@@ -19,7 +19,7 @@ interface Service {
 /** Services of an environment, by their names in templates. */
 export const SERVICES = {
   s3: {
-    title: 'object store',
+    title: 'S3 storage',
     address: 's3Endpoint',
     install: 'installS3',
     beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority'],

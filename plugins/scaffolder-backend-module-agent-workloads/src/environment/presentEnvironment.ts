@@ -39,7 +39,7 @@ export async function readPresent(
   throw new InputError(
     `The environment ${
       ref.namespace
-    } exists, but the portal can't read it for you: ${
+    } exists, but Backstage can't read it for you: ${
       reasons.join('. ') || 'you may not change it'
     }`,
   );

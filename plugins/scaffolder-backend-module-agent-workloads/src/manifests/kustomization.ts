@@ -26,7 +26,7 @@ export function readKustomization(text: string, source: string): Kustomization {
   );
   if (foreign.length > 0)
     throw new InputError(
-      `${source}: the portal reads only resources, namespace and labels of a kustomization, not ${foreign.join(
+      `${source}: this action reads only resources, namespace and labels of a kustomization, not ${foreign.join(
         ', ',
       )}; render the folder in the template instead, or run kustomize and apply what it makes`,
     );

@@ -13,7 +13,7 @@ export function readLabels(
       const at = pair.indexOf('=');
       if (at < 1)
         throw new InputError(
-          `labels: "${pair}" is no label; write name=value, with ; between several`,
+          `labels: "${pair}" is not a label; write name=value, with ; between several`,
         );
       return [pair.slice(0, at).trim(), pair.slice(at + 1).trim()];
     });

@@ -58,7 +58,7 @@ class Reader {
   async #glob(pattern: string): Promise<WorkspaceObjects> {
     if (pattern.length > 256 || pattern.split('/').includes('..'))
       throw new InputError(
-        `path "${pattern}" is no pattern for files of the workspace; use e.g. manifests/**/*.yaml`,
+        `path "${pattern}" is not a valid pattern for workspace files; use e.g. manifests/**/*.yaml`,
       );
     const names = await globby(pattern, {
       cwd: this.#root,

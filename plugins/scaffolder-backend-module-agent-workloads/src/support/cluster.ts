@@ -12,7 +12,7 @@ export interface ClusterInput {
 /** Input schema of every action that works in one cluster. `clusterOf` reads it. */
 export const clusterInput = {
   cluster: (z: typeof zod) =>
-    z.string().describe("Cluster's name in the portal").optional(),
+    z.string().describe('Name of the cluster in app-config.yaml').optional(),
   clusterRef: (z: typeof zod) =>
     z
       .string()
@@ -30,11 +30,11 @@ export function clusterOf({ cluster, clusterRef }: ClusterInput): string {
   const name = cluster ?? named;
   if (!name)
     throw new InputError(
-      'No cluster is named; set cluster to the name that it has in the portal',
+      'No cluster is named; set cluster to its name in app-config.yaml',
     );
   if (!/^[\w.-]+$/.test(assertName(name)) || /^\.+$/.test(name))
     throw new InputError(
-      `"${name}" is no name of a cluster; the portal's page of workloads lists them`,
+      `"${name}" is not a cluster name; the Workloads page lists them`,
     );
   return name;
 }
@@ -48,7 +48,7 @@ function nameOf(clusterRef: string): string {
     }).name;
   } catch {
     throw new InputError(
-      `clusterRef "${clusterRef}" is no entity ref; write e.g. resource:default/production`,
+      `clusterRef "${clusterRef}" is not an entity ref; write e.g. resource:default/production`,
     );
   }
 }
@@ -56,7 +56,7 @@ function nameOf(clusterRef: string): string {
 function assertName(name: string): string {
   if (name.includes('://'))
     throw new InputError(
-      `"${name}" is an address; clusters are chosen by their names in the portal's config`,
+      `"${name}" is a URL; choose a cluster by its name in app-config.yaml`,
     );
   return name;
 }

@@ -1,0 +1,74 @@
+import { useEffect } from 'react';
+import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
+import { useEnvironment } from '../shared/hooks/useEnvironments';
+import { useText } from '../shared/hooks/useText';
+import { formatChangesTitle, listChangeWarnings } from './ChangeList';
+import { placeIn } from './fieldProps';
+import { differentLines } from './listChanges';
+import { listRemovalEffects } from './RemovalField';
+import { type ChangeOptions, useChanges } from './useChanges';
+
+/** The lines become part of the draft in the URL. */
+const MAX_VALUE_LENGTH = 120;
+
+type Props = FieldExtensionComponentProps<
+  string[],
+  ChangeOptions & { removal?: boolean }
+>;
+
+/**
+ * Renders nothing. The scaffolder's review can only show answers, so this field answers with what the template changes
+ * or removes.
+ */
+export const SummaryField = (props: Props) =>
+  props.uiSchema['ui:options']?.removal ? (
+    <RemovalSummary {...props} />
+  ) : (
+    <ChangeSummary {...props} />
+  );
+
+function RemovalSummary(props: Props) {
+  const t = useText();
+  const place = placeIn(
+    props.formContext?.formData,
+    props.uiSchema['ui:options'],
+  );
+  const { data } = useEnvironment(place);
+  useAnswer(props, listRemovalEffects(t, place.namespace ?? '', data));
+  return null;
+}
+
+function ChangeSummary(props: Props) {
+  const t = useText();
+  const { query, changes } = useChanges(props);
+  const { existing, refusal } = query.data ?? {};
+  const shorten = (text: string) =>
+    text.length > MAX_VALUE_LENGTH
+      ? `${text.slice(0, MAX_VALUE_LENGTH)}…`
+      : text || t('fields.changes.nothing');
+  const listLines = () => {
+    if (refusal !== undefined)
+      return [t('fields.changes.unreadable', { reason: refusal })];
+    if (!existing) return query.data ? [t('fields.changes.new')] : [];
+    const lines = [
+      ...changes.map(({ title, before, after }) => {
+        const texts = differentLines(before, after).map(shorten);
+        return `${title}: ${texts.join(' → ')}`;
+      }),
+      ...(existing.isOlder ? [t('fields.changes.renews')] : []),
+      ...listChangeWarnings(t, { ...existing, changes }),
+    ];
+    return lines.length > 0
+      ? [formatChangesTitle(t, existing.form), ...lines]
+      : [t('fields.changes.none')];
+  };
+  useAnswer(props, listLines());
+  return null;
+}
+
+function useAnswer({ formData = [], onChange }: Props, lines: string[]): void {
+  // After every render: if two fields change at the same time, one change gets lost in the form.
+  useEffect(() => {
+    if (formData.join('\n') !== lines.join('\n')) onChange(lines);
+  });
+}

@@ -1,0 +1,50 @@
+import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
+import { useText } from '../shared/hooks/useText';
+import { type FormSources, placeIn } from './fieldProps';
+import { type Answers, type Change, listChanges } from './listChanges';
+import { useExisting } from './useExisting';
+import { unusedServices } from './volumes';
+
+export type ChangeOptions = FormSources & {
+  /** Fields about the task, and not about what it makes. */
+  ignoredFields?: string[];
+  /** Fields that say where data is. */
+  dataFields?: string[];
+};
+
+/** Compares a form's answers with the environment or pipeline that exists. */
+export function useChanges<T>({
+  name,
+  formContext,
+  uiSchema,
+}: FieldExtensionComponentProps<T, ChangeOptions>): {
+  query: ReturnType<typeof useExisting>;
+  answers: Answers;
+  /** Services with data that nothing uses after the change. */
+  unused: string[];
+  changes: Change[];
+} {
+  const options: ChangeOptions = uiSchema['ui:options'] ?? {};
+  const ignored = [name, ...(options.ignoredFields ?? [])];
+  const t = useText();
+  const answers: Answers = formContext?.formData ?? {};
+  const query = useExisting(
+    placeIn(answers, options),
+    options.pipelineField !== undefined,
+  );
+  const { existing } = query.data ?? {};
+  const unused = unusedServices(existing?.dataServices ?? [], answers);
+  const edits = existing
+    ? listChanges(existing.pages, [existing.form.answers, answers], {
+        yes: t('fields.changes.yes'),
+        no: t('fields.changes.no'),
+      }).filter(({ field }) => !ignored.includes(field))
+    : [];
+  const deletions = (answers.removeData ? unused : []).map(service => ({
+    field: 'removeData',
+    title: t('fields.changes.service', { service }),
+    before: t('fields.changes.kept'),
+    after: t('fields.changes.deleted'),
+  }));
+  return { query, answers, unused, changes: [...edits, ...deletions] };
+}
