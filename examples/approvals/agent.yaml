@@ -1,4 +1,4 @@
-# An agent that proposes a template. No step follows the gate, because the portal runs what is approved.
+# An agent that proposes a template. No step follows the gate, because Backstage runs what is approved.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:
@@ -6,7 +6,7 @@ metadata:
   labels: { agent-workloads.io/pipeline: 'true' }
   annotations:
     agent-workloads.io/title: Propose a database
-    agent-workloads.io/description: Proposes a software template. The portal runs it after an approval.
+    agent-workloads.io/description: Proposes a software template, which runs once it is approved.
     agent-workloads.io/owner: group:default/platform
     agent-workloads.io/ends-at-gate: 'true'
 spec:

@@ -1,4 +1,4 @@
-# Asks for a decision that a program or a software template waits for. The portal holds what they ask, so no pod runs.
+# Handles approval requests from scripts, agents and software templates. The backend stores each request, so no pod runs.
 # See docs/how-to/ask-for-approval.md.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
@@ -7,7 +7,7 @@ metadata:
   labels: { agent-workloads.io/pipeline: 'true' }
   annotations:
     agent-workloads.io/title: Requests for approval
-    agent-workloads.io/description: Asks people or the policy for a program or a software template. Start that instead of this pipeline.
+    agent-workloads.io/description: Handles approval requests from scripts, agents and software templates. You don't launch it yourself.
     agent-workloads.io/owner: group:default/platform
     agent-workloads.io/launched-by: programs
     agent-workloads.io/ends-at-gate: 'true'
@@ -19,7 +19,7 @@ spec:
     parameters:
       - { name: portal_request, value: '' }
       - { name: portal_task, value: '' }
-      # For programs that launch a workload themselves: one JSON text in parts of at most 768 characters.
+      # For clients that launch a workload themselves: one JSON text in parts of at most 768 characters.
       - { name: request_01, value: '' }
       - { name: request_02, value: '' }
       - { name: request_03, value: '' }

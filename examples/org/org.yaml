@@ -1,4 +1,4 @@
-# Two people on two sides of the gate: Rita launches jobs, Adam approves them. Petra provides the place where they run.
+# Two people on two sides of the gate: Rita launches workloads, Adam approves them. Petra provides the place where they run.
 apiVersion: backstage.io/v1alpha1
 kind: User
 metadata:
@@ -49,7 +49,7 @@ kind: Group
 metadata:
   name: approvers
   title: Approvers
-  description: Decides whether an agent may go on
+  description: Reviews and approves what agents propose
 spec:
   type: team
   profile:

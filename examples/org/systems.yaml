@@ -12,7 +12,7 @@ kind: Component
 metadata:
   name: visual-analysis
   title: Visual Analysis
-  description: The pipeline that reads, photographs and summarises web sites
+  description: The pipeline that reads, screenshots and summarizes websites
   # Its page shows the runs of this pipeline.
   annotations:
     agent-workloads.io/cluster: embedded

@@ -1,4 +1,4 @@
-# An agent that proposes refunds. The policy or people decide, and the last step pays exactly what is approved.
+# An agent that proposes refunds. The policy allows the small ones, the large one needs approval, and the last step pays what is approved.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:
@@ -43,7 +43,7 @@ spec:
     activeDeadlineSeconds: 300
     script:
       image: '{{workflow.parameters.agent_image}}'
-      # If the program fails, the portal shows why.
+      # If the script fails, the run's page shows why.
       terminationMessagePolicy: FallbackToLogsOnError
       command: [node]
       env: [{ name: AGENT_DIR, value: /agent }]
@@ -96,10 +96,10 @@ spec:
             { id: 'T-4', customer: 'Lee', amount: 12, reason: 'A tent peg is bent.' },
             { id: 'T-5', customer: 'Ada', amount: 60, reason: 'The lamp is too bright.' },
           ];
-          // People can send a proposal back. This agent then proposes only small refunds.
+          // Approvers can send a proposal back. This agent then proposes only small refunds.
           const isSentBack = fs.existsSync(`${process.env.AGENT_DIR}/in/previous.json`);
           const proposed = complaints.filter(({ amount }) => !isSentBack || amount <= 500);
-          // With a schema, people can change the parameters.
+          // With a schema, approvers can edit the parameters.
           const amounts = { type: 'number', minimum: 1, maximum: 1000 };
           const schema = { type: 'object', properties: { amount: amounts }, required: ['amount'] };
           const questions = [{ id: 'voucher', text: 'Add a voucher to each refund?', type: 'boolean', default: false }];
@@ -109,7 +109,7 @@ spec:
             description: reason,
             parameters: { customer, amount, currency: 'EUR' },
             schema,
-            confidence: amount > 500 ? 0.7 : 0.98,
+            // The policy requires a confidence of 99% for what can't be undone, and 95% for the rest.
             destructive: amount > 500,
           }));
           const out = `${process.env.AGENT_DIR}/out`;

@@ -1,5 +1,5 @@
 # Reads all of one shop and proposes nothing destructive. So the data is complete enough for the threshold,
-# and the policy passes the gate by itself.
+# and the policy auto-approves the run.
 apiVersion: agent-workloads.io/v1alpha1
 kind: AgentWorkload
 metadata:

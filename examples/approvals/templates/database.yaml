@@ -1,10 +1,10 @@
-# An ordinary template. Agents and programs propose it, and the portal runs it after an approval.
+# An ordinary template. Agents and scripts propose it, and Backstage runs it once it is approved.
 apiVersion: scaffolder.backstage.io/v1beta3
 kind: Template
 metadata:
   name: database
   title: 'Example: new database'
-  description: A template without an approval of its own. Agents can propose it at a gate.
+  description: A template with no approval step. Agents can propose it at a gate.
   tags: [approval, example]
 spec:
   type: service
@@ -24,13 +24,13 @@ spec:
           default: small
           enum: [small, large]
         seconds:
-          title: Seconds that it takes
+          title: Duration in seconds
           type: integer
           default: 1
           minimum: 1
           maximum: 300
         fails:
-          title: Let it fail
+          title: Simulate a failure
           type: boolean
           default: false
   # Your own steps come here.

@@ -4,12 +4,12 @@ kind: Template
 metadata:
   name: approval-one-person
   title: 'Example: database with an approval'
-  description: A member of the platform team approves before the template goes on.
+  description: A member of the platform team approves before the template continues.
   tags: [approval, example]
 spec:
   type: service
   owner: group:default/platform
-  # The task has the button Retry. With it, people continue after the decision.
+  # Adds the Retry button, which continues the task after the decision.
   EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: startOver }
   parameters:
     - title: Describe the database

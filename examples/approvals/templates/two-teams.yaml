@@ -1,10 +1,10 @@
-# The policy approves small amounts alone. Above its limit, one person of each team must approve.
+# Small amounts are auto-approved. Above the policy's limit, one person of each team must approve.
 apiVersion: scaffolder.backstage.io/v1beta3
 kind: Template
 metadata:
   name: approval-two-teams
   title: 'Example: database that two teams approve'
-  description: Up to 100 EUR a month, the policy approves alone. Above that, two teams must approve.
+  description: Auto-approved up to 100 EUR a month. Above that, two teams must approve.
   tags: [approval, example]
 spec:
   type: service
