@@ -2,6 +2,7 @@
 /** Finds names that users write and that no schema lists. A release has those that its documents show. */
 
 const GUIDES = /^(README|docs\/(how-to|tutorial)\/.*)\.md$/;
+const REFERENCE = /^docs\/reference\/.*\.md$/;
 const READMES = /^(packages|plugins|templates)\/[^/]+\/README\.md$/;
 /** Each environment has a copy of this pipeline. */
 const PIPELINE = /^templates\/.*\/workflowtemplate\.yaml$/;
@@ -56,7 +57,9 @@ function findNames(files, isRelease) {
   const commands = commandsOf(files);
   return isRelease
     ? [
-        ...words.intersection(wordsOf(files, GUIDES, READMES, PIPELINE)),
+        ...words.intersection(
+          wordsOf(files, GUIDES, REFERENCE, READMES, PIPELINE),
+        ),
         ...commands.filter(showsCommand(textOf(files, GUIDES))),
       ]
     : [...words, ...commands];

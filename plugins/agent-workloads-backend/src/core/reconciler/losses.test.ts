@@ -24,7 +24,7 @@ import {
 } from '../../testUtils/reconcilerHarness';
 import { RequestStore } from '../../features/requests/RequestStore';
 
-/** docs/how-to/run-in-production.md promises these. */
+/** docs/how-to/back-up-and-restore.md promises these. */
 describe('a portal that lost', () => {
   it('its database goes on with waiting runs, and archives them again', async () => {
     const cluster = await waitingCluster();
