@@ -194,22 +194,20 @@ it.each(examples)('the example %s passes its tests', async name => {
   expect(results.filter(({ passed }) => !passed)).toEqual([]);
 });
 
-it('the test in the documents passes with the example that they name', async () => {
+it('the policy in the guide passes the test in the guide', async () => {
   const guide = readFileSync(
     join(EXAMPLES, '../../docs/how-to/write-a-policy.md'),
     'utf8',
   );
-  const [, tests = ''] = /```rego\n(package [\s\S]*?)```/.exec(guide) ?? [];
-  const name = 'amount-limit.rego';
-  const text = readFileSync(join(EXAMPLES, name), 'utf8');
+  const [text = '', tests = ''] = guide.match(/^package [^`]*/gm) ?? [];
   const results = await runTests(
     rego,
-    { name, text },
+    { name: 'guide.rego', text },
     { name: 'guide_test.rego', text: tests },
     signal,
   );
   expect(results).toEqual([
-    { name: 'test_people_decide_about_large_refunds', passed: true },
+    { name: 'test_large_refunds_need_approval', passed: true },
   ]);
 });
 

@@ -319,7 +319,7 @@ const hasJq = spawnSync('jq', ['--version']).status === 0;
       join(__dirname, '../../../../../docs/how-to/audit-decisions.md'),
       'utf8',
     );
-    const [, commands = ''] = /```sh\n(jq [^`]*)```/.exec(guide) ?? [];
+    const [, commands = ''] = /```sh\n *(jq [^`]*)```/.exec(guide) ?? [];
     const cwd = mkdtempSync(join(tmpdir(), 'audit-'));
     writeFileSync(join(cwd, 'record.sigstore.json'), JSON.stringify(body));
     execFileSync('sh', ['-ec', commands], { cwd });
