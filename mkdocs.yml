@@ -50,6 +50,8 @@ nav:
       - reference/backstage-actions.md
       - reference/mcp-server.md
       - reference/policies.md
+      - reference/notifications.md
+      - reference/signed-records.md
       - reference/visual-analysis.md
       - reference/models.md
       - reference/local-environment.md
@@ -60,6 +62,7 @@ nav:
       - reference/security.md
       - reference/performance.md
       - reference/compatibility.md
+      - reference/release-notes.md
       - reference/glossary.md
   - Contribute:
       - how-to/add-a-field.md
