@@ -1,12 +1,12 @@
-# Changes run from Monday to Thursday between 9:00 and 16:00. At other times, people decide.
-# The portal's config names the time zone.
+# Changes run from Monday to Thursday between 9:00 and 16:00. At other times, they need approval.
+# The time zone is set in app-config.
 package agent_workloads.gate
 
 # METADATA
-# title: People decide outside the time for changes
+# title: Require approval outside the change window
 default decision := {"verdict": "review", "reasons": [{
 	"code": "change-window",
-	"message": "It is not the time for changes.",
+	"message": "This is outside the change window (Monday to Thursday, 9:00 to 16:00).",
 	"wouldPass": "A run from Monday to Thursday between 9:00 and 16:00.",
 }]}
 

@@ -1,13 +1,13 @@
 package agent_workloads.gate
 
 # METADATA
-# title: Destructive actions never run, and people decide about actions that do not say what they are
+# title: Reject actions that can't be undone, and require approval for those that may not be reversible
 decision := {"verdict": "allow", "actions": [verdict |
 	some action in input.actions
 	not action.destructive == false
 	verdict := {"id": action.id, "verdict": judged(action), "reasons": [{
 		"code": "destructive",
-		"message": "The action is destructive, or does not say that it is not.",
+		"message": "This action isn't marked as reversible.",
 	}]}
 ]}
 

@@ -3,13 +3,13 @@ package agent_workloads.gate
 domains := {"shop.example", "partner.example"}
 
 # METADATA
-# title: The agent may write only to people at known domains
+# title: Reject messages to recipients outside the known domains
 decision := {"verdict": "allow", "actions": [verdict |
 	some action in input.actions
 	not is_known(object.get(action, ["parameters", "to"], ""))
 	verdict := {"id": action.id, "verdict": "deny", "reasons": [{
 		"code": "domain",
-		"message": "The address is not at a known domain.",
+		"message": "The recipient isn't at a known domain.",
 		"wouldPass": "An address at shop.example or partner.example.",
 	}]}
 ]}

@@ -1,7 +1,7 @@
 package agent_workloads.gate
 
 # METADATA
-# title: People look at the first run, and at the first one after a change of the steps
+# title: Require approval for the first run, and again whenever the steps change
 default decision := {"verdict": "review", "reasons": [{
 	"code": "first-run",
 	"message": "Nobody has approved a run with these steps yet.",

@@ -1,22 +1,22 @@
 # METADATA
-# title: May an agent go on without a person?
+# title: Can this run be auto-approved?
 # description: |
-#   The policy at the gate of an agent workload. `decision` is what the portal asks for: deny stops the run, review
-#   leaves it to people, allow lets it go on. One reason against it is enough; reasons say what would change the answer.
-#   Single actions can have another verdict than the run.
+#   The gate policy of agent workloads. The controller queries `decision`: deny rejects the run, review needs approval,
+#   and allow auto-approves it. One objection is enough, and an action can have a different verdict than the run.
+#   A reason's `message` is for approvers. Its `wouldPass` tells developers what would change the verdict.
 #
-#   Settings stand in data.agent_workloads.settings:
-#     allowed_domains: hosts that workloads may look at, `shop.example` or `*.shop.example`; absent or empty = all
-#     teams_may_overrule: the reasons that rules of teams may overrule, and the limits for a day; absent = none
+#   Settings are in data.agent_workloads.settings:
+#     allowed_domains: hosts that workloads may visit, `shop.example` or `*.shop.example`; absent or empty = all
+#     teams_may_overrule: the reasons that team rules may overrule, and their daily limits; absent = none
 package agent_workloads.gate
 
-# What a destructive action needs, whatever threshold the workload asks for.
+# The confidence that a destructive action needs, whatever threshold the workload asks for.
 destructive_threshold := 0.99
 
 # Above this share of failed pages there is nothing left to decide on.
 hopeless_failed_percent := 80
 
-# How many of the pages may fail before a person looks at it.
+# The share of pages that may fail before a run needs approval.
 failed_percent_limits := {"strict": 20, "permissive": 50}
 
 default verdict := "review"
@@ -49,8 +49,8 @@ frame := {"teamsMayOverrule": data.agent_workloads.settings.teams_may_overrule}
 nothing_proposed if input.nothingProposed == true
 
 # METADATA
-# title: A run goes on alone if the agent proposes nothing
-approvals contains {"code": "nothing-proposed", "message": "The agent proposed nothing."} if nothing_proposed
+# title: Auto-approve a run that proposes nothing
+approvals contains {"code": "nothing-proposed", "message": "Nothing was proposed."} if nothing_proposed
 
 # --- Confidence -------------------------------------------------------------------------------------------------
 
@@ -61,38 +61,38 @@ confidence := input.confidence if is_share(input.confidence)
 measures_completeness if input.confidenceBasis == "completeness"
 
 # METADATA
-# title: A run goes on alone if its confidence reaches the gate's threshold, and no other rule objects
+# title: Auto-approve if the confidence meets the threshold and no other rule objects
 approvals contains {"code": "confidence", "message": message} if {
 	not nothing_proposed
 	confidence >= threshold
-	message := concat("", [describe(confidence, ""), " From ", percent(threshold), " on, the policy decides alone."])
+	message := concat("", [describe(confidence, ""), ", which meets the required ", percent(threshold), "."])
 }
 
 # METADATA
-# title: People decide if the confidence of the proposal is below the gate's threshold
+# title: Require approval if the confidence is below the threshold
 reviews contains {
 	"code": "confidence-low",
-	"message": concat("", [describe(confidence, ""), " Below ", percent(threshold), ", people decide."]),
+	"message": below(describe(confidence, ""), threshold),
 	"wouldPass": concat("", [at_least(threshold), "."]),
 } if {
 	confidence < threshold
 }
 
 # METADATA
-# title: People decide if the agent reports no confidence
+# title: Require approval if no confidence is reported
 reviews contains {
 	"code": "confidence-unknown",
-	"message": "The agent reported no confidence between 0 and 1.",
+	"message": "No confidence was reported.",
 	"wouldPass": "A confidence from 0 to 1 in the proposal.",
 } if {
 	not confidence
 }
 
 # METADATA
-# title: People decide if the gate has no threshold
+# title: Require approval if the gate has no confidence threshold
 reviews contains {
 	"code": "threshold-unknown",
-	"message": "The gate's terms name no threshold between 0 and 1.",
+	"message": "No confidence threshold is set.",
 	"wouldPass": "A threshold from 0.00 to 1.00 in the workload.",
 } if {
 	not threshold
@@ -102,10 +102,10 @@ reviews contains {
 
 # Such a model can also lie about its confidence, and about what is destructive.
 # METADATA
-# title: People decide if a page from the internet can have told the model what to propose
+# title: Require approval if a web page could have manipulated the model
 reviews contains {
 	"code": "model-reads-internet",
-	"message": "A page from the internet can have told the model what to propose.",
+	"message": "A web page could have manipulated the model.",
 	"wouldPass": "Steps before the gate that do not reach both the internet and a model.",
 } if {
 	input.modelReadsInternet == true
@@ -113,44 +113,41 @@ reviews contains {
 
 # --- Proposed actions -------------------------------------------------------------------------------------------
 
-# Actions that people must look at. The others get the verdict of the run.
+# Actions that need approval. The others get the verdict of the run.
 actions := [{"id": action.id, "verdict": "review", "reasons": [reason]} |
 	some action in input.actions
 	reason := objection(action)
 ]
 
 # METADATA
-# title: People decide about what can't be undone, unless the confidence is at least 99 %
+# title: Require approval for an action that can't be undone, unless its confidence is at least 99%
 objection(action) := {
 	"code": "destructive-action",
-	"message": concat("", [compared(action), " Below ", percent(destructive_threshold), ", people decide about what can't be undone."]),
+	"message": concat("", ["This can't be undone. ", too_low(action, destructive_threshold)]),
 	"wouldPass": concat("", [at_least(destructive_threshold), " in the action and in the proposal."]),
 } if {
 	action.destructive == true
 	certainty(action) < destructive_threshold
 }
 
-# An action that does not say what it is needs as much for the strict policy.
+# The strict policy treats an action without the field "destructive" as destructive.
 # METADATA
-# title: At strict gates, people decide about an action that does not say whether it can be undone, unless the confidence is at least 99 %
+# title: At strict gates, require approval for an action that may not be reversible, unless its confidence is at least 99%
 objection(action) := {
 	"code": "destructive-unknown",
-	"message": concat("", [
-		"The agent does not say whether this can be undone. ", compared(action),
-		" Below ", percent(destructive_threshold), ", people decide then.",
-	]),
-	"wouldPass": "An action whose agent says if it can be undone, in the field \"destructive\".",
+	"message": concat("", ["This may not be reversible. ", too_low(action, destructive_threshold)]),
+	"wouldPass": "An action that says whether it can be undone, in the field \"destructive\".",
 } if {
 	needs_to_say(action)
 	certainty(action) < destructive_threshold
 }
 
-# Only the strict policy looks at every action for itself.
+# Only the strict policy checks each action separately.
 # METADATA
-# title: At strict gates, people decide about each action whose confidence is below the gate's threshold
+# title: At strict gates, require approval for each action whose confidence is below the threshold
 objection(action) := {
 	"code": "action-confidence-low",
-	"message": concat("", [compared(action), " Below ", percent(threshold), ", people decide."]),
+	"message": too_low(action, threshold),
 	"wouldPass": concat("", [at_least(threshold), " for each action."]),
 } if {
 	strictness == "strict"
@@ -165,20 +162,22 @@ needs_to_say(action) if {
 }
 
 # Names the number that is too low, and whose it is.
-compared(action) := describe(action.confidence, "") if {
+too_low(action, required) := below(describe(action.confidence, ""), required) if {
 	is_share(action.confidence)
 	action.confidence <= confidence
-} else := describe(confidence, " for the whole proposal") if {
+} else := below(describe(confidence, " for the whole proposal"), required) if {
 	is_share(action.confidence)
 	confidence < action.confidence
-} else := describe(confidence, "") if {
+} else := below(describe(confidence, ""), required) if {
 	not "confidence" in object.keys(action)
 	confidence >= 0
 } else := "No confidence was reported."
 
-describe(number, scope) := concat("", ["The data", scope, " is ", percent(number), " complete."]) if {
+below(fact, required) := concat("", [fact, ", below the required ", percent(required), "."])
+
+describe(number, scope) := concat("", ["Data", scope, " is ", percent(number), " complete"]) if {
 	measures_completeness
-} else := concat("", ["The reported confidence", scope, " is ", percent(number), "."])
+} else := concat("", ["Confidence", scope, " is ", percent(number)])
 
 at_least(number) := concat("", ["Data that is at least ", percent(number), " complete"]) if {
 	measures_completeness
@@ -203,7 +202,7 @@ default allowed_domains := []
 allowed_domains := data.agent_workloads.settings.allowed_domains
 
 # METADATA
-# title: If there is a list of allowed domains, a run for another site is rejected
+# title: Reject a run that visits a site outside the allowed domains, if any are set
 denials contains {
 	"code": "domain-not-allowed",
 	"message": concat("", ["The host \"", substring(host, 0, 120), "\" is not on the list of allowed domains."]),
@@ -274,10 +273,10 @@ reports_pages contains step if {
 }
 
 # METADATA
-# title: People decide if a step reports no usable number of pages
+# title: Require approval if a step reports no pages, or an invalid page count
 reviews contains {
 	"code": "pages-unknown",
-	"message": concat("", ["The step \"", step, "\" reported no usable number of pages, or none at all."]),
+	"message": concat("", ["The step \"", step, "\" reported no pages, or an invalid page count."]),
 	"wouldPass": "At least one page, and whole numbers in \"pages_total\" and \"pages_failed\".",
 } if {
 	some step in reports_pages
@@ -289,24 +288,21 @@ worst_failed_percent := max([failed_percent(step) | some step, _ in pages])
 hopeless_steps := {step | some step, _ in pages; more_failed_than(step, hopeless_failed_percent)}
 
 # METADATA
-# title: A run is rejected if more than 80 % of its pages failed
+# title: Reject a run if more than 80% of its pages failed
 denials contains {
 	"code": "pages-hopeless",
-	"message": concat("", [text(worst_failed_percent), " % of the pages failed: too little evidence to go on."]),
-	"wouldPass": concat("", ["At most ", text(hopeless_failed_percent), " % failed pages."]),
+	"message": concat("", [text(worst_failed_percent), "% of the pages failed, which leaves too little evidence."]),
+	"wouldPass": concat("", ["At most ", text(hopeless_failed_percent), "% failed pages."]),
 } if {
 	count(hopeless_steps) > 0
 }
 
 # METADATA
-# title: People decide if more than 20 % of the pages failed, at permissive gates 50 %
+# title: Require approval if more than 20% of the pages failed (50% at permissive gates)
 reviews contains {
 	"code": "pages-failed",
-	"message": concat("", [
-		text(worst_failed_percent), " % of the pages failed, more than the ",
-		text(failed_percent_limit), " % of the ", strictness, " policy.",
-	]),
-	"wouldPass": concat("", ["At most ", text(failed_percent_limit), " % failed pages."]),
+	"message": concat("", [text(worst_failed_percent), "% of the pages failed, above the limit of ", text(failed_percent_limit), "%."]),
+	"wouldPass": concat("", ["At most ", text(failed_percent_limit), "% failed pages."]),
 } if {
 	count(hopeless_steps) == 0
 	some step, _ in pages
@@ -347,7 +343,7 @@ whole(value) := to_number(value) if {
 text(number) := json.marshal(number)
 
 # A share in percent, with at most one decimal. Rounded down, so that too little never looks like enough.
-percent(number) := concat("", [text((tenths - rest) / 10), decimal(rest), " %"]) if {
+percent(number) := concat("", [text((tenths - rest) / 10), decimal(rest), "%"]) if {
 	tenths := floor((number * 1000) + 0.000000001)
 	rest := tenths % 10
 }

@@ -1,4 +1,4 @@
-# Runs the table in cases/data.json, which the plugin's tests run in the portal's engine, too.
+# Runs the table in cases/data.json, which the plugin's tests run in the built-in engine, too.
 package agent_workloads.gate_test
 
 import data.agent_workloads.cases
@@ -35,5 +35,5 @@ test_no_input_is_not_allow if {
 
 test_percent if {
 	written := [gate.percent(number) | some number in [0, 0.0000001, 0.29, 0.57, 0.9499, 0.955, 1]]
-	written == ["0 %", "0 %", "29 %", "57 %", "94.9 %", "95.5 %", "100 %"]
+	written == ["0%", "0%", "29%", "57%", "94.9%", "95.5%", "100%"]
 }
