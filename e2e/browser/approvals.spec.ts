@@ -39,7 +39,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
   await petra.getByRole('button', { name: /^Approve/ }).click();
   await expect(petra.getByText('You approved.')).toBeVisible();
   await expect(
-    petra.getByText('Approved. One click is left: Retry'),
+    petra.getByText('Approved. Select Retry to finish'),
   ).toBeVisible();
 
   const asker = await Person.signIn(new URL(rita.url()).origin, 'rita');

@@ -110,12 +110,13 @@ test('an environment is set up, a person launches there, another approves, both 
   await expect(step(rita, 'synthesis Not started')).toBeVisible();
 
   await openTab(rita, 'Gate');
-  await expect(rita.getByText('Review: people must decide')).toBeVisible();
-  await expect(rita.getByText(/, people decide/).first()).toBeVisible();
   await expect(
-    rita.getByText('You requested this run. Another person must decide.'),
+    rita.getByText(/^Data is \d+% complete|required 100%/).first(),
   ).toBeVisible();
-  await expect(rita.getByRole('button', { name: 'Approve' })).toBeDisabled();
+  await expect(
+    rita.getByText('You can’t approve your own request.'),
+  ).toBeVisible();
+  await expect(rita.getByRole('button', { name: /^Approve/ })).toBeHidden();
 
   await open(adam, `${run}/gate`);
   const evidence = adam.getByRole('region', { name: 'Evidence' });

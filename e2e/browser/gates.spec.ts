@@ -55,10 +55,12 @@ test('two people of different groups approve together, and one of them changes t
   });
   await open(adam, gate);
   // The page above it still grows, so a click could miss it.
-  await adam.locator('summary', { hasText: 'Who decides' }).press('Enter');
-  await expect(adam.getByText(/A member of .* must approve/)).toBeVisible();
+  await adam
+    .locator('summary', { hasText: 'Rules and details' })
+    .press('Enter');
+  await expect(adam.getByText(/member of .* must approve/)).toBeVisible();
   await approve(adam, 5);
-  await expect(adam.getByText(/The gate still waits/)).toBeVisible();
+  await expect(adam.getByText(/^Waiting for 1 approval/)).toBeVisible();
   await adam.getByRole('button', { name: 'Withdraw my approval' }).click();
   await expect(adam.getByText('withdrew their approval')).toBeVisible();
   await approve(adam, 5);
@@ -76,15 +78,13 @@ test('an approver asks another one, who sends the proposal back, and approves th
     approval: { approvers: [APPROVERS, PLATFORM] },
   });
   await open(petra, gate);
-  await petra.getByRole('button', { name: 'Ask somebody else' }).click();
-  await petra.getByRole('textbox', { name: 'Who should decide?' }).fill('adam');
+  await petra.getByRole('button', { name: 'Assign someone else' }).click();
+  await petra.getByRole('textbox', { name: 'Assignee' }).fill('adam');
   await petra.getByRole('option', { name: USERS.approver }).click();
-  await expect(petra.getByText(/should decide. Others can too/)).toBeVisible();
+  await expect(petra.getByText(/^Assigned to Adam Osei/)).toBeVisible();
 
   await open(adam, gate);
-  await expect(
-    adam.getByText('You should decide. Others can too.'),
-  ).toBeVisible();
+  await expect(adam.getByText('Assigned to you.')).toBeVisible();
   await adam
     .getByRole('textbox', { name: 'Comment' })
     .fill('Only small refunds, please');
@@ -98,7 +98,7 @@ test('an approver asks another one, who sends the proposal back, and approves th
   await expect(adam.getByText('You sent it back.')).toBeVisible();
 
   await expect(
-    adam.getByRole('region', { name: 'May this run continue?' }),
+    adam.getByRole('region', { name: 'What will happen' }),
   ).toContainText('Only small refunds, please');
   await expect(
     adam.getByRole('region', { name: '4 proposed actions' }),

@@ -109,7 +109,7 @@ test('people run an ended workload again, may not approve that themselves, and d
   await expect(step(adam, 'gate Waiting')).toBeVisible();
   await openTab(adam, 'Gate');
   await expect(
-    adam.getByText('You requested this run. Another person must decide.'),
+    adam.getByText('You can’t approve your own request.'),
   ).toBeVisible();
 
   await rita.getByRole('button', { name: 'More actions' }).click();

@@ -28,7 +28,7 @@ test('the requester reminds the approvers, and one decides on a phone with three
   const objective = await launch(rita, file =>
     file.replace('actions, questions', 'actions'),
   );
-  await expect(rita.getByText(/^This run waits for 1 approval/)).toBeVisible();
+  await expect(rita.getByText(/^Waiting for 1 approval/)).toBeVisible();
   await rita.getByRole('button', { name: 'Remind' }).click();
   await expect(rita.getByText(/^The reminder is on its way/)).toBeVisible();
   await openTab(rita, 'Gate');

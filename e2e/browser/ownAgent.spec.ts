@@ -10,10 +10,12 @@ test('an agent that is one file proposes refunds, and exactly the approved ones 
   await open(adam, `${pageOf(run)}/gate`);
   const actions = adam.getByRole('region', { name: '5 proposed actions' });
   await expect(actions).toContainText('Refund 45.5 EUR to Sam');
-  // The policy allows the small refunds. People decide about the large one.
-  await expect(actions.getByText('The policy allows it')).toHaveCount(4);
+  // The policy allows the small refunds. The large one needs approval.
+  await expect(
+    actions.getByText('Needs approval', { exact: true }),
+  ).toHaveCount(1);
   await expect(actions.getByRole('listitem').first()).toContainText(
-    /Refund 900 EUR to Kim.*People decide/,
+    /Refund 900 EUR to Kim.*Needs approval.*900.00 EUR/,
   );
   await adam.getByRole('checkbox', { name: 'Refund 900 EUR to Kim' }).click();
   await adam.getByRole('checkbox', { name: 'Refund 60 EUR to Ada' }).click();
@@ -24,9 +26,7 @@ test('an agent that is one file proposes refunds, and exactly the approved ones 
   await adam.getByRole('button', { name: 'Apply' }).click();
   await choose(adam, /Add a voucher/, 'Yes');
   await expect(
-    adam.getByText(
-      'Runs 3 actions. Total 62.00 EUR. 2 are excluded. 1 is changed.',
-    ),
+    adam.getByText('Total 62.00 EUR · 2 excluded · 1 edited'),
   ).toBeVisible();
   await adam.getByRole('button', { name: 'Approve 3 actions' }).click();
   await expect(adam.getByText('You approved.')).toBeVisible();
@@ -34,20 +34,17 @@ test('an agent that is one file proposes refunds, and exactly the approved ones 
   const outcome = adam.getByRole('region', { name: 'What was done' });
   await expect(outcome.getByText('Done', { exact: true })).toHaveCount(3);
   await openTab(adam, 'Overview');
-  await expect(outcome).toContainText('Total 62.00 EUR.');
+  await expect(outcome).toContainText('Total 62.00 EUR');
   await expect(outcome).toContainText(
-    /Refund 45.5 EUR to Sam\s*Changed\s*Amount\s*45.5 → 30/,
+    /Refund 45.5 EUR to Sam\s*Edited\s*Amount\s*45.5 → 30/,
   );
   await expect(outcome).toContainText(
     /Not done\s*Refund 900 EUR to Kim\s*Excluded by Adam Osei/,
   );
   await step(adam, 'pay Succeeded').click();
-  await openTab(adam, 'Timeline');
-  await expect(
-    adam.getByRole('tabpanel').getByText('gate', { exact: true }).first(),
-  ).toBeVisible();
-  await openTab(adam, 'Events');
-  await expect(adam.getByRole('tabpanel')).toContainText('gate');
+  await openTab(adam, 'Details');
+  for (const name of ['Timeline', /events$/i])
+    await expect(adam.getByRole('region', { name })).toContainText('gate');
   await openTab(adam, 'Logs');
   const log = adam.getByRole('log');
   await expect(log).toContainText('Paid 20 EUR and a voucher to Noor for T-1');
@@ -64,9 +61,7 @@ test('what an attempt has paid is not paid again, unless a person asks for it', 
     await applyRefunds(file => file.replace('actions, questions', 'actions')),
   );
   await open(adam, `${pageOf(run)}/gate`);
-  await adam
-    .getByRole('button', { name: 'Approve 5 actions, 1 destructive' })
-    .click();
+  await adam.getByRole('button', { name: 'Approve 5 actions' }).click();
   const outcome = adam.getByRole('region', { name: 'What was done' });
   await expect(outcome.getByText('Done', { exact: true })).toHaveCount(5);
 

@@ -46,7 +46,7 @@ test('a person changes the limit of a policy, sees the effect on past gates, and
   await expect(async () => {
     await petra.getByRole('button', { name: 'Try', exact: true }).click();
     await expect(
-      petra.getByText('1 of 1 gate would have passed automatically.'),
+      petra.getByText('1 of 1 gate would have been auto-approved.'),
     ).toBeVisible({ timeout: 5_000 });
   }).toPass();
   await expect(petra.getByText('All 5 tests passed.')).toBeVisible();
@@ -54,10 +54,7 @@ test('a person changes the limit of a policy, sees the effect on past gates, and
   await save(petra);
 
   await open(adam, `${pageOf(await runRefunds(pipeline))}/gate`);
-  await expect(
-    adam.getByText('Allow: the run may continue without people'),
-  ).toBeVisible();
-  await expect(adam.getByText('The policy approved alone.')).toBeVisible();
+  await expect(adam.getByText('Auto-approved by the policy.')).toBeVisible();
   const outcome = adam.getByRole('region', { name: 'What was done' });
   await expect(outcome.getByText('Done', { exact: true })).toHaveCount(5);
 });

@@ -49,14 +49,21 @@ test('one call asks, and the webhook has the edited answer', async ({
     const rita = await aRequester();
     const { id, url } = await ask(rita, {
       actions: [aDatabase({ name: 'shop' }), { id: 'own', title: 'Tell Sam' }],
-      files: [{ name: 'plan.md', text: 'The shop has **grown**.' }],
+      files: [
+        {
+          name: 'plan.md',
+          text: 'The shop has **grown**. See the [chart](https://shop.example/chart).',
+        },
+      ],
       webhook: `${HOOK.origin}/answers`,
     });
     await openGate(adam, url);
     await expect(adam.getByText('The shop has grown.')).toBeVisible();
-    await expect(adam.getByText(/what is behind one can change/)).toBeVisible();
     await expect(
-      adam.getByText('The portal runs the template “Example: new database”'),
+      adam.getByText(/linked pages, which can change/),
+    ).toBeVisible();
+    await expect(
+      adam.getByText('Backstage runs the template “Example: new database”'),
     ).toBeVisible();
     await adam.getByRole('button', { name: /^Edit/ }).click();
     await adam.getByRole('textbox', { name: /^Name/ }).fill('shop-eu');
@@ -86,9 +93,7 @@ test('one call asks, and the webhook has the edited answer', async ({
       ...{ name: 'shop-eu', size: 'small', seconds: 1, fails: false },
       createdBy: 'user:default/adam',
     });
-    await expect(
-      adam.getByText('Left to the program that asked'),
-    ).toBeVisible();
+    await expect(adam.getByText('Left to the requester')).toBeVisible();
 
     const record = await rita.ask(
       `/agent-workloads/workloads/embedded/agent-workloads-demo/${id}/attempts/1/gates/${gate?.nodeId}/attestation`,

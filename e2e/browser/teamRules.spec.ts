@@ -55,17 +55,17 @@ test('three clicks from the gate let a small refund pass alone', async ({
   await endOf(rita, large.id);
 
   await openGate(petra, (await asks([refund(13)])).url);
-  await petra.getByText('Rules that count here').click();
+  await petra.getByText('Rules and details').click();
   await expect(
     petra.getByText(/confidence of the proposal is below/),
   ).toBeVisible();
-  await petra.getByRole('link', { name: 'See the rules' }).click();
+  await petra.getByRole('link', { name: 'Open the policy' }).click();
   await click(petra, 'Amount limit');
   await expect(
-    petra.getByText(/1 of the last 2 gates would still wait/),
+    petra.getByText(/1 of the last 2 gates would still need approval/),
   ).toBeVisible();
   await click(petra, 'Save');
-  await expect(petra.getByText('Counts', { exact: true })).toBeVisible();
+  await expect(petra.getByText('Active', { exact: true })).toBeVisible();
 
   await afterThisSecond();
   const { id } = await asks([refund(14)]);
@@ -95,9 +95,9 @@ test('an approver asks for an offered rule, and it counts after its own gate', a
   await openGate(adam, (await asks([refund(25)])).url);
   await approve(adam);
   await expect(
-    adam.getByText(/all 12 actions “Refund …” up to 60.00 EUR/),
+    adam.getByText(/All 12 “Refund …” actions up to 60.00 EUR/),
   ).toBeVisible();
-  await click(adam, 'Ask for this rule');
+  await click(adam, 'Request this rule');
   const link = adam.getByRole('link', { name: 'Open the request' });
   await openGate(petra, PORTAL + (await link.getAttribute('href')));
   await expect(petra.getByText('pass_alone').first()).toBeVisible();
@@ -138,12 +138,14 @@ test('sixty actions fit on one screen, and allowed ones do not wait', async ({
   });
   await adam.setViewportSize({ width: 1440, height: 900 });
   await openGate(adam, url);
-  await expect(adam.getByText('4 actions are done. 5 need you.')).toBeVisible();
-  const folded = adam.getByText(/^55 that the policy allows/);
+  await expect(
+    adam.getByText('4 auto-approved actions are done. 5 need approval.'),
+  ).toBeVisible();
+  const folded = adam.getByText(/^55 allowed by policy/);
   await expect(folded).toContainText('510.00 EUR');
   const section = await adam.getByRole('region', { name: /60/ }).boundingBox();
   expect(section?.height).toBeLessThan(800);
-  await expect(adam.getByText(/do not undo what has run/)).toBeVisible();
+  await expect(adam.getByText(/don’t undo what has already run/)).toBeVisible();
 
   await adam.getByRole('textbox', { name: /Comment/ }).fill('Too much');
   await click(adam, 'Reject');

@@ -161,7 +161,7 @@ export const PAGES: Shown[] = [
   {
     name: 'run-waiting',
     ...asAdam,
-    path: own(pathOf(RUNS.waiting)),
+    path: own(`${pathOf(RUNS.waiting)}/overview`),
     says: 'scraper',
   },
   {
@@ -235,7 +235,7 @@ export const PAGES: Shown[] = [
     name: 'gate-none',
     ...asRita,
     path: own(`${pathOf(RUNS.failed)}/gate`),
-    says: 'This run ended, and no gate asked for a decision.',
+    says: 'This run ended without reaching a gate',
   },
   {
     name: 'timeline',

@@ -89,11 +89,11 @@ describe('a run that the policy leaves to people', () => {
       });
       await openTab(hers, 'Gate');
       await expectPage(
-        hers.getByText('Review: people must decide'),
+        hers.getByText('You can’t approve your own request.'),
       ).toBeVisible(PATIENT);
       await expectPage(
-        hers.getByRole('button', { name: 'Approve' }),
-      ).toBeDisabled();
+        hers.getByRole('button', { name: /^Approve/ }),
+      ).toBeHidden();
       await picture(hers, 'gate-requester');
       const refused = await rita.decide(at, 'approve', 'My own.');
       expect(refused.status).toBe(403);

@@ -48,7 +48,7 @@ it.each([
 it.each([
   ['![Sales](gone.png)', /^Sales \(the page shows only pictures that the run/],
   ['![](gone.png)', /^gone.png \(the page shows only pictures that the run/],
-  ['![Sales](chart.svg)', /^Sales \(the page shows only PNG, JPEG and WebP/],
+  ['![Sales](chart.svg)', /^Sales \(only PNG, JPEG and WebP/],
   ['<img src="https://x.test/a.png" alt="Sales">', /^Sales \(the page shows/],
   ['<img src="data:image/png;base64,AA" alt="Sales">', /^Sales \(the page/],
   ['<img srcset="//x.test/a.png" alt="Sales">', /^Sales \(the page shows/],

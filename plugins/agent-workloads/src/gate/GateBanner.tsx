@@ -1,8 +1,6 @@
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useNow } from '../shared/hooks/useNow';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
-import { timeLeft } from '../shared/format/time';
+import { TimeLeft } from '../shared/components/Times';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { toneColor, toneTint } from '../shared/theme/toneColors';
 import { ToneIcon } from '../shared/components/ToneIcon';
@@ -47,9 +45,7 @@ export const GateBanner = (props: {
   const { workload, gate } = props;
   const t = useText();
   const classes = useStyles();
-  const say = useTimeWords();
   const links = useLinks();
-  const left = timeLeft(gate.deadline, useNow());
   const view = workload.gateHistory.find(
     ({ nodeId }) => nodeId === gate.nodeId,
   );
@@ -61,8 +57,8 @@ export const GateBanner = (props: {
       <span className={classes.text}>
         {view && !gate.waitingForMe && needsOthers(view) ? (
           <RefText
-            text={t('workload.banner.waitingFor', {
-              missing: view.missing.join(t('launch.terms.and')),
+            text={t('gate.waitingFor', {
+              missing: view.missing.join(t('gate.and')),
             })}
           />
         ) : (
@@ -77,9 +73,7 @@ export const GateBanner = (props: {
         <span>{t('workload.banner.gate', { gate: gate.name })}</span>
       )}
       <span className={classes.left} aria-live="off">
-        {left === undefined
-          ? t('workload.banner.late')
-          : t('workload.banner.left', { left: say.duration(left) })}
+        <TimeLeft deadline={gate.deadline} />
       </span>
       <div className={classes.actions}>
         {view && <RemindButton workload={workload} gate={view} />}

@@ -8,6 +8,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { ApproverProblems } from './decision/ApproverProblems';
 import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
 
 const STYLE = { marginBottom: 16, overflowWrap: 'anywhere' } as const;
@@ -38,6 +39,7 @@ export const GateNotices = (props: {
       {gate.policy?.reasons.some(({ code }) => code === LEFT_OVER) && (
         <LeftOverPolicyNotice workload={workload} />
       )}
+      <ApproverProblems problems={gate.approverProblems} />
       {warnings.map(warning => (
         <Alert key={warning} severity="warning" style={STYLE}>
           {warning}

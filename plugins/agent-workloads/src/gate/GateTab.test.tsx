@@ -31,7 +31,7 @@ const WORKLOAD = {
 };
 const GATE = '/embedded/agent-workloads-demo/competitor-analysis/gate';
 const NOW = Date.now();
-const APPROVE = 'Approve 2 actions, 1 destructive';
+const APPROVE = 'Approve 2 actions';
 
 /** Files that an agent wrote for its approvers, in place of the recorded ones. */
 function ownEvidence(): ArtifactView[] {
@@ -78,23 +78,27 @@ describe('GateTab', () => {
     expect(await screen.findByText(/1 step failed:/)).toHaveTextContent(
       '1 step failed: page(1:2)',
     );
-    expect(screen.getByText(/nothing runs until it answers/)).toBeVisible();
+    expect(screen.getByText(/nothing runs until it responds/)).toBeVisible();
   });
 
-  it('says what is asked, from whom, and what the policy says', async () => {
-    await renderPages(GATE, { artifacts });
+  it('says who asks and why, and keeps terms and advice out of the way', async () => {
+    const { container } = await renderPages(GATE, { artifacts });
     expect(
-      await screen.findByText('May this run continue?'),
-    ).toBeInTheDocument();
-    expect(
-      screen.getByText(/^This gate needs 1 approval from/),
-    ).toHaveTextContent('group:default/risk.');
-    expect(screen.getByText('Review: people must decide')).toBeInTheDocument();
-    expect(
-      screen.getByText('The policy would allow: a confidence of 0.95 or more'),
-    ).toBeInTheDocument();
+      await screen.findByText(/^Needs approval\. The confidence 0.91 is below/),
+    ).toBeVisible();
+    expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(
+      'Compare the prices of both outdoor shops.',
+    );
+    expect(container.querySelector('header')).toHaveTextContent(
+      /user:default\/ada asks.* left/,
+    );
+    const { evidenceDigest } = aGate(NOW);
+    expect(screen.queryByText(evidenceDigest)).toBeNull();
+    await userEvent.click(screen.getByText('Rules and details'));
+    expect(await screen.findByText(evidenceDigest)).toBeVisible();
+    expect(screen.getByText('91%')).toBeVisible();
+    expect(container).not.toHaveTextContent('a confidence of 0.95 or more');
     const evidence = await screen.findByRole('region', { name: 'Evidence' });
-    expect(await within(evidence).findByText('91 %')).toBeInTheDocument();
     expect(
       within(evidence).getAllByRole('button', { name: /^Open http/ }),
     ).toHaveLength(2);
@@ -110,8 +114,8 @@ describe('GateTab', () => {
       });
     await renderPages(GATE, { artifacts });
     const tile = await screen.findByText('Data completeness');
-    expect(tile.nextElementSibling).toHaveTextContent('91 %');
-    expect(screen.getAllByText('Data 70 % complete')[0]).toBeVisible();
+    expect(tile.nextElementSibling).toHaveTextContent('91%');
+    expect(screen.getAllByText('Data 70% complete')[0]).toBeVisible();
   });
 
   it('asks only for the run, its steps and its files when the run changes', async () => {
@@ -154,7 +158,7 @@ describe('GateTab', () => {
     // The content decides, not the name.
     expect(await within(evidence).findByText(/rollout restart/)).toBeVisible();
     expect(
-      await within(evidence).findAllByText(/can’t show this kind of file/),
+      await within(evidence).findAllByText(/kind of file can’t be previewed/),
     ).toHaveLength(1);
     expect(
       await within(evidence).findByText('+Refunds within 30 days'),
@@ -213,17 +217,13 @@ describe('GateTab', () => {
     const [first, last] = within(section)
       .getAllByRole('checkbox')
       .map(box => box.closest('li'));
-    expect(first).toHaveTextContent('The policy denies it');
-    expect(first).toHaveTextContent(
-      'The policy would allow: a confidence of 0.95 or more',
-    );
+    expect(first).toHaveTextContent('Rejected by policy');
+    expect(first).toHaveTextContent('It is below');
     expect(
       screen.getByRole('checkbox', { name: 'Refund 900 EUR to Kim' }),
     ).toBeDisabled();
-    expect(last).toHaveTextContent('The policy allows it');
-    expect(
-      await screen.findByText('Runs 1 action. 1 is excluded.'),
-    ).toBeInTheDocument();
+    expect(last).not.toHaveTextContent(/policy|approval/);
+    expect(await screen.findByText('1 excluded')).toBeInTheDocument();
   });
 
   it('lets nobody approve an invalid proposal, and says why', async () => {
@@ -234,7 +234,9 @@ describe('GateTab', () => {
       expect(screen.getByRole('button', { name: 'Approve' })).toBeDisabled(),
     );
     expect(screen.getByRole('button', { name: 'Reject' })).toBeEnabled();
-    expect(screen.queryByText(/proposed action/)).toBeNull();
+    expect(
+      screen.queryByRole('region', { name: /proposed action/ }),
+    ).toBeNull();
   });
 
   it('says which approvers are missing', async () => {
@@ -270,7 +272,7 @@ describe('GateTab', () => {
         onPage: true,
       },
     ]);
-    expect(await screen.findByText('This gate is closed.')).toBeInTheDocument();
+    expect(await screen.findByText('What was proposed')).toBeInTheDocument();
     expect(screen.queryByRole('textbox', { name: 'Comment' })).toBeNull();
   });
 
@@ -383,7 +385,7 @@ describe('GateTab', () => {
     await userEvent.type(await comment(), 'Only for the first.');
     await userEvent.click(screen.getByRole('button', { name: APPROVE }));
     await userEvent.click(
-      await screen.findByRole('link', { name: /second-gate$/ }),
+      await screen.findByRole('link', { name: 'Next approval' }),
     );
     expect(
       await screen.findByRole('button', { name: /second-gate · Waiting/ }),
@@ -400,7 +402,9 @@ describe('GateTab', () => {
     await userEvent.click(reject);
     const comment = screen.getByRole('textbox', { name: 'Comment' });
     expect(comment).toHaveFocus();
-    expect(comment).toHaveAccessibleDescription('Say what is wrong.');
+    expect(comment).toHaveAccessibleDescription(
+      'Add a comment to explain why.',
+    );
     expect(api.sent('/decisions')).toEqual([]);
     await userEvent.type(
       screen.getByRole('textbox', { name: 'Comment' }),
@@ -413,15 +417,16 @@ describe('GateTab', () => {
   });
 
   it.each([
-    ['self-approval', 'You requested this run. Another person must decide.'],
+    ['self-approval', 'You can’t approve your own request.'],
     ['not-approver', 'You are not an approver of this gate.'],
     ['policy-only', 'Only the policy decides at this gate.'],
-    ['expired', 'The time for this gate is up.'],
+    ['expired', 'The deadline has passed.'],
   ] as const)('says before the click: %s', async (code, words) => {
     await renderPages(GATE, gateWith({ viewer: { mayDecide: false, code } }));
     expect(await screen.findByText(words)).toBeInTheDocument();
-    expect(screen.getByRole('button', { name: APPROVE })).toBeDisabled();
-    expect(screen.getByRole('button', { name: 'Reject' })).toBeDisabled();
+    expect(
+      screen.queryByRole('button', { name: /^Approve|Reject/ }),
+    ).toBeNull();
   });
 
   it('shows the backend’s words for a code that it does not know', async () => {
@@ -507,8 +512,8 @@ describe('GateTab', () => {
     });
 
     it.each([
-      ['listArtifacts', 'The page could not load the evidence', 'Screenshots'],
-      ['getAttempt', /^The page could not load the facts/, 'Facts'],
+      ['listArtifacts', 'Couldn’t load the evidence', 'Files and screenshots'],
+      ['getAttempt', /^Couldn’t load the step results/, 'Step results'],
     ] as const)('asks when %s fails', async (call, words, name) => {
       const failing = jest
         .spyOn(RecordedPortal.prototype, call)

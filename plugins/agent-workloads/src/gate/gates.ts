@@ -1,5 +1,4 @@
 import {
-  type DecisionView,
   gateEndText,
   type GateView,
   type NodeView,
@@ -122,26 +121,11 @@ export function commentProblem(
     : undefined;
 }
 
-/** The approvals with a comment, if several people approved. The outcome has room for only one comment. */
-export function approvalComments({
-  outcome,
-  decisions,
-}: GateView): readonly DecisionView[] {
-  if (outcome?.state !== 'Approved' || outcome.by.length < 2) return [];
-  const approvals = new Map(
-    decisions
-      .filter(({ decision }) => decision === 'approve')
-      .map(one => [one.by, one]),
-  );
-  return [...approvals.values()].filter(
-    ({ by, comment }) => comment && outcome.by.includes(by),
-  );
-}
-
-/** How a gate ended, without its `approvalComments`. `QuotingText` shows names and local times in it. */
-export function sayGateEnd(gate: GateView): string {
+/** How a gate ended. `QuotingText` shows names and local times in it. */
+export function formatGateEnd(gate: GateView): string {
+  // The list of decisions has the comment of each approver.
   const outcome =
-    gate.outcome && approvalComments(gate).length > 0
+    gate.outcome?.state === 'Approved' && gate.decisions.length > 0
       ? { ...gate.outcome, comment: undefined }
       : gate.outcome;
   return gateEndText({ ...gate, outcome }, { person: String, time: String });

@@ -10,7 +10,7 @@ export function parametersOf({
   return (spec as Partial<AgentWorkloadSpec>).orchestration?.parameters;
 }
 
-/** True if a program has asked, and no agent has run. */
+/** True if a client has asked, and no agent has run. */
 export function isRequest(workload: Pick<WorkloadDetail, 'spec'>): boolean {
   return Boolean(parametersOf(workload)?.[REQUEST_PARAMETERS.digest]);
 }

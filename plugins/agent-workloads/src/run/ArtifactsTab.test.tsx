@@ -48,8 +48,8 @@ describe('ArtifactsTab', () => {
   });
 
   it.each([
-    ['chart.svg', /^Sales \(the page shows only PNG, JPEG and WebP, because/],
-    ['gone.png', /^Sales \(the page shows only pictures that the run stored\)/],
+    ['chart.svg', /^Sales \(only PNG, JPEG and WebP are shown, because/],
+    ['gone.png', /^Sales \(only images that the run stored are shown\)/],
   ])('says why the report does not show %s', async (link, words) => {
     const artifacts = artifactsOf(DONE_RUN);
     const [file] = artifacts;
@@ -129,7 +129,7 @@ describe('ArtifactsTab', () => {
     );
     const dialog = await screen.findByRole('dialog');
     expect(
-      await within(dialog).findByText(/You see the code of this page/),
+      await within(dialog).findByText(/HTML is shown as source code/),
     ).toBeInTheDocument();
     await waitFor(() => expect(dialog).toHaveTextContent('alert(1)'));
     expect(dialog.querySelector('script')).toBeNull();

@@ -12,7 +12,7 @@ export const AttemptSwitch = (props: {
 }) => {
   const { attempts, value, onChange } = props;
   const t = useText();
-  const sayAttempt = (one: AttemptSummary) =>
+  const formatAttempt = (one: AttemptSummary) =>
     t('workload.meta.attemptOf', {
       attempt: String(one.attempt),
       state: t(`common.state.${shownState(one)}`),
@@ -31,14 +31,14 @@ export const AttemptSwitch = (props: {
       }}
       SelectProps={{
         SelectDisplayProps: {
-          'aria-label': shown && sayAttempt(shown),
+          'aria-label': shown && formatAttempt(shown),
         } as object,
       }}
       onChange={event => onChange(Number(event.target.value))}
     >
       {attempts.map(each => (
         <MenuItem key={each.attempt} value={each.attempt}>
-          {sayAttempt(each)}
+          {formatAttempt(each)}
         </MenuItem>
       ))}
     </TextField>

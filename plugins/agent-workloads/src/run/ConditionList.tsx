@@ -9,7 +9,7 @@ import { useText } from '../shared/hooks/useText';
 type Condition = WorkloadDetail['conditions'][number];
 
 /** Conditions that report a problem when they are true. */
-const ALARMS = ['GateTampered', 'EvidenceChanged', 'ResultDiffers'];
+export const ALARMS = ['GateTampered', 'EvidenceChanged', 'ResultDiffers'];
 
 const useStyles = makeStyles(theme => ({
   list: { listStyle: 'none', margin: 0, padding: 0 },
@@ -35,7 +35,7 @@ function toneOf({ type, status }: Condition): 'ok' | 'failed' | 'idle' {
   return (status === 'True') === ALARMS.includes(type) ? 'failed' : 'ok';
 }
 
-/** The conditions of the workload. Opens if one of them reports a problem. */
+/** The conditions of the workload. */
 export const ConditionList = (props: { conditions: readonly Condition[] }) => {
   const t = useText();
   const classes = useStyles();
@@ -44,18 +44,15 @@ export const ConditionList = (props: { conditions: readonly Condition[] }) => {
     return null;
   }
   return (
-    <FoldedSection
-      title={t('workload.conditions.title')}
-      isOpen={conditions.some(each => toneOf(each) === 'failed')}
-    >
+    <FoldedSection title={t('workload.conditions')}>
       <ul className={classes.list}>
         {conditions.map(condition => (
           <li key={condition.type} className={classes.item}>
-            <strong>{condition.type}</strong>
             <StatusLabel tone={toneOf(condition)} plain>
               {condition.reason}
             </StatusLabel>
             <span className={classes.quiet}>
+              {condition.type}={condition.status} ·{' '}
               <Moment at={condition.lastTransitionTime} />
             </span>
             <span className={classes.message}>

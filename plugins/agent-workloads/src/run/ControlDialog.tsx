@@ -24,7 +24,7 @@ type Outcome = {
 };
 
 const useStyles = makeStyles({
-  // Above long inputs, so that nobody misses why the portal refused them.
+  // Above long inputs, so that nobody misses why the backend refused them.
   results: { position: 'sticky', bottom: 0 },
   outcome: { overflowWrap: 'anywhere' },
 });
@@ -45,7 +45,7 @@ export const ControlDialog = (props: {
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const [inputs, setInputs] = useState<ChangedInputs>({});
   const tries = useTries<HTMLDivElement>();
-  // The user can correct what the portal refused, and send it again.
+  // The user can correct what the backend refused, and send it again.
   const isOpen = outcomes.every(each => seen && each.severity === 'error');
 
   const actOn = async (run: WorkloadSummary): Promise<Outcome> => {

@@ -5,7 +5,7 @@ import { anAttempt } from '../../dev/examples';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
-const RUN = '/embedded/agent-workloads-demo/competitor-analysis';
+const RUN = '/embedded/agent-workloads-demo/competitor-analysis/overview';
 const WORKLOAD = {
   cluster: 'embedded',
   namespace: 'agent-workloads-demo',
@@ -139,7 +139,9 @@ describe('the steps of a run', () => {
   });
 
   it('have an address each, with all that is known of them', async () => {
-    await renderPages(`${RUN}?node=competitor-analysis-1-dom`);
+    await renderPages(
+      '/embedded/agent-workloads-demo/competitor-analysis?node=competitor-analysis-1-dom',
+    );
     const panel = await screen.findByRole('region', { name: 'dom' });
     expect(within(panel).getByText('plan')).toBeInTheDocument();
     expect(within(panel).getByText('publish-report')).toBeInTheDocument();

@@ -1,4 +1,3 @@
-import Typography from '@material-ui/core/Typography';
 import {
   isFinalPhase,
   type WorkloadDetail,
@@ -6,8 +5,7 @@ import {
 import { OutcomeSection } from '../gate/outcome/OutcomeSection';
 import { Await } from '../shared/components/Await';
 import { AnswerSection } from './AnswerSection';
-import { ConditionList } from './ConditionList';
-import { Section } from '../shared/components/Section';
+import { Nothing } from '../shared/components/Nothing';
 import { StepsSection } from './steps/StepsSection';
 import { shownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
@@ -22,7 +20,7 @@ export const OverviewTab = (props: {
   const t = useText();
   const query = useAttempt(workload, attempt);
   const record = useRecord(workload, attempt).data;
-  // Argo waits at an approved gate while the portal runs actions.
+  // Argo waits at an approved gate while the backend runs actions.
   const isAtWork = record?.gateHistory.some(
     ({ state, nodeId }) =>
       state === 'Approved' &&
@@ -44,15 +42,13 @@ export const OverviewTab = (props: {
           view.nodes.length > 0 ? (
             <StepsSection workload={workload} view={view} />
           ) : (
-            <Section title={t('workload.graph.title')}>
-              <Typography color="textSecondary">
-                {view.message ?? t('workload.graph.empty')}
-              </Typography>
-            </Section>
+            <Nothing
+              title={t('workload.graph.empty')}
+              text={view.message ?? t('workload.graph.emptyText')}
+            />
           )
         }
       </Await>
-      {record && <ConditionList conditions={record.conditions} />}
     </>
   );
 };

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isRequest } from '../gate/request';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { attemptIn, useLinks } from '../shared/hooks/useLinks';
@@ -11,8 +12,8 @@ import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
 
 const useStyles = makeStyles(theme => ({
-  // Phones have room for one button, and the menu has this one too.
-  second: { [theme.breakpoints.down('xs')]: { display: 'none' } },
+  // Phones need the room for the title. The menu and the tabs lead to the same.
+  wide: { [theme.breakpoints.down('xs')]: { display: 'none' } },
 }));
 
 /**
@@ -34,32 +35,38 @@ export const RunControls = (props: {
     ? links.launchAgain(workload, attemptIn(workload, attempt))
     : undefined;
   const isNewest = attempt === workload.attempt;
-  const isCompleted = isNewest && workload.phase === 'Completed';
+  const hasResults =
+    isNewest && workload.phase === 'Completed' && !isRequest(workload);
+  // Beside Approve and Reject, Stop would look like a third answer.
+  const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
   // Nobody can run a workload again that is only in the archive.
   const hasControls = isNewest && workload.controls !== undefined;
   const likely =
     refusalOf(workload, 'runAgain') === undefined ? 'runAgain' : 'stop';
   return (
     <>
-      {isCompleted && (
+      {hasResults && (
         <ButtonLink
           to={links.workload(workload, 'artifacts')}
           variant="contained"
+          className={classes.wide}
           color="primary"
         >
           {t('workload.banner.results')}
         </ButtonLink>
       )}
-      {hasControls && refusalOf(workload, likely) === undefined && (
-        <Button
-          variant="outlined"
-          color="primary"
-          className={isCompleted ? classes.second : undefined}
-          onClick={() => setOpenAction(likely)}
-        >
-          {t(`control.${likely}`)}
-        </Button>
-      )}
+      {hasControls &&
+        !(waitsForMe && likely === 'stop') &&
+        refusalOf(workload, likely) === undefined && (
+          <Button
+            variant="outlined"
+            color="primary"
+            className={classes.wide}
+            onClick={() => setOpenAction(likely)}
+          >
+            {t(`control.${likely}`)}
+          </Button>
+        )}
       {hasControls && (
         <ControlMenu
           workload={workload}

@@ -2,24 +2,41 @@ import { Fragment } from 'react';
 import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { GateBanner } from '../gate/GateBanner';
-import { sayGateEnd } from '../gate/gates';
+import { formatGateEnd } from '../gate/gates';
 import { RetryNotice } from '../gate/outcome/RetryNotice';
 import { QuotingText } from '../shared/components/RefText';
 import { shownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { BlockedNotice } from './BlockedNotice';
+import { ALARMS } from './ConditionList';
 
-/** What people must know about an attempt, on all tabs but that of the gate. */
-export const RunNotices = ({ workload }: { workload: WorkloadDetail }) => (
-  <>
-    <Notice workload={workload} />
-    <ResultNotice workload={workload} />
-    <RetryNotice workload={workload} />
-    {workload.blocked && (
-      <BlockedNotice workload={workload} reason={workload.blocked} />
-    )}
-  </>
-);
+/** What people must know about an attempt, on every tab. */
+export const RunNotices = (props: {
+  workload: WorkloadDetail;
+  /** True if the page shows a gate, which says itself that it waits or how it ended. */
+  showsGate: boolean;
+}) => {
+  const { workload, showsGate } = props;
+  const isAboutGate =
+    workload.gates.length > 0 ||
+    ['Rejected', 'Expired'].includes(shownState(workload));
+  return (
+    <>
+      {!(showsGate && isAboutGate) && <Notice workload={workload} />}
+      {workload.conditions
+        .filter(
+          ({ type, status }) => ALARMS.includes(type) && status === 'True',
+        )
+        .map(({ type, message }) => (
+          <Message key={type} severity="error" text={message} />
+        ))}
+      <RetryNotice workload={workload} />
+      {workload.blocked && (
+        <BlockedNotice workload={workload} reason={workload.blocked} />
+      )}
+    </>
+  );
+};
 
 /** The most important message about the run. */
 function Notice({ workload }: { workload: WorkloadDetail }) {
@@ -49,7 +66,9 @@ function Notice({ workload }: { workload: WorkloadDetail }) {
     const end =
       state === 'Rejected' &&
       workload.gateHistory.find(({ outcome }) => outcome?.state === state);
-    const text = end ? sayGateEnd(end) : message ?? t('workload.banner.failed');
+    const text = end
+      ? formatGateEnd(end)
+      : message ?? t('workload.banner.failed');
     return <Message severity={severity} text={text} />;
   }
   if (message && ['Retrying', 'NothingFound'].includes(shownState(workload))) {
@@ -58,14 +77,6 @@ function Notice({ workload }: { workload: WorkloadDetail }) {
   return phase === 'Pending' && message && !workload.blocked ? (
     <Message severity="info" text={message} />
   ) : null;
-}
-
-/** Says what steps did, but should not have done. */
-function ResultNotice({ workload }: { workload: WorkloadDetail }) {
-  const differs = workload.conditions.find(
-    ({ type }) => type === 'ResultDiffers',
-  );
-  return differs ? <Message severity="error" text={differs.message} /> : null;
 }
 
 function Message(props: {

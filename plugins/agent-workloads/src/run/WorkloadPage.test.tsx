@@ -1,16 +1,41 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { ApiError } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { aPipeline, aWorkload } from '../../dev/examples';
+import { anAttempt, aPipeline, aWorkload } from '../../dev/examples';
+import { RecordedPortal } from '../../dev/RecordedPortal';
 import { renderPages } from '../__testUtils__';
 
 const RUN = '/embedded/agent-workloads-demo';
 
 describe('WorkloadPage', () => {
-  it('leads to the gate that waits', async () => {
+  it('opens on the gate that waits for the user, and stays there after the decision', async () => {
     await renderPages(`${RUN}/competitor-analysis`);
+    await userEvent.click(
+      await screen.findByRole('button', { name: 'Approve 2 actions' }),
+    );
+    await screen.findByText('What was proposed');
+    await userEvent.click(screen.getByRole('tab', { name: 'Overview' }));
+    expect(await screen.findByRole('region', { name: 'Steps' })).toBeVisible();
+  });
+
+  it('hides the tabs that have nothing to show', async () => {
+    const noSteps = jest
+      .spyOn(RecordedPortal.prototype, 'getAttempt')
+      .mockResolvedValue(anAttempt(Date.now(), { nodes: [] }));
+    await renderPages(`${RUN}/unknown-template`);
+    await waitFor(() =>
+      expect(screen.getAllByRole('tab').map(tab => tab.textContent)).toEqual([
+        'Overview',
+        'Details',
+      ]),
+    );
+    noSteps.mockRestore();
+  });
+
+  it('leads from the overview to the gate that waits', async () => {
+    await renderPages(`${RUN}/competitor-analysis/overview`);
     expect(
-      await screen.findByText('This run waits for your decision.'),
+      await screen.findByText('This run is waiting for your decision.'),
     ).toBeInTheDocument();
     await userEvent.click(screen.getByRole('link', { name: 'Open the gate' }));
     expect(
@@ -27,7 +52,7 @@ describe('WorkloadPage', () => {
     await userEvent.click(
       await screen.findByRole('link', { name: /^autumn-shoes/ }),
     );
-    await userEvent.click(await screen.findByRole('tab', { name: 'Events' }));
+    await userEvent.click(await screen.findByRole('tab', { name: 'Details' }));
     await userEvent.click(screen.getByRole('link', { name: 'Workloads' }));
     expect(await screen.findByDisplayValue('shoes')).toBeVisible();
     expect(api.queries.at(-1)).toMatchObject({ q: 'shoes', cursor: '1' });
@@ -44,7 +69,7 @@ describe('WorkloadPage', () => {
     await renderPages(`${RUN}/competitor-analysis?uid=gone`);
     expect(
       await screen.findByText(
-        'This run of “competitor-analysis” is not here any more',
+        'This run of “competitor-analysis” no longer exists',
       ),
     ).toBeVisible();
   });
@@ -177,7 +202,7 @@ describe('WorkloadPage', () => {
     );
     await userEvent.click(
       screen.getByRole('link', {
-        name: 'Attempt 2 waits for your decision',
+        name: 'Attempt 2 is waiting for your decision',
       }),
     );
     expect(
@@ -199,9 +224,10 @@ describe('WorkloadPage', () => {
       }),
     });
     expect(await screen.findByRole('alert')).toHaveTextContent(message);
+    await userEvent.click(screen.getByRole('tab', { name: 'Details' }));
     expect(
       await screen.findByRole('region', { name: 'Conditions' }),
-    ).toHaveTextContent(message);
+    ).toHaveTextContent(/RunFailedSucceeded=False.*answered 404/);
   });
 
   it('shows the whole comment of a rejection, in its lines', async () => {
@@ -225,7 +251,7 @@ describe('WorkloadPage', () => {
     expect(notice.textContent).toContain(comment);
   });
 
-  it('folds what people rarely need, and links the pipeline', async () => {
+  it('keeps what people rarely need in Details, and links the pipeline', async () => {
     await renderPages(`${RUN}/harbor-goods-weekly`);
     expect(
       await screen.findByRole('link', { name: 'Visual analysis' }),
@@ -234,7 +260,7 @@ describe('WorkloadPage', () => {
       '/catalog/default/resource/embedded.agent-workloads-demo.visual-analysis-template',
     );
     expect(screen.queryByText('Owner')).toBeNull();
-    await userEvent.click(screen.getByRole('button', { name: 'Details' }));
+    await userEvent.click(screen.getByRole('tab', { name: 'Details' }));
     expect(screen.getByText('Owner')).toBeInTheDocument();
   });
 
@@ -255,7 +281,7 @@ describe('WorkloadPage', () => {
     );
     await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
     expect(
-      await screen.findByRole('heading', { name: 'not-there' }),
+      await screen.findByRole('heading', { name: 'x' }),
     ).toBeInTheDocument();
   });
 
@@ -263,7 +289,7 @@ describe('WorkloadPage', () => {
     const { unmount } = await renderPages(`${RUN}/competitor-analysis`);
     await waitFor(() =>
       expect(document.title).toBe(
-        'Waiting for you · competitor-analysis · Agent Workloads',
+        'Waiting for you · Compare the prices of both outdoor shops. · Agent Workloads',
       ),
     );
     unmount();
@@ -292,11 +318,14 @@ describe('WorkloadPage', () => {
 
   it('stops a run after it has explained what happens', async () => {
     const { api } = await renderPages(`${RUN}/competitor-analysis`);
-    await userEvent.click(await screen.findByRole('button', { name: 'Stop' }));
+    await userEvent.click(
+      await screen.findByRole('button', { name: 'More actions' }),
+    );
+    await userEvent.click(screen.getByRole('menuitem', { name: /^Stop/ }));
     const dialog = await screen.findByRole('dialog', {
       name: 'Stop: competitor-analysis',
     });
-    expect(dialog).toHaveTextContent('Nobody can approve at its gates');
+    expect(dialog).toHaveTextContent('closes its gates');
     await userEvent.click(within(dialog).getByRole('button', { name: 'Stop' }));
     await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
     expect(api.sent('/stop')).toEqual([{ attempt: 1, strategy: 'Stop' }]);

@@ -1,4 +1,10 @@
-import { useOutletContext, useParams } from 'react-router-dom';
+import { useState } from 'react';
+import {
+  createSearchParams,
+  useLocation,
+  useOutletContext,
+  useParams,
+} from 'react-router-dom';
 import type {
   AttemptSummary,
   WorkloadDetail,
@@ -12,18 +18,17 @@ import { NewestAttempt } from './NewestAttempt';
 import { RunNotices } from './RunNotices';
 import { WorkloadHeader } from './WorkloadHeader';
 import { tabIds, WorkloadTabs } from './WorkloadTabs';
-import { attemptIn, useLinks } from '../shared/hooks/useLinks';
+import { uidIn, useLinks } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useRecord, useWorkload } from '../shared/hooks/useWorkload';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
-import { tabFrom, type WorkloadTab } from '../shared/tabs';
 import { ArtifactsTab } from './ArtifactsTab';
-import { EventsTab } from './EventsTab';
+import { DetailsTab } from './DetailsTab';
 import { GateTab } from '../gate/GateTab';
 import { LogsTab } from './logs/LogsTab';
 import { OverviewTab } from './OverviewTab';
-import { TimelineTab } from './timeline/TimelineTab';
-import { YamlTab } from './YamlTab';
+import { toHeadline } from './headline';
+import { getDefaultTab, parseTab, type RunTab } from './tabs';
 import { shownState } from '../shared/theme/tone';
 
 /** The page of one workload. */
@@ -32,7 +37,6 @@ export const WorkloadPage = () => {
   const links = useLinks();
   const ref = useWorkloadRef();
   const query = useWorkload(ref);
-  const { '*': rest } = useParams();
   // Undefined if the user has not come from the list.
   const listSearch = useOutletContext<string | undefined>() ?? '';
   const list = `${links.workloads()}${listSearch}`;
@@ -51,12 +55,7 @@ export const WorkloadPage = () => {
         }}
       >
         {workload => (
-          <Loaded
-            workload={workload}
-            tab={tabFrom(rest)}
-            list={list}
-            onChanged={query.refetch}
-          />
+          <Loaded workload={workload} list={list} onChanged={query.refetch} />
         )}
       </Await>
     </PageContent>
@@ -65,18 +64,28 @@ export const WorkloadPage = () => {
 
 function Loaded(props: {
   workload: WorkloadDetail;
-  tab: WorkloadTab;
   /** The URL of the list as the user left it. */
   list: string;
   onChanged(): void;
 }) {
-  const { workload, tab, list, onChanged } = props;
+  const { workload, list, onChanged } = props;
   const t = useText();
   const links = useLinks();
-  const { uid } = useWorkloadRef();
+  const uid = useWorkloadRef().uid ?? uidIn(workload);
+  const { '*': segment } = useParams();
+  const defaultTab = useDefaultTab(workload);
+  const tab = parseTab(segment) ?? defaultTab;
   const [attemptInUrl, setAttempt] = useSearchParam('attempt');
   const attempt = attemptOf(workload, attemptInUrl);
   const record = useRecord(workload, attempt.attempt).data;
+  const { cluster, namespace, name } = workload;
+  const page = links.workload({ cluster, namespace, name });
+  const query = createSearchParams({
+    ...(uid && { uid }),
+    ...(attempt.attempt !== workload.attempt && {
+      attempt: String(attempt.attempt),
+    }),
+  }).toString();
   return (
     <>
       {/* The state comes first, because narrow browser tabs show only the start. */}
@@ -85,13 +94,12 @@ function Loaded(props: {
           workload.gates.some(gate => gate.waitingForMe)
             ? t('common.waitingForYou')
             : t(`common.state.${shownState(workload)}`)
-        } · ${workload.name}`}
+        } · ${toHeadline(workload.objective) || name}`}
       </TabTitle>
       <WorkloadHeader
         workload={workload}
         record={record}
         attempt={attempt}
-        brief={tab === 'gate' && workload.gateHistory.length > 0}
         back={list}
         onChanged={onChanged}
         onAttempt={next =>
@@ -99,15 +107,11 @@ function Loaded(props: {
         }
       />
       <WorkloadTabs
+        workload={record ?? workload}
         value={tab}
-        linkOf={each =>
-          links.workload(workload, each, {
-            ...(uid && { uid }),
-            attempt: attemptIn(workload, attempt.attempt),
-          })
-        }
+        linkOf={each => `${page}/${each}${query && `?${query}`}`}
       />
-      {record && tab !== 'gate' && <RunNotices workload={record} />}
+      {record && <RunNotices workload={record} showsGate={tab === 'gate'} />}
       <div
         role="tabpanel"
         id={tabIds(tab).panel}
@@ -116,6 +120,7 @@ function Loaded(props: {
         <TabContent
           workload={workload}
           tab={tab}
+          segment={segment}
           attempt={attempt.attempt}
           onChanged={onChanged}
         />
@@ -124,9 +129,19 @@ function Loaded(props: {
   );
 }
 
+/** Chosen on arrival, so that the tab doesn't change under the reader when a gate opens or closes. */
+function useDefaultTab(workload: WorkloadDetail): RunTab {
+  const { pathname, search } = useLocation();
+  const tab = getDefaultTab(workload, new URLSearchParams(search));
+  const [arrival, setArrival] = useState({ pathname, tab });
+  if (arrival.pathname !== pathname) setArrival({ pathname, tab });
+  return arrival.tab;
+}
+
 function TabContent(props: {
   workload: WorkloadDetail;
-  tab: WorkloadTab;
+  tab: RunTab;
+  segment?: string;
   attempt: number;
   onChanged(): void;
 }) {
@@ -142,12 +157,14 @@ function TabContent(props: {
       return <ArtifactsTab workload={workload} attempt={attempt} />;
     case 'logs':
       return <LogsTab workload={workload} attempt={attempt} />;
-    case 'timeline':
-      return <TimelineTab workload={workload} attempt={attempt} />;
-    case 'events':
-      return <EventsTab workload={workload} attempt={attempt} />;
-    case 'yaml':
-      return <YamlTab workload={workload} />;
+    case 'details':
+      return (
+        <DetailsTab
+          workload={workload}
+          attempt={attempt}
+          segment={props.segment}
+        />
+      );
     default:
       return <OverviewTab workload={workload} attempt={attempt} />;
   }
@@ -162,7 +179,7 @@ function EarlierGates(props: { workload: WorkloadDetail; attempt: number }) {
       <NewestAttempt workload={props.workload} />
       <Await
         query={query}
-        failed={t('approvals.failed')}
+        failed={t('workload.failed')}
         skeleton={<RunSkeleton />}
       >
         {earlier => <GateTab workload={earlier} onChanged={query.refetch} />}

@@ -3,57 +3,70 @@ import { makeStyles } from '@material-ui/core/styles';
 import Tab from '@material-ui/core/Tab';
 import Tabs from '@material-ui/core/Tabs';
 import { Link } from 'react-router-dom';
-import { WORKLOAD_TABS, type WorkloadTab } from '../shared/tabs';
+import {
+  isFinalPhase,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listArtifacts } from '../files/artifacts';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useAttempt } from '../shared/hooks/useWorkload';
 import { useText } from '../shared/hooks/useText';
+import { listTabs, type RunTab } from './tabs';
 
 const useStyles = makeStyles(theme => ({
   tabs: {
     minHeight: 0,
-    margin: theme.spacing(0.5, 0, 1.5),
+    margin: theme.spacing(1, 0, 2),
     borderBottom: `1px solid ${theme.palette.divider}`,
-  },
-  // Says on narrow screens that there are more tabs. Material hides it on phones.
-  arrow: {
-    display: 'none',
-    [theme.breakpoints.down('sm')]: { display: 'inline-flex', width: 28 },
   },
   tab: {
     minWidth: 0,
     minHeight: 40,
     padding: theme.spacing(1, 0.5),
-    marginRight: theme.spacing(3),
+    marginRight: theme.spacing(2),
     fontWeight: 600,
+    letterSpacing: 0,
     textTransform: 'none',
   },
 }));
 
 /** Ids that connect a tab with its panel. */
-export const tabIds = (tab: WorkloadTab) => ({
+export const tabIds = (tab: RunTab) => ({
   tab: `workload-tab-${tab}`,
   panel: `workload-panel-${tab}`,
 });
 
 /** The tabs of a workload's page. They are links, because each tab has its own URL. */
 export const WorkloadTabs = (props: {
-  value: WorkloadTab;
-  linkOf(tab: WorkloadTab): string;
+  /** The workload as the shown attempt ran it. */
+  workload: WorkloadDetail;
+  value: RunTab;
+  linkOf(tab: RunTab): string;
 }) => {
-  const { value, linkOf } = props;
+  const { workload, value, linkOf } = props;
+  const { uid, attempt, phase } = workload;
   const t = useText();
   const classes = useStyles();
+  const nodes = useAttempt(workload, attempt).data?.nodes;
+  const hasArtifacts = useServerQuery(
+    ['has artifacts', uid, attempt],
+    async (api, options) =>
+      (await listArtifacts(api, workload, attempt, options)).length > 0,
+    // A listing costs requests to the S3 bucket, so it waits until it can't change.
+    { enabled: isFinalPhase(phase) },
+  ).data;
   return (
     <Tabs
       value={value}
       className={classes.tabs}
-      // Phones are too narrow for all tabs.
+      // Translated labels can be too wide for a phone.
       variant="scrollable"
-      scrollButtons="auto"
-      classes={{ scrollButtonsDesktop: classes.arrow }}
+      scrollButtons="off"
       indicatorColor="primary"
       textColor="inherit"
       aria-label={t('workload.tab.label')}
     >
-      {WORKLOAD_TABS.map(tab => (
+      {listTabs(value, workload, { nodes, hasArtifacts }).map(tab => (
         <Tab
           key={tab}
           id={tabIds(tab).tab}

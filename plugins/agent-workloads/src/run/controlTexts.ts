@@ -2,9 +2,9 @@ export const controlMessages = {
   more: 'More actions',
   close: 'Close',
   cancel: 'Cancel',
-  chosen: '{{number}} chosen',
-  chooseAll: 'Choose all',
-  choose: 'Choose {{name}}',
+  chosen: '{{number}} selected',
+  chooseAll: 'Select all',
+  choose: 'Select {{name}}',
   runAgain: 'Run again',
   copy: 'Copy to a new workload',
   stop: 'Stop',
@@ -14,25 +14,25 @@ export const controlMessages = {
   titleMany: '{{action}}: {{number}} workloads',
   effect: {
     runAgain:
-      'A new attempt starts, and you are its requester. It uses what earlier attempts have stored, if they failed. Its gates ask again.',
-    copy: 'The launch page opens with the same inputs. This workload stays as it is.',
-    stop: 'The run ends, but its exit handlers still run. Nobody can approve at its gates any more.',
-    terminate: 'The run ends at once, without its exit handlers.',
+      'Starts a new attempt with you as the requester. It reuses what failed attempts stored, and needs approval again.',
+    copy: 'Opens the launch form with the same inputs.',
+    stop: 'Ends the run and closes its gates. Exit handlers still run.',
+    terminate: 'Ends the run immediately, without exit handlers.',
     delete:
-      'The workload is removed from its cluster, and its run ends at once. The archive keeps its attempts and files.',
+      'Ends the run immediately and removes the workload from its cluster. The archive keeps its attempts and files.',
   },
   endsFirst:
-    'Attempt {{attempt}} ends first, because nobody can approve at its gate.',
+    'Attempt {{attempt}} will be stopped first, because its gate can’t be approved.',
   unclear:
-    'Attempt {{attempt}} may have done more than it reported. The next gate leaves out what may be done.',
+    'Attempt {{attempt}} may have done more than it reported. The next gate excludes actions that may already have run.',
   done_one:
-    'Attempt {{attempt}} did {{count}} action: {{actions}}. It does not run again unless a person includes it.',
+    'Attempt {{attempt}} did {{count}} action: {{actions}}. It won’t run again unless an approver includes it.',
   done_other:
-    'Attempt {{attempt}} did {{count}} actions: {{actions}}. They do not run again unless a person includes them.',
+    'Attempt {{attempt}} did {{count}} actions: {{actions}}. They won’t run again unless an approver includes them.',
   specChanged:
-    'The resource was changed since the last attempt began. The new attempt runs with these values:',
+    'The resource has changed since the last attempt started. The new attempt runs with these values:',
   specChangedElsewhere:
-    'Its resource was changed since the last attempt. Open the workload, and look at the changes before you run it again.',
+    'Its resource has changed since the last attempt. Open the workload and review the changes before you run it again.',
   inputs: 'Change the inputs',
-  inputsHelp: 'Only the new attempt uses them. The resource stays as it is.',
+  inputsHelp: 'Only the new attempt uses them. The resource isn’t changed.',
 } as const;

@@ -1,7 +1,6 @@
 import { blocksOf } from '../files/blocksOf';
 import { formatBytes, shortDigest } from './format/format';
 import { newIdempotencyKey } from './idempotencyKey';
-import { tabFrom } from './tabs';
 import { toYaml } from '../run/toYaml';
 
 describe('formatBytes', () => {
@@ -38,17 +37,6 @@ describe('blocksOf', () => {
     const blocks = blocksOf(text);
     expect(blocks.map(block => block.text).join('\n')).toBe(text);
     expect(Math.max(...blocks.map(({ lines }) => lines))).toBeLessThan(501);
-  });
-});
-
-describe('tabFrom', () => {
-  it.each([
-    ['gate', 'gate'],
-    ['', 'overview'],
-    [undefined, 'overview'],
-    ['nonsense', 'overview'],
-  ])('reads %s as %s', (segment, tab) => {
-    expect(tabFrom(segment)).toBe(tab);
   });
 });
 

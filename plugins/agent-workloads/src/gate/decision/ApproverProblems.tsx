@@ -5,7 +5,7 @@ import { RefText } from '../../shared/components/RefText';
 import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
-  alert: { marginTop: theme.spacing(1.5) },
+  alert: { marginBottom: theme.spacing(2) },
   list: { margin: 0, paddingLeft: theme.spacing(2.5) },
 }));
 

@@ -1,45 +1,49 @@
-import { type FormEvent, type ReactNode, useRef, useState } from 'react';
+import { type FormEvent, useRef, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import type {
-  AgentQuestion,
   GateView,
-  ProposedAction,
-  Selection,
+  Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { CommentField } from './CommentField';
 import { commentProblem, type Vote } from '../gates';
-import { type Draft, isAnswered, isTooLarge } from './selection';
+import {
+  draftOf,
+  isAnswered,
+  isTooLarge,
+  selectedActions,
+  selectionOf,
+} from './selection';
+import { SelectionEffect } from './SelectionEffect';
 import { hasOwnAnswer, toChangeRequest } from './sendBack';
-import type { Decide } from './useDecide';
-import { NotSaved } from './NotSaved';
-import { gateMessages } from '../texts';
+import type { Decision } from './useDecision';
+import { LastApproval } from './LastApproval';
+import { formatEarly } from '../proposal/early';
+import { isEarly, isSelectable } from '../proposal/proposal';
+import { isEqual } from '../../shared/isEqual';
 import { focusIn, QuestionFields } from '../proposal/QuestionFields';
 import { toneColor } from '../../shared/theme/toneColors';
-import { type Text, useText } from '../../shared/hooks/useText';
+import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
+  form: {
+    '& > p, & > [role=status] > p, & > [role=alert]': {
+      margin: theme.spacing(1.5, 0),
+    },
+    '& > :first-child': { marginTop: 0 },
+  },
   buttons: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    gap: theme.spacing(1.5),
+    display: 'grid',
+    gridTemplateColumns: '1fr 1fr',
+    gap: theme.spacing(1),
     marginTop: theme.spacing(1.5),
   },
-  approve: { flexBasis: '100%' },
-  other: { flex: 1, whiteSpace: 'nowrap' },
-  reject: {
-    flex: 1,
-    color: toneColor(theme, 'failed'),
-    borderColor: toneColor(theme, 'failed'),
-  },
-  alert: { marginBottom: theme.spacing(1.5) },
-  effect: { marginTop: theme.spacing(1.5) },
-  unseen: { marginTop: theme.spacing(1.5) },
+  approve: { gridColumn: '1 / -1' },
+  reject: { color: toneColor(theme, 'failed') },
   names: {
     margin: 0,
     paddingLeft: theme.spacing(2.5),
@@ -47,33 +51,29 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-/** Approve, reject or send back, with a comment. If the user may not decide, it says so before any click. */
+/** Approve, reject or send back, with a comment. */
 export const DecisionForm = (props: {
-  viewer: GateView['viewer'];
+  gate: GateView;
+  /** Undefined while it loads. */
+  proposal?: Proposal;
+  decision: Decision;
   /** Names of evidence that the page could not show. Undefined while the evidence loads. */
   unseen?: readonly string[];
-  /** Why nobody can approve. A rejection is still possible. */
-  problem?: string;
-  /** True if a program has asked, so no agent tries again. */
-  isRequest?: boolean;
-  /** Actions that run after an approval. */
-  actions: readonly ProposedAction[];
-  /** Says what an approval does. */
-  effect: ReactNode;
-  /** Says what the portal has begun already. Empty if it has begun nothing. */
-  early: string;
-  questions: readonly AgentQuestion[];
-  draft: Draft;
-  /** True if the draft has changes that `selection` lacks, because the proposal is not loaded. */
-  isDraftPending: boolean;
-  onAnswer(id: string, text: string): void;
-  onComment(comment: string): void;
-  selection: Selection;
-  decide: Decide;
+  /** True if a client has asked, so no agent tries again. */
+  isRequest: boolean;
 }) => {
-  const { viewer, unseen, problem: invalid, actions, effect, decide } = props;
-  const { questions, draft, onAnswer, onComment, selection } = props;
+  const { gate, proposal, unseen } = props;
+  const { actions, draft, decide, last, onAnswer, onComment } = props.decision;
   const { comment } = draft;
+  const questions = proposal?.questions ?? [];
+  const allowed = { actions: actions.filter(isSelectable), questions };
+  const proposed = actions.filter(action => !isEarly(action)).length;
+  const selected = selectedActions(allowed.actions, draft);
+  const selection = selectionOf(draft, allowed);
+  // Send back would lose the changes of a draft while the proposal is not loaded.
+  const isDraftPending =
+    !proposal &&
+    draft.excluded.size + draft.edited.size + draft.answers.size > 0;
   const t = useText();
   const classes = useStyles();
   const [tried, setTried] = useState<Vote>();
@@ -109,105 +109,90 @@ export const DecisionForm = (props: {
       });
     }
   };
-  const blocked = !viewer.mayDecide || sending;
   const approveText = () => {
-    if (sending) {
-      return t('gate.decide.sending');
-    }
-    return viewer.mayDecide && !unseen
-      ? t('gate.decide.loading')
-      : sayApprove(t, actions);
+    if (sending) return t('gate.decide.sending');
+    if (!unseen) return t('gate.decide.loading');
+    return actions.length > 1 && selected.length > 0
+      ? t('gate.decide.approveActions', { count: selected.length })
+      : t('gate.decide.approve');
   };
-  const sendBackHelp = () => {
-    if (props.early) return 'gate.early.sendBackHelp';
-    return props.isRequest
-      ? 'gate.decide.sendRequestBackHelp'
-      : 'gate.decide.sendBackHelp';
-  };
+  const early = formatEarly(t, actions);
+  const recipient = props.isRequest ? 'requester' : 'agent';
   return (
-    <form onSubmit={(event: FormEvent) => event.preventDefault()}>
-      <WhyNot viewer={viewer} />
-      {invalid && (
-        <Alert severity="error" className={classes.alert}>
-          <AlertTitle>{t('gate.decide.invalid')}</AlertTitle>
-          {invalid}
-        </Alert>
-      )}
-      {decide.error && <NotSaved error={decide.error} />}
-      {viewer.mayDecide && (
-        <>
-          <QuestionFields
-            ref={fields}
-            questions={questions}
-            draft={draft}
-            showMissing={tried === 'approve'}
-            onAnswer={onAnswer}
-          />
-          <CommentField
-            ref={reason}
-            minRows={3}
-            value={comment}
-            tried={tried}
-            disabled={sending}
-            help={t('gate.decide.commentHelp')}
-            onChange={onComment}
-          />
-        </>
-      )}
-      {unseen && unseen.length > 0 && !blocked && (
+    <form
+      className={classes.form}
+      onSubmit={(event: FormEvent) => event.preventDefault()}
+    >
+      <LastApproval
+        gate={gate}
+        last={last}
+        isDifferent={
+          !isEqual(
+            selection,
+            selectionOf(draftOf(last?.selection, actions), allowed),
+          )
+        }
+      />
+      <QuestionFields
+        ref={fields}
+        questions={questions}
+        draft={draft}
+        showMissing={tried === 'approve'}
+        onAnswer={onAnswer}
+      />
+      <CommentField
+        ref={reason}
+        minRows={2}
+        value={comment}
+        tried={tried}
+        disabled={sending}
+        onChange={onComment}
+      />
+      {unseen && unseen.length > 0 && !sending && (
         <Unseen
           names={unseen}
           confirmed={confirmed === names}
           onConfirm={yes => setConfirmed(yes ? names : undefined)}
         />
       )}
-      {effect && (
-        <Typography className={classes.effect} role="status">
-          {effect}
-        </Typography>
-      )}
+      <SelectionEffect
+        proposed={proposed}
+        selected={selected}
+        changed={Object.keys(selection.edited ?? {}).length}
+      />
       {tooLarge && <Alert severity="error">{t('gate.decide.tooLarge')}</Alert>}
       <div className={classes.buttons}>
         <Button
           variant="contained"
           color="primary"
           className={classes.approve}
-          disabled={blocked || !seen || invalid !== undefined || tooLarge}
+          disabled={sending || !seen || gate.problem !== undefined || tooLarge}
           onClick={() => send('approve')}
         >
           {approveText()}
         </Button>
         <Button
           variant="outlined"
-          className={blocked ? classes.other : classes.reject}
-          disabled={blocked}
+          className={classes.reject}
+          disabled={sending}
           onClick={() => send('reject')}
         >
           {t('gate.decide.reject')}
         </Button>
         <Button
           variant="outlined"
-          className={classes.other}
-          disabled={blocked || tooLarge || props.isDraftPending}
-          title={t(sendBackHelp())}
+          disabled={sending || tooLarge || isDraftPending}
+          title={t(`gate.decide.sendBackTo.${recipient}`)}
           onClick={() => send('sendBack')}
         >
           {t('gate.decide.sendBack')}
         </Button>
       </div>
-      {changes && viewer.mayDecide && (
-        <Typography variant="body2" className={classes.effect}>
-          {t(
-            props.isRequest
-              ? 'gate.decide.changesToRequester'
-              : 'gate.decide.changesToAgent',
-          )}
-        </Typography>
-      )}
-      {props.early && (
-        <Typography variant="body2" className={classes.effect}>
-          {t('gate.early.notUndone')} {props.early}
-        </Typography>
+      {changes && <p>{t(`gate.decide.changesTo.${recipient}`)}</p>}
+      {early && (
+        <p>
+          {t('gate.early.notUndone')} {early}
+        </p>
       )}
     </form>
   );
@@ -223,7 +208,7 @@ function Unseen(props: {
   const t = useText();
   const classes = useStyles();
   return (
-    <Alert severity="warning" className={classes.unseen}>
+    <Alert severity="warning">
       <AlertTitle>{t('gate.decide.unseen')}</AlertTitle>
       <ul className={classes.names}>
         {names.map(name => (
@@ -240,38 +225,6 @@ function Unseen(props: {
         }
         label={t('gate.decide.seenElsewhere')}
       />
-    </Alert>
-  );
-}
-
-/** Says which actions an approval allows. */
-function sayApprove(t: Text, actions: readonly ProposedAction[]): string {
-  const destructive = actions.filter(action => action.destructive).length;
-  const count = actions.length;
-  if (count === 0) {
-    return t('gate.decide.approve');
-  }
-  return destructive > 0
-    ? t('gate.decide.approveDestructive', {
-        count,
-        destructive: String(destructive),
-      })
-    : t('gate.decide.approveActions', { count });
-}
-
-function WhyNot({ viewer }: { viewer: GateView['viewer'] }) {
-  const t = useText();
-  const classes = useStyles();
-  if (viewer.mayDecide) {
-    return null;
-  }
-  const { code, reason } = viewer;
-  // A newer backend can send a code that has no text here.
-  const isKnown = code !== undefined && Object.hasOwn(gateMessages.why, code);
-  return (
-    <Alert severity="info" className={classes.alert}>
-      <AlertTitle>{t('gate.decide.cannot')}</AlertTitle>
-      {isKnown ? t(`gate.why.${code}`) : reason}
     </Alert>
   );
 }

@@ -1,8 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import type {
-  DecisionView,
-  GateState,
+  GateView,
   Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EntityLink } from '../../shared/components/EntityLink';
@@ -11,16 +10,12 @@ import { SelectionDetails } from './SelectionDetails';
 import { Moment } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
 
-const NOBODY: Partial<Record<GateState, 'none' | 'policy'>> = {
-  Waiting: 'none',
-  Approved: 'policy',
-};
-
 const useStyles = makeStyles(theme => ({
   list: { listStyle: 'none', margin: 0, padding: 0 },
   item: {
     padding: theme.spacing(1, 0),
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
+    borderTop: `1px solid ${theme.palette.divider}`,
+    '&:last-child': { paddingBottom: 0 },
   },
   quiet: { color: theme.palette.text.secondary },
   comment: {
@@ -34,22 +29,22 @@ const useStyles = makeStyles(theme => ({
 
 /** All decisions at a gate, with person, time, comment and changes. */
 export const DecisionList = (props: {
-  decisions: readonly DecisionView[];
-  state: GateState;
+  gate: Pick<GateView, 'decisions' | 'state'>;
   proposal?: Proposal;
 }) => {
   const t = useText();
   const classes = useStyles();
-  if (props.decisions.length === 0) {
-    return (
+  const { decisions, state } = props.gate;
+  if (decisions.length === 0) {
+    return state === 'Waiting' ? null : (
       <Typography variant="body2" color="textSecondary">
-        {t(`gate.decisions.${NOBODY[props.state] ?? 'nobody'}`)}
+        {t(`gate.decisions.${state === 'Approved' ? 'policy' : 'nobody'}`)}
       </Typography>
     );
   }
   return (
     <ul className={classes.list}>
-      {props.decisions.map(
+      {decisions.map(
         ({ id, by, decision, comment, selection, at, assignee }) => (
           <li key={id} className={classes.item}>
             <EntityLink entityRef={by} />{' '}

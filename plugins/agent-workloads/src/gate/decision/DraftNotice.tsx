@@ -22,7 +22,6 @@ export const DraftNotice = ({ name }: { name: string }) => {
   return (
     <Alert
       severity="info"
-      style={{ marginBottom: 16 }}
       action={
         <Button size="small" color="inherit" onClick={close}>
           {t(isEarlier ? 'gate.draft.close' : 'gate.draft.discard')}

@@ -113,17 +113,15 @@ it('has a total only of readable amounts', async () => {
   ];
   await renderGate({}, { actions });
   const proposal = screen.findByRole('region', { name: '3 proposed actions' });
-  expect(await proposal).toHaveTextContent(
-    'No total, because 1 amount is not readable.',
-  );
+  expect(await proposal).toHaveTextContent('No total: 1 amount is unreadable');
   await userEvent.click(
     await screen.findByRole('checkbox', { name: 'Refund Max' }),
   );
-  expect(await proposal).toHaveTextContent('Total 9,045.50 EUR.');
+  expect(await proposal).toHaveTextContent('Total 9,045.50 EUR');
 });
 
 it('leads from many actions to the evidence', async () => {
-  const names = ['Ada', 'Kim', 'Lee', 'Noor', 'Rae', 'Sam'];
+  const names = [...'ABCDEFGHIJK'];
   await renderGate({}, { actions: names.map(name => refund(name, 1)) });
   await userEvent.click(
     await screen.findByRole('button', { name: 'Go to the evidence' }),
@@ -187,7 +185,7 @@ describe('after somebody approved', () => {
     await userEvent.click(
       await screen.findByRole('checkbox', { name: 'Refund Kim' }),
     );
-    expect(screen.getByText(/everybody must approve again/)).toHaveTextContent(
+    expect(screen.getByText(/everyone must approve again/)).toHaveTextContent(
       'Your selection is different.',
     );
   });
@@ -214,7 +212,7 @@ it('leaves out what an earlier attempt did, until a person includes it', async (
   expect(done).not.toBeChecked();
   expect(await row('Refund Sam')).toHaveTextContent('Done in attempt 1');
   expect(await row('Refund Kim')).toHaveTextContent(
-    'Perhaps done in attempt 1',
+    'Outcome unknown in attempt 1',
   );
   await userEvent.click(done);
   await userEvent.click(

@@ -2,7 +2,7 @@ import { Failure } from '../../shared/components/Failure';
 import { useText } from '../../shared/hooks/useText';
 import { useFocusOnMount } from './useFocusOnMount';
 
-/** Says why the portal did not save the user's decision. */
+/** Says why the user's decision was not saved. */
 export const NotSaved = ({ error }: { error: Error }) => {
   const t = useText();
   const alert = useFocusOnMount<HTMLDivElement>();
@@ -12,7 +12,6 @@ export const NotSaved = ({ error }: { error: Error }) => {
       tabIndex={-1}
       title={t('gate.decide.failed')}
       error={error}
-      style={{ marginBottom: 16 }}
     />
   );
 };

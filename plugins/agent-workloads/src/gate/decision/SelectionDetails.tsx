@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isChanged, pairsOf } from '../proposal/parameters';
 import { ParameterList } from '../proposal/ParameterList';
-import { saySelection } from './saySelection';
+import { formatSelection } from './formatSelection';
 import { type Text, useText } from '../../shared/hooks/useText';
 
 /** More lines would hide the other decisions. */
@@ -33,7 +33,7 @@ export const SelectionDetails = (props: {
   const titleOf = (id: string) => actions.get(id)?.title ?? id;
   const changes = Object.entries(edited);
   const answered = Object.entries(answers);
-  const summary = saySelection(t, selection);
+  const summary = formatSelection(t, selection);
   return (
     <details
       className={classes.root}
@@ -69,7 +69,7 @@ export const SelectionDetails = (props: {
         {answered.map(([id, answer]) => (
           <li key={`answer ${id}`}>
             {questions.get(id)?.text ?? id}{' '}
-            <strong>{sayAnswer(t, answer)}</strong>
+            <strong>{formatAnswer(t, answer)}</strong>
           </li>
         ))}
       </ul>
@@ -77,7 +77,7 @@ export const SelectionDetails = (props: {
   );
 };
 
-function sayAnswer(t: Text, answer: string | number | boolean): string {
+function formatAnswer(t: Text, answer: string | number | boolean): string {
   if (typeof answer !== 'boolean') return String(answer);
   return t(answer ? 'launch.form.yes' : 'launch.form.no');
 }

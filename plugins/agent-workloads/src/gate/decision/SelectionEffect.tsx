@@ -1,24 +1,48 @@
-import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { sayTotal } from './saySelection';
 import { useText } from '../../shared/hooks/useText';
+import { type JudgedAction, needsPermissions } from '../proposal/proposal';
+import { formatTotal } from './formatSelection';
 
-/** Says what an approval does, e.g. "Runs 9 actions. Total 214.00 EUR. 3 are excluded. 1 is changed." */
+const MAX_NAMED = 3;
+
+/** What the Approve button can't say, e.g. "Total 214.00 EUR · 1 can’t be undone · 3 excluded". */
 export const SelectionEffect = (props: {
-  proposed: readonly ProposedAction[];
+  /** How many actions there are to decide on. */
+  proposed: number;
   /** The actions that run. */
-  selected: readonly ProposedAction[];
+  selected: readonly JudgedAction[];
   changed: number;
 }) => {
   const { proposed, selected, changed } = props;
   const t = useText();
-  const excluded = proposed.length - selected.length;
-  const own = selected.filter(({ use }) => use !== undefined).length;
+  const counts = {
+    destructive: selected.filter(({ destructive }) => destructive).length,
+    excluded: proposed - selected.length,
+    changed,
+  };
+  const facts = [
+    formatTotal(t, selected),
+    ...(['destructive', 'excluded', 'changed'] as const)
+      .filter(what => counts[what] > 0)
+      .map(what => t(`gate.count.${what}`, { number: String(counts[what]) })),
+  ].filter(Boolean);
+  // Backstage's titles, because the agent's own can say anything.
+  const names = [
+    ...new Set(
+      selected.filter(needsPermissions).map(({ portal }) => portal?.title),
+    ),
+  ].map(title => `“${title}”`);
+  const named = names.slice(0, MAX_NAMED).join(', ');
   return (
-    <>
-      {t('gate.decide.run', { count: selected.length })} {sayTotal(t, selected)}{' '}
-      {excluded > 0 && t('gate.decide.excluded', { count: excluded })}{' '}
-      {changed > 0 && t('gate.decide.changed', { count: changed })}{' '}
-      {own > 0 && t('gate.portal.yourRights', { count: own })}
-    </>
+    <div role="status">
+      {facts.length > 0 && <p>{facts.join(' · ')}</p>}
+      {names.length > 0 && (
+        <p>
+          {t('gate.portal.yourPermissions', {
+            count: names.length,
+            names: names.length > MAX_NAMED ? `${named}, …` : named,
+          })}
+        </p>
+      )}
+    </div>
   );
 };

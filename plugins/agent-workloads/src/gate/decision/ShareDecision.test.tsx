@@ -19,7 +19,7 @@ const press = async (name: string) =>
   userEvent.click(await screen.findByRole('button', { name }));
 
 async function ask(person: string) {
-  await press('Ask somebody else');
+  await press('Assign someone else');
   const found = await screen.findByRole('option', { name: person });
   const listed = within(screen.getByRole('listbox')).getAllByRole('option');
   expect(listed).toEqual([found]);
@@ -29,7 +29,7 @@ async function ask(person: string) {
 
 it('says why somebody can’t decide', async () => {
   const { api } = await open();
-  await screen.findByRole('button', { name: 'Ask somebody else' });
+  await screen.findByRole('button', { name: 'Assign someone else' });
   const why = `${GRACE} can't decide at this gate`;
   jest.spyOn(api, 'decide').mockRejectedValueOnce(new ApiError(400, why));
   await ask(GRACE);

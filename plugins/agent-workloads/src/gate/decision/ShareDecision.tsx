@@ -6,7 +6,8 @@ import type {
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Decide } from './useDecide';
+import { useDecide } from './useDecide';
+import { useWorkloadRef } from '../../shared/hooks/useWorkloadRef';
 import { Failure } from '../../shared/components/Failure';
 import { useMe, usePeople } from '../../shared/hooks/usePeople';
 import { approversFilter } from '../../shared/format/people';
@@ -16,11 +17,6 @@ import { RefText } from '../../shared/components/RefText';
 import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
-  root: {
-    marginTop: theme.spacing(2),
-    paddingTop: theme.spacing(1),
-    borderTop: `1px solid ${theme.palette.divider}`,
-  },
   buttons: {
     display: 'flex',
     flexWrap: 'wrap',
@@ -29,10 +25,6 @@ const useStyles = makeStyles(theme => ({
     // Aligns the text of the first button with the text above.
     marginLeft: -5,
   },
-  alone: {
-    color: theme.palette.text.secondary,
-    fontSize: '0.8125rem',
-  },
   picker: { marginTop: theme.spacing(1) },
 }));
 
@@ -40,13 +32,18 @@ const useStyles = makeStyles(theme => ({
 const focusOnMount = (element: HTMLElement | null) =>
   focusIn(element ?? undefined);
 
-/** Lets approvers say who should decide, and withdraw their approval. Others can decide all the same. */
+/** Lets approvers assign the gate, and withdraw their approval. An assignment keeps nobody else from deciding. */
 export const ShareDecision = (props: {
   workload: Pick<WorkloadDetail, 'requester'>;
   gate: GateView;
-  share: Decide<'claim' | 'release' | 'withdraw'>;
+  onChanged(): void;
 }) => {
-  const { workload, gate, share } = props;
+  const { workload, gate, onChanged } = props;
+  const share = useDecide<'claim' | 'release' | 'withdraw'>(
+    useWorkloadRef(),
+    gate,
+    onChanged,
+  );
   const { viewer, terms, given } = gate;
   // After their approval, nobody waits for this person.
   const claimedBy = given.includes(gate.claimedBy ?? '')
@@ -67,15 +64,15 @@ export const ShareDecision = (props: {
       ? [workload.requester]
       : []),
   ];
-  const { data: found } = usePeople(
+  const { data: found, error } = usePeople(
     approvers,
     viewer.mayDecide ? '' : undefined,
   );
-  const isAlone = found?.every(ref => unable.includes(ref)) ?? false;
-  if (!claimedBy && !viewer.mayDecide && !viewer.mayWithdraw) {
-    return null;
-  }
   const isMine = claimedBy !== undefined && claimedBy === me;
+  // Assigning means nothing to the only person who can decide.
+  const hasOthers = found?.some(ref => !unable.includes(ref)) ?? Boolean(error);
+  const mayAssign = viewer.mayDecide && (hasOthers || claimedBy !== undefined);
+  if (!claimedBy && !mayAssign && !viewer.mayWithdraw) return null;
   const send = (input: Parameters<typeof share.mutate>[0]) => {
     setAsking(false);
     share.mutate(input);
@@ -86,9 +83,9 @@ export const ShareDecision = (props: {
     disabled: share.isPending,
   } as const;
   return (
-    <div className={classes.root}>
+    <div>
       <Typography variant="body2" role="status">
-        {isMine && t(isAlone ? 'gate.share.onlyMine' : 'gate.share.mine')}
+        {isMine && t('gate.share.mine')}
         {claimedBy && !isMine && (
           <RefText text={t('gate.share.claimed', { person: claimedBy })} />
         )}
@@ -100,7 +97,7 @@ export const ShareDecision = (props: {
             {t('gate.share.withdraw')}
           </Button>
         )}
-        {viewer.mayDecide && (
+        {mayAssign && (
           <>
             <Button
               {...quiet}
@@ -108,9 +105,7 @@ export const ShareDecision = (props: {
             >
               {t(isMine ? 'gate.share.release' : 'gate.share.claim')}
             </Button>
-            {isAlone ? (
-              <span className={classes.alone}>{t('gate.share.nobody')}</span>
-            ) : (
+            {hasOthers && (
               <Button
                 {...quiet}
                 aria-expanded={isAsking}

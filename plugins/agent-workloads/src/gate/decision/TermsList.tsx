@@ -3,6 +3,7 @@ import type {
   ApprovalRules,
   GateView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { formatThreshold } from '../../policies/groupRules';
 import { RefText } from '../../shared/components/RefText';
 import { type Text, useText } from '../../shared/hooks/useText';
 import { useTimeWords } from '../../shared/hooks/useTimeWords';
@@ -28,7 +29,7 @@ export const TermsList = (props: {
     seconds === undefined || terms.mode === 'Policy'
       ? []
       : [t('launch.terms.time', { duration: say.duration(seconds * 1000) })];
-  const first = [...sayWhoApproves(t, terms), ...time];
+  const first = [...formatWhoApproves(t, terms), ...time];
   return (
     <>
       {first.length > 0 && (
@@ -37,17 +38,19 @@ export const TermsList = (props: {
         </p>
       )}
       <ul className={classes.list}>
-        {[...sayExceptions(t, terms), ...sayTheRest(t, terms)].map(sentence => (
-          <li key={sentence}>
-            <RefText text={sentence} />
-          </li>
-        ))}
+        {[...formatExceptions(t, terms), ...formatTheRest(t, terms)].map(
+          sentence => (
+            <li key={sentence}>
+              <RefText text={sentence} />
+            </li>
+          ),
+        )}
       </ul>
     </>
   );
 };
 
-function* sayWhoApproves(t: Text, terms: Terms) {
+function* formatWhoApproves(t: Text, terms: Terms) {
   const {
     mode,
     requiredApprovals: count,
@@ -70,17 +73,18 @@ function* sayWhoApproves(t: Text, terms: Terms) {
     });
 }
 
-function* sayExceptions(
+function* formatExceptions(
   t: Text,
   { mode, threshold, allowSelfApproval }: Terms,
 ) {
   if (mode === 'Manual') yield t('launch.terms.manual');
-  else if (threshold) yield t('launch.terms.auto', { threshold });
+  else if (threshold)
+    yield t('launch.terms.auto', { threshold: formatThreshold(threshold) });
   if (mode !== 'Policy' && allowSelfApproval !== undefined)
     yield t(`launch.terms.${allowSelfApproval ? 'self' : 'noSelf'}`);
 }
 
-function* sayTheRest(
+function* formatTheRest(
   t: Text,
   { onTimeout, escalateTo = [], opaPolicy }: Terms,
 ) {

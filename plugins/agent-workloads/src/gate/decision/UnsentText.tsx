@@ -38,7 +38,6 @@ export const UnsentText = (props: {
   return (
     <Alert
       severity="info"
-      style={{ marginBottom: 16, overflowWrap: 'anywhere' }}
       action={
         <Button
           size="small"

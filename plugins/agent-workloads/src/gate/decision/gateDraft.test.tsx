@@ -57,7 +57,7 @@ describe('the draft of a decision', () => {
     expect(await field('How?')).toHaveValue('friendly');
     expect(await field('Comment')).toHaveValue('Sam was late');
     expect(
-      screen.getByText('Runs 2 actions. Total 50.00 EUR.', { exact: false }),
+      screen.getByText('Total 50.00 EUR · 1 excluded · 1 edited'),
     ).toBeVisible();
     expect(screen.getByText(/^Your draft from \d/)).toBeVisible();
 
@@ -103,7 +103,7 @@ describe('the draft of a decision', () => {
       second.unmount();
 
       await open({ gate: closed });
-      await screen.findByRole('region', { name: 'Decisions so far' });
+      await screen.findByRole('region', { name: 'Decision' });
       expect(screen.queryByText('Sam was late')).toBeNull();
     },
   );
@@ -116,7 +116,9 @@ describe('the draft of a decision', () => {
     const second = await open({ gate });
     expect(await box('Refund Sam')).toBeChecked();
     expect(
-      await screen.findByText(/new attempt, so your draft from .* is gone/),
+      await screen.findByText(
+        /new attempt, so your draft from .* no longer applies/,
+      ),
     ).toBeVisible();
     await exclude('Refund Kim');
     await userEvent.click(screen.getByRole('button', { name: 'Close' }));
@@ -125,7 +127,7 @@ describe('the draft of a decision', () => {
     second.unmount();
     await open({ gate });
     expect(await screen.findByText(/^Your draft from/)).toBeVisible();
-    expect(screen.queryByText(/is gone/)).toBeNull();
+    expect(screen.queryByText(/no longer applies/)).toBeNull();
   });
 
   it('belongs to one person', async () => {

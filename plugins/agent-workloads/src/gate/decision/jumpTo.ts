@@ -2,7 +2,7 @@ const SETTLE_MS = 3_000;
 const BY_HAND = ['wheel', 'touchstart', 'pointerdown', 'keydown'];
 
 /**
- * Scrolls an element to the top and focuses it. Pictures above it may still load and move it. So this scrolls again
+ * Scrolls an element to the top and focuses it. Images above it may still load and move it. So this scrolls again
  * after each change of the page, for a few seconds or until the user does something.
  */
 export function jumpTo(element: HTMLElement): void {

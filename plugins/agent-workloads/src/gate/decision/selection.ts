@@ -66,7 +66,7 @@ export function draftOf(
   };
 }
 
-/** The portal can begin an action after somebody has changed it in a draft. It runs as it was proposed. */
+/** The backend can begin an action after somebody has changed it in a draft. It runs as it was proposed. */
 export function withoutEarly(
   draft: Draft,
   actions: readonly JudgedAction[],
@@ -193,7 +193,7 @@ export function selectionOf(
   };
 }
 
-/** True if the portal refuses the selection because of its size. */
+/** True if the backend refuses the selection because of its size. */
 export function isTooLarge(selection: Selection): boolean {
   return bytesOf(JSON.stringify(selection)) > MAX_SELECTION_BYTES;
 }

@@ -20,7 +20,7 @@ export type DecisionInput<W extends Word = Vote> = Omit<
   'evidenceDigest' | 'decision' | 'onPage'
 > & { decision: W };
 
-/** The user's decision, with its id once the portal has saved it. */
+/** The user's decision, with its id once the backend has saved it. */
 export type Decide<W extends Word = Vote> = ServerMutation<
   DecisionInput<W> & { id: string },
   DecisionInput<W>
@@ -28,7 +28,7 @@ export type Decide<W extends Word = Vote> = ServerMutation<
 
 /**
  * Sends the user's decision at a gate. A retry of the same decision uses the same idempotency key. So it counts once,
- * even if only the response was lost. Only for the gate's own page: the portal makes rules from these decisions.
+ * even if only the response was lost. Only for the gate's own page: the backend makes rules from these decisions.
  */
 export function useDecide<W extends Word = Vote>(
   ref: WorkloadRef,

@@ -11,41 +11,69 @@ import {
 import { StoredFile } from '../../files/StoredFile';
 
 const useStyles = makeStyles(theme => ({
-  root: { marginBottom: theme.spacing(2) },
   file: {
     background: 'transparent',
     border: `1px solid ${theme.palette.divider}`,
+    borderRadius: theme.shape.borderRadius,
     boxShadow: 'none',
+    '&&': { margin: 0 },
     '&::before': { display: 'none' },
   },
-  name: { fontWeight: 600, overflowWrap: 'anywhere' },
-  content: { display: 'block', overflowX: 'auto' },
+  name: {
+    padding: theme.spacing(0.75, 1.5),
+    background: theme.palette.action.hover,
+    overflowWrap: 'anywhere',
+    '&&': { minHeight: 0 },
+  },
+  tight: { '&&': { margin: 0, padding: 0 } },
+  content: {
+    display: 'block',
+    padding: theme.spacing(1.5),
+    overflowX: 'auto',
+    '& article > :first-child': { marginTop: 0 },
+    '& article > :last-child': { marginBottom: 0 },
+  },
 }));
 
-/** The files that an agent wrote for the people at its gate. The first one is open, and those that nobody can read say why. */
+/** The files that were written for the approvers. The first one is open, and so are those that nobody can read. */
 export const EvidenceFiles = (props: {
   files: readonly Artifact[];
   artifacts: readonly Artifact[];
 }) => {
-  const { files, ...shared } = props;
+  const { files, artifacts } = props;
   const classes = useStyles();
+  const [only] = files;
+  if (only && files.length === 1)
+    return (
+      <div className={classes.file}>
+        <div className={classes.name}>{artifactTitle(only)}</div>
+        <div className={classes.content}>
+          <StoredFile artifact={only} artifacts={artifacts} />
+        </div>
+      </div>
+    );
   return (
-    <div className={classes.root}>
+    <>
       {files.map((file, index) => (
         <Accordion
+          square
           key={artifactKey(file)}
           className={classes.file}
           defaultExpanded={index === 0 || file.problem !== undefined}
           TransitionProps={{ unmountOnExit: true }}
         >
-          <AccordionSummary expandIcon={<ExpandMoreIcon />}>
-            <span className={classes.name}>{artifactTitle(file)}</span>
+          <AccordionSummary
+            className={classes.name}
+            classes={{ content: classes.tight, expandIcon: classes.tight }}
+            expandIcon={<ExpandMoreIcon />}
+          >
+            {artifactTitle(file)}
           </AccordionSummary>
           <AccordionDetails className={classes.content}>
-            <StoredFile artifact={file} {...shared} />
+            <StoredFile artifact={file} artifacts={artifacts} />
           </AccordionDetails>
         </Accordion>
       ))}
-    </div>
+    </>
   );
 };

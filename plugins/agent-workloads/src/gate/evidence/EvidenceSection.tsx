@@ -1,14 +1,8 @@
-import { type Ref, useState } from 'react';
+import { type Ref, useId, useState } from 'react';
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
-import type {
-  AttemptView,
-  GateDossier,
-  WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ServerQuery } from '../../shared/hooks/useServerQuery';
+import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type Artifact,
   artifactKey,
@@ -16,122 +10,101 @@ import {
   imagesOf,
   textsOf,
 } from '../../files/artifacts';
-import { type Facts, factsFrom } from '../gates';
-import { isRequest } from '../request';
-import { percentOf } from '../proposal/sharedFacts';
-import { EvidenceFiles } from './EvidenceFiles';
 import { ArtifactViewer } from '../../files/ArtifactViewer';
 import { ImageGallery } from '../../files/ImageGallery';
 import type { OnMissing } from '../../files/MissingImage';
+import { Definitions } from '../../shared/components/Definitions';
 import { Failure } from '../../shared/components/Failure';
-import { Section } from '../../shared/components/Section';
-import { useLinks } from '../../shared/hooks/useLinks';
+import type { ServerQuery } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
+import { factsFrom } from '../gates';
+import { formatPercent } from '../proposal/sharedFacts';
+import { EvidenceFiles } from './EvidenceFiles';
 
 const SHOWN_IMAGES = 8;
 const SHOWN_TEXTS = 8;
 const SHOWN_FILES = 20;
 
 const useStyles = makeStyles(theme => ({
-  alert: { marginBottom: theme.spacing(2) },
-  facts: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    gap: theme.spacing(2),
-    margin: theme.spacing(0, 0, 2),
+  root: {
+    display: 'grid',
+    gridTemplateColumns: 'minmax(0, 1fr)',
+    gap: theme.spacing(1),
+    marginTop: theme.spacing(2),
+    '& > h3': { margin: 0, fontSize: '0.875rem' },
+    // Only the rendered files know whether they have links.
+    '&:not(:has(a[href^="http"])) > $links': { display: 'none' },
   },
+  links: { color: theme.palette.text.secondary },
   texts: {
     display: 'flex',
     flexWrap: 'wrap',
-    alignItems: 'center',
     gap: theme.spacing(1),
-    marginBottom: theme.spacing(2),
     overflowWrap: 'anywhere',
   },
-  fact: {
-    minWidth: 104,
-    padding: theme.spacing(1, 1.5),
-    borderRadius: theme.shape.borderRadius,
-    background: theme.palette.background.default,
-  },
-  number: {
-    margin: 0,
-    fontSize: 22,
-    fontWeight: 700,
-    fontVariantNumeric: 'tabular-nums',
-  },
-  name: { color: theme.palette.text.secondary, fontSize: '0.75rem' },
-  more: { marginTop: theme.spacing(1.5) },
 }));
 
-/** The evidence for a decision: numbers, files and pictures. */
+/** The evidence for a decision: numbers, files and screenshots. Nothing if there is none. */
 export const EvidenceSection = (props: {
   headingRef: Ref<HTMLHeadingElement>;
-  workload: WorkloadDetail;
-  /** The confidence of the whole proposal. */
-  confidence?: number;
-  confidenceBasis?: GateDossier['confidenceBasis'];
+  /** From 0 to 1, if that is what the proposal's confidence measures. */
+  completeness?: number;
   attempt: ServerQuery<AttemptView>;
   artifacts: readonly Artifact[];
+  /** The URL of the Artifacts tab. */
+  allLink: string;
+  isRequest: boolean;
   onMissing: OnMissing;
 }) => {
-  const { workload, attempt, artifacts, onMissing } = props;
+  const { completeness, attempt, artifacts, onMissing } = props;
   const t = useText();
   const classes = useStyles();
-  const links = useLinks();
+  const id = useId();
   const [viewed, setViewed] = useState<Artifact>();
   const images = imagesOf(artifacts);
   const { evidence, others } = textsOf(artifacts);
-  const texts = others.slice(0, SHOWN_TEXTS);
   const hidden =
     evidence.slice(SHOWN_FILES).length +
     others.slice(SHOWN_TEXTS).length +
     images.slice(SHOWN_IMAGES).length;
-  const facts = factsFrom(attempt.data?.nodes ?? []);
-  // Only an agent that reads web pages is expected to take screenshots.
-  const readsPages = facts.pagesTotal !== undefined;
+  const { pagesTotal, pagesFailed } = factsFrom(attempt.data?.nodes ?? []);
+  const facts = [
+    [
+      t('gate.fact.completeness'),
+      completeness === undefined ? undefined : formatPercent(completeness),
+    ],
+    [t('gate.fact.pagesTotal'), pagesTotal],
+    [t('gate.fact.pagesFailed'), pagesFailed],
+    // Only an agent that reads web pages is expected to take screenshots.
+    [t('gate.fact.images'), pagesTotal && String(images.length)],
+  ] as const;
+  const hasFacts = facts.some(([, value]) => value !== undefined);
+  const error = attempt.data ? undefined : attempt.error;
+  if (
+    !hasFacts &&
+    !error &&
+    evidence.length + others.length + images.length === 0
+  )
+    return null;
   return (
-    <Section
-      title={t('gate.evidence.title')}
-      headingRef={props.headingRef}
-      aside={
-        <Link to={links.workload(workload, 'artifacts')}>
-          {t('gate.evidence.more')}
-        </Link>
-      }
-    >
-      {!attempt.data && attempt.error && (
-        <Failure
-          title={t('gate.evidence.factsFailed')}
-          error={attempt.error}
-          className={classes.alert}
-        />
+    <section className={classes.root} aria-labelledby={id}>
+      <h3 id={id} ref={props.headingRef} tabIndex={-1}>
+        {t('gate.evidence.title')}
+      </h3>
+      {error && (
+        <Failure title={t('gate.evidence.factsFailed')} error={error} />
       )}
-      <FactTiles
-        confidence={
-          props.confidence === undefined
-            ? undefined
-            : percentOf(props.confidence)
-        }
-        confidenceBasis={props.confidenceBasis}
-        facts={facts}
-        images={readsPages ? images.length : undefined}
+      {hasFacts && <Definitions items={facts} />}
+      <EvidenceFiles
+        files={evidence.slice(0, SHOWN_FILES)}
+        artifacts={artifacts}
       />
-      {evidence.length > 0 && (
-        <EvidenceFiles
-          files={evidence.slice(0, SHOWN_FILES)}
-          artifacts={artifacts}
-        />
+      {props.isRequest && (
+        <div className={classes.links}>{t('gate.evidence.links')}</div>
       )}
-      {isRequest(workload) && (
-        <Typography variant="body2" color="textSecondary" paragraph>
-          {t('gate.evidence.links')}
-        </Typography>
-      )}
-      {texts.length > 0 && (
+      {others.length > 0 && (
         <div className={classes.texts}>
-          <span>{t('gate.evidence.files')}:</span>
-          {texts.map(text => (
+          {others.slice(0, SHOWN_TEXTS).map(text => (
             <Button
               key={artifactKey(text)}
               size="small"
@@ -152,22 +125,10 @@ export const EvidenceSection = (props: {
         />
       )}
       {hidden > 0 && (
-        <Typography
-          variant="body2"
-          color="textSecondary"
-          className={classes.more}
-        >
+        <Link to={props.allLink}>
           {t('gate.evidence.moreFiles', { count: hidden })}
-        </Typography>
+        </Link>
       )}
-      {images.length === 0 &&
-        (readsPages || evidence.length + texts.length === 0) && (
-          <Typography color="textSecondary">
-            {t(
-              readsPages ? 'gate.evidence.noScreenshots' : 'gate.evidence.none',
-            )}
-          </Typography>
-        )}
       {viewed && (
         <ArtifactViewer
           artifact={viewed}
@@ -175,35 +136,6 @@ export const EvidenceSection = (props: {
           onClose={() => setViewed(undefined)}
         />
       )}
-    </Section>
+    </section>
   );
 };
-
-function FactTiles(props: {
-  confidence?: string;
-  confidenceBasis?: GateDossier['confidenceBasis'];
-  facts: Facts;
-  images?: number;
-}) {
-  const t = useText();
-  const classes = useStyles();
-  const { pagesTotal, pagesFailed } = props.facts;
-  const tiles = [
-    [props.confidenceBasis ?? 'confidence', props.confidence],
-    ['pagesTotal', pagesTotal],
-    ['pagesFailed', pagesFailed],
-    ['images', props.images?.toString()],
-  ] as const;
-  return (
-    <dl className={classes.facts}>
-      {tiles
-        .filter(([, value]) => value !== undefined)
-        .map(([name, value]) => (
-          <div key={name} className={classes.fact}>
-            <dt className={classes.name}>{t(`gate.fact.${name}`)}</dt>
-            <dd className={classes.number}>{value}</dd>
-          </div>
-        ))}
-    </dl>
-  );
-}

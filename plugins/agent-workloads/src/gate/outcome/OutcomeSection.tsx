@@ -20,7 +20,7 @@ import {
   type Outcome,
   outcomesOf,
 } from './results';
-import { sayTotal } from '../decision/saySelection';
+import { formatTotal } from '../decision/formatSelection';
 import { Failure } from '../../shared/components/Failure';
 import { RefText } from '../../shared/components/RefText';
 import { OUTCOME_TONES } from './outcomeTones';
@@ -94,9 +94,13 @@ export const OutcomeSection = (props: {
       title={t('gate.outcome.title')}
       aside={
         <span>
-          {leftOut > 0 &&
-            t('gate.outcome.leftOutCount', { number: String(leftOut) })}{' '}
-          <strong>{sayTotal(t, countedActions(outcomes))}</strong>
+          {[
+            leftOut > 0 &&
+              t('gate.outcome.leftOutCount', { number: String(leftOut) }),
+            formatTotal(t, countedActions(outcomes)),
+          ]
+            .filter(Boolean)
+            .join(' · ')}
         </span>
       }
     >
@@ -154,8 +158,8 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
   ).filter(isChanged);
   const runsAs =
     result?.by === 'policy'
-      ? t('gate.portal.ownRights')
-      : t('gate.portal.rightsOf', { person: result?.by ?? '' });
+      ? t('gate.portal.ownAccount')
+      : t('gate.portal.permissionsOf', { person: result?.by ?? '' });
   return (
     <li className={classes.item}>
       <StatusLabel tone={OUTCOME_TONES[state]}>
@@ -165,7 +169,7 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
       {changes.length > 0 && (
         // The agent's title can name the values from before the change.
         <>
-          <StatusLabel tone="running">{t('gate.proposal.edited')}</StatusLabel>
+          <StatusLabel tone="stopped">{t('gate.proposal.edited')}</StatusLabel>
           <ParameterList pairs={changes} schema={shown.schema} />
         </>
       )}
@@ -174,7 +178,7 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
           {because.kind === 'excluded' && (
             <RefText text={t('gate.outcome.excluded', because)} />
           )}
-          {because.kind === 'denied' && t('gate.outcome.denied')}
+          {because.kind === 'denied' && t('gate.verdict.deny')}
           {because.kind === 'earlier' && t('gate.outcome.earlier', because)}
         </span>
       )}

@@ -17,6 +17,7 @@ export const SignedRecordButton = (props: {
     <Button
       size="small"
       color="primary"
+      variant="outlined"
       disabled={record.isBusy}
       onClick={record.download}
     >

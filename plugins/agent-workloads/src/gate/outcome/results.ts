@@ -30,7 +30,7 @@ export interface Outcome {
   title: string;
   state: (typeof ORDER)[number];
   message?: string;
-  /** Of an action that the portal runs. */
+  /** Of an action that the backend runs. */
   result?: PortalResult;
   /** The action as the agent proposed it, and as it was approved. */
   proposed?: ProposedAction;
@@ -70,7 +70,7 @@ export function outcomesOf(
   );
   const unreportedState = ({ runs, otherGates }: ApprovedAction) => {
     if (otherGates?.length && !isEnded) return 'awaitsGates';
-    // The program that asked does its own actions, and reports nothing.
+    // The client that asked does its own actions, and reports nothing.
     return isRequest && !runs?.use ? 'handedOver' : 'notReported';
   };
   const silent = [...approved.values()]

@@ -20,7 +20,7 @@ export function useApproved(workload: WorkloadDetail) {
               .map(gate => api.getGate(workload, gate, options)),
           ),
     {
-      // Only what the portal runs itself changes after an approval.
+      // Only what the backend runs itself changes after an approval.
       concerns: (uid, data) => uid === workload.uid && hasOwnActions(data),
       // The page can learn that the run ended before it has the last results.
       isWaiting: data =>

@@ -1,7 +1,7 @@
 import type { WorkloadRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useServerMutation } from '../../shared/hooks/useServerQuery';
 
-/** Lets the approved actions that wait run with the user's rights. */
+/** Lets the approved actions that wait run with the user's permissions. */
 export const useContinue = (
   workload: WorkloadRef,
   nodeId: string,

@@ -11,7 +11,7 @@ const DECIDED: ReadonlyArray<GateView['state']> = [
   'TimedOut',
 ];
 
-/** Downloads the signed record of a gate. `exists` is false before an outcome, and if the portal signs nothing. */
+/** Downloads the signed record of a gate. `exists` is false before an outcome, and if the backend signs nothing. */
 export function useSignedRecord(workload: WorkloadRef, gate: GateView) {
   const isDecided = DECIDED.includes(gate.state);
   const keys = useServerQuery(

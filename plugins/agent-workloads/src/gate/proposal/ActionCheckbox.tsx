@@ -2,9 +2,18 @@ import Checkbox, { type CheckboxProps } from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles } from '@material-ui/core/styles';
 
+/** What a row says below its title is indented by this. */
+export const CHECKBOX_WIDTH = 28;
+
 const useStyles = makeStyles({
-  root: { marginRight: 0, '& .MuiCheckbox-root': { padding: 4 } },
-  label: { fontWeight: 600, overflowWrap: 'anywhere' },
+  root: { margin: '0 0 0 -4px', alignItems: 'flex-start' },
+  box: { padding: 4, marginRight: 4 },
+  label: {
+    paddingTop: 3,
+    fontSize: '0.9375rem',
+    fontWeight: 600,
+    overflowWrap: 'anywhere',
+  },
 });
 
 /** Selects an action, or a group of actions. */
@@ -18,9 +27,16 @@ export const ActionCheckbox = (
   const classes = useStyles();
   return (
     <FormControlLabel
-      className={classes.root}
-      control={<Checkbox size="small" color="primary" {...checkbox} />}
-      label={<span className={classes.label}>{label}</span>}
+      classes={{ root: classes.root, label: classes.label }}
+      control={
+        <Checkbox
+          size="small"
+          color="primary"
+          className={classes.box}
+          {...checkbox}
+        />
+      }
+      label={label}
     />
   );
 };

@@ -7,18 +7,16 @@ import {
 } from './proposal';
 import type { Draft } from '../decision/selection';
 import type { RequestedChanges } from '../decision/sendBack';
-import type { SharedFacts } from './sharedFacts';
 import { ActionCheckbox } from './ActionCheckbox';
-import { ActionItem, type SelectActions } from './ActionItem';
+import { ActionItem, type RowContext } from './ActionItem';
 import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
-  list: { listStyle: 'none', margin: theme.spacing(1, 0, 0), padding: 0 },
+  list: { listStyle: 'none', margin: 0, padding: 0 },
   heading: {
     margin: theme.spacing(2, 0, 0),
     paddingBottom: theme.spacing(0.5),
-    borderBottom: `2px solid ${theme.palette.divider}`,
-    fontSize: '1rem',
+    fontSize: '0.9375rem',
     fontWeight: 700,
     overflowWrap: 'anywhere',
   },
@@ -27,18 +25,16 @@ const useStyles = makeStyles(theme => ({
 type Props = {
   name?: string;
   actions: readonly JudgedAction[];
-  shared: SharedFacts;
+  context: RowContext;
   draft: Draft;
   changes?: ProposalChanges;
   requested?: RequestedChanges['byAction'];
-  isOpen: boolean;
-  select?: SelectActions;
   isOneOfMany: boolean;
 };
 
 /** The actions of a group, or those without a group. */
 export const ActionGroup = (props: Props) => {
-  const { name, actions, draft, changes, select, isOneOfMany } = props;
+  const { name, actions, draft, changes, context, isOneOfMany } = props;
   const classes = useStyles();
   return (
     <>
@@ -48,15 +44,13 @@ export const ActionGroup = (props: Props) => {
           <ActionItem
             key={action.id}
             action={action}
-            shared={props.shared}
+            context={context}
             isOneOfMany={isOneOfMany}
             isExcluded={draft.excluded.has(action.id)}
             edited={draft.edited.get(action.id)}
             isNew={changes?.isNew.has(action.id)}
             earlier={changes?.before.get(action.id)}
             requested={props.requested?.get(action.id)}
-            isOpen={props.isOpen}
-            select={select}
           />
         ))}
       </ul>
@@ -65,7 +59,8 @@ export const ActionGroup = (props: Props) => {
 };
 
 /** Its checkbox selects all actions that people may select. */
-function Heading({ name, actions, draft, select }: Props & { name: string }) {
+function Heading({ name, actions, draft, context }: Props & { name: string }) {
+  const { select } = context;
   const t = useText();
   const classes = useStyles();
   const title = t('gate.proposal.group', {

@@ -2,218 +2,275 @@ import { memo } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { StatusLabel } from '../../shared/components/StatusLabel';
+import { saySum } from '../../shared/format/saySum';
+import { type Text, useText } from '../../shared/hooks/useText';
+import type { Tone } from '../../shared/theme/tone';
 import type { OnSelect } from '../decision/useDraft';
-import { PortalLine } from './PortalLine';
-import { pairsOf, shownPart, type Parameters } from './parameters';
+import { ActionCheckbox, CHECKBOX_WIDTH } from './ActionCheckbox';
+import { getAmount, getRepeatedNames } from './amounts';
 import { EarlyState } from './EarlyState';
+import { ObjectionNote } from './ObjectionNote';
+import { ParameterList } from './ParameterList';
+import { isChanged, pairsOf, shownPart, type Parameters } from './parameters';
 import {
+  hasStarted,
   isEarly,
   isLeftOut,
   isSelectable,
   type JudgedAction,
+  needsPermissions,
 } from './proposal';
-import { type Tone, VERDICT_TONES } from '../../shared/theme/tone';
-import { ActionCheckbox } from './ActionCheckbox';
-import { ObjectionNote } from './ObjectionNote';
-import { ParameterList } from './ParameterList';
 import { RequestedChange } from './RequestedChange';
-import { sayWouldPass } from '../rules/sayWouldPass';
-import { ownReason, percentOf, type SharedFacts } from './sharedFacts';
-import { StatusLabel } from '../../shared/components/StatusLabel';
-import { useText } from '../../shared/hooks/useText';
+import { formatPercent, ownReason, type SharedFacts } from './sharedFacts';
 
 const useStyles = makeStyles(theme => ({
   item: {
-    padding: theme.spacing(0.75, 0),
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
+    display: 'grid',
+    gridTemplateColumns: 'minmax(0, 1fr) auto',
+    alignItems: 'start',
+    columnGap: theme.spacing(2),
+    padding: theme.spacing(1, 0),
+    borderTop: `1px solid ${theme.palette.divider}`,
+    overflowWrap: 'anywhere',
   },
   // Browsers skip the layout of rows that are not visible, so 1,000 rows stay fast.
-  oneOfMany: { contentVisibility: 'auto', containIntrinsicSize: 'auto 96px' },
-  row: {
+  oneOfMany: { contentVisibility: 'auto', containIntrinsicSize: 'auto 64px' },
+  line: {
     display: 'flex',
     flexWrap: 'wrap',
     alignItems: 'center',
-    gap: theme.spacing(0.5, 1.5),
+    gap: theme.spacing(0.25, 1),
+    minHeight: 28,
   },
-  name: { fontWeight: 600, overflowWrap: 'anywhere' },
-  quiet: { color: theme.palette.text.secondary, overflowWrap: 'anywhere' },
-  end: { marginLeft: 'auto' },
+  name: { fontSize: '0.9375rem', fontWeight: 600 },
   edit: { minWidth: 0, padding: theme.spacing(0, 0.5) },
+  amount: {
+    minWidth: 84,
+    fontSize: '0.9375rem',
+    fontVariantNumeric: 'tabular-nums',
+    textAlign: 'end',
+  },
+  dropped: {
+    color: theme.palette.text.secondary,
+    textDecoration: 'line-through',
+  },
+  below: { gridColumn: '1 / -1', whiteSpace: 'pre-wrap' },
+  indented: { paddingLeft: CHECKBOX_WIDTH },
   // A short description and the parameters share a line, so that people see many actions at once.
-  description: { whiteSpace: 'pre-wrap' },
-  facts: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    gap: theme.spacing(0, 2),
-    fontSize: '0.875rem',
-  },
-  reason: {
-    overflowWrap: 'anywhere',
-    whiteSpace: 'pre-wrap',
-    fontSize: '0.875rem',
-  },
+  facts: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(0, 2) },
+  quiet: { color: theme.palette.text.secondary },
 }));
-
-/** What an earlier attempt did needs no look. Everything else does. */
-const BEFORE_TONES: Record<NonNullable<JudgedAction['before']>['kind'], Tone> =
-  { done: 'ok', unclear: 'failed', same: 'failed', changed: 'failed' };
 
 /** The same, with a form for the parameters. */
 export type SelectActions = OnSelect & {
   startEdit(action: JudgedAction): void;
 };
 
+/** What is the same for all rows of a gate. */
+export type RowContext = {
+  shared: SharedFacts;
+  isOpen: boolean;
+  /** True if the actions that need approval are exceptions among others that the policy allows. */
+  marksReview: boolean;
+  hasCheckboxes: boolean;
+  /** Undefined if the user can't select actions. */
+  select?: SelectActions;
+};
+
+type Props = {
+  action: JudgedAction;
+  context: RowContext;
+  isOneOfMany: boolean;
+  isExcluded: boolean;
+  /** The parameters after an edit. */
+  edited?: Parameters;
+  isNew?: boolean;
+  /** The action in the attempt before, if it changed. */
+  earlier?: ProposedAction;
+  /** The change that an approver sent back in the attempt before. */
+  requested?: Parameters | 'excluded';
+};
+
 /** One proposed action with all values that the next step would get. `memo`, because there can be a thousand. */
-export const ActionItem = memo(
-  (props: {
-    action: JudgedAction;
-    shared: SharedFacts;
-    isOneOfMany: boolean;
-    isExcluded: boolean;
-    /** The parameters after an edit. */
-    edited?: Parameters;
-    isNew?: boolean;
-    /** The action in the attempt before, if it changed. */
-    earlier?: ProposedAction;
-    /** The change that an approver sent back in the attempt before. */
-    requested?: Parameters | 'excluded';
-    isOpen: boolean;
-    /** Undefined if the user can't select actions. */
-    select?: SelectActions;
-  }) => {
-    const { action, isOneOfMany, isExcluded, edited, isNew, earlier, select } =
-      props;
-    const t = useText();
-    const classes = useStyles();
-    const { shared, requested } = props;
-    const { verdict, before, confidence, objection } = action;
-    const reason = ownReason(action, shared);
-    const isDenied = verdict === 'deny';
-    const shown = shownPart(action);
-    // An earlier gate of the run can have started the same action.
-    const hasStarted =
-      props.isOpen && (action.portal?.result?.state ?? 'notDone') !== 'notDone';
-    const isRequestInObjection =
-      requested === 'excluded'
-        ? objection?.kind === 'excluded'
-        : objection?.parameters !== undefined;
-    return (
-      <li className={`${classes.item} ${isOneOfMany ? classes.oneOfMany : ''}`}>
-        <div className={classes.row}>
-          {select ? (
-            <ActionCheckbox
-              label={action.title}
-              checked={!isExcluded && !isDenied}
-              disabled={!isSelectable(action)}
-              onChange={() => select.toggle([action.id])}
-            />
-          ) : (
-            <span className={classes.name}>{action.title}</span>
-          )}
-          {verdict && (
-            <StatusLabel tone={VERDICT_TONES[verdict]}>
-              {t(`gate.proposal.${verdict}`)}
-            </StatusLabel>
-          )}
-          {(isEarly(action) || hasStarted) && <EarlyState action={action} />}
-          {before && (
-            <StatusLabel tone={BEFORE_TONES[before.kind]}>
-              {t(`gate.proposal.before.${before.kind}`, {
-                attempt: String(before.attempt),
-              })}
-            </StatusLabel>
-          )}
-          {isExcluded && !isDenied && !isLeftOut(action) && (
-            <StatusLabel tone="skipped">
-              {t('gate.proposal.excluded')}
-            </StatusLabel>
-          )}
-          {edited && (
-            <StatusLabel tone="running">
-              {t('gate.proposal.edited')}
-            </StatusLabel>
-          )}
-          {isNew && !before && (
-            <StatusLabel tone="idle">{t('gate.proposal.new')}</StatusLabel>
-          )}
-          {action.destructive && (
-            <StatusLabel tone="failed">
-              {t('gate.actions.destructive')}
-            </StatusLabel>
-          )}
-          {select && action.schema && !isExcluded && isSelectable(action) && (
-            <>
+export const ActionItem = memo((props: Props) => {
+  const { action, context, isExcluded, edited, earlier, requested } = props;
+  const { shared, isOpen, select } = context;
+  const { title, confidence, objection, portal } = action;
+  const t = useText();
+  const classes = useStyles();
+  const isDropped = isExcluded || action.verdict === 'deny';
+  const amount = getAmount(edited ?? action.parameters);
+  const shown = shownPart(action);
+  // After a change, the list shows the old value beside the new one.
+  const repeated = earlier || shown.isPart ? [] : getRepeatedNames(action);
+  const pairs = pairsOf(
+    shown.of(action.parameters),
+    shown.of(edited ?? action.parameters),
+  ).filter(pair => isChanged(pair) || !repeated.includes(pair.name) || !amount);
+  const percent = confidence === undefined ? '' : formatPercent(confidence);
+  const showsConfidence =
+    percent &&
+    confidence !== shared.confidence &&
+    action.verdict !== 'allow' &&
+    !action.reason?.message.includes(percent);
+  const isRequestInObjection =
+    requested === 'excluded'
+      ? objection?.kind === 'excluded'
+      : objection?.parameters !== undefined;
+  const checkbox = context.hasCheckboxes ? select : undefined;
+  return (
+    <li
+      className={`${classes.item} ${
+        props.isOneOfMany ? classes.oneOfMany : ''
+      }`}
+    >
+      <div className={classes.line}>
+        {checkbox ? (
+          <ActionCheckbox
+            label={title}
+            checked={!isDropped}
+            disabled={!isSelectable(action)}
+            onChange={() => checkbox.toggle([action.id])}
+          />
+        ) : (
+          <span className={classes.name}>{title}</span>
+        )}
+        {(isEarly(action) || (isOpen && hasStarted(action))) && (
+          <EarlyState action={action} />
+        )}
+        {listChips(t, props).map(([tone, text]) => (
+          <StatusLabel key={text} tone={tone} sentence>
+            {text}
+          </StatusLabel>
+        ))}
+      </div>
+      <div className={classes.line}>
+        {select && action.schema && !isExcluded && isSelectable(action) && (
+          <>
+            {edited && (
               <Button
                 size="small"
-                color="primary"
                 className={classes.edit}
-                aria-label={t('gate.proposal.editNamed', {
-                  title: action.title,
-                })}
-                onClick={() => select.startEdit(action)}
+                onClick={() => select.edit(action)}
               >
-                {t('gate.proposal.edit')}
+                {t('gate.proposal.undo')}
               </Button>
-              {edited && (
-                <Button size="small" onClick={() => select.edit(action)}>
-                  {t('gate.proposal.undo')}
-                </Button>
-              )}
-            </>
-          )}
-          {confidence !== undefined && confidence !== shared.confidence && (
-            <span className={`${classes.quiet} ${classes.end}`}>
-              {t(`gate.actions.${shared.confidenceBasis ?? 'confidence'}`, {
-                value: percentOf(confidence),
-              })}
-            </span>
-          )}
-        </div>
-        <div className={classes.facts}>
-          {action.use && action.portal && (
-            <PortalLine
-              use={action.use}
-              portal={action.portal}
-              isUndecided={props.isOpen && isSelectable(action) && !hasStarted}
-            />
-          )}
-          {action.description && (
-            <span
-              dir="auto"
-              className={`${classes.quiet} ${classes.description}`}
+            )}
+            <Button
+              size="small"
+              color="primary"
+              className={classes.edit}
+              aria-label={t('gate.proposal.editNamed', { title })}
+              onClick={() => select.startEdit(action)}
             >
+              {t('gate.proposal.edit')}
+            </Button>
+          </>
+        )}
+        {amount && (
+          <span
+            className={`${classes.amount} ${isDropped ? classes.dropped : ''}`}
+          >
+            {saySum(t, [amount])}
+          </span>
+        )}
+      </div>
+      <div className={`${classes.below} ${checkbox ? classes.indented : ''}`}>
+        {portal && <div dir="auto">{formatPortalAction(t, props)}</div>}
+        <div className={classes.facts}>
+          {action.description && (
+            <span dir="auto" className={classes.quiet}>
               {action.description}
             </span>
           )}
           {[earlier?.title, earlier?.description].map(
             text =>
               text &&
-              ![action.title, action.description].includes(text) && (
+              ![title, action.description].includes(text) && (
                 <span key={text} className={classes.quiet}>
                   {t('gate.proposal.earlier', { value: text })}
                 </span>
               ),
           )}
           <ParameterList
-            id={shared.titles.has(action.title) ? action.id : undefined}
+            id={shared.titles.has(title) ? action.id : undefined}
             schema={shown.schema}
-            pairs={pairsOf(
-              shown.of(action.parameters),
-              shown.of(edited ?? action.parameters),
-            )}
+            pairs={pairs}
             earlier={shown.of(earlier?.parameters)}
           />
+          {showsConfidence && (
+            <span className={classes.quiet}>
+              {t(`gate.actions.${shared.confidenceBasis ?? 'confidence'}`, {
+                value: percent,
+              })}
+            </span>
+          )}
         </div>
         {requested && !isRequestInObjection && (
           <RequestedChange action={action} requested={requested} />
         )}
         {objection && <ObjectionNote action={action} objection={objection} />}
-        {reason && (
-          <div dir="auto" className={classes.reason}>
-            {reason.message} {sayWouldPass(t, reason)}
-          </div>
-        )}
-      </li>
-    );
-  },
-);
+        <div dir="auto">{ownReason(action, shared)?.message}</div>
+      </div>
+    </li>
+  );
+});
+
+/** Only exceptions get a chip. */
+function listChips(t: Text, props: Props): Array<readonly [Tone, string]> {
+  const { action, context, isExcluded, edited, isNew } = props;
+  const { verdict, before } = action;
+  const isPending = context.isOpen && !isExcluded && isSelectable(action);
+  const chips: Array<readonly [Tone, string] | false | undefined> = [
+    verdict === 'deny' && ['failed', t('gate.verdict.deny')],
+    isPending &&
+      context.marksReview &&
+      verdict === 'review' && ['waiting', t('gate.verdict.review')],
+    isPending &&
+      needsPermissions(action) && [
+        'blocked',
+        t(`gate.portal.${context.select ? 'asYou' : 'asApprover'}`),
+      ],
+    action.destructive && ['failed', t('gate.actions.destructive')],
+    before && [
+      before.kind === 'done' ? 'ok' : 'failed',
+      t(`gate.proposal.before.${before.kind}`, {
+        attempt: String(before.attempt),
+      }),
+    ],
+    isExcluded &&
+      verdict !== 'deny' &&
+      !isLeftOut(action) && ['skipped', t('gate.proposal.excluded')],
+    edited && ['stopped', t('gate.proposal.edited')],
+    isNew && !before && ['idle', t('gate.proposal.new')],
+  ];
+  return chips.flatMap(chip => (chip ? [chip] : []));
+}
+
+/** Says what Backstage runs, in its own words. The agent's title can say anything. */
+function formatPortalAction(t: Text, { action, context }: Props): string {
+  const {
+    title = '',
+    template,
+    readsUser,
+    otherGates = [],
+  } = action.portal ?? {};
+  const isPending =
+    context.isOpen && isSelectable(action) && needsPermissions(action);
+  return [
+    t(template ? 'gate.portal.template' : 'gate.portal.action', {
+      title,
+      name: template ?? action.use ?? '',
+    }),
+    isPending && readsUser && t('gate.portal.readsUser'),
+    isPending &&
+      otherGates.length > 0 &&
+      t('gate.portal.otherGates', {
+        count: otherGates.length,
+        gates: otherGates.join(', '),
+      }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

@@ -10,7 +10,7 @@ import {
 import { LazyDetails } from '../../shared/components/LazyDetails';
 import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
-import { hasTrouble, sayEarly } from './early';
+import { hasTrouble, formatEarly } from './early';
 import { EarlyState } from './EarlyState';
 import {
   isEarly,
@@ -36,7 +36,7 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-/** What the portal began before people decided. After an approval, the outcome of all actions says it. */
+/** What the backend began before people decided. After an approval, the outcome of all actions says it. */
 export const EarlyActions = (props: {
   gate: GateView;
   actions: readonly JudgedAction[];
@@ -51,7 +51,7 @@ export const EarlyActions = (props: {
     return (
       <Section title={t('gate.early.title')}>
         <div>
-          {sayEarly(t, actions)} {t('gate.early.stays')}
+          {formatEarly(t, actions)} {t('gate.early.stays')}
         </div>
         <List
           actions={[...troubled, ...early.filter(one => !hasTrouble(one))]}
@@ -68,14 +68,8 @@ export const EarlyActions = (props: {
       severity={troubled.length > 0 ? 'warning' : 'info'}
       className={classes.alert}
     >
-      {sayEarly(t, actions)}{' '}
-      {count > 0 &&
-        t(
-          gate.viewer.mayDecide
-            ? 'gate.early.needsYou'
-            : 'gate.early.needsPerson',
-          { count },
-        )}
+      {formatEarly(t, actions)}{' '}
+      {count > 0 && t('gate.early.needsApproval', { count })}
       {troubled.length > 0 && <List actions={troubled} />}
     </Alert>
   );
@@ -112,7 +106,7 @@ function List({ actions }: { actions: readonly JudgedAction[] }) {
       {list(actions.filter(isShown))}
       {rest.length > 0 && (
         <LazyDetails
-          summary={t('gate.early.more', { number: String(rest.length) })}
+          summary={t('gate.fold.more', { number: String(rest.length) })}
         >
           {list(rest)}
         </LazyDetails>

@@ -4,7 +4,7 @@ import { stateOf } from './early';
 import { OUTCOME_TONES } from '../outcome/outcomeTones';
 import type { JudgedAction } from './proposal';
 
-/** How far the portal is with an action that it began before people decided. */
+/** How far the backend is with an action that it began before people decided. */
 export const EarlyState = ({ action }: { action: JudgedAction }) => {
   const t = useText();
   const state = stateOf(action);

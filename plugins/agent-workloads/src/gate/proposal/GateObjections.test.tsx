@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type {
   GateView,
@@ -128,7 +128,7 @@ describe('Send back', () => {
     expect(await findAction('Refund a')).toHaveTextContent('120 → 60');
     expect(await findAction('Refund b')).toHaveTextContent('Excluded');
     expect(
-      screen.getByText('Requested: 1 action excluded, 1 action changed'),
+      screen.getByText('Requested: 1 action excluded, 1 action edited'),
     ).toBeVisible();
     expect(screen.queryByText('What was done')).toBeNull();
   });
@@ -165,7 +165,7 @@ describe('Send back', () => {
     );
     expect(await findAction('Refund c')).toHaveTextContent('as requested');
     expect(
-      screen.getByRole('region', { name: 'May this run continue?' }),
+      screen.getByRole('region', { name: 'What will happen' }),
     ).toHaveTextContent(/Refund goneAmount120 → 60/);
   });
 });
@@ -230,11 +230,18 @@ describe('actions that are never folded away', () => {
         ],
       },
     );
-    await screen.findByText('10 that the policy allows');
+    await screen.findByText('10 allowed by policy');
     expect(await findAction('New database')).toHaveTextContent(
-      'It uses the last approver’s permissions. The template’s user will be that approver, not the requester. It runs once, and only if the gate legal approves the same values.',
+      /Runs with your permissions.*Its user will be the last approver, not the requester. It runs once, and only if the gate legal approves the same values./,
     );
-    expect(await findAction('Drop the table')).toHaveTextContent('Destructive');
+    const section = screen.getByRole('region', { name: /proposed act/ });
+    expect(section.querySelector('li')).toHaveTextContent('New database');
+    expect(
+      screen.getByRole('region', { name: 'Your decision' }),
+    ).toHaveTextContent('“Create” runs with your permissions');
+    expect(await findAction('Drop the table')).toHaveTextContent(
+      'Can’t be undone',
+    );
     expect(await findAction('Refund 0')).toBeVisible();
   });
 
@@ -317,15 +324,12 @@ it('shows the comment of every approver', async () => {
       approval(RITA, 'Only in Europe'),
     ],
   });
-  const summary = await screen.findByRole('region', {
-    name: 'This gate is closed.',
-  });
-  await waitFor(() =>
-    expect(
-      [...summary.querySelectorAll('blockquote')].map(one => one.textContent),
-    ).toEqual([`${ADAM}: In May`, `${RITA}: Only in Europe`]),
-  );
-  expect(summary).not.toHaveTextContent(/In May.*In May/);
+  expect(
+    await screen.findByRole('region', { name: 'Decision' }),
+  ).toHaveTextContent(/adam approved.*In May.*rita approved.*Only in Europe/);
+  expect(
+    screen.getByRole('region', { name: 'What was proposed' }),
+  ).not.toHaveTextContent('In May');
 });
 
 it('shows approvers the warnings about a template', async () => {

@@ -1,16 +1,17 @@
 import { useMemo, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import {
   type GateDossier,
+  type GateView,
   labelsOf,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { OnSelect } from '../decision/useDraft';
 import {
   findActions,
   groupActions,
+  isLeftOut,
   type JudgedAction,
   needsPerson,
   type Order,
@@ -21,26 +22,25 @@ import {
 import { type Draft, selectedActions } from '../decision/selection';
 import { ActionDialog } from './ActionDialog';
 import { ActionGroup } from './ActionGroup';
-import type { SelectActions } from './ActionItem';
-import { foldActions, sayFold } from './folds';
+import type { RowContext } from './ActionItem';
+import { foldActions, formatFold } from './folds';
 import type { RequestedChanges } from '../decision/sendBack';
-import { useNoteworthy } from '../evidence/useNoteworthy';
+import { useNoteworthy } from './useNoteworthy';
 import { LazyDetails } from '../../shared/components/LazyDetails';
 import { Choice } from '../../shared/components/Choice';
 import { SearchField } from '../../shared/components/SearchField';
-import { sayTotal } from '../decision/saySelection';
-import { sayWouldPass } from '../rules/sayWouldPass';
-import { sharedFactsOf } from './sharedFacts';
-import { Section } from '../../shared/components/Section';
+import { formatTotal } from '../decision/formatSelection';
+import { getActionReason } from '../explainGate';
+import { getSharedFacts } from './sharedFacts';
 import { type Text, useText } from '../../shared/hooks/useText';
 
-/** So many fit on one screen. */
-const FEW = 5;
 /** People find their way in fewer actions without a search. */
 const MANY = 10;
 
 const useStyles = makeStyles(theme => ({
-  summary: {
+  root: { marginTop: theme.spacing(1.5) },
+  text: {
+    margin: theme.spacing(0, 0, 1),
     whiteSpace: 'pre-wrap',
     overflowWrap: 'anywhere',
   },
@@ -48,23 +48,28 @@ const useStyles = makeStyles(theme => ({
     display: 'flex',
     flexWrap: 'wrap',
     alignItems: 'center',
-    gap: theme.spacing(1, 2),
-  },
-  reason: {
-    marginTop: theme.spacing(1),
-    whiteSpace: 'pre-wrap',
-    overflowWrap: 'anywhere',
+    gap: theme.spacing(1),
+    margin: theme.spacing(2, 0, 1.5),
   },
   fold: { borderTop: `1px solid ${theme.palette.divider}` },
+  total: {
+    display: 'flex',
+    justifyContent: 'space-between',
+    gap: theme.spacing(2),
+    borderTop: `1px solid ${theme.palette.divider}`,
+    fontSize: '0.9375rem',
+    fontVariantNumeric: 'tabular-nums',
+    '& > *': { marginTop: theme.spacing(1) },
+    '& > strong': { marginLeft: 'auto' },
+  },
   gone: { marginTop: theme.spacing(1.5), overflowWrap: 'anywhere' },
 }));
 
 /** All actions that an agent proposes at a gate, as the step after the gate would get them. */
 export const ProposalSection = (props: {
-  summary?: string;
-  /** The confidence of the whole proposal. */
-  confidence?: number;
-  confidenceBasis?: GateDossier['confidenceBasis'];
+  gate: GateView;
+  dossier: GateDossier;
+  isRequest: boolean;
   actions: readonly JudgedAction[];
   draft: Draft;
   /** False while the page can't know the draft that the browser has kept. */
@@ -72,24 +77,34 @@ export const ProposalSection = (props: {
   /** What is different from the attempt before. */
   changes?: ProposalChanges;
   requested?: RequestedChanges['byAction'];
-  /** True while the gate waits for a decision. */
-  isOpen: boolean;
   /** Undefined if the user can't select actions. */
   onSelect?: OnSelect;
-  /** Moves to the evidence. */
-  onEvidence(): void;
+  /** Moves to the evidence, if there is any. */
+  onEvidence?(): void;
 }) => {
-  const { summary, actions, draft, changes, onSelect, onEvidence } = props;
+  const { gate, draft, changes, requested, onSelect, onEvidence } = props;
+  const { summary, confidence, confidenceBasis } = props.dossier;
   const t = useText();
   const classes = useStyles();
+  const {
+    state,
+    terms: { mode },
+  } = gate;
+  const actions = useMemo(
+    () =>
+      props.actions.map(action => ({
+        ...action,
+        reason: getActionReason(t, { state, mode }, action),
+      })),
+    [t, props.actions, state, mode],
+  );
   const [text, setText] = useState('');
   const [place, setPlace] = useState(0);
   const [editing, setEditing] = useState<JudgedAction>();
   const orders = useMemo(() => ordersOf(actions), [actions]);
   const matches = useMemo(() => findActions(actions, text), [actions, text]);
-  const { confidence, confidenceBasis, requested } = props;
   const shared = useMemo(
-    () => sharedFactsOf(actions, confidence, confidenceBasis),
+    () => getSharedFacts(actions, confidence, confidenceBasis),
     [actions, confidence, confidenceBasis],
   );
   const order = orders[place];
@@ -104,13 +119,26 @@ export const ProposalSection = (props: {
         )
       : { shown: sorted, folds: [] };
   }, [matches, order, isFolded, noteworthy, requested]);
-  const select = useMemo(
-    (): SelectActions | undefined =>
-      onSelect && { ...onSelect, startEdit: setEditing },
-    [onSelect],
+  // A request without its only action is nothing to approve.
+  const hasCheckboxes =
+    !props.isRequest ||
+    actions.length > 1 ||
+    actions.some(action => isLeftOut(action) || draft.excluded.has(action.id));
+  const marksReview =
+    mode !== 'Manual' && actions.some(({ verdict }) => verdict === 'allow');
+  const context = useMemo(
+    (): RowContext => ({
+      shared,
+      isOpen: state === 'Waiting',
+      marksReview,
+      hasCheckboxes,
+      select: onSelect && { ...onSelect, startEdit: setEditing },
+    }),
+    [shared, state, marksReview, hasCheckboxes, onSelect],
   );
   // What the policy denies never runs.
   const allowed = matches.filter(({ verdict }) => verdict !== 'deny');
+  const total = formatTotal(t, selectedActions(allowed, draft));
   const forPeople = actions.filter(needsPerson).map(({ id }) => id);
   const toExclude = forPeople.filter(id => !draft.excluded.has(id));
   const list = (part: readonly JudgedAction[]) => (
@@ -118,39 +146,58 @@ export const ProposalSection = (props: {
       {[...shared.reasons]
         .filter(([verdict]) => part.some(one => one.verdict === verdict))
         .map(([verdict = 'review', { reason, count, hasExceptions }]) => (
-          <Typography key={verdict} variant="body2" className={classes.reason}>
+          <p key={verdict} className={classes.text}>
             <strong>
               {count === actions.length
                 ? t('gate.proposal.shared.all', { number: String(count) })
                 : t(`gate.proposal.shared.${hasExceptions ? 'most' : 'some'}`, {
                     number: String(count),
-                    verdict: t(`gate.proposal.shared.${verdict}`),
+                    verdict: t(
+                      `gate.proposal.shared.${
+                        verdict === 'deny' ? 'deny' : 'review'
+                      }`,
+                    ),
                   })}
             </strong>{' '}
-            <bdi>{reason.message}</bdi> {sayWouldPass(t, reason)}
-          </Typography>
+            <bdi>{reason.message}</bdi>
+          </p>
         ))}
       {groupActions(part).map(({ name, actions: members }) => (
         <ActionGroup
           key={name ?? ''}
           name={name}
           actions={members}
-          shared={shared}
+          context={context}
           draft={draft}
           changes={changes}
           requested={requested}
-          isOpen={props.isOpen}
-          select={select}
           isOneOfMany={part.length > MANY}
         />
       ))}
     </>
   );
   return (
-    <Section
-      title={t('gate.proposal.title', { count: actions.length })}
-      aside={
-        <>
+    <section
+      className={classes.root}
+      aria-label={t('gate.proposal.title', { count: actions.length })}
+    >
+      {summary && <p className={classes.text}>{summary}</p>}
+      {actions.length > MANY && (
+        <div className={classes.tools}>
+          <SearchField
+            label={t('gate.proposal.search')}
+            value={text}
+            onChange={setText}
+          />
+          <Choice
+            label={t('gate.proposal.order')}
+            value={String(place)}
+            options={orders.map((one, at) => ({
+              value: String(at),
+              label: formatOrder(t, one),
+            }))}
+            onChange={value => setPlace(Number(value))}
+          />
           {onSelect && folds.length > 0 && forPeople.length > 0 && (
             <Button
               size="small"
@@ -161,47 +208,15 @@ export const ProposalSection = (props: {
               {t('gate.fold.exclude')}
             </Button>
           )}
-          {actions.length > FEW && (
+          {onEvidence && folds.length === 0 && (
             <Button size="small" color="primary" onClick={onEvidence}>
               {t('gate.proposal.evidence')}
             </Button>
           )}
-        </>
-      }
-    >
-      <div className={classes.tools}>
-        {summary && (
-          <Typography className={classes.summary}>{summary}</Typography>
-        )}
-        {actions.length > MANY && (
-          <SearchField
-            label={t('gate.proposal.search')}
-            value={text}
-            onChange={setText}
-          />
-        )}
-        {actions.length > FEW && (
-          <Choice
-            label={t('gate.proposal.order')}
-            value={String(place)}
-            options={orders.map((one, at) => ({
-              value: String(at),
-              label: sayOrder(t, one),
-            }))}
-            onChange={value => setPlace(Number(value))}
-          />
-        )}
-        <Typography variant="body2" role="status">
-          {matches.length < actions.length &&
-            t('gate.proposal.found', {
-              found: String(matches.length),
-              all: String(actions.length),
-            })}{' '}
-          {sayTotal(t, selectedActions(allowed, draft))}
-        </Typography>
-      </div>
+        </div>
+      )}
       {actions.some(({ before }) => before && before.kind !== 'done') && (
-        <Alert severity="warning" style={{ marginTop: 8 }}>
+        <Alert severity="warning" className={classes.text}>
           {t('gate.proposal.unclear')}
         </Alert>
       )}
@@ -210,11 +225,22 @@ export const ProposalSection = (props: {
         <LazyDetails
           key={fold.verdict}
           className={classes.fold}
-          summary={<strong>{sayFold(t, fold, draft)}</strong>}
+          summary={formatFold(t, fold, draft, mode === 'Manual')}
         >
           {list(fold.actions)}
         </LazyDetails>
       ))}
+      <div role="status" className={classes.total}>
+        {matches.length < actions.length && (
+          <span>
+            {t('gate.proposal.found', {
+              found: String(matches.length),
+              all: String(actions.length),
+            })}
+          </span>
+        )}
+        {total && actions.length > 1 && <strong>{total}</strong>}
+      </div>
       {changes && changes.gone.length > 0 && (
         <details className={classes.gone}>
           <summary>
@@ -238,11 +264,11 @@ export const ProposalSection = (props: {
           onClose={() => setEditing(undefined)}
         />
       )}
-    </Section>
+    </section>
   );
 };
 
-function sayOrder(t: Text, order: Order): string {
+function formatOrder(t: Text, order: Order): string {
   return 'name' in order
     ? t(`gate.proposal.orders.${order.by}`, { name: labelsOf([])(order.name) })
     : t(`gate.proposal.orders.${order.by}`);

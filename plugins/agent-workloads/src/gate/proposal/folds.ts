@@ -47,11 +47,12 @@ export function foldActions(
   return { shown: actions.filter(action => !folded.has(action)), folds };
 }
 
-/** E.g. "55 that the policy allows · 2,300.00 EUR". It also tells what people changed behind the line. */
-export function sayFold(
+/** E.g. "55 allowed by policy · 2,300.00 EUR". It also tells what people changed behind the line. */
+export function formatFold(
   t: Text,
   { verdict, actions }: Fold,
   draft: Draft,
+  isManual: boolean,
 ): string {
   const selected = selectedActions(actions, draft);
   const { sums, unreadable } = addAmounts(selected);
@@ -60,11 +61,13 @@ export function sayFold(
     changed: selected.filter(({ id }) => draft.edited.has(id)).length,
   };
   return [
-    t(`gate.fold.${verdict}`, { number: String(actions.length) }),
+    t(`gate.fold.${isManual && verdict === 'allow' ? 'more' : verdict}`, {
+      number: String(actions.length),
+    }),
     unreadable > 0 ? t('gate.noTotal', { count: unreadable }) : saySum(t, sums),
     ...(['excluded', 'changed'] as const)
       .filter(what => counts[what] > 0)
-      .map(what => t(`gate.fold.${what}`, { number: String(counts[what]) })),
+      .map(what => t(`gate.count.${what}`, { number: String(counts[what]) })),
   ]
     .filter(Boolean)
     .join(' · ');

@@ -30,9 +30,11 @@ export function shownPart({
 }: Pick<ProposedAction, 'use' | 'schema'>): {
   of(parameters: Parameters | undefined): Parameters | undefined;
   schema: ProposedAction['schema'];
+  isPart?: true;
 } {
   if (use !== 'scaffolder:execute-template') return { of: all => all, schema };
   return {
+    isPart: true,
     of: all => all && Object(all.values),
     schema: Object(['properties', 'values'].reduce<unknown>(partOf, schema)),
   };

@@ -7,7 +7,7 @@ import { isChanged, pairsOf } from './parameters';
 
 type JudgedFacts = Omit<GateDossier['actions'][number], 'proposed' | 'runs'>;
 
-/** An action with what the portal knows about it. */
+/** An action with what the backend knows about it. */
 export type JudgedAction = ProposedAction & JudgedFacts;
 
 export const judgedActions = ({
@@ -22,7 +22,7 @@ export const judgedActions = ({
 export const isLeftOut = ({ before }: JudgedFacts): boolean =>
   before !== undefined && before.kind !== 'changed';
 
-/** True if the portal began the action before people decided. Nobody can exclude or edit it. */
+/** True if the backend began the action before people decided. Nobody can exclude or edit it. */
 export const isEarly = ({ portal }: JudgedFacts): boolean =>
   portal?.isEarly === true;
 
@@ -33,6 +33,14 @@ export const isSelectable = (action: JudgedFacts): boolean =>
 /** True if the policy has left the action to people. */
 export const needsPerson = (action: JudgedFacts): boolean =>
   isSelectable(action) && action.verdict !== 'allow';
+
+/** True if an earlier gate of the run has started the same action. */
+export const hasStarted = ({ portal }: JudgedFacts): boolean =>
+  (portal?.result?.state ?? 'notDone') !== 'notDone';
+
+/** True if an approval runs the action with the permissions of the last approver. */
+export const needsPermissions = (action: JudgedFacts): boolean =>
+  action.portal !== undefined && !isEarly(action) && !hasStarted(action);
 
 /** True if no list may hide the action: it is destructive, runs with an approver's permissions, or somebody objected. */
 export const mustStayVisible = (action: JudgedAction): boolean =>
@@ -52,7 +60,7 @@ const MAX_NUMBERS = 3;
 /** The order of ids says nothing. */
 const IS_ID = /(^|[^a-zA-Z])id$|Id$|ID$/;
 
-/** Some programs write decimals as texts. */
+/** Some clients write decimals as texts. */
 function numberOf(value: unknown): number {
   return typeof value === 'number' ||
     (typeof value === 'string' && /^-?\d/.test(value))
@@ -88,7 +96,7 @@ export function ordersOf(actions: readonly ProposedAction[]): readonly Order[] {
   ];
 }
 
-/** By verdict, actions that people must decide about come first. */
+/** By verdict, actions that run with the approver's permissions come first, and then those that need approval. */
 export function sortActions(
   actions: readonly JudgedAction[],
   order: Order,
@@ -101,8 +109,10 @@ export function sortActions(
         a.title.localeCompare(b.title, undefined, { numeric: true }),
       );
     case 'verdict': {
-      const rank = ({ verdict }: JudgedAction) =>
-        verdict ? VERDICTS.indexOf(verdict) : 0;
+      const rank = (action: JudgedAction) =>
+        needsPermissions(action) && isSelectable(action)
+          ? -1
+          : VERDICTS.indexOf(action.verdict ?? 'review');
       return [...actions].sort((a, b) => rank(a) - rank(b));
     }
     default: {

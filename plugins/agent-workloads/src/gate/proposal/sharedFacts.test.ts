@@ -1,4 +1,4 @@
-import { ownReason, percentOf, sharedFactsOf } from './sharedFacts';
+import { ownReason, formatPercent, getSharedFacts } from './sharedFacts';
 
 const action = (
   title: string,
@@ -19,7 +19,7 @@ it('says the most common reason of a verdict once, and the others at their actio
     action('D', 'review', 'Large'),
     action('D', 'review', 'Small'),
   ];
-  const shared = sharedFactsOf(actions, 0.9);
+  const shared = getSharedFacts(actions, 0.9);
   expect(Object.fromEntries(shared.reasons)).toMatchObject({
     allow: { reason: { message: 'Small' }, count: 2, hasExceptions: false },
     review: { reason: { message: 'Large' }, count: 2, hasExceptions: true },
@@ -34,14 +34,14 @@ it('shares no reason if an action has none', () => {
     action('B', 'review', 'Large'),
     { id: 'C', title: 'C', verdict: 'review' as const },
   ];
-  expect(sharedFactsOf(actions, 0.9).reasons.size).toBe(0);
+  expect(getSharedFacts(actions, 0.9).reasons.size).toBe(0);
 });
 
 it.each([
-  [0.07, '7 %'],
-  [0.949, '94.9 %'],
-  [0.99999, '99.999 %'],
-  [1, '100 %'],
+  [0.07, '7%'],
+  [0.949, '94.9%'],
+  [0.99999, '99.999%'],
+  [1, '100%'],
 ])('says %d as %s', (confidence, text) => {
-  expect(percentOf(confidence)).toBe(text);
+  expect(formatPercent(confidence)).toBe(text);
 });

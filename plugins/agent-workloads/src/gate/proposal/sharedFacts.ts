@@ -17,7 +17,7 @@ export interface SharedFacts {
   confidenceBasis?: GateDossier['confidenceBasis'];
 }
 
-export function sharedFactsOf(
+export function getSharedFacts(
   actions: readonly JudgedAction[],
   confidence: number | undefined,
   confidenceBasis?: GateDossier['confidenceBasis'],
@@ -36,9 +36,6 @@ export function sharedFactsOf(
   return { reasons: new Map(reasons), titles, confidence, confidenceBasis };
 }
 
-const keyOf = (reason?: Reason) =>
-  JSON.stringify([reason?.message, reason?.wouldPass]);
-
 function commonReason(
   actions: readonly JudgedAction[],
 ): SharedReason | undefined {
@@ -46,9 +43,9 @@ function commonReason(
   for (const { reason } of actions) {
     // People would take the common reason for that of this action.
     if (!reason) return undefined;
-    counts.set(keyOf(reason), {
+    counts.set(reason.message, {
       reason,
-      count: (counts.get(keyOf(reason))?.count ?? 0) + 1,
+      count: (counts.get(reason.message)?.count ?? 0) + 1,
     });
   }
   const [most] = [...counts.values()].sort((a, b) => b.count - a.count);
@@ -62,12 +59,12 @@ export function ownReason(
   { verdict, reason }: JudgedAction,
   { reasons }: SharedFacts,
 ): Reason | undefined {
-  return keyOf(reason) === keyOf(reasons.get(verdict)?.reason)
+  return reason?.message === reasons.get(verdict)?.reason.message
     ? undefined
     : reason;
 }
 
-/** E.g. "92.5 %" for 0.925. It rounds nothing, because a limit can lie between two whole numbers. */
-export function percentOf(confidence: number): string {
-  return `${Number((confidence * 100).toPrecision(12))} %`;
+/** E.g. "92.5%" for 0.925. It rounds nothing, because a limit can lie between two whole numbers. */
+export function formatPercent(confidence: number): string {
+  return `${Number((confidence * 100).toPrecision(12))}%`;
 }

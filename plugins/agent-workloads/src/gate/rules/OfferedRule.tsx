@@ -11,11 +11,10 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Failure } from '../../shared/components/Failure';
 import { LazyDetails } from '../../shared/components/LazyDetails';
-import { Section } from '../../shared/components/Section';
 import { useLinks, usePolicyLink } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { pipelineOf } from './pipelineOf';
-import { sayBounds, sayQuestion } from './sayOffer';
+import { formatBounds, formatQuestion } from './formatOffer';
 import { useFocusOnMount } from '../decision/useFocusOnMount';
 import { useOffer } from './useOffer';
 
@@ -25,24 +24,20 @@ const useStyles = makeStyles(theme => ({
     gridTemplateColumns: 'minmax(0, 1fr)',
     gap: theme.spacing(1),
     overflowWrap: 'anywhere',
-    '&:not(:first-child)': {
-      marginTop: theme.spacing(2),
-      paddingTop: theme.spacing(2),
-      borderTop: `1px solid ${theme.palette.divider}`,
-    },
+    padding: theme.spacing(1.5),
+    borderRadius: theme.shape.borderRadius,
+    background: theme.palette.action.hover,
   },
   question: { fontWeight: 600 },
   text: { margin: 0, fontSize: '0.75rem', whiteSpace: 'pre-wrap' },
 }));
 
-/** After the user's approval: a rule that would let such actions pass alone. Nothing if the portal has none. */
+/** After the user's approval: a rule that would auto-approve such actions. Nothing if the backend offers none. */
 export const OfferedRule = (props: {
   workload: WorkloadDetail;
   gate: GateView;
-  /** True if the page shows no decision card, e.g. after a reload. Then this makes one. */
-  needsCard?: boolean;
 }) => {
-  const { workload, gate, needsCard } = props;
+  const { workload, gate } = props;
   const t = useText();
   const classes = useStyles();
   const { offer, error, isLate, wasOld, take } = useOffer(
@@ -55,7 +50,7 @@ export const OfferedRule = (props: {
       {line}
     </Typography>
   );
-  const content = (
+  return (
     <div className={classes.offer}>
       {take.data ? (
         <Taken workload={workload} {...take.data} />
@@ -71,14 +66,14 @@ export const OfferedRule = (props: {
           {offer && (
             <>
               <div role="status" className={classes.question}>
-                {sayQuestion(t, offer)}
+                {formatQuestion(t, offer)}
               </div>
               <div>
                 {t('gate.offer.spared', {
                   count: offer.gates,
                   spared: String(offer.spared),
                 })}{' '}
-                {sayBounds(t, offer)}
+                {formatBounds(t, offer)}
               </div>
               <LazyDetails summary={t('gate.offer.text')}>
                 <pre className={classes.text}>{offer.text}</pre>
@@ -87,7 +82,7 @@ export const OfferedRule = (props: {
                 <Failure title={t('gate.offer.notTaken')} error={take.error} />
               )}
               <Button
-                variant="outlined"
+                variant="contained"
                 color="primary"
                 disabled={take.isPending}
                 onClick={() => take.mutate(offer)}
@@ -99,11 +94,6 @@ export const OfferedRule = (props: {
         </>
       )}
     </div>
-  );
-  return needsCard ? (
-    <Section title={t('gate.decide.title')}>{content}</Section>
-  ) : (
-    content
   );
 };
 
@@ -125,7 +115,7 @@ function Taken(props: {
         {t(request ? 'gate.offer.requested' : 'gate.offer.taken')}
       </div>
       <div>
-        {t('gate.offer.later')} {sayBounds(t, offer)}
+        {t('gate.offer.later')} {formatBounds(t, offer)}
       </div>
       {request ? (
         <Link to={links.workload(request.workload, 'gate')}>

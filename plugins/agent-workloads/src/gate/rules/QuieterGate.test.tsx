@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   ApiError,
@@ -65,17 +65,13 @@ it('loads the rules when somebody opens them, and begins with those that stopped
   const { api } = await renderGate([ALLOW, REVIEW], {}, { rules: { rules } });
   await screen.findByRole('checkbox', { name: 'Refund 1' });
   expect(api.asked.filter(({ path }) => path.endsWith('/rules'))).toEqual([]);
-  await userEvent.click(screen.getByText('Rules that count here'));
+  await userEvent.click(screen.getByText('Rules and details'));
   await screen.findByText('Be sure.');
-  const verdict = screen.getByRole('region', { name: 'Verdict of the policy' });
   expect(
-    within(verdict)
-      .getAllByRole('listitem')
-      .map(item => item.textContent?.trim()),
-  ).toEqual([
-    'People see large refunds. A rule of the platform. It stopped “Refund 1”.',
-    'Be sure.',
-  ]);
+    screen.getByRole('region', { name: 'What will happen' }),
+  ).toHaveTextContent(
+    /People see large refunds.*It stopped “Refund 1”.*Be sure/,
+  );
 });
 
 describe('the offer of a rule', () => {
@@ -97,20 +93,20 @@ describe('the offer of a rule', () => {
   it('comes when the portal knows the end of the gate, and takes one click', async () => {
     const { api } = await renderGate([REVIEW], {}, { offer });
     jest.spyOn(api, 'getOffer').mockResolvedValueOnce({ isKnown: false });
-    await press('Approve 1 action');
+    await press('Approve');
     await screen.findByText(
-      'People approved all 23 actions “Refund …” up to 100.00 EUR in 30 days. Let them pass alone?',
+      'All 23 “Refund …” actions up to 100.00 EUR in the last 30 days were approved. Auto-approve them?',
       {},
       { timeout: 5_000 },
     );
     expect(
       screen.getByText(
-        'That would have spared 21 of 40 gates. At most 500.00 EUR a day, until March 26, 2027.',
+        'That would have saved 21 of 40 reviews. At most 500.00 EUR a day, until March 26, 2027.',
       ),
     ).toBeVisible();
-    await press('Let them pass alone');
+    await press('Add auto-approval rule');
     expect(
-      await screen.findByText('The rule is in the policy now.'),
+      await screen.findByText('The rule was added to the policy.'),
     ).toHaveFocus();
     const { workflowUid, nodeId } = aGate(NOW);
     expect(api.sent('/rules')).toEqual([{ workflowUid, nodeId, id: 'first' }]);
@@ -122,16 +118,16 @@ describe('the offer of a rule', () => {
     const { api } = await renderGate([REVIEW], approvedBy(RITA), {
       offer: asked,
     });
-    await screen.findByRole('button', { name: 'Ask for this rule' });
+    await screen.findByRole('button', { name: 'Request this rule' });
     jest
       .spyOn(api, 'takeOffer')
       .mockRejectedValueOnce(new ApiError(409, 'Old.'));
     jest
       .spyOn(api, 'getOffer')
       .mockResolvedValue({ isKnown: true, offer: { ...asked, id: 'second' } });
-    await press('Ask for this rule');
-    await screen.findByText(/The offer has changed/);
-    await press('Ask for this rule');
+    await press('Request this rule');
+    await screen.findByText(/The suggestion has changed/);
+    await press('Request this rule');
     expect(
       await screen.findByRole('link', { name: 'Open the request' }),
     ).toHaveAttribute('href', expect.stringContaining('/new-rule/gate'));
@@ -155,11 +151,12 @@ describe('actions that the portal began early', () => {
         decisions: [{ id: 'd', by: ADAM, decision: 'approve', at, selection }],
       },
     );
-    const said = '2 actions, 20.00 EUR, are on their way. 1 action failed.';
-    expect(await screen.findByText(`${said} 1 needs you.`)).toBeVisible();
+    const said =
+      '2 auto-approved actions (20.00 EUR) are running. 1 action failed.';
+    expect(await screen.findByText(`${said} 1 needs approval.`)).toBeVisible();
     expect(
       screen.getByText(
-        `Reject and Send back do not undo what has run. ${said}`,
+        `Reject and Send back don’t undo what has already run. ${said}`,
       ),
     ).toBeVisible();
     const box = screen.getByRole('checkbox', { name: 'Refund 0' });
@@ -179,7 +176,9 @@ describe('actions that the portal began early', () => {
       await screen.findByRole('region', {
         name: 'What ran before the gate closed',
       }),
-    ).toHaveTextContent(/1 action, 10.00 EUR, is done\..*Refund 0/);
+    ).toHaveTextContent(
+      /1 auto-approved action \(10.00 EUR\) is done\..*Refund 0/,
+    );
   });
 });
 
@@ -189,19 +188,15 @@ it('folds what needs no person, and keeps each row where it is', async () => {
     ...times(2, { verdict: 'deny' }),
     ...times(5, REVIEW),
   ]);
-  const line = await screen.findByText(
-    '53 that the policy allows · 530.00 EUR',
-  );
-  expect(
-    screen.getByText('2 that the policy denies · 20.00 EUR'),
-  ).toBeVisible();
+  const line = await screen.findByText('53 allowed by policy · 530.00 EUR');
+  expect(screen.getByText('2 rejected by policy · 20.00 EUR')).toBeVisible();
   expect(screen.getAllByLabelText(/^Refund \d+$/)).toHaveLength(5);
-  await press('Exclude all that people must decide');
+  await press('Exclude all flagged');
   await userEvent.click(line);
   const box = await screen.findByLabelText('Refund 0');
   await userEvent.click(box);
   expect(line).toHaveTextContent(
-    '53 that the policy allows · 520.00 EUR · 1 excluded',
+    '53 allowed by policy · 520.00 EUR · 1 excluded',
   );
   expect(line.closest('details')).toContainElement(box);
   await userEvent.click(await screen.findByText('Approve 52 actions'));

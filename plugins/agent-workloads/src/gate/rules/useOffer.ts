@@ -10,11 +10,11 @@ import {
   useServerQuery,
 } from '../../shared/hooks/useServerQuery';
 
-/** The portal records the end of a gate a moment after the last approval. */
+/** The backend records the end of a gate a moment after the last approval. */
 const POLL_MS = 1_000;
 const MAX_TRIES = 15;
 
-/** The rule that the portal offers after an approval, and the way to take it. */
+/** The rule that the backend offers after an approval, and the way to take it. */
 export function useOffer(
   pipeline: PipelineRef,
   { workflowUid, nodeId }: Pick<GateView, 'workflowUid' | 'nodeId'>,

@@ -62,7 +62,7 @@ it('finds text, and counts the lines with it', async () => {
   await renderPages(`${RUN}/logs`);
   await screen.findByText('a page');
   await userEvent.type(
-    screen.getByRole('textbox', { name: 'Search in the log' }),
+    screen.getByRole('textbox', { name: 'Search the log' }),
     'page',
   );
   expect(await screen.findByText('1 of 2 lines')).toBeInTheDocument();

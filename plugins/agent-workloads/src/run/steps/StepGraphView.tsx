@@ -22,7 +22,7 @@ import {
 } from './stepGraph';
 import { countStates, type GateStates, URGENT } from './stepStates';
 import { stateOfStep } from '../../shared/theme/tone';
-import { sayRetry } from './sayRetry';
+import { formatRetry } from './formatRetry';
 import { StepLines } from './StepLines';
 import { StepNode } from './StepNode';
 import { type Text, useText } from '../../shared/hooks/useText';
@@ -106,7 +106,7 @@ export const StepGraphView = (props: Props) => {
                 <StepNode
                   key={box.id}
                   {...corner}
-                  {...sayBox(t, box, gates)}
+                  {...formatBox(t, box, gates)}
                   chosen={box.id === chosen}
                   onChoose={onChoose}
                 />
@@ -157,7 +157,7 @@ function mostUrgent(boxes: readonly StepBox[], gates: GateStates) {
   return boxes[tone ? tones.indexOf(tone) : 0];
 }
 
-function sayBox(t: Text, box: StepBox, gates: GateStates) {
+function formatBox(t: Text, box: StepBox, gates: GateStates) {
   const [step] = box.steps;
   if (step && box.steps.length === 1) {
     const state = stateOfStep(step, gates.get(step.id));
@@ -169,7 +169,7 @@ function sayBox(t: Text, box: StepBox, gates: GateStates) {
       state: t(state.text),
       startedAt: step.startedAt,
       finishedAt: step.finishedAt,
-      rest: step.blocked?.message ?? sayRetry(t, step),
+      rest: step.blocked?.message ?? formatRetry(t, step),
     };
   }
   const [first, ...others] = countStates(box.steps, gates).map(

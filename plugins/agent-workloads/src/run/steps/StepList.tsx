@@ -8,7 +8,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateStates } from './stepStates';
 import { BlockedText } from './BlockedText';
-import { sayRetry } from './sayRetry';
+import { formatRetry } from './formatRetry';
 import { StepStateLabel } from '../../shared/components/PhaseLabel';
 import { SearchField } from '../../shared/components/SearchField';
 import { Elapsed } from '../../shared/components/Times';
@@ -101,7 +101,7 @@ export const StepList = (props: Props) => {
       )}
       <ul className={classes.list} aria-label={props.label}>
         {matches.slice(0, limit).map(step => {
-          const retry = sayRetry(t, step);
+          const retry = formatRetry(t, step);
           return (
             <li key={step.name}>
               <button

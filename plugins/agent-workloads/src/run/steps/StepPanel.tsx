@@ -10,7 +10,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stateOfStep, type Tone } from '../../shared/theme/tone';
 import { BlockedText } from './BlockedText';
-import { sayRetry } from './sayRetry';
+import { formatRetry } from './formatRetry';
 import { ButtonLink } from '../../shared/components/ButtonLink';
 import { Definitions } from '../../shared/components/Definitions';
 import { StepStateLabel } from '../../shared/components/PhaseLabel';
@@ -67,7 +67,7 @@ export const StepPanel = ({ step, gate, gateLink, log, onClose }: Props) => {
   const classes = useStyles();
   const { tone } = stateOfStep(step);
   // While a step waits for its next try, Argo only says for how long.
-  const retry = sayRetry(t, step);
+  const retry = formatRetry(t, step);
   const message = retry ?? step.message;
   return (
     <Section

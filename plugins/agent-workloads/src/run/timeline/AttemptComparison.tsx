@@ -89,7 +89,7 @@ export const AttemptComparison = (props: {
     !entered.some(
       each => each.shown === change.shown && each.other === change.other,
     );
-  const sayDifference = useDifference(shown.attempt, other.attempt);
+  const formatDifference = useDifference(shown.attempt, other.attempt);
   const nameOf = ({ attempt }: AttemptView) =>
     t('list.attempt', { attempt: String(attempt) });
   const totalOf = (attempt: AttemptView) => (
@@ -114,7 +114,7 @@ export const AttemptComparison = (props: {
         name={t('workload.timeline.total')}
         shown={totalOf(shown)}
         other={totalOf(other)}
-        difference={sayDifference(differenceOf(both))}
+        difference={formatDifference(differenceOf(both))}
       />
       {values.message !== others.message && (
         <Row
@@ -136,7 +136,7 @@ export const AttemptComparison = (props: {
           pair={pair}
           gates={gates}
           otherGates={otherGates}
-          difference={sayDifference(differenceOf([pair.shown, pair.other]))}
+          difference={formatDifference(differenceOf([pair.shown, pair.other]))}
         />
       ))}
     </div>

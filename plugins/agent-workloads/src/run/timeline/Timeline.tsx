@@ -16,6 +16,8 @@ import { useText } from '../../shared/hooks/useText';
 const AHEAD = 0.08;
 const DAY = 24 * 3600 * 1000;
 
+const MINUTE_MS = 60_000;
+
 const useStyles = makeStyles(theme => ({
   note: {
     padding: theme.spacing(1, 2),
@@ -143,13 +145,14 @@ function Axis(props: {
   const say = useTimeWords();
   const classes = useStyles();
   const left = (place: number) => ({ left: `${(100 * place) / length}%` });
-  const sayMark = (place: number) => {
+  const formatMark = (place: number) => {
     const time = timeAt(place, cuts);
     if (time === 0) {
       return '0';
     }
-    // After a cut, the times are not round.
-    return time === place ? say.duration(time) : say.left(time);
+    // After a cut, the times are not round. Seconds would make the labels overlap.
+    const isRounded = time !== place && time >= MINUTE_MS;
+    return say.duration(isRounded ? time - (time % MINUTE_MS) : time);
   };
   return (
     <div className={classes.axis}>
@@ -158,7 +161,7 @@ function Axis(props: {
         .filter(place => place < 0.88 * now || place === 0)
         .map(place => (
           <span key={place} className={classes.mark} style={left(place)}>
-            {sayMark(place)}
+            {formatMark(place)}
           </span>
         ))}
       {active && (

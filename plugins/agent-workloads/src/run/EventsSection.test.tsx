@@ -42,10 +42,3 @@ it('says why it can’t show them, and then shows warnings first, in plain words
   expect(original).toBeVisible();
   await expectNoA11yProblems(screen.getByRole('tabpanel'));
 });
-
-it('says why there are no events', async () => {
-  await renderPages(EVENTS);
-  expect(
-    await screen.findByText(/Clusters delete events after about an hour/),
-  ).toBeInTheDocument();
-});

@@ -7,7 +7,7 @@ import { saySum } from '../../shared/format/saySum';
 import type { Text } from '../../shared/hooks/useText';
 
 /** E.g. "2 actions excluded, 1 action changed". Empty if the approver changed nothing. */
-export function saySelection(t: Text, selection: Selection = {}): string {
+export function formatSelection(t: Text, selection: Selection = {}): string {
   const { excluded = [], included = [], edited = {}, answers = {} } = selection;
   const counts = {
     excluded: excluded.length,
@@ -21,8 +21,11 @@ export function saySelection(t: Text, selection: Selection = {}): string {
     .join(', ');
 }
 
-/** What actions pay together, e.g. "Total 1,037.50 EUR.", or why there is no total. */
-export function sayTotal(t: Text, actions: readonly ProposedAction[]): string {
+/** What actions pay together, e.g. "Total 1,037.50 EUR", or why there is no total. */
+export function formatTotal(
+  t: Text,
+  actions: readonly ProposedAction[],
+): string {
   const { sums, unreadable } = addAmounts(actions);
   if (unreadable > 0) return t('gate.noTotal', { count: unreadable });
   return sums.length > 0 ? t('gate.total', { sum: saySum(t, sums) }) : '';

@@ -6,7 +6,7 @@ import type { JudgedAction } from '../proposal/proposal';
 const MAX_NAMED = 3;
 
 /** Says what the rule with these codes stopped at a gate. Undefined if it stopped nothing. */
-export function sayStopped(
+export function formatStopped(
   t: Text,
   codes: readonly string[],
   policy: GateView['policy'],

@@ -4,7 +4,7 @@ import type { Text } from '../../shared/hooks/useText';
 import { saySum } from '../../shared/format/saySum';
 
 /** What people approved, and the question. */
-export function sayQuestion(t: Text, offer: RuleOffer): string {
+export function formatQuestion(t: Text, offer: RuleOffer): string {
   const { approved, kind, limit, days } = offer;
   const facts = {
     approved: String(approved),
@@ -17,7 +17,7 @@ export function sayQuestion(t: Text, offer: RuleOffer): string {
 }
 
 /** How much the rule passes, and how long. */
-export function sayBounds(t: Text, offer: RuleOffer): string {
+export function formatBounds(t: Text, offer: RuleOffer): string {
   const limits = sayLimits(t, offer);
   const day = sayDay(t, offer.until);
   const bounds = limits

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { noteworthyIds } from '../proposal/folds';
-import type { JudgedAction } from '../proposal/proposal';
+import { noteworthyIds } from './folds';
+import type { JudgedAction } from './proposal';
 import type { Draft } from '../decision/selection';
 
 /** The actions that were noteworthy when the page loaded. Later changes don't count, so that no row jumps. */

@@ -4,7 +4,6 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
 import { EventList } from './EventList';
-import { Nothing } from '../shared/components/Nothing';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { useLinks } from '../shared/hooks/useLinks';
@@ -13,8 +12,8 @@ import { splitEvents } from './events';
 
 type Props = { workload: WorkloadDetail; attempt: number };
 
-/** What Kubernetes and Argo reported about an attempt. */
-export const EventsTab = ({ workload, attempt }: Props) => {
+/** What Kubernetes and Argo reported about an attempt. Nothing once the cluster has deleted it. */
+export const EventsSection = ({ workload, attempt }: Props) => {
   const t = useText();
   return (
     <Await
@@ -33,19 +32,15 @@ function Events(props: Props & { events: readonly RunEvent[] }) {
   const { workload, attempt, events } = props;
   const t = useText();
   const links = useLinks();
-  if (events.length === 0) {
-    return (
-      <Nothing
-        title={t('workload.events.emptyTitle')}
-        text={t('workload.events.emptyText')}
-      />
-    );
-  }
   const { warnings, others } = splitEvents(events);
   const parts = [
     [t('workload.events.warnings'), warnings],
     [
-      t(warnings.length > 0 ? 'workload.events.others' : 'workload.tab.events'),
+      t(
+        warnings.length > 0
+          ? 'workload.events.others'
+          : 'workload.events.title',
+      ),
       others,
     ],
   ] as const;

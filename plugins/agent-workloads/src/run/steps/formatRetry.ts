@@ -5,7 +5,7 @@ import {
 import type { Text } from '../../shared/hooks/useText';
 
 /** The number of the try, and why the last one failed. Undefined if the step is not tried again. */
-export function sayRetry(t: Text, step: NodeView): string | undefined {
+export function formatRetry(t: Text, step: NodeView): string | undefined {
   const failed = failedTries(step);
   const number = String(failed.length + 1);
   const problem = failed.at(-1)?.message;

@@ -1,4 +1,3 @@
-import Typography from '@material-ui/core/Typography';
 import type {
   AttemptView,
   WorkloadDetail,
@@ -21,7 +20,7 @@ const NONE = 'none';
 type Props = { workload: WorkloadDetail; attempt: number };
 
 /** When each step of an attempt ran, alone or next to another attempt. */
-export const TimelineTab = ({ workload, attempt }: Props) => {
+export const TimelineSection = ({ workload, attempt }: Props) => {
   const t = useText();
   return (
     <Await
@@ -44,9 +43,10 @@ function Steps(props: { workload: WorkloadDetail; view: AttemptView }) {
   const other = others.find(each => String(each.attempt) === attemptInUrl);
   const gates = useGateStates(workload, view.attempt);
   const links = useLinks();
+  if (view.nodes.length === 0 && others.length === 0) return null;
   return (
     <Section
-      title={t('workload.tab.timeline')}
+      title={t('workload.timeline.title')}
       flush
       aside={
         others.length > 0 && (
@@ -68,11 +68,6 @@ function Steps(props: { workload: WorkloadDetail; view: AttemptView }) {
         )
       }
     >
-      {view.nodes.length === 0 && (
-        <Typography color="textSecondary" style={{ padding: 16 }}>
-          {view.message ?? t('workload.graph.empty')}
-        </Typography>
-      )}
       {view.nodes.length > 0 && !other && (
         <Timeline
           view={view}

@@ -1,0 +1,140 @@
+import type { Ref } from 'react';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import AlertTitle from '@material-ui/lab/AlertTitle';
+import type {
+  GateView,
+  Proposal,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { RefText } from '../../shared/components/RefText';
+import { Section } from '../../shared/components/Section';
+import { type Text, useText } from '../../shared/hooks/useText';
+import { SignedRecordButton } from '../outcome/SignedRecordButton';
+import { isRequest } from '../request';
+import { OfferedRule } from '../rules/OfferedRule';
+import { gateMessages } from '../texts';
+import { DecisionForm } from './DecisionForm';
+import { DecisionList } from './DecisionList';
+import { DecisionResult, NextGate } from './DecisionResult';
+import { DraftNotice } from './DraftNotice';
+import { NotSaved } from './NotSaved';
+import { RemindButton } from './RemindButton';
+import { hasApproved } from './selection';
+import { ShareDecision } from './ShareDecision';
+import { UnsentText } from './UnsentText';
+import type { Decision } from './useDecision';
+
+const useStyles = makeStyles(theme => ({
+  parts: {
+    display: 'grid',
+    gridTemplateColumns: 'minmax(0, 1fr)',
+    gap: theme.spacing(1.5),
+    overflowWrap: 'anywhere',
+  },
+  quiet: { color: theme.palette.text.secondary },
+}));
+
+/** The user's decision, or why they can't make one, and who has decided so far. */
+export const DecisionCard = (props: {
+  workload: WorkloadDetail;
+  gate: GateView;
+  /** Undefined while it loads. */
+  proposal?: Proposal;
+  decision: Decision;
+  /** Names of evidence that the page could not show. Undefined while the evidence loads. */
+  unseen?: readonly string[];
+  headingRef: Ref<HTMLHeadingElement>;
+  onChanged(): void;
+}) => {
+  const { workload, gate, proposal, decision } = props;
+  const { me, name, decide, saved, mayDecide } = decision;
+  const t = useText();
+  const classes = useStyles();
+  const isOpen = gate.state === 'Waiting';
+  const { given, missing } = gate;
+  const { requiredApprovals = 1 } = gate.terms;
+  // The policy denies an edit, for example.
+  const isStuck = given.length >= requiredApprovals && missing.length > 0;
+  const isOnlyOneNeeded =
+    mayDecide && requiredApprovals === 1 && missing.length < 2;
+  const waitingFor = (
+    <RefText
+      text={t('gate.waitingFor', { missing: missing.join(t('gate.and')) })}
+    />
+  );
+  return (
+    <Section
+      title={t(mayDecide || saved ? 'gate.decide.title' : 'gate.decide.others')}
+      headingRef={props.headingRef}
+    >
+      <div className={classes.parts}>
+        {decide.error && <NotSaved error={decide.error} />}
+        {name && !mayDecide && !decide.isPending && (
+          <UnsentText
+            name={name}
+            questions={proposal?.questions}
+            given={decision.last?.selection?.answers}
+          />
+        )}
+        {isOpen && gate.problem && (
+          <Alert severity="error">
+            <AlertTitle>{t('gate.decide.invalid')}</AlertTitle>
+            {gate.problem}
+          </Alert>
+        )}
+        {name && mayDecide && <DraftNotice name={name} />}
+        {mayDecide && (
+          <DecisionForm
+            gate={gate}
+            proposal={proposal}
+            decision={decision}
+            unseen={props.unseen}
+            isRequest={isRequest(workload)}
+          />
+        )}
+        {saved && (
+          <DecisionResult
+            workload={workload}
+            gate={gate}
+            decision={saved.decision}
+          />
+        )}
+        {isOpen && isStuck && (
+          <Alert severity="warning">
+            <AlertTitle>{t('gate.last.stuck')}</AlertTitle>
+            {waitingFor}
+          </Alert>
+        )}
+        {isOpen && !isStuck && !isOnlyOneNeeded && missing.length > 0 && (
+          <div role="status">{waitingFor}</div>
+        )}
+        {isOpen && !mayDecide && !saved && (
+          <div className={classes.quiet}>{formatRefusal(t, gate.viewer)}</div>
+        )}
+        {isOpen && gate.escalatedAt && <div>{t('gate.escalated')}</div>}
+        {me && gate.state === 'Approved' && hasApproved(gate.decisions, me) && (
+          <OfferedRule workload={workload} gate={gate} />
+        )}
+        {saved && <NextGate uid={workload.uid} nodeId={gate.nodeId} />}
+        <RemindButton workload={workload} gate={gate} />
+        {isOpen && !(saved && gate.viewer.mayDecide) && (
+          <ShareDecision
+            workload={workload}
+            gate={gate}
+            onChanged={props.onChanged}
+          />
+        )}
+        <DecisionList gate={gate} proposal={proposal} />
+        <SignedRecordButton workload={workload} gate={gate} />
+      </div>
+    </Section>
+  );
+};
+
+function formatRefusal(t: Text, { code, reason }: GateView['viewer']) {
+  // A newer backend can send a code that has no text here.
+  return code !== undefined && Object.hasOwn(gateMessages.why, code)
+    ? t(`gate.why.${code}`)
+    : reason;
+}

@@ -1,0 +1,88 @@
+import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Text } from '../shared/hooks/useText';
+import { type JudgedAction, isEarly } from './proposal/proposal';
+
+type Reason = NonNullable<JudgedAction['reason']>;
+
+/** These only say why something was not auto-approved. At a manual gate, nothing ever is. */
+const ABOUT_AUTO_APPROVAL =
+  /^(team-.*|(action-)?confidence-.*|threshold-unknown|destructive-action|needs-person|question|sent-back|policy-updated|objected)$/;
+
+/** Reasons that the page has a sentence for, if they are all that is behind the flagged actions. */
+const FLAGGED_FOR = { objected: 'objected', 'team-limit': 'limit' } as const;
+
+/** Reasons about the whole gate that the page has a sentence for. */
+const WAITS_FOR = {
+  'engine-unavailable': 'unavailable',
+  'needs-person': 'permissions',
+  question: 'question',
+  'sent-back': 'sentBack',
+} as const;
+
+/** The reason that belongs beside an action: why it is denied, or why it needs a look now. */
+export function getActionReason(
+  t: Text,
+  gate: Pick<GateView, 'state'> & Pick<GateView['terms'], 'mode'>,
+  { verdict, reason }: JudgedAction,
+): Reason | undefined {
+  if (verdict === 'deny') return reason;
+  if (!reason || verdict === 'allow' || gate.state !== 'Waiting')
+    return undefined;
+  if (gate.mode !== 'Manual') return reason;
+  // Its message goes on about a threshold that does not apply here.
+  if (reason.code === 'destructive-unknown')
+    return { code: reason.code, message: t('gate.actions.maybeDestructive') };
+  return ABOUT_AUTO_APPROVAL.test(reason.code) ? undefined : reason;
+}
+
+/** One sentence on why a gate waits, and the policy's other objections that no action shows. */
+export function explainGate(
+  t: Text,
+  { terms, policy }: Pick<GateView, 'terms' | 'policy'>,
+  actions: readonly JudgedAction[],
+): { sentence: string; objections: string[] } {
+  const ofActions = new Set(actions.map(({ reason }) => reason?.message));
+  const reasons = (policy?.verdict === 'allow' ? [] : policy?.reasons ?? [])
+    .filter(({ message }) => !ofActions.has(message))
+    // The decision card shows this one.
+    .filter(({ code }) => code !== 'proposal-invalid');
+  const explain = (sentence: string, rest = reasons) => ({
+    sentence,
+    objections: rest.map(({ message }) => message),
+  });
+
+  if (policy?.verdict === 'deny') return explain(t('gate.reason.denied'));
+  if (terms.mode === 'Policy') return explain(t('gate.why.policy-only'));
+  if (terms.mode === 'Manual')
+    return explain(
+      t('gate.reason.manual'),
+      reasons.filter(({ code }) => !ABOUT_AUTO_APPROVAL.test(code)),
+    );
+  if (!policy) return explain(t('gate.reason.pending'));
+
+  for (const [code, text] of Object.entries(WAITS_FOR)) {
+    const rest = reasons.filter(reason => reason.code !== code);
+    if (rest.length < reasons.length)
+      return explain(t(`gate.reason.${text}`), rest);
+  }
+  const open = actions.filter(action => !isEarly(action));
+  const flagged = open.filter(({ verdict }) => verdict === 'review');
+  const count = flagged.length;
+  for (const [code, text] of Object.entries(FLAGGED_FOR)) {
+    if (count > 0 && flagged.every(({ reason }) => reason?.code === code))
+      return explain(t(`gate.reason.${text}`, { count }));
+  }
+  if (count > 0 && count < actions.length)
+    return explain(
+      t('gate.reason.some', {
+        flagged: String(count),
+        all: String(actions.length),
+      }),
+    );
+  const [first, ...rest] = reasons;
+  if (first)
+    return explain(t('gate.reason.needed', { why: first.message }), rest);
+  return explain(
+    count > 0 ? t('gate.reason.all', { count }) : t('gate.reason.other'),
+  );
+}

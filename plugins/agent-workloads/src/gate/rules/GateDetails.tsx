@@ -1,0 +1,126 @@
+import { Link } from '@backstage/core-components';
+import { makeStyles } from '@material-ui/core/styles';
+import type {
+  GateDossier,
+  GateView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { RuleList } from '../../policies/RuleList';
+import { useRules } from '../../policies/useRules';
+import { Await } from '../../shared/components/Await';
+import { Definitions } from '../../shared/components/Definitions';
+import { LazyDetails } from '../../shared/components/LazyDetails';
+import { usePolicyLink } from '../../shared/hooks/useLinks';
+import { useText } from '../../shared/hooks/useText';
+import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { TermsList } from '../decision/TermsList';
+import type { JudgedAction } from '../proposal/proposal';
+import { formatPercent } from '../proposal/sharedFacts';
+import { formatStopped } from './formatStopped';
+import { pipelineOf } from './pipelineOf';
+
+const useStyles = makeStyles(theme => ({
+  fold: {
+    margin: theme.spacing(1.5, 0, -1),
+    '& > summary': { color: theme.palette.text.secondary },
+  },
+  parts: {
+    display: 'grid',
+    gap: theme.spacing(1),
+    paddingBottom: theme.spacing(1),
+    overflowWrap: 'anywhere',
+    '& > h3': { margin: theme.spacing(1.5, 0, 0), fontSize: '1rem' },
+    '& > ul': { margin: 0, paddingLeft: theme.spacing(2.5) },
+  },
+  quiet: { color: theme.palette.text.secondary },
+}));
+
+type Props = {
+  workload: WorkloadDetail;
+  gate: GateView;
+  dossier?: GateDossier;
+  artifactsLink: string;
+  actions: readonly JudgedAction[];
+};
+
+/** What few approvers need: the gate's terms, the policy's result and rules, exact times and digests. */
+export const GateDetails = (props: Props) => (
+  <LazyDetails summary={useText()('gate.details')} className={useStyles().fold}>
+    <Content {...props} />
+  </LazyDetails>
+);
+
+function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
+  const t = useText();
+  const classes = useStyles();
+  const { exact } = useTimeWords();
+  const policyLink = usePolicyLink()(workload);
+  const pipeline = pipelineOf(workload);
+  const rules = useRules(pipeline);
+  const { policy, terms } = gate;
+  const { confidence, confidenceBasis = 'confidence' } = dossier ?? {};
+  return (
+    <div className={classes.parts}>
+      <TermsList
+        // A gate escalates only once.
+        terms={gate.escalatedAt ? { ...terms, onTimeout: 'Reject' } : terms}
+      />
+      <Definitions
+        items={[
+          [t('gate.opened'), exact(gate.openedAt)],
+          [t('gate.deadline'), exact(gate.deadline)],
+          [t('gate.evidence.digest'), <code>{gate.evidenceDigest}</code>],
+        ]}
+      />
+      <div className={classes.quiet}>
+        {t('gate.evidence.digestHelp')}{' '}
+        <Link underline="always" to={artifactsLink}>
+          {t('gate.evidence.more')}
+        </Link>
+      </div>
+      {policy && (
+        <>
+          <h3>{t('gate.verdict.title')}</h3>
+          <Definitions
+            items={[
+              [t('gate.verdict.result'), t(`gate.verdict.${policy.verdict}`)],
+              [
+                t(`gate.fact.${confidenceBasis}`),
+                confidence === undefined
+                  ? undefined
+                  : formatPercent(confidence),
+              ],
+              [t('gate.verdict.at'), exact(policy.evaluatedAt)],
+              [
+                t('gate.verdict.engine'),
+                [policy.engine, policy.revision].filter(Boolean).join(' '),
+              ],
+            ]}
+          />
+          <ul>
+            {policy.reasons.map(({ message }, index) => (
+              <li key={index}>{message}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      <h3>{t('gate.stopped.title')}</h3>
+      <div className={classes.quiet}>
+        {t('gate.stopped.today')}{' '}
+        <Link underline="always" to={policyLink}>
+          {t('gate.offer.openPolicy')}
+        </Link>
+      </div>
+      <Await query={rules} failed={t('policy.rules.failed')} skeleton={120}>
+        {loaded => (
+          <RuleList
+            environment={pipeline}
+            rules={loaded}
+            terms={terms}
+            sayStopped={({ codes }) => formatStopped(t, codes, policy, actions)}
+          />
+        )}
+      </Await>
+    </div>
+  );
+}

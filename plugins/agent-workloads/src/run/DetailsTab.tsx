@@ -1,0 +1,73 @@
+import { Fragment } from 'react';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Definitions } from '../shared/components/Definitions';
+import { EntityLink } from '../shared/components/EntityLink';
+import { FoldedSection } from '../shared/components/FoldedSection';
+import { Section } from '../shared/components/Section';
+import { Moment } from '../shared/components/Times';
+import { YamlSnippet } from '../shared/components/YamlSnippet';
+import { useText } from '../shared/hooks/useText';
+import { useRecord } from '../shared/hooks/useWorkload';
+import { ConditionList } from './ConditionList';
+import { EventsSection } from './EventsSection';
+import { PipelineLink } from './PipelineLink';
+import { TimelineSection } from './timeline/TimelineSection';
+import { toYaml } from './toYaml';
+
+/** What people need only now and then: facts, timeline, events, conditions and YAML. */
+export const DetailsTab = (props: {
+  workload: WorkloadDetail;
+  attempt: number;
+  /** The last segment of the URL. If it names a part, that comes first. */
+  segment?: string;
+}) => {
+  const { workload, attempt, segment } = props;
+  const t = useText();
+  const record = useRecord(workload, attempt).data;
+  const parts = {
+    about: record && <About workload={record} />,
+    timeline: <TimelineSection workload={workload} attempt={attempt} />,
+    events: <EventsSection workload={workload} attempt={attempt} />,
+    conditions: record && <ConditionList conditions={record.conditions} />,
+    yaml: (
+      <FoldedSection title={t('workload.yaml')} isOpen={segment === 'yaml'}>
+        <YamlSnippet text={toYaml(workload)} />
+      </FoldedSection>
+    ),
+  };
+  return (
+    <>
+      {Object.entries(parts)
+        .sort(([a], [b]) => Number(b === segment) - Number(a === segment))
+        .map(([name, part]) => (
+          <Fragment key={name}>{part}</Fragment>
+        ))}
+    </>
+  );
+};
+
+function About({ workload }: { workload: WorkloadDetail }) {
+  const t = useText();
+  const { name, owner, requester, cluster, namespace, createdAt } = workload;
+  return (
+    <Section title={t('workload.meta.title')}>
+      <Definitions
+        items={[
+          [t('workload.meta.name'), name],
+          [t('workload.meta.pipeline'), <PipelineLink workload={workload} />],
+          [t('workload.meta.owner'), <EntityLink entityRef={owner} />],
+          [
+            t('workload.meta.requester'),
+            requester ? (
+              <EntityLink entityRef={requester} />
+            ) : (
+              t('workload.meta.applied')
+            ),
+          ],
+          [t('workload.meta.where'), `${cluster} / ${namespace}`],
+          [t('workload.meta.created'), <Moment at={createdAt} />],
+        ]}
+      />
+    </Section>
+  );
+}

@@ -1,0 +1,57 @@
+import type {
+  NodeView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isRequest } from '../gate/request';
+import { isAtWork, stepsWithLogs } from './logs/logSteps';
+
+const TABS = ['overview', 'gate', 'artifacts', 'logs', 'details'] as const;
+export type RunTab = (typeof TABS)[number];
+
+/** The parts of Details. Each was a tab once, and its URL still works. */
+const DETAILS_PARTS = ['timeline', 'events', 'yaml'] as const;
+
+/** The tab that the last segment of a URL names, if any. */
+export function parseTab(segment: string | undefined): RunTab | undefined {
+  return DETAILS_PARTS.some(part => part === segment)
+    ? 'details'
+    : TABS.find(tab => tab === segment);
+}
+
+/** The tab for a URL that names none. */
+export function getDefaultTab(
+  workload: Pick<WorkloadDetail, 'spec' | 'gates'>,
+  query: URLSearchParams,
+): RunTab {
+  if (query.has('node')) return 'overview';
+  const waitsForMe =
+    !query.has('attempt') && workload.gates.some(gate => gate.waitingForMe);
+  return waitsForMe || query.has('gate') || isRequest(workload)
+    ? 'gate'
+    : 'overview';
+}
+
+/** The tabs that have something to show, and the open one. */
+export function listTabs(
+  open: RunTab,
+  workload: Pick<WorkloadDetail, 'spec' | 'gateHistory'>,
+  /** Undefined where the page doesn't know. That hides nothing. */
+  known: { nodes?: readonly NodeView[]; hasArtifacts?: boolean },
+): RunTab[] {
+  const { nodes, hasArtifacts = true } = known;
+  // A request is only a gate, which shows its files as evidence.
+  const hasSteps =
+    !isRequest(workload) || Boolean(nodes?.some(({ type }) => type === 'Pod'));
+  const started = nodes && stepsWithLogs(nodes);
+  const hasContent: Record<RunTab, boolean> = {
+    overview: hasSteps,
+    gate: isRequest(workload) || workload.gateHistory.length > 0,
+    artifacts:
+      hasSteps &&
+      hasArtifacts &&
+      (started?.some(step => !isAtWork(step)) ?? true),
+    logs: hasSteps && started?.length !== 0,
+    details: true,
+  };
+  return TABS.filter(tab => tab === open || hasContent[tab]);
+}
