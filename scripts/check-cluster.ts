@@ -20,7 +20,7 @@ async function main() {
   const server = config.getCurrentCluster()?.server;
   try {
     const result = await checkCluster({
-      ask: createApiServerFetch(new KubeHttp(() => config)),
+      apiFetch: createApiServerFetch(new KubeHttp(() => config)),
       kubectl,
       namespaces,
       contextNamespace: config.getContextObject(context)?.namespace,

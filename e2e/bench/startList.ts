@@ -47,7 +47,7 @@ function storeWithWaiting(count: number) {
           attempt: 1,
           progress: '3/5',
           startedAt: creationTimestamp,
-          gates: [aGate({ place, terms: { approvers } })],
+          gates: [aGate({ scope: place, terms: { approvers } })],
         },
       }),
     );
@@ -82,11 +82,11 @@ export async function startList(count: number, decision: PolicyDecision) {
       defaultApprovers: [],
       unknownRequester: 'twoApprovers',
     },
-    absentApprovers: unused(),
+    approverValidator: unused(),
     policy: unused(),
     gateEvaluations: unused(),
     policyChanges: unused(),
-    leftOvers: unused(),
+    orphanedPolicies: unused(),
     scheduler: unused(),
     db: unused(),
     httpAuth: {

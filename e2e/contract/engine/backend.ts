@@ -37,7 +37,7 @@ export { AuthorizedWorkloads } from '@agent-workloads/backstage-plugin-agent-wor
 export { AuthorizedEvents } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/logs/AuthorizedEvents';
 export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/seals/WorkloadSeals';
 export { reconcileSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/reconcileSchedule';
-export { ScheduleControl } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/ScheduleControl';
+export { ScheduleWriter } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/ScheduleWriter';
 export {
   toPageDefinitions,
   getFieldDefinitions,

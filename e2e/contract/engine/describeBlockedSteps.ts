@@ -93,14 +93,14 @@ const QUOTA = {
 /** The services behind the API, for a caller who may read everything. */
 function apiOf({ connection, history, sealer }: PortalTarget) {
   const clusters = new Map([[CLUSTER, connection.store]]);
-  const live = new LiveWorkloads({ clusters, sealer, history });
+  const liveWorkloads = new LiveWorkloads({ clusters, sealer, history });
   const all = { includes: () => true };
   const caller = async () => ({ readable: all, decidable: all });
   const permissions = { authorize: caller } as unknown as ConstructorParameters<
     typeof AuthorizedEvents
   >[0]['permissions'];
   const workloads = new AuthorizedWorkloads({
-    live,
+    liveWorkloads,
     history,
     clock: systemClock,
     attempts: new AttemptReader({ history, sealer }),
@@ -108,12 +108,12 @@ function apiOf({ connection, history, sealer }: PortalTarget) {
     permissions,
     audience: { add: () => {} },
   } as unknown as ConstructorParameters<typeof AuthorizedWorkloads>[0]);
-  const secretsOf = async () => [];
+  const getSecrets = async () => [];
   const events = new AuthorizedEvents({
     workloads,
     permissions,
     clusters,
-    secretsOf,
+    getSecrets,
   });
   return { workloads, events };
 }

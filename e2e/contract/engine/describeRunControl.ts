@@ -35,8 +35,8 @@ const ALLOW = {
       ...CONTROLS,
     }),
   },
-  absentApprovers: { check: async () => [] },
-} as unknown as Pick<Options, 'callers' | 'absentApprovers'>;
+  approverValidator: { check: async () => [] },
+} as unknown as Pick<Options, 'callers' | 'approverValidator'>;
 
 /** People stop a run, run it again and delete it, without a change of its spec. */
 export function describeRunControl(
@@ -46,7 +46,7 @@ export function describeRunControl(
   describe(title, () => {
     let target: PortalTarget;
     let control: WorkloadControl;
-    let live: LiveWorkloads;
+    let liveWorkloads: LiveWorkloads;
     const ref = () => ({
       cluster: target.connection.store.name,
       namespace: target.namespace,
@@ -66,10 +66,10 @@ export function describeRunControl(
       target = await open();
       const { connection, history, sealer, admin, namespace } = target;
       const clusters = new Map([[connection.store.name, connection.store]]);
-      live = new LiveWorkloads({ clusters, sealer, history });
+      liveWorkloads = new LiveWorkloads({ clusters, sealer, history });
       control = new WorkloadControl({
         ...ALLOW,
-        live,
+        liveWorkloads,
         clock: systemClock,
         settings: {
           approvalFloor: {},
@@ -111,7 +111,7 @@ export function describeRunControl(
     });
 
     it('starts one attempt when two people run it again at the same time', async () => {
-      const before = await live.read(ref());
+      const before = await liveWorkloads.read(ref());
       if (!before) throw new Error('there is no workload');
       const { specDigest } = buildRunControls(before, CONTROLS);
       const changes = { objective: 'Pass them again' };

@@ -11,7 +11,7 @@ import {
 import { eventually } from '../kubernetes/TestCluster';
 import {
   reconcileSchedule,
-  ScheduleControl,
+  ScheduleWriter,
   createWorkloadSeals,
   systemClock,
   type Clock,
@@ -19,8 +19,8 @@ import {
 import { SILENT } from './connect';
 import type { PortalTarget } from './PortalTarget';
 
-type Options = ConstructorParameters<typeof ScheduleControl>[0];
-type Caller = Parameters<ScheduleControl['create']>[1];
+type Options = ConstructorParameters<typeof ScheduleWriter>[0];
+type Caller = Parameters<ScheduleWriter['create']>[1];
 
 const NAME = 'daily';
 const ADA = 'user:default/ada';
@@ -39,10 +39,10 @@ const ALLOW = {
   callers: {
     assertPerson: async () => ({ userEntityRef: ADA, ownershipEntityRefs: [] }),
   },
-  absentApprovers: { check: async () => [] },
+  approverValidator: { check: async () => [] },
 } as unknown as Pick<
   Options,
-  'permissions' | 'namespacePermissions' | 'callers' | 'absentApprovers'
+  'permissions' | 'namespacePermissions' | 'callers' | 'approverValidator'
 >;
 const SETTINGS: Options['settings'] = {
   approvalFloor: {},
@@ -137,7 +137,7 @@ export function describeSchedules(
       'launches a workload at its time, in the name of the person who made the schedule',
       async () => {
         const { store } = target.connection;
-        const control = new ScheduleControl({
+        const control = new ScheduleWriter({
           ...ALLOW,
           clusters: new Map([[store.name, store]]),
           sealer: target.sealer,

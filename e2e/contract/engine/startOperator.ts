@@ -50,7 +50,7 @@ export async function startOperator(
       () =>
         new ScheduleController({
           ...{ store, sealer, settings, clock, logger: SILENT },
-          absentApprovers: { check: async () => [] },
+          approverValidator: { check: async () => [] },
         }),
     ],
     concurrency: 2,

@@ -116,9 +116,9 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         const db = await database.getClient();
         const gateEvaluations = new GateEvaluationStore(db);
         const policyChanges = new PolicyChangeStore(db);
-        const leftOvers = new OrphanedPolicies({
-          cases: gateEvaluations,
-          changes: policyChanges,
+        const orphanedPolicies = new OrphanedPolicies({
+          gateEvaluations,
+          policyChanges,
         });
         const policyHealth = new PolicyHealth({
           engine: policy,
@@ -133,8 +133,8 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         const clusters = config.clusters.map(cluster =>
           openCluster(cluster, config, {
             keyFingerprint: sealer.fingerprint,
-            leftOvers,
-            changes: policyChanges,
+            orphanedPolicies,
+            policyChanges,
             clock,
             logger,
           }),
@@ -150,10 +150,17 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         const api = createApi({
           ...services,
           ...shared,
-          ...{ features, db, members, policyHealth, policyChanges, leftOvers },
+          ...{
+            features,
+            db,
+            members,
+            policyHealth,
+            policyChanges,
+            orphanedPolicies,
+          },
           connections: clusters,
           execution: {
-            work: actionStore,
+            actionStore,
             restores,
             withoutPeople: config.approvals.withoutPeople,
             registry: new BackstageActions({
@@ -162,7 +169,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
               templates: new ScaffolderTemplates(services),
             }),
           },
-          absentApprovers: new ApproverValidator({ members, logger }),
+          approverValidator: new ApproverValidator({ members, logger }),
           approvalsConfig: config.approvals,
           gateSeconds: config.gateSeconds,
           newNamespaces: config.provisioning.namespaces,
@@ -179,7 +186,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           execution: api.execution,
           policyTimeoutMs: config.policy.timeoutMs,
           objections: new ObjectionStore(db),
-          autoApprovals: extensions.autoApprovalLedger,
+          autoApprovalLedger: extensions.autoApprovalLedger,
           clusterControllers: extensions.clusterControllers,
         });
         await schedulePruning({

@@ -319,23 +319,23 @@ describe('templates/pipeline-environment', () => {
     async (name, answers) => {
       const { workspacePath } = await rendered(`${name}-bounds`, answers);
       const found = await readWorkspace(workspacePath, ['environment']);
-      const { read, problems } = readManifests(
+      const { manifests, problems } = readManifests(
         found.manifests.map(({ object }) => object),
         found.namespace,
       );
       const limits = { namespaces: ['team-*'], kinds: [] };
       expect([
         ...problems,
-        ...read.flatMap(({ manifest, path }) => [
+        ...manifests.flatMap(({ manifest, path }) => [
           ...checkAllowlist(manifest, path, limits),
           ...checkManifestSafety(manifest, path),
         ]),
       ]).toEqual([]);
-      expect(read[0]?.manifest).toMatchObject({
+      expect(manifests[0]?.manifest).toMatchObject({
         kind: 'Namespace',
         metadata: { name: 'team-market' },
       });
-      expect(read.length).toBeGreaterThan(15);
+      expect(manifests.length).toBeGreaterThan(15);
     },
   );
 

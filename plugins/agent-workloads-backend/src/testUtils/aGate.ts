@@ -6,14 +6,14 @@ import { WorkloadSeals } from '../core/domain/seals/WorkloadSeals';
 import type { SealScope } from '../core/domain/seals/Sealer';
 import { TEST_PLACE, TEST_SEALER } from './testSealer';
 
-/** A waiting gate with a valid seal for `place`. */
+/** A waiting gate with a valid seal for `scope`. */
 export function aGate(
   overrides: Partial<Omit<WorkloadGate, 'terms' | 'mac'>> & {
     terms?: Partial<WorkloadGate['terms']>;
-    place?: SealScope;
+    scope?: SealScope;
   } = {},
 ): WorkloadGate {
-  const { terms, place = TEST_PLACE, ...rest } = overrides;
+  const { terms, scope = TEST_PLACE, ...rest } = overrides;
   const gate = {
     name: 'suspend-gate',
     nodeId: 'competitors-1-1002',
@@ -35,17 +35,17 @@ export function aGate(
     },
     ...rest,
   };
-  return { ...new WorkloadSeals(TEST_SEALER, place).sealGate(gate), ...rest };
+  return { ...new WorkloadSeals(TEST_SEALER, scope).sealGate(gate), ...rest };
 }
 
 /** A sealed decision at `gate`. By default, user:default/grace approves. */
 export function aDecision(
   gate: WorkloadGate,
-  overrides: Partial<Omit<GateDecision, 'mac'>> & { place?: SealScope } = {},
+  overrides: Partial<Omit<GateDecision, 'mac'>> & { scope?: SealScope } = {},
 ): GateDecision {
-  const { place = TEST_PLACE, ...rest } = overrides;
+  const { scope = TEST_PLACE, ...rest } = overrides;
   const by = rest.by ?? 'user:default/grace';
-  return new WorkloadSeals(TEST_SEALER, place).sealDecision(gate, {
+  return new WorkloadSeals(TEST_SEALER, scope).sealDecision(gate, {
     id: `decision-${by}`,
     by,
     decision: 'approve',

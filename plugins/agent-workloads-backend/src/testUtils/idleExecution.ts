@@ -4,7 +4,7 @@ import type { ExecutionServices } from '../core/execution/ExecutionServices';
 /** The options of a portal that nobody asks to hold or run anything. */
 export const IDLE_EXECUTION = {
   execution: {
-    work: { listByRun: async () => [] },
+    actionStore: { listByRun: async () => [] },
     registry: { pluginSources: ['agent-workloads', 'scaffolder'] },
   } as unknown as ExecutionServices,
   approvalsConfig: approvalsSchema.parse({}),

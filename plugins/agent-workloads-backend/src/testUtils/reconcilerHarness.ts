@@ -92,7 +92,7 @@ export function aCluster(
       return answers.verdict;
     },
   };
-  const cases = new InMemoryGateEvaluationStore();
+  const gateEvaluations = new InMemoryGateEvaluationStore();
   const artifacts: { store?: ArtifactStore } = {};
   store.put(aTemplate());
   store.put(anEnvironment());
@@ -102,7 +102,7 @@ export function aCluster(
     resolver: new KubeGateResolver(store),
     policy: options.policy ?? policy,
     pipelinePolicies: { evaluate: async () => options.ownPolicy?.() },
-    gateEvaluations: cases,
+    gateEvaluations,
     history,
     sealer: TEST_SEALER,
     settings: { ...SETTINGS, ...options.settings },
@@ -149,9 +149,9 @@ export function aCluster(
     answers,
     artifacts,
     /** Ended gates, as trials of policies see them. */
-    cases: cases.all,
+    cases: gateEvaluations.all,
     /** Pipelines whose open gates a policy judges. */
-    judged: cases.opened,
+    judged: gateEvaluations.opened,
     status,
     gate,
     condition: (type: string) =>

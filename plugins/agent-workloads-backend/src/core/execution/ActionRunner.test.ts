@@ -34,12 +34,12 @@ class Killed extends Error {}
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
   const clock = new FakeClock();
-  let work: ActionStore;
+  let actionStore: ActionStore;
   let gates = 0;
   beforeAll(async () => {
     const knex = await databases.init(database);
     await DatabaseHistory.create(mockServices.database({ knex }));
-    work = new ActionStore(knex, clock);
+    actionStore = new ActionStore(knex, clock);
   });
 
   /** A gate that `by` has approved, and the Backstage around it. */
@@ -49,9 +49,9 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
       ...{ cluster: 'a', namespace: 'b', name: 'c', workloadUid: 'd' },
       ...{ workflowUid: `run-${gates}`, nodeId: 'gate' },
     };
-    await work.registerGate(place, { uses: {} });
-    await work.enqueue(place, {
-      actions: actions.map((action, index) => ({ action, place: index })),
+    await actionStore.registerGate(place, { uses: {} });
+    await actionStore.enqueue(place, {
+      actions: actions.map((action, index) => ({ action, index })),
       by,
     });
     const gate = toGateKey(place);
@@ -115,7 +115,10 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
         });
       if (signedIn) signIn(signedIn);
       const runner = new ActionRunner({
-        execution: mortal({ work, registry }) as unknown as ExecutionServices,
+        execution: mortal({
+          actionStore,
+          registry,
+        }) as unknown as ExecutionServices,
         isOpen: async () => world.isOpen,
         withoutPeople: { actions: ['test:act'], templates: [] },
         ...{
@@ -134,12 +137,12 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
       return {
         go,
         async continue(user: string) {
-          if (await work.continue(gate, user)) signIn(user);
+          if (await actionStore.continue(gate, user)) signIn(user);
           await go();
         },
       };
     }
-    const items = async () => (await work.getByGate(gate))?.items ?? [];
+    const items = async () => (await actionStore.getByGate(gate))?.items ?? [];
     const states = async () => (await items()).map(({ state }) => state);
     return Object.assign(world, { aReplica, items, states, gate });
   }
@@ -282,7 +285,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
 
   it('keeps a slow action from other replicas', async () => {
     const world = await approved([anAction('a')]);
-    const hold = jest.spyOn(work, 'heartbeat');
+    const hold = jest.spyOn(actionStore, 'heartbeat');
     world.answer = async () => {
       for (let turn = 0; turn < 12; turn += 1) {
         await clock.advance(HEARTBEAT_TTL_MS / 3);

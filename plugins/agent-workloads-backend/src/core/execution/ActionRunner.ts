@@ -40,7 +40,7 @@ export interface ActionStartRequest extends GateLocation {
 }
 
 export interface ActionRunnerOptions {
-  execution: Pick<ExecutionServices, 'work' | 'registry'>;
+  execution: Pick<ExecutionServices, 'actionStore' | 'registry'>;
   approverCredentials: ApproverCredentials;
   /** Checks in the cluster whether the action may still start. */
   isOpen(start: ActionStartRequest): Promise<boolean>;
@@ -92,7 +92,7 @@ export class ActionRunner {
     this.#controller.start();
     this.#stopTimers = [
       repeat(clock, POLL_INTERVAL_MS, () =>
-        execution.work
+        execution.actionStore
           .listPendingGates()
           .then(enqueue, error => this.#logError(error)),
       ),
@@ -113,7 +113,7 @@ export class ActionRunner {
     const { execution, approverCredentials, withoutPeople } = this.#options;
     const approver = approverCredentials.get(gate);
     const token = approverCredentials.getTokenLifetime(gate);
-    const stored = await execution.work.getByGate(gate);
+    const stored = await execution.actionStore.getByGate(gate);
     const current = stored && findCurrentAction(stored.items);
     if (!current || current.state === 'waiting') {
       // After early actions, the approved ones still need the credentials.
@@ -122,19 +122,20 @@ export class ActionRunner {
       this.#unavailableSince.delete(gate);
       return false;
     }
-    const { isHeld } = stored;
+    const { isLeased } = stored;
     const approverRef = approver?.user;
     const step = planExecutionStep(current, {
       signedIn: approverRef,
       token,
-      isHeld,
+      isLeased,
       withoutPeople,
     });
     switch (step.kind) {
       case 'run':
         return this.#run(gate, stored, current, approver);
       case 'follow':
-        if (approverRef === current.by) await execution.work.heartbeat(gate);
+        if (approverRef === current.by)
+          await execution.actionStore.heartbeat(gate);
         return this.#pollTask(gate, current);
       case 'lost': {
         const message = 'The portal ended before the action answered';
@@ -145,7 +146,7 @@ export class ActionRunner {
         return true;
       }
       case 'wait':
-        await execution.work.pause(gate, current, step.why);
+        await execution.actionStore.pause(gate, current, step.reason);
         return true;
       default:
         return false;
@@ -159,7 +160,7 @@ export class ActionRunner {
     approver: ApproverCredential | undefined,
   ): Promise<boolean> {
     const { execution, auth, isOpen } = this.#options;
-    await execution.work.heartbeat(gate);
+    await execution.actionStore.heartbeat(gate);
     const credentials =
       current.by === POLICY_ACTOR
         ? await auth.getOwnServiceCredentials()
@@ -167,16 +168,17 @@ export class ActionRunner {
     if (!credentials) return false;
     const blocker = await this.#findBlocker(gate, current, credentials);
     if (blocker !== undefined) {
-      await execution.work.pause(gate, current, blocker);
+      await execution.actionStore.pause(gate, current, blocker);
       return true;
     }
     const early = current.isEarly && current;
     if (!(await isOpen({ ...location, early }))) {
-      await execution.work.cancelPending(gate, early?.place);
+      await execution.actionStore.cancelPending(gate, early?.index);
       return true;
     }
     const claim = randomUUID();
-    if (!(await execution.work.claim(gate, current, claim))) return false;
+    if (!(await execution.actionStore.claim(gate, current, claim)))
+      return false;
     await this.#invoke(gate, location, { ...current, claim }, credentials);
     return true;
   }
@@ -193,7 +195,7 @@ export class ActionRunner {
     const { execution, clock } = this.#options;
     const { registry } = execution;
     try {
-      await execution.work.checkRestore(gate);
+      await execution.actionStore.checkRestore(gate);
       const isVisible = await registry.isVisibleTo(use, credentials);
       const found = isVisible
         ? undefined
@@ -228,7 +230,9 @@ export class ActionRunner {
     const { execution, auditor, clock } = this.#options;
     const { id, use, input, template = '' } = current.action;
     const stopHeartbeat = repeat(clock, HEARTBEAT_TTL_MS / 3, () =>
-      execution.work.heartbeat(gate).catch(error => this.#logError(error)),
+      execution.actionStore
+        .heartbeat(gate)
+        .catch(error => this.#logError(error)),
     );
     const meta = {
       cluster,
@@ -272,8 +276,8 @@ export class ActionRunner {
     current: ActionRecord,
     result: ActionResult,
   ): Promise<void> {
-    const { work } = this.#options.execution;
-    return work.recordResult(
+    const { actionStore } = this.#options.execution;
+    return actionStore.recordResult(
       gate,
       current,
       result,

@@ -7,11 +7,11 @@ import type { RequestSource } from '../storage/runFiles/RequestFiles';
 /** Services for gates at which the backend, rather than workflow steps, stores the request and runs the actions. */
 export interface ExecutionServices {
   requests: RequestSource;
-  work: Pick<ActionStore, keyof ActionStore>;
+  actionStore: Pick<ActionStore, keyof ActionStore>;
   registry: Pick<BackstageActions, keyof BackstageActions>;
   restores?: Pick<
     RestoreGuard,
-    'check' | 'record' | 'restoredAt' | 'onRestore'
+    'detectRestore' | 'record' | 'restoredAt' | 'onRestore'
   >;
   /** Determines which actions may have started early if their records are lost. */
   withoutPeople?: WithoutPeople;

@@ -89,10 +89,12 @@ const store = (values: object) => aDatabase(values, 'store');
 
 /** The reading goes through JSON, as it does in the database. */
 async function openGate(spec: JsonObject, ...actions: ProposedAction[]) {
-  const reading = await read(spec, ...actions);
-  if ('problem' in reading) throw new Error(reading.problem);
-  const uses: ActionDescriptors = JSON.parse(JSON.stringify(reading.uses));
-  const proposal = applyActionDescriptors({ actions }, uses);
+  const descriptorResult = await read(spec, ...actions);
+  if ('problem' in descriptorResult) throw new Error(descriptorResult.problem);
+  const descriptors: ActionDescriptors = JSON.parse(
+    JSON.stringify(descriptorResult.uses),
+  );
+  const proposal = applyActionDescriptors({ actions }, descriptors);
   const values = proposal.actions.map(({ parameters }) =>
     Object(parameters?.values),
   );
@@ -104,10 +106,10 @@ async function openGate(spec: JsonObject, ...actions: ProposedAction[]) {
     const selection = { edited: { db: parameters } };
     return (
       findSelectionProblem(proposal, undefined, selection) ??
-      findEditProblem(proposal, uses, selection)
+      findEditProblem(proposal, descriptors, selection)
     );
   };
-  return { ...reading, uses, proposal, values, edit };
+  return { ...descriptorResult, descriptors, proposal, values, edit };
 }
 
 describe('the values of a template', () => {
@@ -130,9 +132,9 @@ describe('the values of a template', () => {
 
   it('stay as release 15110028 showed them at a gate that it opened', async () => {
     const action = store({ tier: 'production' });
-    const { uses } = await openGate(STORE, action);
+    const { descriptors } = await openGate(STORE, action);
     const old = Object.fromEntries(
-      Object.entries(uses).map(([key, { values: _values, ...use }]) => [
+      Object.entries(descriptors).map(([key, { values: _values, ...use }]) => [
         key,
         use,
       ]),
@@ -365,11 +367,12 @@ describe('the steps of a template', () => {
       false,
     ],
   ])('%j reads the user: %s', async (spec, readsUser) => {
-    const { proposal, uses } = await openGate(spec, store({}));
+    const { proposal, descriptors } = await openGate(spec, store({}));
     const { templates } = aBackstage({ store: spec }).registry;
     expect({
-      forPolicy: addRegistryAttributes(proposal, uses)[0]?.readsUser ?? false,
-      warns: listUserWarnings(uses).some(text =>
+      forPolicy:
+        addRegistryAttributes(proposal, descriptors)[0]?.readsUser ?? false,
+      warns: listUserWarnings(descriptors).some(text =>
         text.includes('will be the approver'),
       ),
       runsAsService: await templates.mayRun(

@@ -47,10 +47,10 @@ export async function resolveActionDescriptors(
     if (warning) warnings.push(warning);
     return { ...found, ...template };
   };
-  const uses = new Map<string, ActionDescriptor>();
+  const descriptors = new Map<string, ActionDescriptor>();
   for (const action of actions) {
     const key = getDescriptorKey(action);
-    const use = uses.get(key) ?? (await read(action));
+    const use = descriptors.get(key) ?? (await read(action));
     const refuse = (reason: string) => ({
       problem: `The portal can't run the action ${action.id}: ${reason}`,
     });
@@ -64,12 +64,12 @@ export async function resolveActionDescriptors(
       ...use.values,
       [action.id]: checked.values,
     };
-    uses.set(key, { ...use, ...(values && { values }) });
+    descriptors.set(key, { ...use, ...(values && { values }) });
     // Compiling a form takes milliseconds, so many of them would block other requests.
     if (values) await setImmediate();
   }
   return {
-    uses: Object.fromEntries(uses),
+    uses: Object.fromEntries(descriptors),
     ...(warnings.length > 0 && { warnings: warnings.slice(0, MAX_WARNINGS) }),
   };
 }

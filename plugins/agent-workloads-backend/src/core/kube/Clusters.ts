@@ -26,10 +26,10 @@ export function assertCacheSynced(
   const { workloads, templates, environments } = store;
   const caches = [workloads, templates, environments];
   const watched = store.watches(namespace);
-  const listed = caches.every(cache =>
+  const isSynced = caches.every(cache =>
     watched ? cache.hasSynced(namespace) : cache.synced,
   );
-  if (listed) return;
+  if (isSynced) return;
   const problem = caches
     .map(cache => cache.getNamespaceProblem(namespace))
     .find(Boolean);

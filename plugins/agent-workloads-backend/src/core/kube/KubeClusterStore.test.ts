@@ -23,7 +23,7 @@ type Answer = [number, unknown] | ((response: ServerResponse) => void);
 /** An API server that gives a test's answers and records the requests. */
 async function anApi(
   answer: (seen: Seen) => Answer,
-  options: Pick<ConnectOptions, 'mark'> = {},
+  options: Pick<ConnectOptions, 'identity'> = {},
 ) {
   const seen: Seen[] = [];
   const server = createServer(async (request: IncomingMessage, response) => {
@@ -356,8 +356,8 @@ it('holds a Lease through the API', async () => {
 it('sends no write of any kind while another portal holds the cluster', async () => {
   const held = { 'agent-workloads.io/key-fingerprint': 'theirs' };
   const items = [{ metadata: { name: 'lease', annotations: held } }];
-  const mark = { instance: 'default', keyFingerprint: 'ours', url: 'here' };
-  const api = await anApi(() => [200, { items }], { mark });
+  const identity = { instance: 'default', keyFingerprint: 'ours', url: 'here' };
+  const api = await anApi(() => [200, { items }], { identity });
   const { store } = api;
   const workload = aWorkload({ status: { gates: [aGate()] } });
   const gate = aGate();

@@ -49,7 +49,7 @@ function aPortal(api: LeaseApi, keyFingerprint: string, url: string) {
     http: api,
     cluster: 'embedded',
     at: { namespace: SYSTEM, name: 'agent-workloads-default' },
-    mark: { instance: 'default', keyFingerprint, url, watches: '*' },
+    identity: { instance: 'default', keyFingerprint, url, watches: '*' },
     logger,
   });
   const hold = () =>

@@ -17,7 +17,7 @@ export interface KubeLeaseOptions {
   cluster: string;
   at: { namespace: string; name: string };
   /** Without it, the controller may take any Lease. */
-  mark: InstanceIdentity | undefined;
+  identity: InstanceIdentity | undefined;
   logger: LoggerService;
 }
 
@@ -50,11 +50,12 @@ export class KubeLease implements LeaseLock {
   }
 
   async read(): Promise<LeaseRecord | 'foreign' | undefined> {
-    const { at, mark } = this.#options;
+    const { at, identity } = this.#options;
     const { items } = await this.#request<{ items: Lease[] }>({
       path: buildResourcePath(KINDS.leases, { namespace: at.namespace }),
     });
-    const conflicting = mark && findConflictingLease(items, mark, at.name);
+    const conflicting =
+      identity && findConflictingLease(items, identity, at.name);
     this.#setConflictingLease(conflicting);
     this.#wasRead = true;
     if (conflicting) return 'foreign';
@@ -97,11 +98,15 @@ export class KubeLease implements LeaseLock {
     resourceVersion: string | undefined,
     request: KubeRequest,
   ): Promise<boolean> {
-    const { at, mark } = this.#options;
+    const { at, identity } = this.#options;
     const body = {
       apiVersion: KINDS.leases.apiVersion,
       kind: KINDS.leases.kind,
-      metadata: { ...at, resourceVersion, ...(mark && toLeaseMetadata(mark)) },
+      metadata: {
+        ...at,
+        resourceVersion,
+        ...(identity && toLeaseMetadata(identity)),
+      },
       spec: {
         holderIdentity: lease.holder ?? '',
         leaseDurationSeconds: lease.durationSeconds,

@@ -36,7 +36,7 @@ export interface ConnectOptions {
    * Keeps the backend out of a cluster that another installation holds. Without it, there is no
    * such check.
    */
-  mark?: Omit<InstanceIdentity, 'watches'>;
+  identity?: Omit<InstanceIdentity, 'watches'>;
   clock: Clock;
   logger: LoggerService;
 }
@@ -46,7 +46,7 @@ export interface ConnectOptions {
  * can.
  */
 export function connectCluster(options: ConnectOptions): ClusterConnection {
-  const { cluster, mark, ...rest } = options;
+  const { cluster, identity, ...rest } = options;
   const { name, argoServer } = cluster;
   const logger = options.logger.child({ cluster: name });
   const load = () => loadKubeConfig(cluster);
@@ -54,10 +54,10 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
     http: new KubeHttp(load),
     cluster: name,
     at: options.lease,
-    mark: mark && { ...mark, watches: formatWatchScope(options) },
+    identity: identity && { ...identity, watches: formatWatchScope(options) },
     logger,
   });
-  const beforeWrite = mark && (() => lease.assertMayWrite());
+  const beforeWrite = identity && (() => lease.assertMayWrite());
   const http = new KubeHttp(load, { beforeWrite });
   const server = argoServer && connectArgoServer(name, argoServer, load);
   const store = new KubeClusterStore({

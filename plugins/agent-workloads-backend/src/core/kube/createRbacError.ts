@@ -4,12 +4,12 @@ import { ForwardedError } from '@backstage/errors';
  * Says which role of install/ lacks a permission in an environment, e.g. after a plugin upgrade.
  */
 export function createRbacError(
-  { doing, needs }: { doing: string; needs: string },
+  { operation, needs }: { operation: string; needs: string },
   namespace: string,
   cause: unknown,
 ): Error {
   return new ForwardedError(
-    `The portal may not ${doing} in ${namespace}. An administrator of the cluster must update the ClusterRole agent-workloads-portal-environment (install/base/portal-environment.yaml). It needs ${needs}`,
+    `The portal may not ${operation} in ${namespace}. An administrator of the cluster must update the ClusterRole agent-workloads-portal-environment (install/base/portal-environment.yaml). It needs ${needs}`,
     cause,
   );
 }

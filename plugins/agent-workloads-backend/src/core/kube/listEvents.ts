@@ -13,7 +13,7 @@ interface EventList {
 }
 
 const REQUIRED_PERMISSION = {
-  doing: 'read events',
+  operation: 'read events',
   needs: '"list" on "events"',
 };
 const PAGE_SIZE = 500;

@@ -4,7 +4,7 @@ import { KubeApiError, translateError } from './errors';
 import { createRbacError } from './createRbacError';
 
 const REQUIRED_PERMISSION = {
-  doing: 'read logs of pods',
+  operation: 'read logs of pods',
   needs: '"get" on "pods/log"',
 };
 

@@ -29,20 +29,24 @@ describe.each(databases.eachSupportedId())('GateCases on %p', id => {
   async function open() {
     const knex = await databases.init(id);
     await DatabaseHistory.create(mockServices.database({ knex }));
-    const cases = new GateEvaluationStore(knex);
+    const gateEvaluations = new GateEvaluationStore(knex);
     const newest = async (limit: number, place = PLACE) => {
       const found: string[] = [];
-      for await (const page of cases.listRecent('cluster', place, limit))
+      for await (const page of gateEvaluations.listRecent(
+        'cluster',
+        place,
+        limit,
+      ))
         found.push(...page.map(({ workflowUid }) => workflowUid));
       return found;
     };
-    return { cases, newest };
+    return { gateEvaluations, newest };
   }
 
   it('returns the newest cases of a pipeline, page by page', async () => {
-    const { cases, newest } = await open();
+    const { gateEvaluations, newest } = await open();
     for (let number = 0; number < 250; number += 1)
-      await cases.add('cluster', PLACE, aCase(number));
+      await gateEvaluations.add('cluster', PLACE, aCase(number));
     const all = Array.from({ length: 250 }, (_, place) => `uid-${249 - place}`);
     expect(await newest(1000)).toEqual(all);
     expect(await newest(230)).toEqual(all.slice(0, 230));
@@ -50,12 +54,18 @@ describe.each(databases.eachSupportedId())('GateCases on %p', id => {
   });
 
   it('knows which steps people have approved', async () => {
-    const { cases } = await open();
+    const { gateEvaluations } = await open();
     const approved = (number: number, place = PLACE) =>
-      cases.hasApproved('cluster', place, `sha256:${number}`);
-    await cases.add('cluster', PLACE, aCase(1));
-    await cases.add('cluster', PLACE, { ...aCase(2), byPolicy: true });
-    await cases.add('cluster', PLACE, { ...aCase(3), outcome: 'Rejected' });
+      gateEvaluations.hasApproved('cluster', place, `sha256:${number}`);
+    await gateEvaluations.add('cluster', PLACE, aCase(1));
+    await gateEvaluations.add('cluster', PLACE, {
+      ...aCase(2),
+      byPolicy: true,
+    });
+    await gateEvaluations.add('cluster', PLACE, {
+      ...aCase(3),
+      outcome: 'Rejected',
+    });
     expect(await Promise.all([approved(1), approved(2), approved(3)])).toEqual([
       true,
       false,
@@ -65,24 +75,24 @@ describe.each(databases.eachSupportedId())('GateCases on %p', id => {
   });
 
   it('knows that a pipeline had a gate before the gate ends', async () => {
-    const { cases, newest } = await open();
+    const { gateEvaluations, newest } = await open();
     const one = aCase(1);
-    await cases.recordOpened('cluster', PLACE, one);
+    await gateEvaluations.recordOpened('cluster', PLACE, one);
     const last = () =>
-      cases.getLastOpenedTimes('cluster', 'demo', ['refunds', 'x']);
+      gateEvaluations.getLastOpenedTimes('cluster', 'demo', ['refunds', 'x']);
     expect([...(await last())]).toEqual([['refunds', one.openedAt]]);
     expect(await newest(10)).toEqual([]);
-    await cases.add('cluster', PLACE, one);
-    await cases.recordOpened('cluster', PLACE, one);
+    await gateEvaluations.add('cluster', PLACE, one);
+    await gateEvaluations.recordOpened('cluster', PLACE, one);
     expect(await newest(10)).toEqual(['uid-1']);
   });
 
   it('keeps each gate once, and forgets old ones', async () => {
-    const { cases, newest } = await open();
-    await cases.add('cluster', PLACE, aCase(1));
-    await cases.add('cluster', PLACE, aCase(1));
-    await cases.add('cluster', PLACE, aCase(5));
-    await cases.prune(new Date(START + 3 * DAY));
+    const { gateEvaluations, newest } = await open();
+    await gateEvaluations.add('cluster', PLACE, aCase(1));
+    await gateEvaluations.add('cluster', PLACE, aCase(1));
+    await gateEvaluations.add('cluster', PLACE, aCase(5));
+    await gateEvaluations.prune(new Date(START + 3 * DAY));
     expect(await newest(10)).toEqual(['uid-5']);
   });
 });

@@ -25,11 +25,13 @@ async function verdictOn(options: {
   await store.changePolicies('demo', { 'pay.rego': 'package x' }, '');
   const change = { at: decidedAt } as PolicyChange;
   const policies = new PipelinePolicies({
-    changes: { getLatest: async () => undefined },
+    policyChanges: { getLatest: async () => undefined },
     store,
-    leftOvers: new OrphanedPolicies({
-      cases: { getLastOpenedTimes: async () => new Map([['pay', lastGate]]) },
-      changes: { listRecent: async () => (decidedAt ? [change] : []) },
+    orphanedPolicies: new OrphanedPolicies({
+      gateEvaluations: {
+        getLastOpenedTimes: async () => new Map([['pay', lastGate]]),
+      },
+      policyChanges: { listRecent: async () => (decidedAt ? [change] : []) },
     }),
     openEngine: () => new RegoEngine({ timeoutMs: 1_000 }),
     clock: new FakeClock(),

@@ -38,11 +38,11 @@ export class OrphanedPolicies {
   readonly #changes: Pick<PolicyChangeStore, 'listRecent'>;
 
   constructor(options: {
-    cases: Pick<GateEvaluationStore, 'getLastOpenedTimes'>;
-    changes: Pick<PolicyChangeStore, 'listRecent'>;
+    gateEvaluations: Pick<GateEvaluationStore, 'getLastOpenedTimes'>;
+    policyChanges: Pick<PolicyChangeStore, 'listRecent'>;
   }) {
-    this.#evaluations = options.cases;
-    this.#changes = options.changes;
+    this.#evaluations = options.gateEvaluations;
+    this.#changes = options.policyChanges;
   }
 
   /** Finds deleted pipelines whose policy may belong to this one. Call it only for a pipeline without a policy. */

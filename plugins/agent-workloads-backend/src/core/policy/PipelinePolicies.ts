@@ -23,8 +23,8 @@ interface Options {
     | 'templates'
     | 'clusterTemplates'
   >;
-  leftOvers: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
-  changes: Pick<PolicyChangeStore, 'getLatest'>;
+  orphanedPolicies: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
+  policyChanges: Pick<PolicyChangeStore, 'getLatest'>;
   openEngine(): RegoEngine;
   clock: Clock;
 }
@@ -50,10 +50,10 @@ export class PipelinePolicies {
     input: PolicyInput,
     { signal }: { signal: AbortSignal },
   ): Promise<PipelineVerdict | undefined> {
-    const { leftOvers, store, changes } = this.#options;
+    const { orphanedPolicies, store, policyChanges } = this.#options;
     const { policies, found } = await readPolicy(store, key);
     if (!found) {
-      const predecessors = await leftOvers.findPossiblePredecessors(
+      const predecessors = await orphanedPolicies.findPossiblePredecessors(
         store,
         key,
         policies,
@@ -70,7 +70,7 @@ export class PipelinePolicies {
     const verdict = await rego.decide(found, input, signal);
     const rules = await rego.evaluateTeamRules(found, input, signal);
     if (rules.length === 0) return verdict;
-    const last = await changes.getLatest(store.clusterUid, key);
+    const last = await policyChanges.getLatest(store.clusterUid, key);
     return {
       ...verdict,
       rules: rules.map(rule => ({

@@ -71,9 +71,9 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   const { text } = limit(100);
   await store.changePolicies('good', { 'refunds.rego': text }, '');
   const policies = new PipelinePolicies({
-    changes: { getLatest: async () => undefined },
+    policyChanges: { getLatest: async () => undefined },
     store,
-    leftOvers: { findPossiblePredecessors: async () => [] },
+    orphanedPolicies: { findPossiblePredecessors: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs: 10_000 }),
     clock: new FakeClock(),
   });
@@ -110,9 +110,9 @@ it('gives no verdict while the portal can not read the policy', async () => {
   const unreadable = { 'refunds.rego': 'it is not UTF-8' };
   store.policies.set('demo', { files: {}, unreadable, version: '1' });
   const policies = new PipelinePolicies({
-    changes: { getLatest: async () => undefined },
+    policyChanges: { getLatest: async () => undefined },
     store,
-    leftOvers: { findPossiblePredecessors: async () => [] },
+    orphanedPolicies: { findPossiblePredecessors: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs: 10_000 }),
     clock: new FakeClock(),
   });

@@ -85,7 +85,7 @@ export function parsePolicyDecision(
   if (typo) {
     const name = truncate(typo.name, MAX_CODE_LENGTH);
     throw new Error(
-      `The policy's decision is invalid: Unrecognized key: "${name}". Did you mean "${typo.meant}"?`,
+      `The policy's decision is invalid: Unrecognized key: "${name}". Did you mean "${typo.suggestion}"?`,
     );
   }
   const { verdict, reasons, actions, teamsMayOverrule } = parsed.data;

@@ -18,7 +18,7 @@ export interface AutoApprovalScope extends PipelineId, GateId {
 
 /** The usage of the daily limits, as seen from one gate. */
 export interface AutoApprovalUsage {
-  spent: DailyUsage;
+  usage: DailyUsage;
   /** Indexes of the gate's actions that are counted already, on any day. */
   counted: ReadonlySet<number>;
   /** When a database restore was last detected. Earlier auto-approvals may be missing from the usage. */
@@ -31,7 +31,7 @@ export interface AutoApprovalLedger {
   /** Returns false and records nothing unless `stillFit` accepts the usage, which is locked during the check. */
   record(
     scope: AutoApprovalScope,
-    approved: { passes: readonly AutoApproval[]; link: GateLink },
+    approved: { autoApprovals: readonly AutoApproval[]; link: GateLink },
     stillFit?: (usage: AutoApprovalUsage) => boolean,
   ): Promise<boolean>;
   /** Releases a gate's usage if none of its actions has started. */

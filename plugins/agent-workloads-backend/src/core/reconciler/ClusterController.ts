@@ -61,7 +61,7 @@ export class ClusterController {
         port,
         clock: options.clock,
         identity: options.identity,
-        alone: options.leaderElection === false,
+        isSoleCandidate: options.leaderElection === false,
         onElected: () => {
           logger.info('Acquired leader lease, starting controllers');
           this.#startLeading();

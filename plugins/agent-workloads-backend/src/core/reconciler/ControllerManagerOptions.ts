@@ -44,7 +44,7 @@ export interface ControllerManagerOptions {
     GateEvaluationStore,
     'recordOpened' | 'add' | 'hasApproved'
   >;
-  autoApprovals?: AutoApprovalLedger;
+  autoApprovalLedger?: AutoApprovalLedger;
   objections?: ObjectionStore;
   settings: DomainSettings;
   concurrency: number;

@@ -23,7 +23,7 @@ interface InspectorPorts {
 
 interface PodInspection {
   at: number;
-  why: BlockedStep | undefined;
+  blockedStep: BlockedStep | undefined;
 }
 
 /**
@@ -40,7 +40,7 @@ export class PendingPodInspector {
     ports: InspectorPorts,
     { run, stage, stop, now: at }: ObservedWorkload,
     signal: AbortSignal,
-  ): Promise<Pick<ObservedWorkload, 'run' | 'lookAgainAt'>> {
+  ): Promise<Pick<ObservedWorkload, 'run' | 'recheckPodsAt'>> {
     if (!run || stage !== 'running' || stop) return { run };
     const now = at.getTime();
     const pods = listRunPods({ workflowName: run.name, nodes: run.graph })
@@ -54,7 +54,7 @@ export class PendingPodInspector {
     const causes = new Map(
       pods.map(pod => [
         pod.step,
-        this.#inspections.get(toPodKey(run, pod))?.why,
+        this.#inspections.get(toPodKey(run, pod))?.blockedStep,
       ]),
     );
     return {
@@ -65,7 +65,7 @@ export class PendingPodInspector {
           return blocked ? { ...step, blocked } : step;
         }),
       },
-      lookAgainAt: findEarliestTime(
+      recheckPodsAt: findEarliestTime(
         pods.map(pod => new Date(this.#getNextInspectionTime(run, pod))),
       ),
     };
@@ -116,7 +116,7 @@ export class PendingPodInspector {
       this.#inspections.delete(toPodKey(run, pod));
       this.#inspections.set(toPodKey(run, pod), {
         at: now,
-        why: findPendingCause(podEvents),
+        blockedStep: findPendingCause(podEvents),
       });
     }
     for (const [key, { at }] of this.#inspections) {

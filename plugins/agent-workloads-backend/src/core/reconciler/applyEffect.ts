@@ -54,12 +54,12 @@ export async function applyEffect(
           resolver.resolveGate(effect.gate, effect.resolution, { signal }),
         ),
       );
-    case 'beginWork':
+    case 'startActions':
       await assertCurrent(ports, observed);
-      await ports.execution?.work.enqueue(effect.gate, effect);
+      await ports.execution?.actionStore.enqueue(effect.gate, effect);
       return undefined;
-    case 'closeWork':
-      await ports.execution?.work.cancelPending(toGateKey(effect.gate));
+    case 'cancelActions':
+      await ports.execution?.actionStore.cancelPending(toGateKey(effect.gate));
       return undefined;
     case 'stopWorkflow':
       if (await stopWorkflow(store, effect.workflow, effect.strategy))
@@ -71,14 +71,14 @@ export async function applyEffect(
     case 'archive':
       await archiveAttempt(history, observed, next);
       return undefined;
-    case 'hold':
+    case 'addFinalizer':
       await store.setFinalizers(
         'AgentWorkload',
         effect.workload,
         withFinalizer(effect.workload.metadata),
       );
       return undefined;
-    case 'release':
+    case 'removeFinalizer':
       await ignoreNotFound(
         store.setFinalizers(
           effect.kind,
@@ -150,7 +150,7 @@ async function archiveAttempt(
   next: AgentWorkloadStatus,
 ): Promise<void> {
   const before = await history.get({
-    clusterUid: observed.seals.place.clusterUid,
+    clusterUid: observed.seals.scope.clusterUid,
     workloadUid: observed.workload.metadata.uid,
     attempt: observed.attempt,
   });

@@ -35,8 +35,8 @@ interface TeamRulesInput {
   gate: GateWithDecisions & Omit<WorkloadGate, 'decisions'>;
   input: PolicyInput;
   platform: PolicyVerdict;
-  own: PipelineVerdict | undefined;
-  forPeople: readonly PolicyReason[];
+  pipelineVerdict: PipelineVerdict | undefined;
+  reviewReasons: readonly PolicyReason[];
   objected?: ObjectedActions;
   /** True if the policy denies what would run. */
   isDenied: boolean;
@@ -45,8 +45,8 @@ interface TeamRulesInput {
 }
 
 interface TeamRulesResult {
-  joined: FinalVerdict;
-  passes: AutoApproval[];
+  finalVerdict: FinalVerdict;
+  autoApprovals: AutoApproval[];
   /** Ids of the actions that the action runner starts now. */
   early: string[];
   /** The auto-approvals that take effect with this verdict and are not counted yet. */
@@ -58,32 +58,33 @@ const MAX_TRIES = 5;
 
 /** Computes the verdict with the team rules. Their auto-approvals are counted before the verdict is published. */
 export async function applyTeamRules(
-  { autoApprovals }: ReconcilerPorts,
+  { autoApprovalLedger }: ReconcilerPorts,
   observed: ObservedWorkload,
   rulesInput: TeamRulesInput,
 ): Promise<TeamRulesResult> {
-  const { gate, platform, own } = rulesInput;
+  const { gate, platform, pipelineVerdict } = rulesInput;
   const apply = (usage: AutoApprovalUsage) => {
     const result = evaluateTeamRules(observed, rulesInput, usage);
     if (!isToday(usage.restoredAt, observed)) return result;
-    const ids = result.passes.flatMap(
-      ({ place }) => rulesInput.input.actions[place]?.id ?? [],
+    const ids = result.autoApprovals.flatMap(
+      ({ index }) => rulesInput.input.actions[index]?.id ?? [],
     );
     const paused = { ...rulesInput, platform: pauseTeamRules(platform, ids) };
     return evaluateTeamRules(observed, paused, usage);
   };
-  if (!platform.teamsMayOverrule || !own?.rules?.length)
-    return apply({ spent: new Map(), counted: new Set() });
-  if (!autoApprovals) throw new Error('this portal counts no limits');
-  const { place: scope, link } = getAutoApprovalScope(observed, gate);
+  if (!platform.teamsMayOverrule || !pipelineVerdict?.rules?.length)
+    return apply({ usage: new Map(), counted: new Set() });
+  if (!autoApprovalLedger) throw new Error('this portal counts no limits');
+  const { scope, link } = getAutoApprovalScope(observed, gate);
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-    const result = apply(await autoApprovals.getUsage(scope));
-    const { due: passes } = result;
+    const result = apply(await autoApprovalLedger.getUsage(scope));
+    const { due: autoApprovals } = result;
     const isSame = (usage: AutoApprovalUsage) =>
-      canonicalJson(apply(usage).passes) === canonicalJson(result.passes);
+      canonicalJson(apply(usage).autoApprovals) ===
+      canonicalJson(result.autoApprovals);
     if (
-      passes.length === 0 ||
-      (await autoApprovals.record(scope, { passes, link }, isSame))
+      autoApprovals.length === 0 ||
+      (await autoApprovalLedger.record(scope, { autoApprovals, link }, isSame))
     )
       return result;
   }
@@ -105,11 +106,11 @@ function isToday(
 export function getAutoApprovalScope(
   { cluster, seals, spec, now, settings, workload }: ObservedWorkload,
   gate: Pick<WorkloadGate, 'workflowUid' | 'nodeId' | 'attempt' | 'openedAt'>,
-): { place: AutoApprovalScope; link: GateLink } {
-  const { clusterUid, namespace, workloadUid: uid } = seals.place;
+): { scope: AutoApprovalScope; link: GateLink } {
+  const { clusterUid, namespace, workloadUid: uid } = seals.scope;
   const { workflowUid, nodeId, attempt, openedAt: at } = gate;
   return {
-    place: {
+    scope: {
       ...{ cluster, clusterUid, namespace, workflowUid, nodeId },
       pipeline: spec.orchestration.workflowTemplateRef.name,
       day: toLocalDay(now, settings.timeZone),
@@ -121,15 +122,15 @@ export function getAutoApprovalScope(
 function evaluateTeamRules(
   { settings, now }: ObservedWorkload,
   rulesInput: TeamRulesInput,
-  { spent, counted }: AutoApprovalUsage,
+  { usage, counted }: AutoApprovalUsage,
 ): TeamRulesResult {
-  const { gate, input, forPeople } = rulesInput;
-  const isFree = (index: number) =>
+  const { gate, input, reviewReasons } = rulesInput;
+  const isExempt = (index: number) =>
     counted.has(index) || isDoneBefore(gate.doneBefore, index);
-  const { joined, passes } = computeFinalVerdict({
-    ...{ ...rulesInput, spent, isFree },
+  const { finalVerdict, autoApprovals } = computeFinalVerdict({
+    ...{ ...rulesInput, usage, isExempt },
     openedAt: gate.openedAt,
-    trustsUnknown: settings.unknownRequester === 'allow',
+    allowUnknownRequester: settings.unknownRequester === 'allow',
   });
   const { veto, approvals } = getEffectiveVotes(gate);
   const isUndecided =
@@ -138,21 +139,20 @@ function evaluateTeamRules(
     !rulesInput.isDenied &&
     !isGateClosed(gate, now);
   const early =
-    isUndecided && joined.verdict === 'review'
+    isUndecided && finalVerdict.verdict === 'review'
       ? findEarlyActionIndexes({
-          ...{ gate, forPeople, actions: input.actions },
-          actionVerdicts: joined.actionVerdicts,
+          ...{ gate, reviewReasons, actions: input.actions },
+          actionVerdicts: finalVerdict.actionVerdicts,
           withoutPeople: settings.withoutPeople,
         }).filter(index => !rulesInput.shared.has(index))
       : [];
-  const isApproved = isUndecided && joined.verdict === 'allow';
+  const isApproved = isUndecided && finalVerdict.verdict === 'allow';
   return {
-    joined,
-    passes,
+    finalVerdict,
+    autoApprovals,
     early: early.flatMap(index => input.actions[index]?.id ?? []),
-    due: passes.filter(
-      ({ place: index }) =>
-        !isFree(index) && (isApproved || early.includes(index)),
+    due: autoApprovals.filter(
+      ({ index }) => !isExempt(index) && (isApproved || early.includes(index)),
     ),
   };
 }

@@ -24,7 +24,7 @@ export function buildAttemptRecord(
     observed.run?.nodesProblem === undefined ? observed.run : undefined;
   return {
     cluster: observed.cluster,
-    clusterUid: observed.seals.place.clusterUid,
+    clusterUid: observed.seals.scope.clusterUid,
     workloadUid: metadata.uid,
     attempt: observed.attempt,
     namespace: metadata.namespace,

@@ -17,8 +17,10 @@ export async function checkResults(
   signal: AbortSignal,
 ): Promise<string[]> {
   const { run, stage, gates } = observed;
-  const proposed = gates.filter(({ record }) => record?.proposalDigest);
-  if (stage !== 'over' || !run || proposed.length === 0) return [];
+  const gatesWithProposal = gates.filter(
+    ({ record }) => record?.proposalDigest,
+  );
+  if (stage !== 'over' || !run || gatesWithProposal.length === 0) return [];
   const files = openRunFiles(ports, { observed, run, signal });
   const hasReports =
     run.artifacts.some(({ artifact }) => artifact === RESULT_ARTIFACT) ||
@@ -26,7 +28,7 @@ export async function checkResults(
   if (!hasReports || !files.store || files.run.bucket === undefined) return [];
   try {
     const approved = new Set<string>();
-    for (const { record, resolution } of proposed) {
+    for (const { record, resolution } of gatesWithProposal) {
       if (!record) continue;
       const dossier = await files.loadDossier({ ...record, resolution });
       if (!dossier.proposal)
@@ -34,7 +36,7 @@ export async function checkResults(
           `Somebody changed the proposal of the gate ${record.name} in the object store, so the portal can't compare it with the results. Check what the steps did`,
         ];
       // Early actions were auto-approved, regardless of how the gate ended.
-      listStartedEarlyActions(dossier.work).forEach(({ action }) =>
+      listStartedEarlyActions(dossier.actionRecords).forEach(({ action }) =>
         approved.add(action.id),
       );
       if (resolution?.state === 'Approved')

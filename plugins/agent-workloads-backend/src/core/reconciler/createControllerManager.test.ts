@@ -45,7 +45,7 @@ function anOperator(
       () =>
         new ScheduleController({
           ...{ store, clock, logger, sealer: TEST_SEALER, settings: SETTINGS },
-          absentApprovers: { check: async () => [] },
+          approverValidator: { check: async () => [] },
         }),
     ],
     concurrency: 2,

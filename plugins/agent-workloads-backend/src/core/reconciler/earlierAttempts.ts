@@ -52,7 +52,7 @@ export async function readEarlierReports(
  * Reads which actions earlier attempts ran, newest first. If a step crashed or its report is unreadable, the other
  * approved actions of that attempt may have run. Rejects if S3 is unavailable.
  */
-export async function readDoneActions(
+export async function readPriorActions(
   ports: Ports,
   current: CurrentAttempt,
   signal: AbortSignal,
@@ -70,32 +70,49 @@ export async function readDoneActions(
     const succeededIds = new Set(
       reported.filter(result => result.ok).map(({ id }) => id),
     );
-    const isPartial =
+    const hasIncompleteReports =
       hasCrashedAfterGate(record) ||
       reports.some(({ result }) => result.problem);
     const perhapsDone = reports.flatMap(report => report.perhapsDone ?? []);
-    if (succeededIds.size + perhapsDone.length === 0 && !isPartial) continue;
-    const { contents, approved, isLost } = await readAttemptActions(
-      record,
-      files,
-    );
+    if (succeededIds.size + perhapsDone.length === 0 && !hasIncompleteReports)
+      continue;
+    const { contentDigests, approved, isProposalLost } =
+      await readAttemptActions(record, files);
     // An action whose content is unreadable may match any action that is proposed now.
     const add = (action: Omit<PriorAction, 'attempt'>) => {
-      const key = JSON.stringify([action.id, ...action.contents]);
+      const key = JSON.stringify([action.id, ...action.contentDigests]);
       if (!done.has(key)) done.set(key, { attempt, ...action });
     };
     for (const id of succeededIds)
-      add({ id, contents: contents.get(id) ?? new Set(), isUnclear: false });
-    for (const id of [...perhapsDone, ...(isPartial ? approved : [])])
+      add({
+        id,
+        contentDigests: contentDigests.get(id) ?? new Set(),
+        isOutcomeUnknown: false,
+      });
+    for (const id of [
+      ...perhapsDone,
+      ...(hasIncompleteReports ? approved : []),
+    ])
       if (!reportedIds.has(id))
-        add({ id, contents: contents.get(id) ?? new Set(), isUnclear: true });
-    if (isLost) add({ contents: new Set(), isUnclear: true });
+        add({
+          id,
+          contentDigests: contentDigests.get(id) ?? new Set(),
+          isOutcomeUnknown: true,
+        });
+    if (isProposalLost)
+      add({ contentDigests: new Set(), isOutcomeUnknown: true });
   }
   const lost = await findLostAttempt(ports, current);
   return [
     ...done.values(),
     ...(lost
-      ? [{ attempt: lost, contents: new Set<string>(), isUnclear: true }]
+      ? [
+          {
+            attempt: lost,
+            contentDigests: new Set<string>(),
+            isOutcomeUnknown: true,
+          },
+        ]
       : []),
   ];
 }
@@ -105,7 +122,7 @@ async function findLostAttempt(
   { history, execution }: Ports,
   { attempt, seals, cluster, workload }: CurrentAttempt,
 ): Promise<number | undefined> {
-  const records = await history.listAttempts(seals.place);
+  const records = await history.listAttempts(seals.scope);
   const lost = Array.from(
     { length: Math.min(attempt - 1, MAX_ATTEMPTS_AGO) },
     (_, ago) => attempt - 1 - ago,
@@ -115,9 +132,9 @@ async function findLostAttempt(
   );
   if (lost === undefined) return undefined;
   // Attempts that never started have no record either.
-  await execution?.restores?.check(cluster);
+  await execution?.restores?.detectRestore(cluster);
   const restoredAt = await execution?.restores?.restoredAt(
-    seals.place.clusterUid,
+    seals.scope.clusterUid,
   );
   const { creationTimestamp } = workload.metadata;
   return isBeforeRestore(creationTimestamp, restoredAt) ? lost : undefined;
@@ -133,7 +150,7 @@ async function loadEarlierRunFiles(
   signal: AbortSignal,
 ): Promise<Array<[AttemptRecord, RunFiles]>> {
   if (attempt === 1) return [];
-  const records = await history.listAttempts(seals.place);
+  const records = await history.listAttempts(seals.scope);
   return records
     .filter(
       record =>
@@ -165,21 +182,21 @@ async function readAttemptActions(
   files: RunFiles,
 ): Promise<{
   /** Content digests by action id: as the agent proposed it, and as approvers edited it. */
-  contents: ReadonlyMap<string, ReadonlySet<string>>;
+  contentDigests: ReadonlyMap<string, ReadonlySet<string>>;
   approved: ReadonlySet<string>;
   /** True if an approved proposal is no longer readable. */
-  isLost: boolean;
+  isProposalLost: boolean;
 }> {
-  const contents = new Map<string, Set<string>>();
+  const contentDigests = new Map<string, Set<string>>();
   const approved = new Set<string>();
-  let isLost = false;
+  let isProposalLost = false;
   for (const gate of gates) {
     // Uses the proposal as the agent wrote it, because the next proposal is compared with it.
     const dossier = buildDossier(gate, await files.readVerifiedProposal(gate));
     const isApproved = gate.state === 'Approved';
-    isLost ||= isApproved && !!gate.proposalDigest && !dossier.proposal;
+    isProposalLost ||= isApproved && !!gate.proposalDigest && !dossier.proposal;
     const { edited = {} } = readSelection(gate.resolution ?? {});
-    for (const { proposed, runs } of dossier.actions) {
+    for (const { proposed, effective } of dossier.actions) {
       const { id } = proposed;
       const changed = Object.hasOwn(edited, id)
         ? [{ ...proposed, parameters: edited[id] }]
@@ -187,9 +204,9 @@ async function readAttemptActions(
       const digests = [proposed, ...changed].map(action =>
         computeActionDigest(action),
       );
-      contents.set(id, new Set(digests));
-      if (isApproved && runs) approved.add(id);
+      contentDigests.set(id, new Set(digests));
+      if (isApproved && effective) approved.add(id);
     }
   }
-  return { contents, approved, isLost };
+  return { contentDigests, approved, isProposalLost };
 }

@@ -50,9 +50,9 @@ async function aGate({
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
   const clock = new FakeClock();
-  const work = new ActionStore(knex, clock);
+  const actionStore = new ActionStore(knex, clock);
   const { registry } = aBackstage();
-  const execution = { work, registry, requests: new RequestStore(knex) };
+  const execution = { actionStore, registry, requests: new RequestStore(knex) };
   const withoutPeople = { actions: listed, templates: [] };
   const text = JSON.stringify({ actions: ACTIONS, ...proposal });
   const options = { mode, settings: { withoutPeople } };
@@ -74,7 +74,11 @@ async function aGate({
       return answers[String(id)]?.() ?? { kind: 'done', output: {} };
     });
   const clusters = new Map([[store.name, store]]);
-  const live = new LiveWorkloads({ clusters, history, sealer: TEST_SEALER });
+  const liveWorkloads = new LiveWorkloads({
+    clusters,
+    history,
+    sealer: TEST_SEALER,
+  });
   const approverCredentials = new ApproverCredentials(clock);
   const runner = new ActionRunner({
     ...{
@@ -84,7 +88,7 @@ async function aGate({
       clock,
       logger: SILENT_LOGGER,
     },
-    isOpen: start => canRunActionNow(live, start),
+    isOpen: start => canRunActionNow(liveWorkloads, start),
     auth: mockServices.auth(),
     auditor: {
       createEvent: async () => ({ async success() {}, async fail() {} }),
@@ -119,16 +123,16 @@ async function aGate({
     ...{ ...cluster, ran, answers, run },
     dossier: async () => (await files()).loadDossier(gate()),
     states: async () =>
-      (await work.getByGate(key))?.items.map(
+      (await actionStore.getByGate(key))?.items.map(
         ({ action, state }) => `${action.id} ${state}`,
       ),
-    items: async () => (await work.getByGate(key))?.items,
+    items: async () => (await actionStore.getByGate(key))?.items,
     /** The reconciler and the runner take turns. */
     async goOn() {
       for (const turn of [settle, run, settle, run, settle]) await turn();
     },
     async continue() {
-      await work.continue(key, GRACE);
+      await actionStore.continue(key, GRACE);
       approverCredentials.set(key, {
         user: GRACE,
         credentials: mockCredentials.user(GRACE),
@@ -137,7 +141,7 @@ async function aGate({
     async approve(selection?: Selection) {
       const stored = await files();
       const approvals = new AuthorizedApprovals({
-        ...{ live, approverCredentials, clock: cluster.clock },
+        ...{ liveWorkloads, approverCredentials, clock: cluster.clock },
         callers: {
           resolve: jest.fn().mockResolvedValue({
             person,
@@ -178,8 +182,8 @@ it('runs allowed actions while people decide, and only the rest after the approv
   const gate = await aGate();
   await gate.goOn();
   expect(await gate.items()).toMatchObject([
-    { place: 1, state: 'done', by: 'policy', isEarly: true },
-    { place: 2, state: 'done', by: 'policy', isEarly: true },
+    { index: 1, state: 'done', by: 'policy', isEarly: true },
+    { index: 2, state: 'done', by: 'policy', isEarly: true },
   ]);
   expect(gate.status()?.message).toContain('waits for 1 approval');
   await gate.approve();
@@ -277,9 +281,9 @@ it('gives up only the action that a simultaneous approval changed, and runs it a
   expect(await gate.states()).toEqual(['a notDone', 'b done']);
   await gate.settle();
   expect(await gate.items()).toMatchObject([
-    { place: 2, state: 'done' },
-    { place: 0, state: 'queued', by: GRACE },
-    { place: 1, state: 'queued', by: GRACE, action: { input: edited.a } },
+    { index: 2, state: 'done' },
+    { index: 0, state: 'queued', by: GRACE },
+    { index: 1, state: 'queued', by: GRACE, action: { input: edited.a } },
   ]);
 });
 
@@ -365,5 +369,7 @@ it('tells the next attempt what is done, and runs nothing early after Send back'
   gate.write('waiting', FILES, SECOND);
   await gate.settle();
   expect(gate.gate()).toMatchObject({ attempt: 2, doneBefore: '-1-' });
-  expect(await gate.ports.execution?.work.listPendingGates()).toEqual([]);
+  expect(await gate.ports.execution?.actionStore.listPendingGates()).toEqual(
+    [],
+  );
 });

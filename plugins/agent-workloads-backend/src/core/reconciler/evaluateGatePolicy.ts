@@ -62,7 +62,7 @@ export async function evaluateGatePolicy(
   if (!gate.record || check.kind !== 'same')
     return toFailedOutcome(base, getSkipReason(check));
   const pipelineKey = {
-    namespace: observed.seals.place.namespace,
+    namespace: observed.seals.scope.namespace,
     pipeline: observed.spec.orchestration.workflowTemplateRef.name,
   };
   const approvedBefore = await wasPipelineApproved(
@@ -84,11 +84,11 @@ export async function evaluateGatePolicy(
       context.signal,
       AbortSignal.timeout(policyTimeoutMs),
     ]);
-    const [platform, own] = await Promise.all([
+    const [platform, pipelineVerdict] = await Promise.all([
       policy.evaluate(policyInput, { signal }),
       pipelinePolicies?.evaluate(pipelineKey, policyInput, { signal }),
     ]);
-    return { platform, own };
+    return { platform, pipelineVerdict };
   };
   try {
     const verdicts = await evaluate(input);
@@ -97,7 +97,7 @@ export async function evaluateGatePolicy(
       verdicts.platform,
     );
     const { proposal } = check.evidence;
-    const forPeople = listManualReviewReasons({
+    const reviewReasons = listManualReviewReasons({
       gate: gate.record,
       proposal:
         proposal && 'proposal' in proposal ? proposal.proposal : undefined,
@@ -125,25 +125,29 @@ export async function evaluateGatePolicy(
       buildVerdictReport(input.actions, combinePolicyVerdicts(input, verdicts))
         .actionVerdicts,
     );
-    const { joined, early, passes } = await applyTeamRules(ports, observed, {
-      ...{ ...verdicts, input, forPeople, objected },
-      gate: gateWithDecisions,
-      isDenied: deniedEdit !== undefined,
-      shared: new Set(
-        context.otherGates.flatMap(({ indexes }) => [...indexes.keys()]),
-      ),
-    });
-    const reasons = [...forPeople, ...(objected ? [objected.reason] : [])];
+    const { finalVerdict, early, autoApprovals } = await applyTeamRules(
+      ports,
+      observed,
+      {
+        ...{ ...verdicts, input, reviewReasons, objected },
+        gate: gateWithDecisions,
+        isDenied: deniedEdit !== undefined,
+        shared: new Set(
+          context.otherGates.flatMap(({ indexes }) => [...indexes.keys()]),
+        ),
+      },
+    );
+    const reasons = [...reviewReasons, ...(objected ? [objected.reason] : [])];
     const platform = requireManualReview(verdicts.platform, input, reasons);
     return {
       kind: 'verdict',
       ...(deniedEdit !== undefined && { deniedEdit }),
       ...(early.length > 0 && { early }),
-      ...(passes.length > 0 && { passes }),
-      seen: { input, platform, forPeople: reasons },
+      ...(autoApprovals.length > 0 && { autoApprovals }),
+      evaluation: { input, platform, forPeople: reasons },
       report: {
         ...baseReport,
-        ...toReportFields(joined, deniedEdit),
+        ...toReportFields(finalVerdict, deniedEdit),
         ...(shipped !== undefined && { shipped }),
       },
     };
@@ -177,7 +181,7 @@ async function wasPipelineApproved(
   if (pipelineDigest === undefined) return false;
   try {
     return await gateEvaluations.hasApproved(
-      seals.place.clusterUid,
+      seals.scope.clusterUid,
       pipeline,
       pipelineDigest,
     );
@@ -195,7 +199,7 @@ async function wasSentBack(
   { attempt, seals }: GateReconcileContext['observed'],
 ): Promise<boolean> {
   if (attempt === 1) return false;
-  const earlier = (await history.listAttempts(seals.place)).filter(
+  const earlier = (await history.listAttempts(seals.scope)).filter(
     record => record.attempt < attempt,
   );
   const [last] = earlier
@@ -220,7 +224,7 @@ async function findSelectionDenial(
   const changes = [...Object.keys(edited), ...excluded, ...included];
   if (changes.length === 0 && !gate.doneBefore) return undefined;
   const actions = applySelection(input.actions, selection, gate.doneBefore)
-    .filter(({ place: index }) => !isDenied(actionVerdicts, index))
+    .filter(({ index }) => !isDenied(actionVerdicts, index))
     .map(({ action }) => action);
   if (actions.length === 0) return undefined;
   const verdict = await evaluate({

@@ -267,7 +267,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
     throw new Error('no gate has a proposal');
   };
   const parts = {
-    live: new LiveWorkloads({
+    liveWorkloads: new LiveWorkloads({
       clusters: new Map([[store.name, replicas[1].view]]),
       sealer: TEST_SEALER,
       history,
@@ -299,7 +299,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   });
   const control = new WorkloadControl({
     ...parts,
-    absentApprovers: { check: async () => [] },
+    approverValidator: { check: async () => [] },
     settings: SETTINGS,
   });
   store.put(

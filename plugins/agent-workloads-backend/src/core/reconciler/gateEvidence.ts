@@ -20,7 +20,7 @@ import {
   REQUEST_LOST_MESSAGE,
 } from '../domain/restore/lostActions';
 import { RunFiles } from '../storage/runFiles/RunFiles';
-import { readDoneActions } from './earlierAttempts';
+import { readPriorActions } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
 
 /** A gate as one reconcile observes it. */
@@ -63,7 +63,7 @@ export async function readOpeningEvidence(
       proposalDigest: computeDigest(proposal.proposal),
     };
     if (attempt === 1 || attempt - 1 > MAX_ATTEMPTS_AGO) return digests;
-    const done = await readDoneActions(ports, observed, context.signal);
+    const done = await readPriorActions(ports, observed, context.signal);
     const { actions } = proposal.proposal;
     return { ...digests, doneBefore: encodeDoneBefore(actions, done, attempt) };
   } catch (error) {
@@ -96,11 +96,17 @@ async function recordActionDescriptors(
   const { namespace, name, uid: workloadUid } = observed.workload.metadata;
   const { cluster } = observed;
   const { nodeId } = gate;
-  const reading = await resolveActionDescriptors(proposal, execution.registry);
-  const mustEnd = 'problem' in reading && gate.resolution?.state === 'Approved';
-  await execution.work.registerGate(
+  const descriptorResult = await resolveActionDescriptors(
+    proposal,
+    execution.registry,
+  );
+  const mustEnd =
+    'problem' in descriptorResult && gate.resolution?.state === 'Approved';
+  await execution.actionStore.registerGate(
     { cluster, namespace, name, workloadUid, workflowUid: run.uid, nodeId },
-    mustEnd ? { uses: buildPlaceholderDescriptors(proposal) } : reading,
+    mustEnd
+      ? { uses: buildPlaceholderDescriptors(proposal) }
+      : descriptorResult,
     restoredAt,
   );
 }
@@ -115,7 +121,7 @@ async function recoverGateActions(
   const { cluster, now } = context.observed;
   const { nodeId, record } = context.gate;
   if (!execution || !record) return;
-  await execution.restores?.check(cluster);
+  await execution.restores?.detectRestore(cluster);
   const stored = (await files.listGateActions()).find(
     gateActions => gateActions.nodeId === nodeId,
   );
@@ -123,13 +129,13 @@ async function recoverGateActions(
     await recordActionDescriptors(ports, context, proposal, now.toISOString());
   else if (!stored.restoredAt) return;
   // Without the outcome, so that an approval hides no early action. `planGateActions` records the approved ones.
-  const { lost = [] } = await files.loadDossier({
+  const { lostRecords = [] } = await files.loadDossier({
     ...record,
     resolution: undefined,
   });
-  if (lost.length > 0)
-    await execution.work.enqueue(record, {
-      actions: lost,
+  if (lostRecords.length > 0)
+    await execution.actionStore.enqueue(record, {
+      actions: lostRecords,
       by: POLICY_ACTOR,
       isEarly: true,
       approvedAt: record.openedAt,
@@ -149,17 +155,23 @@ async function withStoredGateState(
   const { proposal } = verified.evidence;
   if (proposal && 'problem' in proposal)
     return { kind: 'invalid', problem: proposal.problem };
-  const asked = await files.getRequestOutputs();
-  const same = { kind: 'same', ...verified, ...(asked && { asked }) } as const;
+  const requestOutputs = await files.getRequestOutputs();
+  const same = {
+    kind: 'same',
+    ...verified,
+    ...(requestOutputs && { requestOutputs }),
+  } as const;
   if (!proposal || !hasBackendActions(proposal.proposal)) return same;
   await recoverGateActions(ports, context, {
     files,
     proposal: proposal.proposal,
   });
-  const { reading, items } = await files.getGateActions(context.gate.nodeId);
-  return 'problem' in reading
-    ? { kind: 'invalid', problem: reading.problem }
-    : { ...same, uses: reading.uses, work: items };
+  const { descriptorResult, items } = await files.getGateActions(
+    context.gate.nodeId,
+  );
+  return 'problem' in descriptorResult
+    ? { kind: 'invalid', problem: descriptorResult.problem }
+    : { ...same, descriptors: descriptorResult.uses, actionRecords: items };
 }
 
 /** Compares the evidence with that at the gate's opening. */
@@ -176,9 +188,7 @@ export async function compareEvidence(
   try {
     if (!record) return { kind: 'changed', what: 'its evidence' };
     const files = openRunFiles(ports, context);
-    const { seen: verified, hasProposal } = await files.readVerifiedEvidence(
-      record,
-    );
+    const { verified, hasProposal } = await files.readVerifiedEvidence(record);
     if (verified)
       return await withStoredGateState(ports, context, files, verified);
     if (await files.isRequestLost())

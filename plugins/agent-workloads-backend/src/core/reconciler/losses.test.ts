@@ -99,8 +99,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       await gate.finish();
       expect([gate.ran, await gate.states()]).toEqual([['a', 'b'], UNKNOWN]);
       expect(gate.node()?.phase).toBe('Succeeded');
-      const { work } = await gate.files().loadDossier(gate.gate());
-      expect(work?.[0]?.message).toBe(OUTCOME_LOST_MESSAGE);
+      const { actionRecords } = await gate.files().loadDossier(gate.gate());
+      expect(actionRecords?.[0]?.message).toBe(OUTCOME_LOST_MESSAGE);
       expect([
         await metricsOf(gate),
         await metricsOf(gate, DAY_MS),
@@ -118,7 +118,9 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       await strike();
       expect(await gate.states()).toEqual(UNKNOWN);
       // The gate's page shows results only for actions that have a description.
-      expect((await gate.files().loadDossier(gate.gate())).uses).toBeDefined();
+      expect(
+        (await gate.files().loadDossier(gate.gate())).descriptors,
+      ).toBeDefined();
       expect(await gate.files().readResults([gate.gate()])).toMatchObject([
         { perhapsDone: ['a', 'b'] },
       ]);
@@ -152,8 +154,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
     it('lets team rules pass nothing more that day', async () => {
       const gate = await aGate([refund('a')]);
       const strike = await gate.prepare(disaster);
-      const { autoApprovals, policy } = gate.ports;
-      await autoApprovals?.record(
+      const { autoApprovalLedger, policy } = gate.ports;
+      await autoApprovalLedger?.record(
         {
           ...{
             cluster: 'embedded',
@@ -168,7 +170,7 @@ describe.each(databases.eachSupportedId())('on %p', database => {
           },
         },
         {
-          passes: [{ place: 0, rule: 'all' }],
+          autoApprovals: [{ index: 0, rule: 'all' }],
           link: { workload: 'other', attempt: 1, nodeId: 'gate', at: '' },
         },
       );

@@ -123,7 +123,7 @@ export async function observe(
     gates: readGates({ records: records.gates, run, attempt, seals }),
     archivedGates: records.archived,
     archiveIsBehind: records.archiveIsBehind,
-    held: listOwnedWorkflows(store, workload).filter(({ metadata }) =>
+    heldWorkflows: listOwnedWorkflows(store, workload).filter(({ metadata }) =>
       metadata.finalizers?.includes(ARCHIVE_FINALIZER),
     ),
     tampered: [

@@ -61,7 +61,10 @@ async function gatherGateState(
 ): Promise<ObservedGate> {
   const context = { observed, run, gate, signal };
   if (gate.node && !gate.record)
-    return { ...gate, opening: await readOpeningEvidence(ports, context) };
+    return {
+      ...gate,
+      openingEvidence: await readOpeningEvidence(ports, context),
+    };
   if (!canResolveGate(observed, run, gate)) {
     // A stop or a deletion must not wait for the database.
     await recordObjections(ports, context).catch(error =>
@@ -82,7 +85,7 @@ async function gatherGateState(
     (isQueuedOrRunning(currentAction) ||
       hasQueuedApprovedActions(approvedActions))
   )
-    return { ...gate, work: approvedActions };
+    return { ...gate, actionRecords: approvedActions };
   const { check, otherGates } = await withOtherGates(
     ports,
     context,
@@ -92,10 +95,10 @@ async function gatherGateState(
   const verdict = gate.resolution
     ? undefined
     : await evaluateGatePolicy(ports, { ...context, check, otherGates });
-  const earlyActions = check.kind === 'same' ? check.work : undefined;
+  const earlyActions = check.kind === 'same' ? check.actionRecords : undefined;
   const ownActions = approvedActions ?? earlyActions;
   const items = ownActions && mergeSharedActionRecords(ownActions, otherGates);
-  return { ...gate, check, verdict, otherGates, work: items };
+  return { ...gate, check, verdict, otherGates, actionRecords: items };
 }
 
 /** If the other gates are unreadable, so is this one, because the actions that they share are unknown. */
@@ -104,11 +107,11 @@ async function withOtherGates(
   context: GateReconcileContext,
   check: EvidenceCheck,
 ): Promise<{ check: EvidenceCheck; otherGates: OtherGate[] }> {
-  const uses = check.kind === 'same' && check.uses;
+  const descriptors = check.kind === 'same' && check.descriptors;
   const proposal = getVerifiedProposal(check);
-  if (!uses || !proposal) return { check, otherGates: [] };
+  if (!descriptors || !proposal) return { check, otherGates: [] };
   try {
-    const gate = { nodeId: context.gate.nodeId, proposal, uses };
+    const gate = { nodeId: context.gate.nodeId, proposal, descriptors };
     const otherGates = await readOtherGates(openRunFiles(ports, context), gate);
     return { check, otherGates };
   } catch (error) {

@@ -20,9 +20,9 @@ async function aGate(
 ) {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const work = new ActionStore(knex, new FakeClock());
+  const actionStore = new ActionStore(knex, new FakeClock());
   const execution = {
-    work,
+    actionStore,
     requests: new RequestStore(knex),
     registry: backstage.registry,
   };
@@ -36,7 +36,7 @@ async function aGate(
   );
   const key = () =>
     toGateKey({ workflowUid: '', nodeId: '', ...cluster.gate() });
-  const items = async () => (await work.getByGate(key()))?.items ?? [];
+  const items = async () => (await actionStore.getByGate(key()))?.items ?? [];
   return {
     ...cluster,
     items,
@@ -46,8 +46,12 @@ async function aGate(
     },
     async end(ending: ActionResult) {
       for (const item of await items()) {
-        await work.claim(key(), item, 'try');
-        await work.recordResult(key(), { ...item, claim: 'try' }, ending);
+        await actionStore.claim(key(), item, 'try');
+        await actionStore.recordResult(
+          key(),
+          { ...item, claim: 'try' },
+          ending,
+        );
       }
       await cluster.settle();
     },

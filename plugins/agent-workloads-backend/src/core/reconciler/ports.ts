@@ -30,7 +30,7 @@ export interface ReconcilerPorts {
     'recordOpened' | 'add' | 'hasApproved'
   >;
   /** If absent, no gate at which team rules could apply is auto-approved. */
-  autoApprovals?: AutoApprovalLedger;
+  autoApprovalLedger?: AutoApprovalLedger;
   /** If absent, objections apply only at their own gate. */
   objections?: Pick<ObjectionStore, 'add' | 'find' | 'clear'>;
   /** Reads the file lists of steps. If absent, gates show artifact keys without checksums. */

@@ -17,11 +17,11 @@ const MAX_FAILED_WORKFLOWS = 10;
 /** Uids of the Workflows that failed since the last success, newest first. */
 export async function listFailedWorkflowUids(
   history: History,
-  { place }: WorkloadSeals,
+  { scope }: WorkloadSeals,
   attempt: number,
 ): Promise<string[]> {
   if (attempt === 1) return [];
-  const earlier = await history.listAttempts(place);
+  const earlier = await history.listAttempts(scope);
   const success = earlier.findIndex(({ phase }) => phase === 'Completed');
   return earlier
     .slice(0, success === -1 ? undefined : success)
@@ -40,7 +40,7 @@ export async function readGateRecords(
   const mayHaveGates = gates.length > 0 || Boolean(run?.gates.length);
   if (!mayHaveGates || status?.attempt !== attempt)
     return { gates, restored: [], archiveIsBehind: false };
-  const archived = await history.get({ ...seals.place, attempt });
+  const archived = await history.get({ ...seals.scope, attempt });
   const before = archived?.status.gates ?? [];
   const restored = restoreDecisions(gates, before, (gate, decision) =>
     seals.hasRecorded(gate, decision),

@@ -51,7 +51,7 @@ export async function reconcile(
   // The changed object triggers the next reconcile immediately, with newer state.
   if (!problem && effects.some(triggersNextReconcile)) return {};
   const status = problem
-    ? buildWorkloadStatus({ ...observed, trouble: problem })
+    ? buildWorkloadStatus({ ...observed, effectProblem: problem })
     : next;
   await writeStatus(ports, observed.workload, status);
   // Only a recorded outcome counts as an approval. After a crash here, policy trials and rule offers never see this
@@ -67,7 +67,7 @@ export async function reconcile(
 }
 
 function triggersNextReconcile({ type }: Effect): boolean {
-  return type === 'hold' || type === 'createWorkflow';
+  return type === 'addFinalizer' || type === 'createWorkflow';
 }
 
 async function writeStatus(

@@ -27,26 +27,31 @@ export async function recordGateEvaluations(
   const { gateEvaluations, logger } = ports;
   const {
     gates,
-    seals: { place },
+    seals: { scope },
     spec,
   } = observed;
   const pipeline = {
-    namespace: place.namespace,
+    namespace: scope.namespace,
     pipeline: spec.orchestration.workflowTemplateRef.name,
   };
   for (const gate of gates) {
     const { nodeId, resolution, verdict, decisions, record: before } = gate;
     const record = status.gates?.find(candidate => candidate.nodeId === nodeId);
-    if (resolution || !record || verdict?.kind !== 'verdict' || !verdict.seen)
+    if (
+      resolution ||
+      !record ||
+      verdict?.kind !== 'verdict' ||
+      !verdict.evaluation
+    )
       continue;
     const outcome = record.resolution;
     const { workflowUid, openedAt } = record;
-    const { input, platform, forPeople } = verdict.seen;
+    const { input, platform, forPeople } = verdict.evaluation;
     try {
       if (!outcome) {
         // An unchanged report keeps its object identity.
         if (record.policy !== before?.policy)
-          await gateEvaluations.recordOpened(place.clusterUid, pipeline, {
+          await gateEvaluations.recordOpened(scope.clusterUid, pipeline, {
             workflowUid,
             nodeId,
             openedAt,
@@ -59,8 +64,8 @@ export async function recordGateEvaluations(
         ...input.actions,
       ]);
       const { approvals } = getEffectiveVotes(gateWithDecisions);
-      await gateEvaluations.add(place.clusterUid, pipeline, {
-        workloadUid: place.workloadUid,
+      await gateEvaluations.add(scope.clusterUid, pipeline, {
+        workloadUid: scope.workloadUid,
         workflowUid,
         nodeId,
         openedAt,
@@ -97,28 +102,28 @@ function listObjectedIds(decision: Pick<GateDecision, 'selection'>): string[] {
  * gate.
  */
 async function settleAutoApprovals(
-  { autoApprovals }: ReconcilerPorts,
+  { autoApprovalLedger }: ReconcilerPorts,
   observed: ObservedWorkload,
   gate: {
     record: WorkloadGate;
     input: PolicyInput;
-    passes?: readonly AutoApproval[];
+    autoApprovals?: readonly AutoApproval[];
   },
 ): Promise<void> {
   const { record, input } = gate;
   const { resolution } = record;
-  if (!gate.passes || !resolution) return;
+  if (!gate.autoApprovals || !resolution) return;
   if (resolution.state !== 'Approved') {
-    await autoApprovals?.release(record);
+    await autoApprovalLedger?.release(record);
     return;
   }
   if (resolution.by.includes(POLICY_ACTOR)) return;
   const objected = listObjectedIds(resolution);
-  const passes = gate.passes.filter(
+  const autoApprovals = gate.autoApprovals.filter(
     autoApproval =>
-      !isDoneBefore(record.doneBefore, autoApproval.place) &&
-      !objected.includes(input.actions[autoApproval.place]?.id ?? ''),
+      !isDoneBefore(record.doneBefore, autoApproval.index) &&
+      !objected.includes(input.actions[autoApproval.index]?.id ?? ''),
   );
-  const { place: scope, link } = getAutoApprovalScope(observed, record);
-  await autoApprovals?.record(scope, { passes, link });
+  const { scope, link } = getAutoApprovalScope(observed, record);
+  await autoApprovalLedger?.record(scope, { autoApprovals, link });
 }

@@ -57,8 +57,8 @@ async function aGate({
     { [`${KEY.pipeline}.rego`]: text },
     version,
   );
-  const changes = new PolicyChangeStore(knex);
-  await changes.add(
+  const policyChanges = new PolicyChangeStore(knex);
+  await policyChanges.add(
     store.clusterUid,
     KEY,
     {
@@ -69,14 +69,14 @@ async function aGate({
     },
     { all: { people, since } },
   );
-  const passes = new AutoApprovalStore(knex);
+  const autoApprovalStore = new AutoApprovalStore(knex);
   const pipeline = { ...KEY, clusterUid: store.clusterUid };
   for (const [day, value] of spent)
-    await passes.record(
+    await autoApprovalStore.record(
       { ...pipeline, day, workflowUid: day + value, nodeId: 'gate' },
       {
-        passes: [
-          { place: 0, rule: 'other', amount: { value, currency: 'EUR' } },
+        autoApprovals: [
+          { index: 0, rule: 'other', amount: { value, currency: 'EUR' } },
         ],
         link: { workload: 'other', attempt: 1, nodeId: 'gate', at: day },
       },
@@ -85,15 +85,15 @@ async function aGate({
   const settings = frame ? { teams_may_overrule: frame } : {};
   const shipped = new RegoPolicyEvaluator({ settings, timeoutMs });
   const own = new PipelinePolicies({
-    ...{ store, changes, clock },
-    leftOvers: { findPossiblePredecessors: async () => [] },
+    ...{ store, policyChanges, clock },
+    orphanedPolicies: { findPossiblePredecessors: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs }),
   });
   running.push(shipped, own);
   Object.assign(ports, {
     policy: shipped,
     pipelinePolicies: own,
-    autoApprovals: passes,
+    autoApprovalLedger: autoApprovalStore,
   });
   ports.policyTimeoutMs = timeoutMs;
   await cluster.settle();
@@ -101,7 +101,7 @@ async function aGate({
     ...cluster,
     codes: () => cluster.gate()?.policy?.reasons?.map(({ code }) => code),
     counted: async (days = DAY) =>
-      (await passes.getSpentBetween(pipeline, days))
+      (await autoApprovalStore.getSpentBetween(pipeline, days))
         .get(ALL_RULES)
         ?.sums.map(one => one.value),
   };

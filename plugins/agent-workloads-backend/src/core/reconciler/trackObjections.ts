@@ -92,7 +92,7 @@ function toObjectionScope(
   { seals, spec }: ObservedWorkload,
   { workflowUid, nodeId, openedAt }: WorkloadGate,
 ): ObjectionScope {
-  const { clusterUid, namespace } = seals.place;
+  const { clusterUid, namespace } = seals.scope;
   const pipeline = spec.orchestration.workflowTemplateRef.name;
   return { clusterUid, namespace, pipeline, workflowUid, nodeId, openedAt };
 }

@@ -39,14 +39,14 @@ function aReplica(
   identity: string,
   port: LeaseLock,
   clock: FakeClock,
-  alone = false,
+  isSoleCandidate = false,
 ) {
   const told: string[] = [];
   const lease = new LeaderElector({
     port,
     clock,
     identity,
-    alone,
+    isSoleCandidate,
     onElected: () => told.push('elected'),
     onLost: () => told.push('lost'),
     onError: () => {},

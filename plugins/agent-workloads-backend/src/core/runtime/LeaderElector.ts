@@ -23,7 +23,7 @@ export interface LeaderElectorOptions {
   clock: Clock;
   identity: string;
   /** Takes the Lease immediately, from any holder. */
-  alone?: boolean;
+  isSoleCandidate?: boolean;
   onElected(): void;
   onLost(): void;
   onError(error: unknown): void;
@@ -100,7 +100,7 @@ export class LeaderElector {
   }
 
   async #tryAcquireOrRenew(): Promise<boolean> {
-    const { port, identity, clock, alone } = this.#options;
+    const { port, identity, clock, isSoleCandidate } = this.#options;
     const ownLease = {
       holder: identity,
       renewedAt: clock.now(),
@@ -111,7 +111,8 @@ export class LeaderElector {
     if (!lease) return port.create({ ...ownLease, transitions: 0 });
     if (lease.holder === identity)
       return port.update({ ...lease, ...ownLease });
-    if (lease.holder && !alone && !this.#isExpired(lease)) return false;
+    if (lease.holder && !isSoleCandidate && !this.#isExpired(lease))
+      return false;
     return port.update({
       ...lease,
       ...ownLease,

@@ -77,7 +77,9 @@ export function toGateKey({ workflowUid, nodeId }: GateId): string {
 export class ActionStore {
   readonly #db: Knex;
   readonly #clock: Clock;
-  readonly #restores: Pick<RestoreGuard, 'check' | 'record'> | undefined;
+  readonly #restores:
+    | Pick<RestoreGuard, 'detectRestore' | 'record'>
+    | undefined;
 
   constructor(db: Knex, clock: Clock, restores?: RestoreGuard) {
     this.#restores = restores;
@@ -90,7 +92,7 @@ export class ActionStore {
    */
   async registerGate(
     location: GateLocation,
-    reading: ActionDescriptorsResult,
+    descriptorResult: ActionDescriptorsResult,
     restoredAt?: string,
   ): Promise<void> {
     await this.#gates()
@@ -102,7 +104,7 @@ export class ActionStore {
         workload_uid: location.workloadUid,
         workflow_uid: location.workflowUid,
         node_id: location.nodeId,
-        uses: JSON.stringify(reading),
+        uses: JSON.stringify(descriptorResult),
         created_at: this.#timestamp(),
         restored_at: restoredAt ?? null,
       })
@@ -111,7 +113,7 @@ export class ActionStore {
   }
 
   /**
-   * Queues the actions of a gate. Idempotent. `waits` is the reason why they need Continue first. Actions that were
+   * Queues the actions of a gate. Idempotent. `waitReason` says why they need Continue first. Actions that were
    * approved before a restore may have run already.
    */
   async enqueue(
@@ -120,7 +122,7 @@ export class ActionStore {
       actions,
       by,
       isEarly = false,
-      waits,
+      waitReason,
       refused = [],
       approvedAt,
     }: {
@@ -128,7 +130,7 @@ export class ActionStore {
       refused?: readonly RefusedAction[];
       by: string;
       isEarly?: boolean;
-      waits?: string;
+      waitReason?: string;
       approvedAt?: string;
     },
   ): Promise<void> {
@@ -140,22 +142,22 @@ export class ActionStore {
       approvedAt !== undefined &&
       isBeforeRestore(approvedAt, row?.restored_at ?? undefined);
     const toRow = (
-      { action, place }: IndexedAction,
+      { action, index }: IndexedAction,
       state: ActionRow['state'],
       message?: string,
     ) => ({
-      ...{ gate, place, by, state, is_early: isEarly },
+      ...{ gate, place: index, by, state, is_early: isEarly },
       action: JSON.stringify(action),
       message: toStoredMessage(message),
       unknown_since: this.#unknownSince(state),
     });
-    const state = waits === undefined ? 'queued' : 'waiting';
+    const state = waitReason === undefined ? 'queued' : 'waiting';
     const onConflict = this.#actions()
       .insert([
         ...actions.map(action =>
           isLost
             ? toRow(action, 'perhapsDone', OUTCOME_LOST_MESSAGE)
-            : toRow(action, state, waits),
+            : toRow(action, state, waitReason),
         ),
         ...refused.map(action => toRow(action, 'notDone', action.message)),
       ])
@@ -171,7 +173,7 @@ export class ActionStore {
 
   /** Resolves when the records of the gate can be trusted. Rejects if the restore marker is not readable. */
   async checkRestore(gate: string): Promise<void> {
-    await this.#restores?.check(await this.#getClusterName(gate));
+    await this.#restores?.detectRestore(await this.#getClusterName(gate));
   }
 
   /** With `checkRestore`, a restored database can't claim that an action never started. That costs a call to the cluster. */
@@ -184,7 +186,7 @@ export class ActionStore {
         await selectActiveGates(this.#db)
           .where({ workflow_uid: workflowUid })
           .first('cluster');
-      if (active) await this.#restores.check(active.cluster);
+      if (active) await this.#restores.detectRestore(active.cluster);
     }
     const rows = await this.#gates()
       .where({ workflow_uid: workflowUid })
@@ -193,7 +195,7 @@ export class ActionStore {
     return Promise.all(
       rows.map(async row => ({
         nodeId: row.node_id,
-        reading: JSON.parse(row.uses),
+        descriptorResult: JSON.parse(row.uses),
         items: await this.#listActionRecords(row.gate),
         ...(row.restored_at && { restoredAt: row.restored_at }),
       })),
@@ -203,7 +205,7 @@ export class ActionStore {
   async getByGate(
     gate: string,
   ): Promise<
-    (GateLocation & { isHeld: boolean; items: ActionRecord[] }) | undefined
+    (GateLocation & { isLeased: boolean; items: ActionRecord[] }) | undefined
   > {
     // Read in this order, because a replica sends a heartbeat before it claims an action.
     const items = await this.#listActionRecords(gate);
@@ -226,7 +228,7 @@ export class ActionStore {
         workloadUid: row.workload_uid,
         workflowUid: row.workflow_uid,
         nodeId: row.node_id,
-        isHeld: (row.held_until ?? '') > this.#timestamp(),
+        isLeased: (row.held_until ?? '') > this.#timestamp(),
         items,
       }
     );
@@ -251,13 +253,13 @@ export class ActionStore {
   /** True if the caller may start the action now. */
   async claim(
     gate: string,
-    { place, by }: ActionRecord,
+    { index, by }: ActionRecord,
     claim: string,
   ): Promise<boolean> {
     await this.heartbeat(gate);
     const start = async (db: Knex) =>
       (await this.#actions(db)
-        .where({ gate, place, by, state: 'queued' })
+        .where({ gate, place: index, by, state: 'queued' })
         .update({ state: 'running', claim, message: null })) > 0;
     if (!this.#restores) return start(this.#db);
     try {
@@ -268,7 +270,7 @@ export class ActionStore {
     } catch (error) {
       // The action did not start, so it can be tried again.
       await this.#actions()
-        .where({ gate, place, claim, state: 'running' })
+        .where({ gate, place: index, claim, state: 'running' })
         .update({ state: 'queued', claim: null });
       throw error;
     }
@@ -281,13 +283,13 @@ export class ActionStore {
    */
   async recordResult(
     gate: string,
-    { place, claim, task }: Pick<ActionRecord, 'place' | 'claim' | 'task'>,
+    { index, claim, task }: Pick<ActionRecord, 'index' | 'claim' | 'task'>,
     result: ActionResult,
     pauseReason?: string,
   ): Promise<void> {
     await this.#db.transaction(async transaction => {
       const changed = await this.#actions(transaction)
-        .where({ gate, place, claim, task: task ?? null })
+        .where({ gate, place: index, claim, task: task ?? null })
         .whereIn('state', ['running', 'perhapsDone'])
         .update({
           state: result.state,
@@ -306,12 +308,12 @@ export class ActionStore {
   /** Makes the actions that are queued under the same actor wait for an approver. Other early actions continue. */
   async pause(
     gate: string,
-    { place, by }: ActionRecord,
+    { index, by }: ActionRecord,
     reason: string,
   ): Promise<void> {
     await this.#actions()
       .where({ gate, by, state: 'queued' })
-      .where(rows => rows.where({ place }).orWhere({ is_early: false }))
+      .where(rows => rows.where({ place: index }).orWhere({ is_early: false }))
       .update({ state: 'waiting', message: toStoredMessage(reason) });
   }
 
@@ -357,7 +359,7 @@ export class ActionStore {
       .orderBy('place');
     return rows.map(
       ({ place, state, by, action, claim, task, message, output, ...row }) => ({
-        ...{ place, state, by, action: JSON.parse(action) },
+        ...{ index: place, state, by, action: JSON.parse(action) },
         ...(Boolean(row.is_early) && { isEarly: true }),
         ...(claim !== null && { claim }),
         ...(task !== null && { task }),

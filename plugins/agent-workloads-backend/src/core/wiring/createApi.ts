@@ -75,7 +75,7 @@ export function createApi({
       ...services,
       approverCredentials,
       withoutPeople: services.approvalsConfig.withoutPeople,
-      isOpen: start => canRunActionNow(services.live, start),
+      isOpen: start => canRunActionNow(services.liveWorkloads, start),
     }),
     execution: services.execution,
     extensions,

@@ -61,7 +61,9 @@ export interface CoreOptions {
   clock: Clock;
   /** The plugin's database. */
   db: Knex;
-  connections: ReadonlyArray<Pick<Cluster, 'store' | 'provisioner' | 'ask'>>;
+  connections: ReadonlyArray<
+    Pick<Cluster, 'store' | 'provisioner' | 'apiFetch'>
+  >;
   history: History;
   sealer: Sealer;
   artifactStores: Pick<ArtifactStores, 'forNamespace' | 'listSecrets'>;
@@ -70,13 +72,13 @@ export interface CoreOptions {
     GroupMembership,
     'getOwnershipRefs' | 'expandToUsers' | 'loadDisplayNames'
   >;
-  absentApprovers: ApproverValidator;
+  approverValidator: ApproverValidator;
   /** The platform's policy. */
   policy: PolicyEvaluator;
   policyHealth: Pick<PolicyHealth, 'read'>;
   gateEvaluations: GateEvaluationStore;
   policyChanges: PolicyChangeStore;
-  leftOvers: OrphanedPolicies;
+  orphanedPolicies: OrphanedPolicies;
 
   settings: TermsSettings & { timeZone?: string };
   approvalsConfig: ApprovalsConfig;
@@ -108,30 +110,30 @@ export function createCoreServices(
   const clusters: Clusters = new Map(
     options.connections.map(({ store }) => [store.name, store]),
   );
-  const live = new LiveWorkloads({ ...options, clusters });
+  const liveWorkloads = new LiveWorkloads({ ...options, clusters });
   const cachedAuth = withReadAuthCache(options);
   const { permissions, namespacePermissions } = createPermissions({
     ...options,
     ...cachedAuth,
     clusters,
-    loadWorkloads: refs => loadResources(refs, { live, history }),
+    loadWorkloads: refs => loadResources(refs, { liveWorkloads, history }),
   });
   const base = {
     ...options,
     ...cachedAuth,
     clusters,
-    live,
+    liveWorkloads,
     permissions,
     namespacePermissions,
     execution: { ...options.execution, requests: requestSource },
     callers: new CallerResolver({ ...options, ...cachedAuth, permissions }),
     attempts: new AttemptReader(options),
     audience: new ActiveViewers(clock),
-    storeOf({ cluster, namespace }: WorkloadRef) {
+    getArtifactStore({ cluster, namespace }: WorkloadRef) {
       const store = clusters.get(cluster);
       return store && artifactStores.forNamespace(store, namespace);
     },
-    async secretsOf({ cluster, namespace }: WorkloadRef) {
+    async getSecrets({ cluster, namespace }: WorkloadRef) {
       const store = clusters.get(cluster);
       const environmentSecrets = store
         ? await artifactStores.listSecrets(store, namespace)

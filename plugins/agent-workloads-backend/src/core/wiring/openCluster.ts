@@ -17,7 +17,7 @@ const PIPELINE_POLICY_MS = 3_000;
 /** Everything that the backend has for one cluster. */
 export interface Cluster extends ControlledCluster {
   /** Asks the API server what the backend's service account may do. */
-  ask?: ApiServerFetch;
+  apiFetch?: ApiServerFetch;
   /** Absent if the config has no provisioner service account for the cluster. */
   provisioner?: ClusterObjects;
 }
@@ -35,20 +35,26 @@ export function openCluster(
   config: AgentWorkloadsConfig,
   options: {
     keyFingerprint: string;
-    leftOvers: OrphanedPolicies;
-    changes: PolicyChangeStore;
+    orphanedPolicies: OrphanedPolicies;
+    policyChanges: PolicyChangeStore;
     clock: Clock;
     logger: LoggerService;
   },
 ): OpenCluster {
   const { clock, logger } = options;
-  const { store, lease, marker, resolver, ask } = connectCluster({
+  const {
+    store,
+    lease,
+    marker,
+    resolver,
+    ask: apiFetch,
+  } = connectCluster({
     cluster,
     namespaces: config.namespaces,
     namespaceSelector: config.namespaceSelector,
     clusterTemplates: config.clusterTemplates,
     lease: config.reconciler.lease,
-    mark: {
+    identity: {
       instance: config.settings.instance,
       keyFingerprint: options.keyFingerprint,
       url: config.portalUrl,
@@ -59,8 +65,8 @@ export function openCluster(
   const { settings } = config.policy;
   const pipelinePolicies = new PipelinePolicies({
     store,
-    leftOvers: options.leftOvers,
-    changes: options.changes,
+    orphanedPolicies: options.orphanedPolicies,
+    policyChanges: options.policyChanges,
     openEngine: () =>
       new RegoEngine({ settings, timeoutMs: PIPELINE_POLICY_MS }),
     clock,
@@ -70,7 +76,7 @@ export function openCluster(
     lease,
     marker,
     resolver,
-    ask,
+    apiFetch,
     pipelinePolicies,
     provisioner: connectProvisioner(cluster, { store, lease, clock }),
     start: () => store.start(),

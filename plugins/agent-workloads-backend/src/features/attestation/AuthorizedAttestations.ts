@@ -70,7 +70,7 @@ export class AuthorizedAttestations {
     );
     const results = await stored.readResults([gate]);
     const { items: own } = await stored.getGateActions(gate.nodeId);
-    const { work: items = own } = await stored.loadDossier(gate);
+    const { actionRecords: items = own } = await stored.loadDossier(gate);
     const early = listStartedEarlyActions(items).map(({ action }) => action.id);
     const nodes = Object.fromEntries(
       snapshot.view.nodes.map(node => [node.id, node]),
@@ -82,7 +82,7 @@ export class AuthorizedAttestations {
         gate,
         resolution,
         ...verified,
-        work: items,
+        actionRecords: items,
         reported: {
           at: toKubeTimestamp(clock.now()),
           runFinishedAt: snapshot.view.finishedAt,

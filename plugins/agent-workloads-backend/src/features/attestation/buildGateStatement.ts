@@ -31,7 +31,7 @@ export interface GateStatementInput {
   resolution: RecordedResolution;
   proposal?: Proposal;
   /** The actions that the action runner ran. `approved.json` has their results. */
-  work?: readonly ActionRecord[];
+  actionRecords?: readonly ActionRecord[];
   /** Undefined if the archive has only part of it. Its digest is always known. */
   evidence?: Evidence;
   /** The files of the evidence. */
@@ -55,12 +55,12 @@ export function buildGateStatement(facts: GateStatementInput) {
     actionVerdicts: _verdicts,
     ...publicOutcome
   } = outcome;
-  const { proposal, work } = facts;
+  const { proposal, actionRecords } = facts;
   const text =
     resolution.state === 'Approved'
       ? serializeApprovedFile({
           ...buildDossier({ ...gate, resolution }, proposal),
-          work,
+          actionRecords,
         })
       : undefined;
   return {

@@ -1,6 +1,6 @@
 import type { Router } from 'express';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { DownloadLimiter } from '../../core/api/rest/Readers';
+import { DownloadLimiter } from '../../core/api/rest/DownloadLimiter';
 import { parseAttemptParams } from '../../core/api/rest/requestParams';
 import type { AuthorizedAttestations } from './AuthorizedAttestations';
 
@@ -11,10 +11,10 @@ interface Options extends RouteHelpers {
 /** Signed records of gates, and the keys to verify them with. */
 export function addAttestationRoutes(
   router: Router,
-  { attestations, openRecorded, read }: Options,
+  { attestations, openAudited, read }: Options,
 ): void {
   // Each may read all evidence of a gate.
-  const readers = new DownloadLimiter({ all: 10 });
+  const readers = new DownloadLimiter({ maxTotal: 10 });
   router.get(
     '/signing-keys',
     read(() => ({ items: attestations.keys })),
@@ -26,7 +26,7 @@ export function addAttestationRoutes(
       const { nodeId } = req.params;
       const ref = { ...parseAttemptParams(req), nodeId };
       const event = { eventId: 'gate-attestation-read', meta: { ...ref } };
-      const record = await openRecorded([req, res], event, caller => {
+      const record = await openAudited([req, res], event, caller => {
         readers.acquire(caller.credentials, res);
         return attestations.sign(ref, caller);
       });

@@ -33,9 +33,7 @@ export async function verifyGateEvidence({
 }): Promise<VerifiedGateEvidence> {
   const { nodeId, proposalDigest } = gate;
   const proposal = await files.readVerifiedProposal(gate);
-  const { seen: verified, hasProposal } = await files.readVerifiedEvidence(
-    gate,
-  );
+  const { verified, hasProposal } = await files.readVerifiedEvidence(gate);
   if (verified) return { proposal, evidence: verified.evidence };
   if (await files.isRequestLost())
     throw new ConflictError(

@@ -19,7 +19,7 @@ interface Options {
   workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
   permissions: Pick<WorkloadPermissions, 'authorize'>;
   clusters: Clusters;
-  secretsOf(ref: WorkloadRef): Promise<string[]>;
+  getSecrets(ref: WorkloadRef): Promise<string[]>;
 }
 
 /** Lists the Kubernetes and Argo events of an attempt, for callers who may read its workload. */
@@ -34,7 +34,7 @@ export class AuthorizedEvents {
     ref: AttemptRef,
     { credentials, signal }: CallOptions & { signal: AbortSignal },
   ): Promise<RunEvent[]> {
-    const { workloads, permissions, clusters, secretsOf } = this.#options;
+    const { workloads, permissions, clusters, getSecrets } = this.#options;
     const permission = { readable: agentWorkloadReadPermission };
     const { readable } = await permissions.authorize(credentials, permission);
     const attempt = await workloads.loadAttempt(ref, { credentials, readable });
@@ -50,7 +50,7 @@ export class AuthorizedEvents {
         event.involvedObject?.kind !== 'Pod' ||
         getLastEventTime(event).getTime() >= (Date.parse(startedAt) || 0),
     );
-    const mask = createSecretMask(await secretsOf(ref));
+    const mask = createSecretMask(await getSecrets(ref));
     return buildRunEvents(own, attempt.view, text => maskUtf8Text(text, mask));
   }
 }

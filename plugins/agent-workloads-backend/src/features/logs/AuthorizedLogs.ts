@@ -39,8 +39,8 @@ interface Options {
   workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
   permissions: Pick<WorkloadPermissions, 'authorize'>;
   clusters: ReadonlyMap<string, ClusterStore>;
-  storeOf(ref: WorkloadRef): ArtifactStore | undefined;
-  secretsOf(ref: WorkloadRef): Promise<string[]>;
+  getArtifactStore(ref: WorkloadRef): ArtifactStore | undefined;
+  getSecrets(ref: WorkloadRef): Promise<string[]>;
 }
 
 type LogOpener = () => Promise<Readable>;
@@ -55,11 +55,11 @@ export class AuthorizedLogs {
 
   /** Rejects with NotFoundError if the step has no log. */
   async open(ref: LogRef, options: LogOptions): Promise<Readable> {
-    const { seen: snapshot, step } = await this.#loadAuthorizedStep(
+    const { snapshot, step } = await this.#loadAuthorizedStep(
       ref,
       options.credentials,
     );
-    const secrets = await this.#options.secretsOf(ref);
+    const secrets = await this.#options.getSecrets(ref);
     const log = await this.#openRaw(ref, snapshot, step, options);
     // The error reaches the reader through the returned stream.
     return pipeline(log, new LogMask(secrets), () => {});
@@ -68,7 +68,7 @@ export class AuthorizedLogs {
   async #loadAuthorizedStep(
     ref: LogRef,
     credentials: BackstageCredentials,
-  ): Promise<{ seen: AttemptSnapshot; step: StepTry }> {
+  ): Promise<{ snapshot: AttemptSnapshot; step: StepTry }> {
     const { permissions, workloads } = this.#options;
     const { readable, permitted } = await permissions.authorize(credentials, {
       readable: agentWorkloadReadPermission,
@@ -86,7 +86,7 @@ export class AuthorizedLogs {
         `Attempt ${ref.attempt} of ${ref.name} has no started step ${ref.nodeId}`,
       );
     }
-    return { seen: attempt, step };
+    return { snapshot: attempt, step };
   }
 
   /** The stored log of an ended step is complete. Kubernetes keeps only the last megabytes of a pod's log. */
@@ -123,7 +123,7 @@ export class AuthorizedLogs {
     step: StepTry,
     options: Pick<LogOptions, 'tail' | 'signal'>,
   ): LogOpener | undefined {
-    const store = this.#options.storeOf(ref);
+    const store = this.#options.getArtifactStore(ref);
     const { bucket, prefix = '', artifacts = [] } = files ?? {};
     const log = artifacts.find(
       ({ nodeId, artifact, key }) =>
@@ -168,7 +168,7 @@ export class AuthorizedLogs {
         }
       },
       openStored: async () => {
-        const { seen: snapshot, step } = await this.#loadAuthorizedStep(
+        const { snapshot, step } = await this.#loadAuthorizedStep(
           ref,
           options.credentials,
         );

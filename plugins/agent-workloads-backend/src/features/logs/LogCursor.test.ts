@@ -5,7 +5,7 @@ const LINES = Array.from({ length: 3000 }, (_, n) => `line ${n}\n`).join('');
 async function restOf(read: string, copy: string) {
   const position = new LogCursor();
   for (let at = 0; at < read.length; at += 1000)
-    position.add(Buffer.from(read.slice(at, at + 1000)));
+    position.advance(Buffer.from(read.slice(at, at + 1000)));
   async function* chunks() {
     for (let at = 0; at < copy.length; at += 777)
       yield Buffer.from(copy.slice(at, at + 777));

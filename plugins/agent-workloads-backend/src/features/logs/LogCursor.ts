@@ -4,15 +4,15 @@ const MAX_TAIL_BYTES = 4096;
 /** Tracks a reader's position in a log, so that it can resume in a copy of the log. */
 export class LogCursor {
   #bytes = 0;
-  #end: Buffer = Buffer.alloc(0);
+  #tail: Buffer = Buffer.alloc(0);
 
-  add(chunk: Buffer): void {
+  advance(chunk: Buffer): void {
     this.#bytes += chunk.length;
     const end =
       chunk.length >= MAX_TAIL_BYTES
         ? chunk
-        : Buffer.concat([this.#end, chunk]);
-    this.#end = Buffer.from(end.subarray(-MAX_TAIL_BYTES));
+        : Buffer.concat([this.#tail, chunk]);
+    this.#tail = Buffer.from(end.subarray(-MAX_TAIL_BYTES));
   }
 
   /**
@@ -22,7 +22,7 @@ export class LogCursor {
   async *resumeFrom(
     copy: AsyncIterable<Buffer>,
   ): AsyncGenerator<Buffer, boolean> {
-    const wanted = this.#end;
+    const wanted = this.#tail;
     let skip = this.#bytes - wanted.length;
     let window: Buffer = Buffer.alloc(0);
     let found = false;

@@ -7,7 +7,13 @@ import { addLogRoutes } from './router';
 /** Serves the logs of steps and the Kubernetes events of runs, without secrets. */
 export function logsFeature(): Feature {
   return createFeature({
-    deps: ['clusters', 'permissions', 'secretsOf', 'storeOf', 'workloads'],
+    deps: [
+      'clusters',
+      'permissions',
+      'getSecrets',
+      'getArtifactStore',
+      'workloads',
+    ],
     init(services, extensions) {
       extensions.addRoutes((router, helpers) => {
         addLogRoutes(router, {

@@ -21,7 +21,7 @@ export async function* readPodLog(options: Options): AsyncGenerator<Buffer> {
   let broken: { error: unknown } | undefined;
   try {
     for await (const chunk of await log) {
-      cursor.add(chunk);
+      cursor.advance(chunk);
       yield chunk;
     }
   } catch (error) {

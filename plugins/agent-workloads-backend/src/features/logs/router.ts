@@ -1,7 +1,7 @@
 import { pipeline } from 'node:stream/promises';
 import type { Router } from 'express';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { DownloadLimiter } from '../../core/api/rest/Readers';
+import { DownloadLimiter } from '../../core/api/rest/DownloadLimiter';
 import {
   parseAttemptParams,
   getValidatedQuery,
@@ -24,10 +24,10 @@ interface LogQuery {
 
 export function addLogRoutes(
   router: Router,
-  { logs, openRecorded }: Options,
+  { logs, openAudited }: Options,
 ): void {
   // People leave logs open, and an open log needs little memory.
-  const readers = new DownloadLimiter({ all: 1000 });
+  const readers = new DownloadLimiter({ maxTotal: 1000 });
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/nodes/:nodeId/log',
     async (req, res) => {
@@ -39,7 +39,7 @@ export function addLogRoutes(
         container,
       };
       const event = { eventId: 'log-read', meta: { ...ref } };
-      const log = await openRecorded([req, res], event, caller => {
+      const log = await openAudited([req, res], event, caller => {
         readers.acquire(caller.credentials, res);
         return logs.open(ref, { ...caller, follow, tail });
       });

@@ -229,7 +229,7 @@ it('asks the right people about 200 gates that open together, in 10 seconds of w
     const workloadUid = `uid-of-${name}`;
     const gate = aGate({
       workflowUid: `run-of-${name}`,
-      place: { ...TEST_PLACE, workloadUid },
+      scope: { ...TEST_PLACE, workloadUid },
       terms: { approvers: [`user:default/${name}`] },
       policy: {
         verdict: 'review',

@@ -69,7 +69,7 @@ export interface NotifierOptions {
   timeZone: string;
   artifactTimeoutMs: number;
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
-  execution?: Pick<ExecutionServices, 'requests' | 'work'>;
+  execution?: Pick<ExecutionServices, 'requests' | 'actionStore'>;
 }
 
 /** Pages throughout Backstage wait on its notifications backend, so few are sent at a time. */
@@ -202,12 +202,13 @@ export class Notifier {
       gates.find(
         ({ state, proposalDigest }) => state !== 'Waiting' && proposalDigest,
       ) ?? approved[0];
-    const work =
-      (ended && (await execution?.work.listByRun(ended.workflowUid))) ?? [];
+    const gateActions =
+      (ended && (await execution?.actionStore.listByRun(ended.workflowUid))) ??
+      [];
     if (!run.ended)
-      await this.#notifyPausedActions(run, approved, work, sent, signal);
+      await this.#notifyPausedActions(run, approved, gateActions, sent, signal);
     const result = buildResultNotification(
-      { ...run, work },
+      { ...run, gateActions },
       gates,
       timeZone,
       await findPreviousScheduledRun(run, history),
@@ -355,13 +356,13 @@ export class Notifier {
   async #notifyPausedActions(
     run: AttemptRecord,
     gates: readonly WorkloadGate[],
-    work: readonly GateActions[],
+    gateActions: readonly GateActions[],
     sent: readonly SentNotification[],
     signal: AbortSignal,
   ): Promise<void> {
     for (const gate of gates) {
       const { items = [] } =
-        work.find(actions => actions.nodeId === gate.nodeId) ?? {};
+        gateActions.find(actions => actions.nodeId === gate.nodeId) ?? {};
       const draft = buildContinueNotification(run, gate, items);
       const last = sent.find(({ scope }) => scope === draft?.scope);
       if (!draft || last?.content === draft.content) continue;

@@ -27,7 +27,7 @@ import {
 import { neutralizeMarkup } from './neutralizeMarkup';
 
 interface Options {
-  live: Pick<LiveWorkloads, 'readUncached'>;
+  liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
   notifications: NotificationService;
@@ -51,11 +51,12 @@ export class Reminders {
     ref: GateRef,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
-    const { live, callers, members, notifications, log, clock } = this.#options;
+    const { liveWorkloads, callers, members, notifications, log, clock } =
+      this.#options;
     const { timeZone = 'UTC' } = this.#options.settings;
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS);
     const by = assertPerson(caller, 'Only people may remind').userEntityRef;
-    const workload = await live.readUncached(ref, caller);
+    const workload = await liveWorkloads.readUncached(ref, caller);
     const {
       resource,
       clusterUid,

@@ -27,7 +27,7 @@ export function buildContinueNotification(
   const count = items.filter(({ state }) => state === 'waiting').length;
   return {
     scope: buildNotificationScope('continue', gate.workflowUid, gate.nodeId),
-    content: computeDigest([item.place, item.by, item.claim ?? '']).slice(-16),
+    content: computeDigest([item.index, item.by, item.claim ?? '']).slice(-16),
     payload: () => ({
       link: buildGateLink(run, gate),
       topic: TOPICS.waiting,

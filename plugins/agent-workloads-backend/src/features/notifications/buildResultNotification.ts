@@ -50,11 +50,11 @@ export interface ScheduleHistory {
   before?: AttemptRecord;
 }
 
-/** `work` has the actions that the action runner ran at the gates. */
-type RunWithActions = AttemptRecord & { work?: readonly GateActions[] };
+/** `gateActions` has the actions that the action runner ran at the gates. */
+type RunWithActions = AttemptRecord & { gateActions?: readonly GateActions[] };
 
-const hasActionRecords = ({ work = [] }: RunWithActions) =>
-  work.some(({ items }) => items.length > 0);
+const hasActionRecords = ({ gateActions = [] }: RunWithActions) =>
+  gateActions.some(({ items }) => items.length > 0);
 
 function getDisplayState({ status, phase }: AttemptRecord): ShownState {
   const { state, standing = state } = computeStanding({ ...status, phase });
@@ -123,7 +123,7 @@ export function buildResultNotification(
     gate.state === 'Approved' &&
     waitingTaskOf(run.spec.orchestration.parameters);
   const { items } =
-    run.work?.find(actions => actions.nodeId === gate.nodeId) ?? {};
+    run.gateActions?.find(actions => actions.nodeId === gate.nodeId) ?? {};
   return {
     scope,
     content: computeDigest([gate.nodeId, gate.state]).slice(-16),

@@ -14,7 +14,7 @@ export function notificationsFeature(): Feature {
       'clock',
       'db',
       'history',
-      'live',
+      'liveWorkloads',
       'logger',
       'members',
       'notifications',

@@ -229,7 +229,7 @@ export function listMentionedUsers({
  * Agents write titles and summaries. An email from Backstage must not carry their links, so this contains only numbers.
  */
 function summarizeProposal(dossier: Dossier): string {
-  const startedIds = listStartedEarlyActions(dossier.work ?? []).map(
+  const startedIds = listStartedEarlyActions(dossier.actionRecords ?? []).map(
     ({ action }) => action.id,
   );
   const actions = listActionsToRun(dossier).filter(

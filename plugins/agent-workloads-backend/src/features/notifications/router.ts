@@ -5,11 +5,11 @@ import type { Reminders } from './Reminders';
 
 export function addReminderRoutes(
   router: Router,
-  { change, reminders }: RouteHelpers & { reminders: Pick<Reminders, 'send'> },
+  { mutate, reminders }: RouteHelpers & { reminders: Pick<Reminders, 'send'> },
 ): void {
   router.post(
     '/workloads/:cluster/:namespace/:name/gates/:nodeId/reminders',
-    change(req => {
+    mutate(req => {
       const { nodeId = '' } = req.params;
       return {
         eventId: 'gate-remind',

@@ -58,10 +58,13 @@ const DEFAULT_TRIAL_GATES = 200;
 export interface PolicyOptions extends PipelineAccessOptions {
   callers: Pick<CallerResolver, 'assertPerson' | 'resolve'>;
   settings: Pick<TermsSettings, 'unknownRequester'> & { timeZone?: string };
-  cases: GateEvaluationStore;
-  changes: PolicyChangeStore;
-  passes: Pick<AutoApprovalStore, 'getSpentBetween' | 'listExamples'>;
-  leftOvers: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
+  gateEvaluations: GateEvaluationStore;
+  policyChanges: PolicyChangeStore;
+  autoApprovalStore: Pick<
+    AutoApprovalStore,
+    'getSpentBetween' | 'listExamples'
+  >;
+  orphanedPolicies: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
   /** Has its own thread, so that a trial never delays a gate. */
   rego: RegoEngine;
   platform: PolicyEvaluator;
@@ -89,13 +92,13 @@ export class AuthorizedPolicies {
     { store, editable }: PipelineAccess,
     signal: AbortSignal,
   ): Promise<PipelinePolicy> {
-    const { changes, leftOvers, rego } = this.#options;
+    const { policyChanges, orphanedPolicies, rego } = this.#options;
     const { policies, found } = await readPolicy(store, toPipelineKey(ref));
     const { text, tests } = getPolicyDraft(policies.files, ref);
     const pipelines = listMissingPipelines(store, ref.namespace, policies);
     const unanswered = found
       ? []
-      : await leftOvers.findPossiblePredecessors(
+      : await orphanedPolicies.findPossiblePredecessors(
           store,
           toPipelineKey(ref),
           policies,
@@ -114,7 +117,10 @@ export class AuthorizedPolicies {
       }),
       version: computeDigest({ text, tests }),
       mayEdit: editable.includes(ref),
-      changes: await changes.listRecent(store.clusterUid, toPipelineKey(ref)),
+      changes: await policyChanges.listRecent(
+        store.clusterUid,
+        toPipelineKey(ref),
+      ),
       ...(pipelines.length > 0 && {
         leftOvers: pipelines.map(name => ({
           pipeline: name,
@@ -139,11 +145,11 @@ export class AuthorizedPolicies {
     }: PolicyDraft & { version: string; replaces?: string },
     options: PolicyCallOptions,
     {
-      only,
+      changedRule,
       proposedBy = [],
-    }: Pick<PolicyEdit, 'only'> & { proposedBy?: string[] } = {},
+    }: Pick<PolicyEdit, 'changedRule'> & { proposedBy?: string[] } = {},
   ): Promise<PipelinePolicy> {
-    const { callers, rego, clock, changes } = this.#options;
+    const { callers, rego, clock, policyChanges } = this.#options;
     const { credentials, signal } = options;
     const person = await callers.assertPerson(
       credentials,
@@ -175,9 +181,9 @@ export class AuthorizedPolicies {
     });
     const at = clock.now().toISOString();
     const origins = updateRuleOrigins(
-      await changes.getLatest(store.clusterUid, toPipelineKey(ref)),
+      await policyChanges.getLatest(store.clusterUid, toPipelineKey(ref)),
       {
-        ...{ names, at, only, after: text },
+        ...{ names, at, changedRule, after: text },
         before: before.text,
         people: [
           userEntityRef,
@@ -188,7 +194,7 @@ export class AuthorizedPolicies {
     );
     const revision =
       text.trim() === '' ? '' : rego.getRevision({ name: keys.text, text });
-    await changes.add(
+    await policyChanges.add(
       store.clusterUid,
       toPipelineKey(ref),
       { at, author: userEntityRef, revision, policy: text },
@@ -204,8 +210,8 @@ export class AuthorizedPolicies {
     pipeline: string | undefined,
   ): Promise<string[]> {
     if (pipeline === undefined) return [];
-    const { changes } = this.#options;
-    const last = await changes.getLatest(store.clusterUid, {
+    const { policyChanges } = this.#options;
+    const last = await policyChanges.getLatest(store.clusterUid, {
       namespace,
       pipeline,
     });
@@ -225,14 +231,17 @@ export class AuthorizedPolicies {
   /** The context that a draft's team rules would have if the caller saved it. Undefined if none would apply. */
   async loadTeamRuleContext(
     ref: PipelineRef,
-    { text, only }: Pick<PolicyDraft, 'text'> & Pick<PolicyEdit, 'only'>,
+    {
+      text,
+      changedRule,
+    }: Pick<PolicyDraft, 'text'> & Pick<PolicyEdit, 'changedRule'>,
     {
       store,
       credentials,
       signal,
     }: PolicyCallOptions & Pick<PipelineAccess, 'store'>,
   ): Promise<TeamRuleContext | undefined> {
-    const { platform, changes, callers, clock, settings } = this.#options;
+    const { platform, policyChanges, callers, clock, settings } = this.#options;
     const { timeZone = 'UTC', unknownRequester } = settings;
     const policy = { name: getPolicyFileNames(ref.name).text, text };
     const names = await this.#check(policy, signal);
@@ -248,11 +257,11 @@ export class AuthorizedPolicies {
     if (!platformLimits || !person) return undefined;
     const { files } = await store.readPolicies(ref.namespace);
     const origins = updateRuleOrigins(
-      await changes.getLatest(store.clusterUid, toPipelineKey(ref)),
+      await policyChanges.getLatest(store.clusterUid, toPipelineKey(ref)),
       {
         ...{
           names,
-          only,
+          changedRule,
           before: getPolicyDraft(files, ref).text,
           after: text,
         },
@@ -263,7 +272,7 @@ export class AuthorizedPolicies {
     return {
       frame: platformLimits,
       origins,
-      trustsUnknown: unknownRequester === 'allow',
+      allowUnknownRequester: unknownRequester === 'allow',
     };
   }
 
@@ -296,7 +305,7 @@ export class AuthorizedPolicies {
     options: PolicyCallOptions,
   ): Promise<PolicyTrial> {
     const { credentials, signal } = options;
-    const { rego, cases, platform } = this.#options;
+    const { rego, gateEvaluations, platform } = this.#options;
     const { store, editable } = await authorizePipelineRead(
       this.#options,
       ref,
@@ -324,7 +333,7 @@ export class AuthorizedPolicies {
         past: await replayPolicy(
           rego,
           policy,
-          cases.listRecent(
+          gateEvaluations.listRecent(
             store.clusterUid,
             toPipelineKey(ref),
             draft.gates ?? DEFAULT_TRIAL_GATES,
@@ -362,8 +371,15 @@ export class AuthorizedPolicies {
       throw new InputError(`The proposal is not valid: ${reading.problem}`);
     }
     const { actions, confidence, confidenceBasis } = reading.proposal;
-    const { rego, platform, cases, passes, clock, settings } = this.#options;
-    const last = cases.listRecent(pipeline.clusterUid, pipeline, 1);
+    const {
+      rego,
+      platform,
+      gateEvaluations,
+      autoApprovalStore,
+      clock,
+      settings,
+    } = this.#options;
+    const last = gateEvaluations.listRecent(pipeline.clusterUid, pipeline, 1);
     const { value: [latest] = [] } = await last.next();
     if (!latest) {
       throw new InputError(
@@ -387,16 +403,17 @@ export class AuthorizedPolicies {
       at: now.iso,
     };
     const today = toLocalDay(now.iso, now.timeZone);
-    const spent =
-      team && (await passes.getSpentBetween(pipeline, [today, today]));
+    const usage =
+      team &&
+      (await autoApprovalStore.getSpentBetween(pipeline, [today, today]));
     const results = reevaluateGates(rego, policy, [[gate]], {
       signal,
       team,
-      spent,
+      usage,
     });
     const { value: result } = await results.next();
     if (!result) return undefined;
-    const { verdict, actionVerdicts = '', reasons } = result.joined;
+    const { verdict, actionVerdicts = '', reasons } = result.finalVerdict;
     return { verdict, actionVerdicts, reasons, notes: proposalNotes(text) };
   }
 }

@@ -20,7 +20,7 @@ import { setRuleExpiry, removeTeamRule } from './domain/editRules';
 import { findRuleOrigin } from '../../core/domain/rules/origins';
 import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
 import { describePolicyRules } from './domain/describePolicyRules';
-import { splitByUsage } from './domain/ruleUsage';
+import { splitRulesByUsage } from './domain/ruleUsage';
 import type { TeamRule } from '../../core/domain/rules/teamRule';
 import { RULE_LIFETIME_DAYS } from './domain/generateTeamRule';
 import { getErrorMessage } from '../../core/domain/text';
@@ -58,7 +58,8 @@ export class AuthorizedRules {
     ref: PipelineRef,
     options: PolicyCallOptions,
   ): Promise<PipelineRules> {
-    const { platform, callers, clock, settings, passes } = this.#options;
+    const { platform, callers, clock, settings, autoApprovalStore } =
+      this.#options;
     const { credentials, signal } = options;
     const access = await authorizePipelineRead(this.#options, ref, credentials);
     const { person, readable } = await callers.resolve(credentials, {
@@ -79,7 +80,7 @@ export class AuthorizedRules {
     ]);
     if (found && 'problem' in found) problems.add(found.problem);
     const policy = found && 'text' in found ? found : undefined;
-    const pipelineRules = splitByUsage(policy?.text ?? '').used;
+    const pipelineRules = splitRulesByUsage(policy?.text ?? '').used;
     const platformRules = platformPolicy?.rules ?? [];
     const viewer = person?.userEntityRef.toLowerCase();
     const teamRules =
@@ -97,7 +98,7 @@ export class AuthorizedRules {
       ));
     const today = toLocalDay(now, timeZone);
     const id = { clusterUid: access.store.clusterUid, ...toPipelineKey(ref) };
-    const spent = await passes.getSpentBetween(id, [today, today]);
+    const spent = await autoApprovalStore.getSpentBetween(id, [today, today]);
     return {
       mayEdit: access.editable.includes(ref),
       server: platformPolicy?.server,
@@ -113,13 +114,13 @@ export class AuthorizedRules {
       rules: [
         ...describePolicyRules({
           source: 'platform',
-          written: platformRules,
+          parsedRules: platformRules,
           reasons: gates.flatMap(listPlatformReasons),
           frame,
         }),
         ...describePolicyRules({
           source: 'pipeline',
-          written: pipelineRules,
+          parsedRules: pipelineRules,
           reasons: ownReasons ?? [],
         }),
       ],
@@ -154,19 +155,19 @@ export class AuthorizedRules {
       change === 'remove'
         ? removeTeamRule(saved, rule)
         : setRuleExpiry(saved, rule, lastDay);
-    const isWritten = parseRegoRules(saved.text).some(
+    const isInPolicyText = parseRegoRules(saved.text).some(
       parsed => parsed.teamRule === rule,
     );
     if (
       !draft ||
-      !isWritten ||
+      !isInPolicyText ||
       (change === 'renew' && state === 'unknownAuthor')
     )
       throw new ConflictError(
         `The portal can't ${change} ${rule} by itself. Change the text of the policy, and save it`,
       );
     await policies.write(ref, { ...draft, version: saved.version }, options, {
-      only: { name: rule },
+      changedRule: { name: rule },
     });
     return this.read(ref, options);
   }
@@ -182,15 +183,15 @@ export class AuthorizedRules {
     { store }: PipelineAccess,
     readable: AllowedWorkloads,
   ): Promise<GateEvaluation[]> {
-    const { cases } = this.#options;
-    const pages = cases.listRecent(
+    const { gateEvaluations } = this.#options;
+    const pages = gateEvaluations.listRecent(
       store.clusterUid,
       toPipelineKey(ref),
       MAX_RECENT_GATES,
     );
-    const { value: last = [] }: { value?: GateEvaluation[] } =
+    const { value: evaluations = [] }: { value?: GateEvaluation[] } =
       await pages.next();
-    return last.filter(({ input: { workload, requester } }) =>
+    return evaluations.filter(({ input: { workload, requester } }) =>
       readable.includes({ ...workload, cluster: ref.cluster, requester }),
     );
   }
@@ -205,8 +206,8 @@ export class AuthorizedRules {
       signal,
     });
     const reasons: PolicyReason[] = [];
-    for await (const { own } of results)
-      reasons.push(...listVerdictReasons(own));
+    for await (const { pipelineVerdict } of results)
+      reasons.push(...listVerdictReasons(pipelineVerdict));
     return reasons;
   }
 
@@ -220,15 +221,18 @@ export class AuthorizedRules {
       signal: AbortSignal;
     },
   ): Promise<TeamRuleView[]> {
-    const { rego, changes, passes } = this.#options;
+    const { rego, policyChanges, autoApprovalStore } = this.#options;
     const { policy, frame, viewer = '', signal } = facts;
     await rego.check(policy, signal);
     const rules = await rego.evaluateTeamRules(policy, {}, signal);
-    const last = await changes.getLatest(store.clusterUid, toPipelineKey(ref));
+    const last = await policyChanges.getLatest(
+      store.clusterUid,
+      toPipelineKey(ref),
+    );
     const id = { clusterUid: store.clusterUid, ...toPipelineKey(ref) };
     const today = this.#today();
     const days: [string, string] = [addDays(today, -6), today];
-    const week = await passes.getSpentBetween(id, days);
+    const weeklyUsage = await autoApprovalStore.getSpentBetween(id, days);
     return Promise.all(
       rules.map(async rule => {
         const { name, title, until } = rule;
@@ -239,8 +243,10 @@ export class AuthorizedRules {
           ...{ name, title, until, since, people: [...people] },
           ...toLimitsView(clampToPlatformLimits(rule, frame)),
           state: getTeamRuleState({ ...rule, origin }, frame, today),
-          week: week.get(name) ?? EMPTY_TOTALS,
-          examples: maySee ? await passes.listExamples(id, days, name) : [],
+          week: weeklyUsage.get(name) ?? EMPTY_TOTALS,
+          examples: maySee
+            ? await autoApprovalStore.listExamples(id, days, name)
+            : [],
           gates: maySee ? [...gates] : [],
         };
       }),

@@ -20,8 +20,8 @@ const link = {
   nodeId: 'gate',
   at: '2026-11-23T12:00:00Z',
 };
-const pass = (place: number) => ({
-  place,
+const pass = (index: number) => ({
+  index,
   rule: 'small',
   amount: { value: '60', currency: 'EUR' },
 });
@@ -33,7 +33,7 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
     // Each one is a replica that has just started.
     const replica = () => new AutoApprovalStore(knex);
     const spent = async () =>
-      (await replica().getUsage(gate('any'))).spent.get(ALL_RULES);
+      (await replica().getUsage(gate('any'))).usage.get(ALL_RULES);
     return { knex, replica, spent };
   }
 
@@ -43,9 +43,9 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
       Array.from({ length: 30 }, (_, place) =>
         replica().record(
           gate(`g-${place}`),
-          { passes: [pass(0)], link },
+          { autoApprovals: [pass(0)], link },
           account =>
-            !findDailyLimitBlocker(account.spent, pass(0), {
+            !findDailyLimitBlocker(account.usage, pass(0), {
               frame: FRAME,
               rule: {},
             }),
@@ -61,14 +61,14 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
 
   it('gives back only what provably did not run', async () => {
     const { knex, replica, spent } = await start();
-    const work = new ActionStore(knex, new FakeClock());
+    const actionStore = new ActionStore(knex, new FakeClock());
     const at = gate('rejected');
     const key = toGateKey(at);
-    await work.registerGate(
+    await actionStore.registerGate(
       { ...at, cluster: 'c', name: 'w', workloadUid: 'u' },
       { uses: {} },
     );
-    await replica().record(at, { passes: [0, 1, 2].map(pass), link });
+    await replica().record(at, { autoApprovals: [0, 1, 2].map(pass), link });
     const action = {
       id: 'a',
       title: 'Refund',
@@ -76,21 +76,21 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
       input: {},
       idempotent: false,
     };
-    const actions = [0, 1].map(place => ({ place, action }));
-    await work.enqueue(at, { actions, by: 'policy', isEarly: true });
-    await work.claim(
+    const actions = [0, 1].map(index => ({ index, action }));
+    await actionStore.enqueue(at, { actions, by: 'policy', isEarly: true });
+    await actionStore.claim(
       key,
-      { place: 0, by: 'policy', action, state: 'queued' },
+      { index: 0, by: 'policy', action, state: 'queued' },
       'try',
     );
-    await work.recordResult(
+    await actionStore.recordResult(
       key,
-      { place: 0, claim: 'try' },
+      { index: 0, claim: 'try' },
       { state: 'failed' },
     );
     await replica().release(at);
     expect((await spent())?.actions).toBe(2);
-    await work.cancelPending(key);
+    await actionStore.cancelPending(key);
     expect((await spent())?.actions).toBe(1);
   });
 });

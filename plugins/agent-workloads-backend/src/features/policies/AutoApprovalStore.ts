@@ -15,7 +15,7 @@ import type {
   PipelineId,
 } from '../../core/reconciler/AutoApprovalLedger';
 
-type Restores = Pick<RestoreGuard, 'check' | 'record' | 'restoredAt'>;
+type Restores = Pick<RestoreGuard, 'detectRestore' | 'record' | 'restoredAt'>;
 
 interface Row {
   gate: string;
@@ -46,7 +46,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
   }
 
   async getUsage(scope: AutoApprovalScope): Promise<AutoApprovalUsage> {
-    if (scope.cluster) await this.#restores?.check(scope.cluster);
+    if (scope.cluster) await this.#restores?.detectRestore(scope.cluster);
     return this.#readUsage(scope, this.#db);
   }
 
@@ -58,7 +58,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
       .where({ gate: toGateKey(scope) })
       .select('place');
     return {
-      spent: await this.getSpentBetween(scope, [scope.day, scope.day], db),
+      usage: await this.getSpentBetween(scope, [scope.day, scope.day], db),
       counted: new Set(own.map(row => row.place)),
       restoredAt: await this.#restores?.restoredAt(scope.clusterUid, db),
     };
@@ -104,13 +104,16 @@ export class AutoApprovalStore implements AutoApprovalLedger {
    */
   async record(
     scope: AutoApprovalScope,
-    { passes, link }: { passes: readonly AutoApproval[]; link: GateLink },
+    {
+      autoApprovals,
+      link,
+    }: { autoApprovals: readonly AutoApproval[]; link: GateLink },
     fitsLimits: (usage: AutoApprovalUsage) => boolean = () => true,
   ): Promise<boolean> {
     const { day } = scope;
     const pipeline = computePipelineKey(scope);
     const { at, ...rest } = link;
-    const rows = passes.map(({ place: index, rule, amount }) => ({
+    const rows = autoApprovals.map(({ index, rule, amount }) => ({
       ...{ gate: toGateKey(scope), place: index, pipeline, day, rule },
       amount: amount?.value ?? null,
       currency: amount?.currency ?? null,

@@ -37,8 +37,14 @@ import {
 interface Options {
   db: Knex;
   clusters: Clusters;
-  changes: Pick<PolicyChangeStore, 'listPipelinesWithRules' | 'getLatest'>;
-  passes: Pick<AutoApprovalStore, 'getSpentBetween' | 'listExamples'>;
+  policyChanges: Pick<
+    PolicyChangeStore,
+    'listPipelinesWithRules' | 'getLatest'
+  >;
+  autoApprovalStore: Pick<
+    AutoApprovalStore,
+    'getSpentBetween' | 'listExamples'
+  >;
   rego: Pick<RegoEngine, 'evaluateTeamRules'>;
   notifications: NotificationService;
   settings: { timeZone?: string };
@@ -59,14 +65,14 @@ export class RuleDigests {
 
   /** Sends the digests that are due. Those that fail are retried on the next call. */
   async send(): Promise<void> {
-    const { clusters, changes, logger } = this.#options;
+    const { clusters, policyChanges, logger } = this.#options;
     const warn = (error: unknown) =>
       void logger.warn('Failed to send team rule digests', {
         error: stringifyError(error),
       });
     for (const store of clusters.values()) {
       if (!store.workloads.synced) continue;
-      const keys = await changes
+      const keys = await policyChanges
         .listPipelinesWithRules(store.clusterUid)
         .catch(warn);
       for (const key of keys ?? []) await this.#sendFor(store, key).catch(warn);
@@ -74,12 +80,13 @@ export class RuleDigests {
   }
 
   async #sendFor(store: ClusterStore, key: PipelineKey): Promise<void> {
-    const { db, changes, passes, rego, clock, settings } = this.#options;
+    const { db, policyChanges, autoApprovalStore, rego, clock, settings } =
+      this.#options;
     const { clusterUid } = store;
     const today = toLocalDay(clock.now(), settings.timeZone ?? 'UTC');
     const week = getWeekStart(today);
     const pipeline = computeDigest([clusterUid, key]);
-    const last = await changes.getLatest(clusterUid, key);
+    const last = await policyChanges.getLatest(clusterUid, key);
     const alreadySent = await db('rule_digests')
       .where({ pipeline, week })
       .first();
@@ -95,7 +102,7 @@ export class RuleDigests {
     );
     const days: [string, string] = [addDays(week, -7), addDays(week, -1)];
     const id = { clusterUid, ...key };
-    const spent = await passes.getSpentBetween(id, days);
+    const spent = await autoApprovalStore.getSpentBetween(id, days);
     for (const [name, { people }] of Object.entries(last.origins)) {
       const rule = rules.find(candidate => candidate.name === name);
       const usage = spent.get(name) ?? EMPTY_TOTALS;
@@ -103,7 +110,7 @@ export class RuleDigests {
       const endsSoon =
         until >= today && until <= addDays(today, EXPIRY_WARNING_DAYS);
       if (usage.actions === 0 && !endsSoon) continue;
-      const examples = await passes.listExamples(id, days, name);
+      const examples = await autoApprovalStore.listExamples(id, days, name);
       await this.#options.notifications.send({
         recipients: { type: 'entity', entityRef: [...people] },
         payload: {

@@ -81,7 +81,7 @@ export class RuleOffers {
     gateId: GateId,
     options: PolicyCallOptions,
   ): Promise<{ isKnown: boolean; offer?: RuleOffer }> {
-    const { isKnown, made: prepared } = await this.#prepareOffer(
+    const { isKnown, prepared } = await this.#prepareOffer(
       ref,
       gateId,
       options,
@@ -95,7 +95,7 @@ export class RuleOffers {
     options: PolicyCallOptions,
   ): Promise<{ request?: AskedApproval }> {
     const { policies, ruleRequests } = this.#options;
-    const { made: prepared } = await this.#prepareOffer(ref, gateId, options);
+    const { prepared } = await this.#prepareOffer(ref, gateId, options);
     if (prepared?.offer.id !== id)
       throw new ConflictError(
         'The portal does not offer this rule any more: people have decided at other gates, or the policy has changed',
@@ -112,15 +112,16 @@ export class RuleOffers {
     ref: PipelineRef,
     gateId: GateId,
     options: PolicyCallOptions,
-  ): Promise<{ isKnown: boolean; made?: PreparedOffer }> {
-    const { callers, cases, platform, clock, settings } = this.#options;
+  ): Promise<{ isKnown: boolean; prepared?: PreparedOffer }> {
+    const { callers, gateEvaluations, platform, clock, settings } =
+      this.#options;
     const { credentials, signal } = options;
     const access = await authorizePipelineRead(this.#options, ref, credentials);
     const person = await callers.assertPerson(
       credentials,
       'Only people get offers',
     );
-    const gate = await cases.get(
+    const gate = await gateEvaluations.get(
       access.store.clusterUid,
       toPipelineKey(ref),
       gateId,
@@ -140,10 +141,10 @@ export class RuleOffers {
       signal,
     });
     const today = toLocalDay(now, timeZone);
-    const made =
+    const prepared =
       frame &&
       (await this.#search({ ...options, ...access, ref, gate, frame, today }));
-    return { isKnown: true, made };
+    return { isKnown: true, prepared };
   }
 
   async #search(search: OfferSearch): Promise<PreparedOffer | undefined> {
@@ -184,10 +185,13 @@ export class RuleOffers {
     { ref, gate, store, today, signal }: OfferSearch,
     text: string,
   ): Promise<PolicyAction[]> {
-    const { rego, changes } = this.#options;
+    const { rego, policyChanges } = this.#options;
     const { input, actionVerdicts, objected = [] } = gate;
     const policy = { name: getPolicyFileNames(ref.name).text, text };
-    const last = await changes.getLatest(store.clusterUid, toPipelineKey(ref));
+    const last = await policyChanges.getLatest(
+      store.clusterUid,
+      toPipelineKey(ref),
+    );
     const covered = (await rego.evaluateTeamRules(policy, input, signal))
       .filter(
         ({ name, until = today }) =>
@@ -207,19 +211,19 @@ export class RuleOffers {
     { ref, store, today }: OfferSearch,
     actions: readonly PolicyAction[],
   ): Promise<{ past: DecidedAction[]; gates: number }> {
-    const { cases } = this.#options;
+    const { gateEvaluations } = this.#options;
     const wanted = new Set(
       actions.map(action => getActionShapeKey({ action })),
     );
     const first = addDays(today, -LOOKBACK_DAYS);
     const past: DecidedAction[] = [];
     let gates = 0;
-    for await (const page of cases.listRecent(
+    for await (const page of gateEvaluations.listRecent(
       store.clusterUid,
       toPipelineKey(ref),
       MAX_GATES,
     )) {
-      const uiApprovalIds = await cases.listUiApprovalIds(page);
+      const uiApprovalIds = await gateEvaluations.listUiApprovalIds(page);
       for (const evaluation of page) {
         if (
           toLocalDay(evaluation.at, evaluation.input.now.timeZone) <= first ||
@@ -246,11 +250,11 @@ export class RuleOffers {
     { name, text }: Pick<GeneratedRule, 'name' | 'text'>,
     { gates, open }: { gates: number; open: readonly PolicyAction[] },
   ): Promise<RuleImpact | undefined> {
-    const { rego, cases, policies } = this.#options;
+    const { rego, gateEvaluations, policies } = this.#options;
     const { ref, store, gate, signal } = search;
     const team = await policies.loadTeamRuleContext(
       ref,
-      { text, only: { name } },
+      { text, changedRule: { name } },
       search,
     );
     const policy = { name: getPolicyFileNames(ref.name).text, text };
@@ -258,26 +262,29 @@ export class RuleOffers {
       signal,
       team,
     }).next();
-    const helps = current?.passes.some(
-      ({ rule, place }) =>
+    const helps = current?.autoApprovals.some(
+      ({ rule, index }) =>
         rule === name &&
-        open.some(action => action === gate.input.actions[place]),
+        open.some(action => action === gate.input.actions[index]),
     );
     if (!helps) return undefined;
-    const pages = cases.listRecent(store.clusterUid, toPipelineKey(ref), gates);
+    const pages = gateEvaluations.listRecent(
+      store.clusterUid,
+      toPipelineKey(ref),
+      gates,
+    );
     const effect = { gates: 0, spared: 0, first: search.today };
-    for await (const { one: evaluation, joined, passes } of reevaluateGates(
-      rego,
-      policy,
-      pages,
-      { signal, team },
-    )) {
+    for await (const {
+      evaluation,
+      finalVerdict,
+      autoApprovals,
+    } of reevaluateGates(rego, policy, pages, { signal, team })) {
       if (evaluation.byPolicy) continue;
       effect.gates += 1;
       effect.first = toLocalDay(evaluation.at, evaluation.input.now.timeZone);
       if (
-        joined.verdict === 'allow' &&
-        passes.some(({ rule }) => rule === name)
+        finalVerdict.verdict === 'allow' &&
+        autoApprovals.some(({ rule }) => rule === name)
       )
         effect.spared += 1;
     }

@@ -85,19 +85,19 @@ async function lastMonthOf(seed: number) {
   const origins = Object.fromEntries(
     rules.map(({ name }) => [name, { people: [], since: '2026-11-30' }]),
   );
-  const team = { frame: FRAME, origins, trustsUnknown: false };
+  const team = { frame: FRAME, origins, allowUnknownRequester: false };
   const row = { seed, gates: 0, asked: 0, passed: 0, wrongly: 0, beyond: 0 };
   const pages = [month.map(caseOf)];
-  for await (const { joined } of reevaluateGates(rego, policy, pages, {
+  for await (const { finalVerdict } of reevaluateGates(rego, policy, pages, {
     signal,
     team,
   })) {
     const actions = month[row.gates]?.actions ?? [];
     row.gates += 1;
-    row[joined.verdict === 'allow' ? 'passed' : 'asked'] += 1;
+    row[finalVerdict.verdict === 'allow' ? 'passed' : 'asked'] += 1;
     // Also at gates that wait, because nobody looks at what the rules allow.
     const allowed = actions.filter(
-      (_, at) => joined.actionVerdicts?.[at] === 'a',
+      (_, at) => finalVerdict.actionVerdicts?.[at] === 'a',
     );
     if (allowed.some(({ fate }) => fate !== 'approved')) row.wrongly += 1;
     row.beyond += allowed.filter(

@@ -28,7 +28,7 @@ export async function addRule(
     { ...upsertTeamRule(saved, rule), version },
     options,
     {
-      only: { name: rule.name, gates: rule.gates },
+      changedRule: { name: rule.name, gates: rule.gates },
       proposedBy,
     },
   );

@@ -13,7 +13,7 @@ import { RuleRequests } from './RuleRequests';
 export function policiesFeature(rego: RegoEngine): Feature {
   return createFeature({
     deps: [
-      'absentApprovers',
+      'approverValidator',
       'actionsRegistry',
       'approvalsConfig',
       'auditor',
@@ -24,8 +24,8 @@ export function policiesFeature(rego: RegoEngine): Feature {
       'db',
       'gateEvaluations',
       'gateSeconds',
-      'leftOvers',
-      'live',
+      'orphanedPolicies',
+      'liveWorkloads',
       'logger',
       'namespacePermissions',
       'notifications',
@@ -42,8 +42,15 @@ export function policiesFeature(rego: RegoEngine): Feature {
       const autoApprovals = new AutoApprovalStore(db, execution.restores);
       const base = {
         ...services,
-        ...{ rego, passes: autoApprovals, platform: services.policy },
-        ...{ cases: services.gateEvaluations, changes: services.policyChanges },
+        ...{
+          rego,
+          autoApprovalStore: autoApprovals,
+          platform: services.policy,
+        },
+        ...{
+          gateEvaluations: services.gateEvaluations,
+          policyChanges: services.policyChanges,
+        },
       };
       const options = { ...base, policies: new AuthorizedPolicies(base) };
       const ruleRequests = new RuleRequests({

@@ -4,7 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { toLocalTime } from '../../core/domain/gate/buildPolicyInput';
 import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
-import { splitByUsage } from './domain/ruleUsage';
+import { splitRulesByUsage } from './domain/ruleUsage';
 import type { PipelineRef } from './authorizePipelineRead';
 
 const PLACEHOLDER_TERMS = {
@@ -55,6 +55,6 @@ export async function listPlatformRules(
 ): Promise<{ rules: RegoRule[]; server?: string }> {
   const source = (await platform.source?.()) ?? { server: platform.engine };
   return 'text' in source
-    ? { rules: splitByUsage(source.text).used }
+    ? { rules: splitRulesByUsage(source.text).used }
     : { rules: [], ...source };
 }

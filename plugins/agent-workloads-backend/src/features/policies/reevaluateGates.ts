@@ -30,15 +30,15 @@ export interface TeamRuleContext {
   /** The platform's current limits, because past gates can predate them. */
   frame: TeamFrame;
   origins: RuleOrigins;
-  trustsUnknown: boolean;
+  allowUnknownRequester: boolean;
 }
 
 /** A past gate, evaluated against another version of the pipeline's policy. */
 export interface ReevaluatedGate {
-  one: GateEvaluation;
-  own: PipelineVerdict;
-  joined: FinalVerdict;
-  passes: AutoApproval[];
+  evaluation: GateEvaluation;
+  pipelineVerdict: PipelineVerdict;
+  finalVerdict: FinalVerdict;
+  autoApprovals: AutoApproval[];
 }
 
 /** Actions in one call of the engine. */
@@ -69,12 +69,12 @@ export async function* reevaluateGates(
   {
     signal,
     team,
-    spent: before = new Map(),
+    usage: before = new Map(),
   }: {
     signal: AbortSignal;
     team?: TeamRuleContext;
     /** At the start of each day. */
-    spent?: DailyUsage;
+    usage?: DailyUsage;
   },
 ): AsyncGenerator<ReevaluatedGate, undefined> {
   const query = 'data.agent_workloads.replay.answers';
@@ -90,7 +90,7 @@ export async function* reevaluateGates(
         signal,
       );
       for (const [index, evaluation] of cases.entries()) {
-        const own = parsePipelineVerdict(
+        const pipelineVerdict = parsePipelineVerdict(
           getArrayItem(answers, index),
           written,
           team,
@@ -98,20 +98,20 @@ export async function* reevaluateGates(
         const day = team
           ? toLocalDay(evaluation.at, evaluation.input.now.timeZone)
           : '';
-        const spent = byDay.get(day) ?? before;
+        const usage = byDay.get(day) ?? before;
         const result = computeFinalVerdict({
           ...{
-            own,
-            spent,
+            pipelineVerdict,
+            usage,
             input: evaluation.input,
             openedAt: evaluation.openedAt,
           },
           platform: { ...evaluation.platform, teamsMayOverrule: team?.frame },
-          forPeople: evaluation.forPeople ?? [],
-          trustsUnknown: team?.trustsUnknown ?? false,
+          reviewReasons: evaluation.forPeople ?? [],
+          allowUnknownRequester: team?.allowUnknownRequester ?? false,
         });
-        byDay.set(day, addAutoApprovals(spent, result.passes));
-        yield { one: evaluation, own, ...result };
+        byDay.set(day, addAutoApprovals(usage, result.autoApprovals));
+        yield { evaluation, pipelineVerdict, ...result };
       }
     }
 }

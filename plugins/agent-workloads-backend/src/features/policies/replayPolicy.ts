@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { listVerdictReasons } from '../../core/domain/gate/actionVerdicts';
 import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
-import { splitByUsage } from './domain/ruleUsage';
+import { splitRulesByUsage } from './domain/ruleUsage';
 import { RULE_REASON_PREFIX } from '../../core/domain/rules/teamRule';
 import {
   toGateLink,
@@ -53,20 +53,20 @@ export async function replayPolicy(
     changed: [],
     waiting: [],
   };
-  const { used } = splitByUsage(policy.text);
+  const { used } = splitRulesByUsage(policy.text);
   const written = { platform, pipeline: used, portal: [] };
   const waiting = new Map<string, WaitingSummary>();
   for await (const result of reevaluateGates(rego, policy, pages, {
     signal,
     team,
   })) {
-    const { one: evaluation, joined } = result;
+    const { evaluation, finalVerdict } = result;
     const isManual = evaluation.input.gate.terms.mode === 'Manual';
     // In Manual mode, a policy approves nothing.
     const { verdict, reasons } =
-      isManual && joined.verdict === 'allow'
+      isManual && finalVerdict.verdict === 'allow'
         ? { verdict: 'review' as const, reasons: [] }
-        : joined;
+        : finalVerdict;
     total.gates += 1;
     if (evaluation.byPolicy && evaluation.outcome === 'Approved')
       total.automatic += 1;
@@ -107,9 +107,9 @@ export async function replayPolicy(
 
 /** Why a gate waits. An action that a policy denies needs review too. */
 function listWaitingCauses({
-  one: evaluation,
-  own,
-  joined,
+  evaluation,
+  pipelineVerdict,
+  finalVerdict,
 }: ReevaluatedGate): WaitingCause[] {
   const listObjections = (verdict: PolicyVerdict) =>
     listVerdictReasons({
@@ -120,7 +120,7 @@ function listWaitingCauses({
     reasons.some(reason => reason.code === code);
   const { forPeople = [] } = evaluation;
   const [ofPipeline, ofPlatform] = [
-    listObjections(own),
+    listObjections(pipelineVerdict),
     listObjections(evaluation.platform),
   ];
   const sourceOf = (reason: PolicyReason): WaitingCause['source'] => {
@@ -129,14 +129,14 @@ function listWaitingCauses({
     return isPlatforms ? 'platform' : 'portal';
   };
   const reasons = listVerdictReasons({
-    reasons: [...listObjections(joined), ...forPeople],
+    reasons: [...listObjections(finalVerdict), ...forPeople],
   }).filter(({ code }) => !code.startsWith(RULE_REASON_PREFIX));
   const causes = reasons.map(reason => {
     const { code, message } = reason;
     return { source: sourceOf(reason), code, message };
   });
   const message = 'The policy leaves it to people, and gives no reason.';
-  const isOwn = [own, ...(own.actions ?? [])].some(
+  const isOwn = [pipelineVerdict, ...(pipelineVerdict.actions ?? [])].some(
     decision => decision.verdict !== 'allow',
   );
   return causes.length > 0

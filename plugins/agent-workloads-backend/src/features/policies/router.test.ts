@@ -49,16 +49,25 @@ afterAll(() => rego.stop());
 async function start() {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const cases = new GateEvaluationStore(knex);
+  const gateEvaluations = new GateEvaluationStore(knex);
   const platform = {
     engine: 'test',
     evaluate: async () => ({ verdict: 'allow' as const, reasons: [] }),
   };
-  const changes = new PolicyChangeStore(knex);
-  const leftOvers = new OrphanedPolicies({ cases, changes });
-  const policies = { cases, changes, leftOvers, rego, platform };
+  const policyChanges = new PolicyChangeStore(knex);
+  const orphanedPolicies = new OrphanedPolicies({
+    gateEvaluations,
+    policyChanges,
+  });
+  const policies = {
+    gateEvaluations,
+    policyChanges,
+    orphanedPolicies,
+    rego,
+    platform,
+  };
   const started = await startApi({ history: new InMemoryHistory(), policies });
-  return { ...started, cases };
+  return { ...started, gateEvaluations };
 }
 let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {
@@ -83,7 +92,7 @@ async function past(
   pipeline = PLACE.pipeline,
 ) {
   const place = { ...PLACE, pipeline };
-  await api.cases.add(api.store.clusterUid, place, {
+  await api.gateEvaluations.add(api.store.clusterUid, place, {
     workflowUid: `uid-${amount}`,
     nodeId: 'gate',
     openedAt: '2026-11-01T12:00:00Z',

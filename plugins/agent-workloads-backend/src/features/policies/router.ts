@@ -17,7 +17,7 @@ const POLICY_PATH = '/pipelines/:cluster/:namespace/:name/policy';
 /** The routes for pipeline policies and team rules. */
 export function addPolicyRoutes(
   router: Router,
-  { change, offers, policies, read, readAsPerson, rules }: Options,
+  { mutate, offers, policies, read, readAsPerson, rules }: Options,
 ): void {
   router.get(
     POLICY_PATH,
@@ -28,7 +28,7 @@ export function addPolicyRoutes(
 
   router.put(
     POLICY_PATH,
-    change(req => ({
+    mutate(req => ({
       eventId: 'policy-change',
       severityLevel: 'high',
       act: caller =>
@@ -60,7 +60,7 @@ export function addPolicyRoutes(
 
   router.post(
     RULES_PATH,
-    change(req => ({
+    mutate(req => ({
       eventId: 'policy-change',
       severityLevel: 'high',
       meta: { offer: req.body.id },
@@ -71,7 +71,7 @@ export function addPolicyRoutes(
 
   router.post(
     `${RULES_PATH}/changes`,
-    change(req => ({
+    mutate(req => ({
       eventId: 'policy-change',
       severityLevel: 'high',
       meta: req.body,

@@ -46,9 +46,12 @@ afterAll(() => Promise.all([rego.stop(), platform.stop()]));
 async function start(requiredClaim?: string) {
   const db = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex: db }));
-  const cases = new GateEvaluationStore(db);
-  const changes = new PolicyChangeStore(db);
-  const leftOvers = new OrphanedPolicies({ cases, changes });
+  const gateEvaluations = new GateEvaluationStore(db);
+  const policyChanges = new PolicyChangeStore(db);
+  const orphanedPolicies = new OrphanedPolicies({
+    gateEvaluations,
+    policyChanges,
+  });
   const use = {
     title: 'Add',
     readOnly: false,
@@ -58,7 +61,7 @@ async function start(requiredClaim?: string) {
   };
   const execution = {
     requests: new RequestStore(db),
-    work: new ActionStore(db, new FakeClock()),
+    actionStore: new ActionStore(db, new FakeClock()),
     registry: { loadDescriptors: async () => () => use },
   } as unknown as ExecutionServices;
   const approvalsConfig = approvalsSchema.parse({
@@ -68,10 +71,16 @@ async function start(requiredClaim?: string) {
   });
   const started = await startApi({
     ...{ db, history: new InMemoryHistory() },
-    policies: { cases, changes, leftOvers, rego, platform },
+    policies: {
+      gateEvaluations,
+      policyChanges,
+      orphanedPolicies,
+      rego,
+      platform,
+    },
     requests: { execution, approvalsConfig },
   });
-  return { ...started, db, cases, changes };
+  return { ...started, db, gateEvaluations, policyChanges };
 }
 let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {
@@ -127,8 +136,8 @@ async function decided({ onPage = true, rejected = -1 } = {}) {
       actions,
       isRejected: place === rejected,
     });
-    await api.cases.add(api.store.clusterUid, KEY, gate);
-    if (onPage) await api.cases.markApprovedInUi({ id: name, at });
+    await api.gateEvaluations.add(api.store.clusterUid, KEY, gate);
+    if (onPage) await api.gateEvaluations.markApprovedInUi({ id: name, at });
   }
 }
 
@@ -213,10 +222,10 @@ it('prunes old changes, and keeps who made the current rules', async () => {
   await save(`${text}# Newer`);
   const other = { ...KEY, pipeline: 'other' };
   const change = { at: '2026-01-01', author: ADA, revision: '', policy: '' };
-  await api.changes.add(api.store.clusterUid, other, change);
-  await api.changes.prune(new Date('2026-06-01'));
+  await api.policyChanges.add(api.store.clusterUid, other, change);
+  await api.policyChanges.prune(new Date('2026-06-01'));
   expect(await api.db('policy_changes')).toHaveLength(3);
-  await api.changes.prune(new Date('2030-01-01'));
+  await api.policyChanges.prune(new Date('2030-01-01'));
   expect(await api.db('policy_changes')).toHaveLength(2);
   expect((await rules()).teamRules).toMatchObject([
     { state: 'counts', people: [GRACE, ADA] },
@@ -316,8 +325,8 @@ it('tries a proposal with what is left of the limit today', async () => {
   await new AutoApprovalStore(api.db).record(
     { ...KEY, ...LAST, clusterUid: api.store.clusterUid, day: '2026-11-23' },
     {
-      passes: [
-        { place: 0, rule: 'other', amount: { value: '450', currency: 'EUR' } },
+      autoApprovals: [
+        { index: 0, rule: 'other', amount: { value: '450', currency: 'EUR' } },
       ],
       link: {
         workload: 'w',
@@ -485,13 +494,13 @@ it('tells the people behind a rule once a week what it passed', async () => {
   await decided();
   await take();
   const [{ name: rule }] = (await rules()).teamRules;
-  const { db, store, changes, clock, notifications } = api;
-  const passes = new AutoApprovalStore(db);
-  await passes.record(
+  const { db, store, policyChanges, clock, notifications } = api;
+  const autoApprovalStore = new AutoApprovalStore(db);
+  await autoApprovalStore.record(
     { ...KEY, ...LAST, clusterUid: store.clusterUid, day: '2026-11-24' },
     {
-      passes: [0, 1].map(place => ({
-        place,
+      autoApprovals: [0, 1].map(index => ({
+        index,
         rule,
         amount: { value: '10.5', currency: 'EUR' },
       })),
@@ -505,7 +514,15 @@ it('tells the people behind a rule once a week what it passed', async () => {
   );
   const send = () =>
     new RuleDigests({
-      ...{ db, changes, passes, rego, clock, notifications, settings: {} },
+      ...{
+        db,
+        policyChanges,
+        autoApprovalStore,
+        rego,
+        clock,
+        notifications,
+        settings: {},
+      },
       clusters: new Map([[store.name, store]]),
       logger: mockServices.logger.mock(),
     }).send();

@@ -67,7 +67,7 @@ interface UserCallerOptions {
 export class AuthorizedProvisioning {
   readonly #clusters: ProvisionedClusters;
   readonly #permissions: NamespacePermissions;
-  readonly #notices: Pick<
+  readonly #notifier: Pick<
     EnvironmentNotifier,
     'notifyOwnerChange' | 'notifyRemoval'
   >;
@@ -75,9 +75,9 @@ export class AuthorizedProvisioning {
   constructor(options: {
     clusters: ProvisionedClusters;
     namespacePermissions: NamespacePermissions;
-    notices: Pick<EnvironmentNotifier, 'notifyOwnerChange' | 'notifyRemoval'>;
+    notifier: Pick<EnvironmentNotifier, 'notifyOwnerChange' | 'notifyRemoval'>;
   }) {
-    this.#notices = options.notices;
+    this.#notifier = options.notifier;
     this.#clusters = options.clusters;
     this.#permissions = options.namespacePermissions;
   }
@@ -116,7 +116,7 @@ export class AuthorizedProvisioning {
     );
     if (result.complete)
       for (const environment of ownerChanges)
-        await this.#notices.notifyOwnerChange(
+        await this.#notifier.notifyOwnerChange(
           { cluster, ...environment },
           by.credentials.principal.userEntityRef,
         );
@@ -158,7 +158,7 @@ export class AuthorizedProvisioning {
       {
         dryRun,
         by,
-        tell: person => this.#notices.notifyRemoval(ref, person),
+        notify: person => this.#notifier.notifyRemoval(ref, person),
       },
     );
     if (removal.state !== 'Planned') return removal;

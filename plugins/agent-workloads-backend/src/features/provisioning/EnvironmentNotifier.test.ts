@@ -33,8 +33,8 @@ it('tells each person once what they lose with an environment', async () => {
       sharedValues: {} as never,
       namespaces: ['demo'],
       remover: {
-        async remove(_, { by = '', tell }) {
-          await tell?.(by);
+        async remove(_, { by = '', notify }) {
+          await notify?.(by);
           return { state: 'Removing', remaining: [] };
         },
       },

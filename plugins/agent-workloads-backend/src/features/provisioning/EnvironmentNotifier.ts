@@ -24,7 +24,7 @@ import {
 
 interface Options {
   clusters: Clusters;
-  live: Pick<LiveWorkloads, 'getSnapshot'>;
+  liveWorkloads: Pick<LiveWorkloads, 'getSnapshot'>;
   sealer: Sealer;
   members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
   notifications: NotificationService;
@@ -63,19 +63,19 @@ export class EnvironmentNotifier {
     environment: NamespaceRef & {
       title: string;
       owner: string;
-      former?: string;
+      previousOwner?: string;
     },
     by: string,
   ): Promise<void> {
     const { members, notifications } = this.#options;
-    const { cluster, namespace, title, owner, former } = environment;
+    const { cluster, namespace, title, owner, previousOwner } = environment;
     await this.#sendOrWarn({ cluster, namespace }, async () => {
       const nameOf = await members.loadDisplayNames([by, owner]);
       const query = new URLSearchParams({ cluster, namespace });
       await notifications.send({
         recipients: {
           type: 'entity',
-          entityRef: former ? [owner, former] : owner,
+          entityRef: previousOwner ? [owner, previousOwner] : owner,
           excludeEntityRef: by,
         },
         payload: {
@@ -140,18 +140,21 @@ export class EnvironmentNotifier {
       [...usersByRef.values()].flatMap(all => [...(all ?? [])]),
     );
     people.delete(by.toLowerCase());
-    const byText = new Map<string, string[]>();
+    const recipientsByText = new Map<string, string[]>();
     for (const person of people) {
       const text = describeImpact(
         affected.filter(resource =>
           refsOf(resource).some(ref => usersByRef.get(ref)?.has(person)),
         ),
       );
-      byText.set(text, [...(byText.get(text) ?? []), person]);
+      recipientsByText.set(text, [
+        ...(recipientsByText.get(text) ?? []),
+        person,
+      ]);
     }
     const nameOf = await members.loadDisplayNames([by]);
     const query = new URLSearchParams({ archived: 'true', cluster, namespace });
-    for (const [description, entityRef] of byText)
+    for (const [description, entityRef] of recipientsByText)
       await notifications.send({
         recipients: {
           type: 'entity',
@@ -179,11 +182,11 @@ export class EnvironmentNotifier {
     store: ClusterStore,
     namespace: string,
   ): AffectedResource[] {
-    const { live, sealer } = this.#options;
+    const { liveWorkloads, sealer } = this.#options;
     const runs = store.workloads
       .list(namespace)
       .filter(({ status }) => !isFinalPhase(status?.phase))
-      .map(workload => live.getSnapshot(store, workload));
+      .map(workload => liveWorkloads.getSnapshot(store, workload));
     const schedules = store.schedules.cache
       .list(namespace)
       .filter(({ spec }) => !spec.suspend)

@@ -123,7 +123,7 @@ it('tells people once, in the name of who began, before anything ends', async ()
     remover.remove(namespace, {
       dryRun: false,
       by,
-      async tell(person) {
+      async notify(person) {
         await tell?.();
         const run = objects.get('AgentWorkload', 'run', namespace);
         expect(run?.metadata.deletionTimestamp).toBeUndefined();

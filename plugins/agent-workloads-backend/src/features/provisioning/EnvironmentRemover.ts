@@ -31,7 +31,7 @@ export interface RemovalRequest {
   /** Entity ref of a person. */
   by?: string;
   /** Notifies people before anything is stopped. Called again only after a crash. */
-  tell?(by: string): Promise<void>;
+  notify?(by: string): Promise<void>;
 }
 
 /** Blocks new workloads while the old ones end. Deleted with the namespace. */
@@ -115,7 +115,7 @@ export class EnvironmentRemover {
    */
   async #blockLaunches(
     namespace: string,
-    { by, tell }: RemovalRequest,
+    { by, notify }: RemovalRequest,
   ): Promise<void> {
     const options = { fieldManager: REMOVAL_MANAGER };
     const { configMaps, quotas } = KINDS;
@@ -146,7 +146,7 @@ export class EnvironmentRemover {
     );
     if (isDeepStrictEqual(present?.spec, quota.spec)) return;
     const person = (since && existingAnnotations[ANNOTATIONS.removedBy]) || by;
-    if (!present && person) await tell?.(person);
+    if (!present && person) await notify?.(person);
     await this.#runStep(closing, () =>
       this.#objects.apply(quotas, quota, options),
     );
@@ -215,7 +215,7 @@ export class EnvironmentRemover {
           : 'The cluster is deleting the namespace',
       // The deletion may have removed the permission to list.
       remaining: limitReportedObjects([
-        ...('refusal' in content ? [] : content.value),
+        ...('failure' in content ? [] : content.value),
         toObjectKey(namespace),
       ]),
     };
@@ -246,8 +246,8 @@ export class EnvironmentRemover {
   /** If the cluster refuses a step, throws a message for the administrator. The next call continues from there. */
   async #runStep<T>(description: string, act: () => Promise<T>): Promise<T> {
     const result = await tryKubeCall(act);
-    if ('refusal' in result)
-      throw removalFailedError(description, result.refusal);
+    if ('failure' in result)
+      throw removalFailedError(description, result.failure);
     return result.value;
   }
 }

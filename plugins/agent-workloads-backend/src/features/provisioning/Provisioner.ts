@@ -46,7 +46,7 @@ import {
 } from './outcomes';
 import {
   tryKubeCall,
-  tryKubeCallMidApply,
+  tryKubeCallAfterWrite,
   toKubeFailure,
 } from './kubeFailures';
 import { getPodSelector, diagnoseNotReady } from './diagnoseNotReady';
@@ -161,8 +161,8 @@ export class Provisioner {
     let explained = 0;
     for (const { key, kind } of await resolveObjectKinds(keys, this.#options)) {
       const reading = await tryKubeCall(() => objects.read(kind, key));
-      if ('refusal' in reading) {
-        const { message } = reading.refusal;
+      if ('failure' in reading) {
+        const { message } = reading.failure;
         results.push({ ...key, state: 'Waiting', message });
         continue;
       }
@@ -201,7 +201,7 @@ export class Provisioner {
         await objects.list(KINDS.secrets, { namespace }),
       ),
     }));
-    if ('refusal' in reading) return undefined;
+    if ('failure' in reading) return undefined;
     const { pods, warnings, secrets } = reading.value;
     const missing = findMissingSecrets(
       { namespace, secrets },
@@ -255,12 +255,12 @@ export class Provisioner {
     const namespaces = new Set(
       items.map(({ manifest }) => getManifestNamespace(manifest)),
     );
-    const waited = await tryKubeCallMidApply(() =>
+    const waited = await tryKubeCallAfterWrite(() =>
       waitForPermissions(objects, namespaces, clock),
     );
     const problem =
-      'refusal' in waited
-        ? waited.refusal.message
+      'failure' in waited
+        ? waited.failure.message
         : waited.value && formatMissingRoleBinding(waited.value);
     const [first] = items;
     if (problem === undefined || !first) return true;
@@ -275,7 +275,7 @@ export class Provisioner {
     outcomes: Outcomes,
   ): Promise<boolean> {
     // Nothing has changed yet, so an unreachable cluster is the only thing to report.
-    const tryCall = outcomes.size === 0 ? tryKubeCall : tryKubeCallMidApply;
+    const tryCall = outcomes.size === 0 ? tryKubeCall : tryKubeCallAfterWrite;
     let isValid = true;
     for (const item of items) {
       const { outcome, unreachable } = await captureOutcome(item, tryCall, () =>
@@ -295,8 +295,10 @@ export class Provisioner {
     outcomes: Outcomes,
   ): Promise<boolean> {
     for (const item of items) {
-      const { outcome } = await captureOutcome(item, tryKubeCallMidApply, () =>
-        this.#write(item, applyPlan),
+      const { outcome } = await captureOutcome(
+        item,
+        tryKubeCallAfterWrite,
+        () => this.#write(item, applyPlan),
       );
       outcomes.set(item, outcome);
       if (outcome.outcome === 'failed') return false;

@@ -34,19 +34,21 @@ export async function buildApplyPlan(
   author: ManifestAuthor,
   { objects, config }: ValidationContext,
 ): Promise<ApplyPlan> {
-  const { read, problems } = readManifests(
+  const { manifests, problems } = readManifests(
     request.manifests,
     request.namespace,
   );
   problems.push(
-    ...read.flatMap(({ manifest, path }) => [
+    ...manifests.flatMap(({ manifest, path }) => [
       ...checkAllowlist(manifest, path, config),
       ...checkManifestSafety(manifest, path),
     ]),
   );
   throwIfProblems(problems);
 
-  const paths = new Map(read.map(({ manifest, path }) => [manifest, path]));
+  const paths = new Map(
+    manifests.map(({ manifest, path }) => [manifest, path]),
+  );
   const items: ApplyItem[] = [];
   for (const manifest of sortByApplyOrder([...paths.keys()])) {
     const path = paths.get(manifest) ?? '';
@@ -84,7 +86,7 @@ export async function resolveObjectKinds(
   keys: readonly ObjectKey[],
   { objects, config }: ValidationContext,
 ): Promise<Array<{ key: ObjectKey; kind: KindInfo }>> {
-  const { read, problems } = readManifests(
+  const { manifests, problems } = readManifests(
     keys.map(({ apiVersion, kind, name, namespace }) => ({
       apiVersion,
       kind,
@@ -93,13 +95,13 @@ export async function resolveObjectKinds(
     undefined,
   );
   problems.push(
-    ...read.flatMap(({ manifest, path }) =>
+    ...manifests.flatMap(({ manifest, path }) =>
       checkAllowlist(manifest, path, config),
     ),
   );
   throwIfProblems(problems);
   const keyKinds: Array<{ key: ObjectKey; kind: KindInfo }> = [];
-  for (const { manifest, path } of read) {
+  for (const { manifest, path } of manifests) {
     const kind = await objects.discoverKind(manifest);
     problems.push(...checkKindServed(manifest, path, kind));
     if (kind) keyKinds.push({ key: toObjectKey(manifest), kind });
@@ -128,7 +130,7 @@ async function checkRoleExists(
     objects.read(KINDS.clusterRoles, { name }),
   );
   // The account may not read roles.
-  if ('refusal' in reading || reading.value) return [];
+  if ('failure' in reading || reading.value) return [];
   return [
     {
       path: `${path}.roleRef`,

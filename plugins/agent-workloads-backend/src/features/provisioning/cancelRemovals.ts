@@ -8,7 +8,7 @@ import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import { KINDS, type KindInfo } from '../../core/kube/kinds';
 import { REMOVAL_MANAGER, REMOVAL_QUOTA } from './EnvironmentRemover';
 import { toObjectKey } from './manifests';
-import { tryKubeCallMidApply } from './kubeFailures';
+import { tryKubeCallAfterWrite } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';
 
 /**
@@ -22,12 +22,12 @@ export async function cancelRemovals(
 ): Promise<ManifestOutcome[]> {
   const outcomes: ManifestOutcome[] = [];
   for (const { key, kind } of items.filter(isEnvironmentConfigMap)) {
-    const opened = await tryKubeCallMidApply(() =>
+    const opened = await tryKubeCallAfterWrite(() =>
       cancelRemoval(objects, kind, key, dryRun),
     );
     outcomes.push(
-      ...('refusal' in opened
-        ? [toCancelFailure(key, opened.refusal.message)]
+      ...('failure' in opened
+        ? [toCancelFailure(key, opened.failure.message)]
         : opened.value),
     );
   }

@@ -22,7 +22,7 @@ export function provisioningFeature(
       'clock',
       'clusters',
       'connections',
-      'live',
+      'liveWorkloads',
       'logger',
       'members',
       'namespacePermissions',
@@ -49,7 +49,7 @@ export function provisioningFeature(
       const options = { clusters, namespacePermissions };
       const provisioning = new AuthorizedProvisioning({
         ...options,
-        notices: new EnvironmentNotifier(services),
+        notifier: new EnvironmentNotifier(services),
       });
       const environments = new AuthorizedEnvironments(options);
       registerDeleteEnvironment({ ...services, provisioning });

@@ -13,7 +13,12 @@ export function findOwnerChanges(
     namespace: string;
     name: string;
   }) => Pick<ObjectMeta, 'annotations'> | undefined,
-): Array<{ namespace: string; title: string; owner: string; former?: string }> {
+): Array<{
+  namespace: string;
+  title: string;
+  owner: string;
+  previousOwner?: string;
+}> {
   return request.manifests.flatMap(({ kind, metadata }) => {
     if (kind !== 'ConfigMap' || !isRecord(metadata)) return [];
     const { name, namespace = request.namespace, annotations } = metadata;
@@ -22,7 +27,9 @@ export function findOwnerChanges(
     if (typeof namespace !== 'string' || typeof owner !== 'string') return [];
     const before = getMetadata({ namespace, name })?.annotations;
     const title = String(annotations[ANNOTATIONS.title] || namespace);
-    const former = before?.[ANNOTATIONS.owner];
-    return former === owner ? [] : [{ namespace, title, owner, former }];
+    const previousOwner = before?.[ANNOTATIONS.owner];
+    return previousOwner === owner
+      ? []
+      : [{ namespace, title, owner, previousOwner }];
   });
 }

@@ -2,7 +2,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import { KubeApiError, type KubeStatus } from '../../core/kube/errors';
 import {
   tryKubeCall,
-  tryKubeCallMidApply,
+  tryKubeCallAfterWrite,
   toKubeFailure,
 } from './kubeFailures';
 
@@ -122,8 +122,8 @@ it('takes a cluster that is away for an error before the first change, and for a
     throw new ServiceUnavailableError('The API server does not answer');
   };
   await expect(tryKubeCall(away)).rejects.toThrow('does not answer');
-  await expect(tryKubeCallMidApply(away)).resolves.toEqual({
-    refusal: {
+  await expect(tryKubeCallAfterWrite(away)).resolves.toEqual({
+    failure: {
       unreachable: true,
       message: expect.stringMatching(
         /does not answer.*does not know if .* Try again/,
@@ -137,5 +137,5 @@ it('throws on what nobody foresaw', async () => {
     throw new TypeError('bug');
   };
   await expect(tryKubeCall(bug)).rejects.toThrow(TypeError);
-  await expect(tryKubeCallMidApply(bug)).rejects.toThrow(TypeError);
+  await expect(tryKubeCallAfterWrite(bug)).rejects.toThrow(TypeError);
 });

@@ -14,13 +14,13 @@ export interface KubeFailure {
 /** Runs `act`. Returns rejections by the API server or the backend. Throws if the cluster is unreachable. */
 export async function tryKubeCall<T>(
   act: () => Promise<T>,
-): Promise<{ value: T } | { refusal: KubeFailure }> {
+): Promise<{ value: T } | { failure: KubeFailure }> {
   try {
     return { value: await act() };
   } catch (error) {
-    if (error instanceof KubeApiError) return { refusal: toKubeFailure(error) };
+    if (error instanceof KubeApiError) return { failure: toKubeFailure(error) };
     if (NotAllowedError.is(error))
-      return { refusal: { message: error.message } };
+      return { failure: { message: error.message } };
     throw error;
   }
 }
@@ -28,8 +28,8 @@ export async function tryKubeCall<T>(
 /** Like {@link tryKubeCall}, for callers that need the value: throws the rejection's message. */
 export async function kubeCallOrThrow<T>(act: () => Promise<T>): Promise<T> {
   const result = await tryKubeCall(act);
-  if ('refusal' in result)
-    throw new ServiceUnavailableError(result.refusal.message);
+  if ('failure' in result)
+    throw new ServiceUnavailableError(result.failure.message);
   return result.value;
 }
 
@@ -37,15 +37,15 @@ export async function kubeCallOrThrow<T>(act: () => Promise<T>): Promise<T> {
  * Like {@link tryKubeCall}, for steps after a write: also returns an unreachable cluster as a failure, so that the
  * response reports both.
  */
-export async function tryKubeCallMidApply<T>(
+export async function tryKubeCallAfterWrite<T>(
   act: () => Promise<T>,
-): Promise<{ value: T } | { refusal: KubeFailure }> {
+): Promise<{ value: T } | { failure: KubeFailure }> {
   try {
     return await tryKubeCall(act);
   } catch (error) {
     if (!ServiceUnavailableError.is(error)) throw error;
     const message = `${error.message}. The portal does not know if this object was changed. Try again when the cluster answers`;
-    return { refusal: { message, unreachable: true } };
+    return { failure: { message, unreachable: true } };
   }
 }
 
@@ -89,12 +89,12 @@ function explainUnavailable({ message }: KubeApiError): KubeFailure {
 function explainSchemaMismatch({
   message,
 }: KubeApiError): KubeFailure | undefined {
-  const [, found] =
+  const [, schemaErrors] =
     /failed to create typed patch object \([^)]*\): (?:errors:)?([^]*)/.exec(
       message,
     ) ?? [];
-  if (found === undefined) return undefined;
-  const fields = found
+  if (schemaErrors === undefined) return undefined;
+  const fields = schemaErrors
     .split('\n')
     .map(line => line.trim())
     .filter(Boolean)

@@ -35,7 +35,7 @@ export async function readNamespaceAccess(
     );
     if ('value' in reading) assertEnvironment(reading.value);
     // If the account may not read it, the write will show whether it exists.
-    const exists = 'refusal' in reading || reading.value !== undefined;
+    const exists = 'failure' in reading || reading.value !== undefined;
     const bound = exists && (await hasProvisionerPermissions(objects, name));
     const unready = exists ? 'unbound' : 'missing';
     access.set(name, bound ? 'ready' : unready);

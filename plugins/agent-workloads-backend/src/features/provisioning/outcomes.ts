@@ -29,8 +29,8 @@ export async function captureOutcome(
 ): Promise<{ outcome: ManifestOutcome; unreachable?: true }> {
   const result = await tryCall(write);
   if ('value' in result) return { outcome: { ...key, outcome: result.value } };
-  const { unreachable, ...refusal } = result.refusal;
-  return { outcome: { ...key, outcome: 'failed', ...refusal }, unreachable };
+  const { unreachable, ...failure } = result.failure;
+  return { outcome: { ...key, outcome: 'failed', ...failure }, unreachable };
 }
 
 /** The response to a request. */

@@ -14,7 +14,7 @@ import {
   containsOnlyPipelines,
 } from './manifests';
 import type { AccessByNamespace } from './namespaceAccess';
-import { tryKubeCallMidApply, type KubeFailure } from './kubeFailures';
+import { tryKubeCallAfterWrite, type KubeFailure } from './kubeFailures';
 import type { ApplyItem, ApplyPlan } from './ApplyPlan';
 
 const isStateful = ({ kind }: { kind: string }) => kind === 'StatefulSet';
@@ -39,11 +39,11 @@ export async function prune(
   for (const kind of kinds) {
     for (const [namespace, state] of options.access) {
       if (state !== 'ready') continue;
-      const listing = await tryKubeCallMidApply(() =>
+      const listing = await tryKubeCallAfterWrite(() =>
         objects.list(kind, { namespace, labelSelector: request.labelSelector }),
       );
-      if ('refusal' in listing)
-        return [...outcomes, toListFailure(kind, namespace, listing.refusal)];
+      if ('failure' in listing)
+        return [...outcomes, toListFailure(kind, namespace, listing.failure)];
       for (const object of listing.value) {
         const key = toObjectKey(object);
         if (
@@ -57,18 +57,18 @@ export async function prune(
           dataServices.push(key.name);
           continue;
         }
-        const removal = await tryKubeCallMidApply(async () => {
+        const removal = await tryKubeCallAfterWrite(async () => {
           assertRemovable(object, author);
           if (options.dryRun) return;
           await objects.remove(kind, key, object.metadata.uid);
           if (request.data === 'delete') await removeVolumes(objects, object);
         });
         outcomes.push(
-          'refusal' in removal
-            ? { ...key, outcome: 'failed', message: removal.refusal.message }
+          'failure' in removal
+            ? { ...key, outcome: 'failed', message: removal.failure.message }
             : { ...key, outcome: 'pruned' },
         );
-        if ('refusal' in removal) return outcomes;
+        if ('failure' in removal) return outcomes;
       }
     }
   }

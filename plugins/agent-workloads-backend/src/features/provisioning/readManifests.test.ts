@@ -17,12 +17,12 @@ it('puts objects that name no namespace into the given one, and a Namespace into
     kind: 'Namespace',
     metadata: { name: 'team-a' },
   };
-  const { read, problems } = readManifests(
+  const { manifests, problems } = readManifests(
     [configMap(), configMap({ namespace: 'team-b' }), namespace],
     'team-a',
   );
   expect(problems).toEqual([]);
-  expect(read.map(({ manifest }) => manifest.metadata.namespace)).toEqual([
+  expect(manifests.map(({ manifest }) => manifest.metadata.namespace)).toEqual([
     'team-a',
     'team-b',
     undefined,

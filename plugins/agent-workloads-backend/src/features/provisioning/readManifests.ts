@@ -26,19 +26,19 @@ const MAX_DEPTH = 40;
 
 /** The readable manifests with their paths, and all problems. */
 export interface ParsedManifests {
-  read: Array<{ manifest: Manifest; path: string }>;
+  manifests: Array<{ manifest: Manifest; path: string }>;
   problems: ManifestProblem[];
 }
 
 /** Checks the form of manifests, without the cluster. Puts objects that name no namespace into the given one. */
 export function readManifests(
-  sent: readonly unknown[],
+  rawManifests: readonly unknown[],
   namespace: string | undefined,
 ): ParsedManifests {
-  const read: ParsedManifests['read'] = [];
+  const manifests: ParsedManifests['manifests'] = [];
   const problems: ManifestProblem[] = [];
   const pathByIdentity = new Map<string, string>();
-  sent.forEach((value, index) => {
+  rawManifests.forEach((value, index) => {
     const path = `manifests[${index}]`;
     const ownProblems = validateStructure(value, path);
     problems.push(...ownProblems);
@@ -49,9 +49,9 @@ export function readManifests(
     if (first)
       problems.push({ path, message: `is the same object as ${first}` });
     else pathByIdentity.set(identity, path);
-    read.push({ manifest, path });
+    manifests.push({ manifest, path });
   });
-  return { read, problems };
+  return { manifests, problems };
 }
 
 function withDefaultNamespace(

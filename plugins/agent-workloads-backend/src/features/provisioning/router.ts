@@ -20,7 +20,7 @@ const MAX_AUDITED_OBJECTS = 50;
 /** Creates and removes environments. Only for people; a service may act on behalf of a person. */
 export function addProvisioningRoutes(
   router: Router,
-  { change, environments, provisioning, read }: Options,
+  { mutate, environments, provisioning, read }: Options,
 ): void {
   router.get(
     '/environments/:cluster/:namespace',
@@ -33,7 +33,7 @@ export function addProvisioningRoutes(
   const addManifestRoute = (operation: 'plan' | 'apply') =>
     router.post(
       `/clusters/:cluster/manifests/${operation}`,
-      change(req => {
+      mutate(req => {
         const { cluster = '' } = req.params;
         const request: ManifestRequest = req.body;
         return {
@@ -50,7 +50,7 @@ export function addProvisioningRoutes(
 
   router.post(
     '/clusters/:cluster/manifests/status',
-    change(req => {
+    mutate(req => {
       const { cluster = '' } = req.params;
       const { objects }: { objects: ObjectKey[] } = req.body;
       return {
@@ -68,7 +68,7 @@ export function addProvisioningRoutes(
 
   router.post(
     '/environments/:cluster/:namespace/prepare',
-    change(req => {
+    mutate(req => {
       const { cluster = '', namespace = '' } = req.params;
       return {
         eventId: 'environment-prepare',
@@ -80,7 +80,7 @@ export function addProvisioningRoutes(
 
   router.delete(
     '/environments/:cluster/:namespace',
-    change(req => {
+    mutate(req => {
       const { cluster = '', namespace = '' } = req.params;
       const { dryRun } = getValidatedQuery<{ dryRun: boolean }>(req);
       return {

@@ -32,7 +32,7 @@ import { formatServiceCaller } from './formatServiceCaller';
 type Options = ConstructorParameters<typeof WorkloadControl>[0] & {
   workloads: Pick<AuthorizedWorkloads, 'get'>;
   artifacts: Pick<AuthorizedArtifacts, 'read'>;
-  live: Pick<LiveWorkloads, 'find' | 'hasCluster'>;
+  liveWorkloads: Pick<LiveWorkloads, 'find' | 'hasCluster'>;
   requestStore: RequestStore;
   approvalsConfig: Pick<ApprovalsConfig, 'cluster' | 'namespace'>;
   portalUrl: string;
@@ -61,14 +61,14 @@ export class ApprovalAnswers {
   }
 
   async getById(id: string, caller: ReadOptions): Promise<Approval> {
-    const { requestStore, approvalsConfig, live } = this.#options;
+    const { requestStore, approvalsConfig, liveWorkloads } = this.#options;
     const request = await requestStore.get(id);
     const missing = new NotFoundError(
       `There is no request ${id} that you may read`,
     );
     // After a restore of the database, only the workload may be left.
     const { cluster = '', namespace } = request ?? approvalsConfig;
-    if (!namespace || !isRequestId(id) || !live.hasCluster(cluster))
+    if (!namespace || !isRequestId(id) || !liveWorkloads.hasCluster(cluster))
       throw missing;
     const ref = { cluster, namespace, name: id, uid: request?.workloadUid };
     return this.#read(ref, request, caller).catch(error => {
@@ -92,7 +92,7 @@ export class ApprovalAnswers {
     seconds: number,
     caller: ReadOptions,
   ): Promise<Approval> {
-    const { clock, live } = this.#options;
+    const { clock, liveWorkloads } = this.#options;
     const end =
       clock.now().getTime() + Math.min(seconds, MAX_WAIT_SECONDS) * 1000;
     let approval = await this.getById(id, caller);
@@ -102,8 +102,8 @@ export class ApprovalAnswers {
       await new Promise<void>(resolve => clock.schedule(resolve, POLL_MS));
       if (caller.signal.aborted || this.#isStopping) break;
       // Every replica watches the workload, and an undecided request only changes with it.
-      const currentVersion = live.find(approval.workload)?.stored.metadata
-        .resourceVersion;
+      const currentVersion = liveWorkloads.find(approval.workload)?.stored
+        .metadata.resourceVersion;
       const isSame = currentVersion !== undefined && currentVersion === version;
       if (isSame && isUndecided(approval) && !hasResult(approval)) continue;
       version = currentVersion;
@@ -156,7 +156,7 @@ export class ApprovalAnswers {
     const { workloads, artifacts, portalUrl } = this.#options;
     const workload = await workloads.get({ ...ref, attempt: 1 }, caller);
     const { uid } = workload;
-    const { seen: snapshot, files } = await artifacts.read(
+    const { snapshot, files } = await artifacts.read(
       { ...ref, uid, attempt: 1 },
       caller,
     );
@@ -200,7 +200,7 @@ export class ApprovalAnswers {
     stoppedBy: string | undefined,
   ): string | undefined {
     const { stopRequest, stopping, stored } =
-      this.#options.live.find(workload) ?? {};
+      this.#options.liveWorkloads.find(workload) ?? {};
     const by = stopRequest?.attempt === 1 ? stopRequest.by : stoppedBy;
     if (by) return `Stopped by ${by}`;
     if (request?.deletedBy) return `Deleted by ${request.deletedBy}`;

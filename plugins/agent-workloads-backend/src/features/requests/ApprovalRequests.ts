@@ -57,7 +57,7 @@ import { getWebhookTarget } from './getWebhookTarget';
 interface Options extends LaunchOptions {
   callers: Pick<CallerResolver, 'assertPerson'>;
   auth: AuthService;
-  live: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
+  liveWorkloads: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
   requestStore: RequestStore;
   execution: Pick<ExecutionServices, 'registry'>;
   approvalsConfig: ApprovalsConfig;
@@ -261,11 +261,12 @@ export class ApprovalRequests {
     if (request.webhook)
       getWebhookTarget(request.webhook, approvalsConfig.webhooks);
     const { content, proposal } = buildRequestContent(request);
-    const reading = await resolveActionDescriptors(
+    const descriptorResult = await resolveActionDescriptors(
       proposal,
       execution.registry,
     );
-    if ('problem' in reading) throw new InputError(reading.problem);
+    if ('problem' in descriptorResult)
+      throw new InputError(descriptorResult.problem);
     const digest = computeDigest(content);
     const launch = await prepareLaunch(
       this.#options,
@@ -297,8 +298,8 @@ export class ApprovalRequests {
     ];
     const warnings = [
       ...launch.warnings,
-      ...(reading.warnings ?? []),
-      ...listUserWarnings(reading.uses),
+      ...(descriptorResult.warnings ?? []),
+      ...listUserWarnings(descriptorResult.uses),
     ];
     return { ...launch, problems, warnings, content };
   }
@@ -308,10 +309,11 @@ export class ApprovalRequests {
    * deadline.
    */
   async #checkApproverCount({ terms }: PreparedLaunch): Promise<Problem[]> {
-    const { absentApprovers } = this.#options;
-    let [check] = await absentApprovers.check([terms]);
-    if (check?.areTooFew) [check] = await absentApprovers.check([terms], true);
-    if (!check?.areTooFew) return [];
+    const { approverValidator } = this.#options;
+    let [check] = await approverValidator.check([terms]);
+    if (check?.hasTooFew)
+      [check] = await approverValidator.check([terms], true);
+    if (!check?.hasTooFew) return [];
     const message = `${check.problems.join('. ')}. Name more approvers`;
     return [{ code: 'NoApprover', field: 'approvers', message }];
   }

@@ -8,7 +8,7 @@ import type { RequestStore } from './RequestStore';
 
 interface Options {
   requestStore: RequestStore;
-  live: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
+  liveWorkloads: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
   approvalsConfig: Pick<ApprovalsConfig, 'maxOpenRequests'>;
   clock: Clock;
 }
@@ -70,15 +70,15 @@ export class OpenRequestLimiter {
   }
 
   async #isOpen(request: OpenRequest): Promise<boolean> {
-    const { live, clock } = this.#options;
+    const { liveWorkloads, clock } = this.#options;
     const { cluster, namespace, id: name, workloadUid: uid } = request;
-    if (!live.hasCluster(cluster)) return false;
+    if (!liveWorkloads.hasCluster(cluster)) return false;
     if (uid === undefined && !isAbandoned(request, clock.now())) return true;
     const ref = { cluster, namespace, name, uid };
     try {
-      const found = await live.read(ref);
+      const found = await liveWorkloads.read(ref);
       if (!found) {
-        live.assertMissing(ref);
+        liveWorkloads.assertMissing(ref);
         return false;
       }
       const { status, stopping, stored } = found;

@@ -12,7 +12,7 @@ import { WebhookDispatcher } from './WebhookDispatcher';
 export function requestsFeature(): Feature {
   return createFeature({
     deps: [
-      'absentApprovers',
+      'approverValidator',
       'actionsRegistry',
       'approvalsConfig',
       'artifacts',
@@ -23,7 +23,7 @@ export function requestsFeature(): Feature {
       'clusters',
       'db',
       'gateSeconds',
-      'live',
+      'liveWorkloads',
       'logger',
       'namespacePermissions',
       'execution',

@@ -46,12 +46,12 @@ beforeEach(async () => {
   knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
   requests = new RequestStore(knex);
-  const work = new ActionStore(knex, new FakeClock());
+  const actionStore = new ActionStore(knex, new FakeClock());
   api = await startApi({
     history: new InMemoryHistory(),
     db: knex,
     requests: {
-      execution: { work, registry: aBackstage().registry },
+      execution: { actionStore, registry: aBackstage().registry },
       approvalsConfig: approvalsSchema.parse({
         ...{
           cluster: 'embedded',

@@ -39,7 +39,7 @@ function answer({
   const gate = { state: 'Approved', outcome, terms, given: [], ...scene.gate };
   const resolution = { ...outcome, selection: serializeSelection(selection) };
   const action = { ...NEW, input: {}, idempotent: false };
-  const work = result ? [{ place: 0, action, state: result, by: ADAM }] : [];
+  const work = result ? [{ index: 0, action, state: result, by: ADAM }] : [];
   const [reason, message] = failure ?? [];
   const conditions = failure ? [{ reason, message }] : [];
   return toApprovalView({

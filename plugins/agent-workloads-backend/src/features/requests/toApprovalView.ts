@@ -90,14 +90,14 @@ export function toApprovalView({
   const early = toEarlyActionViews(dossier, { isEnded: hasRunEnded });
   const excluded = (approved?.actions ?? [])
     .filter(
-      ({ proposed, runs }) =>
-        !runs || selection?.excluded?.includes(proposed.id),
+      ({ proposed, effective }) =>
+        !effective || selection?.excluded?.includes(proposed.id),
     )
     .map(({ proposed }) => proposed.id);
   // Whoever reads only the message must not think that nothing happened.
   const ran = wasApproved
     ? describeResults(actions, isApproved)
-    : !isUndecided({ state }) && describeEarlyActions(dossier?.work);
+    : !isUndecided({ state }) && describeEarlyActions(dossier?.actionRecords);
   return {
     ...toAskedApproval(workload, portalUrl),
     title: workload.objective,
@@ -169,16 +169,19 @@ function toApprovedActionViews(
 ): Approval['actions'] {
   const isEnded = isFinalPhase(phase);
   // A run only completes after its actions, so a missing record was lost.
-  const isRecordLost = phase === 'Completed' || dossier?.work === undefined;
+  const isRecordLost =
+    phase === 'Completed' || dossier?.actionRecords === undefined;
   const unrecorded = isRecordLost ? 'perhapsDone' : 'notDone';
-  return (dossier?.actions ?? []).flatMap(({ proposed, runs }) => {
-    if (!runs) return [];
+  return (dossier?.actions ?? []).flatMap(({ proposed, effective }) => {
+    if (!effective) return [];
     const isEdited =
-      canonicalJson(runs.parameters ?? {}) !==
+      canonicalJson(effective.parameters ?? {}) !==
       canonicalJson(proposed.parameters ?? {});
-    if (runs.use === undefined) return { ...runs, isEdited };
-    const { schema: _schema, ...action } = runs;
-    const item = dossier?.work?.find(record => record.action.id === runs.id);
+    if (effective.use === undefined) return { ...effective, isEdited };
+    const { schema: _schema, ...action } = effective;
+    const item = dossier?.actionRecords?.find(
+      record => record.action.id === effective.id,
+    );
     const result: PortalResult = item
       ? toPortalResult(item, { isEnded })
       : { state: isEnded ? unrecorded : 'queued' };
@@ -190,8 +193,8 @@ function toEarlyActionViews(
   dossier: Dossier | undefined,
   run: { isEnded: boolean },
 ): Approval['actions'] {
-  return listStartedEarlyActions(dossier?.work).flatMap(item => {
-    const proposed = dossier?.actions[item.place]?.proposed;
+  return listStartedEarlyActions(dossier?.actionRecords).flatMap(item => {
+    const proposed = dossier?.actions[item.index]?.proposed;
     if (!proposed) return [];
     const { schema: _schema, ...action } = proposed;
     return { ...action, isEdited: false, result: toPortalResult(item, run) };

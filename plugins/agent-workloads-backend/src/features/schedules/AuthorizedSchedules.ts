@@ -48,7 +48,7 @@ interface Options {
   clusters: Clusters;
   namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
   callers: Pick<CallerResolver, 'resolve'>;
-  live: LiveWorkloads;
+  liveWorkloads: LiveWorkloads;
   sealer: Sealer;
   clock: Clock;
 }
@@ -130,7 +130,8 @@ export class AuthorizedSchedules {
 
   /** Finds out what the caller may see and do. */
   async #resolveContext(credentials: BackstageCredentials): Promise<Context> {
-    const { callers, namespacePermissions, live, clock } = this.#options;
+    const { callers, namespacePermissions, liveWorkloads, clock } =
+      this.#options;
     const [{ person, readable }, { visible, ...permissions }] =
       await Promise.all([
         callers.resolve(credentials, { readable: agentWorkloadReadPermission }),
@@ -146,9 +147,12 @@ export class AuthorizedSchedules {
       readable,
       visible,
       now,
-      titleOf: ref => live.getPipelineTitle(ref),
-      runsOf: indexRunsBySchedule(live.list.read(now).newestFirst, readable),
-      refusalsOf: entry =>
+      titleOf: ref => liveWorkloads.getPipelineTitle(ref),
+      getRuns: indexRunsBySchedule(
+        liveWorkloads.list.read(now).newestFirst,
+        readable,
+      ),
+      getRefusals: entry =>
         getScheduleDenials(entry, { isPerson, ...permissions }),
     };
   }

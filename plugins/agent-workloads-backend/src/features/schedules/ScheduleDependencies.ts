@@ -10,7 +10,7 @@ export interface ScheduleDependencies {
   store: ClusterStore;
   sealer: Sealer;
   settings: TermsSettings;
-  absentApprovers: Pick<ApproverValidator, 'check'>;
+  approverValidator: Pick<ApproverValidator, 'check'>;
   clock: Clock;
   logger: LoggerService;
 }

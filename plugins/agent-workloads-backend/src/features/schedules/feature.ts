@@ -2,7 +2,7 @@ import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { AuthorizedSchedules } from './AuthorizedSchedules';
 import { describeBrokenSchedules } from './describeBrokenSchedules';
 import { addScheduleRoutes } from './router';
-import { ScheduleControl } from './ScheduleControl';
+import { ScheduleWriter } from './ScheduleWriter';
 import { ScheduleController } from './ScheduleController';
 import { ScheduleRunner } from './ScheduleRunner';
 
@@ -10,11 +10,11 @@ import { ScheduleRunner } from './ScheduleRunner';
 export function schedulesFeature(): Feature {
   return createFeature({
     deps: [
-      'absentApprovers',
+      'approverValidator',
       'callers',
       'clock',
       'clusters',
-      'live',
+      'liveWorkloads',
       'logger',
       'namespacePermissions',
       'permissions',
@@ -28,7 +28,7 @@ export function schedulesFeature(): Feature {
           ...helpers,
           workloads: services.workloads,
           schedules: new AuthorizedSchedules(services),
-          scheduleControl: new ScheduleControl(services),
+          scheduleWriter: new ScheduleWriter(services),
           scheduleRunner: new ScheduleRunner(services),
         }),
       );

@@ -7,11 +7,11 @@ import type { LiveSchedule } from './LiveSchedule';
 
 /** Finds the workloads of a schedule that the caller may read, newest first. */
 export function indexRunsBySchedule(
-  workloads: ReadonlyArray<{ seen: LiveWorkload }>,
+  workloads: ReadonlyArray<{ source: LiveWorkload }>,
   readable: AllowedWorkloads,
 ): (schedule: Pick<LiveSchedule, 'resource'>) => readonly LiveWorkload[] {
   const bySchedule = new Map<string, LiveWorkload[]>();
-  for (const { seen: live } of workloads) {
+  for (const { source: live } of workloads) {
     const name = live.stored.metadata.labels?.[LABELS.schedule];
     if (name === undefined || getScheduledTime(name, live.stored) === undefined)
       continue;

@@ -49,7 +49,7 @@ function aCluster(overrides: Parameters<typeof aSchedule>[0] = {}) {
     clock,
     sealer: TEST_SEALER,
     settings: SETTINGS,
-    absentApprovers: { check: async () => [] },
+    approverValidator: { check: async () => [] },
     logger: SILENT_LOGGER,
   };
   const now = () => {

@@ -10,13 +10,13 @@ import {
 } from '../../core/api/rest/requestParams';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import type { AuthorizedSchedules } from './AuthorizedSchedules';
-import type { ScheduleControl } from './ScheduleControl';
+import type { ScheduleWriter } from './ScheduleWriter';
 import type { ScheduleRunner } from './ScheduleRunner';
 
 interface Options extends RouteHelpers {
   workloads: AuthorizedWorkloads;
   schedules: AuthorizedSchedules;
-  scheduleControl: ScheduleControl;
+  scheduleWriter: ScheduleWriter;
   scheduleRunner: ScheduleRunner;
 }
 
@@ -26,10 +26,10 @@ const PATH = '/schedules/:cluster/:namespace/:name';
 export function addScheduleRoutes(
   router: Router,
   {
-    change,
+    mutate,
     read,
     schedules,
-    scheduleControl,
+    scheduleWriter,
     scheduleRunner,
     workloads,
   }: Options,
@@ -43,7 +43,7 @@ export function addScheduleRoutes(
 
   router.post(
     '/schedules',
-    change(req => {
+    mutate(req => {
       const request: ScheduleRequest = req.body;
       const { cluster, namespace, name = '', pipeline } = request.launch;
       const key = req.get('Idempotency-Key');
@@ -52,7 +52,7 @@ export function addScheduleRoutes(
         meta: { cluster, namespace, name, pipeline: pipeline.name },
         act: async caller =>
           schedules.describe(
-            await scheduleControl.create(request, caller, key),
+            await scheduleWriter.create(request, caller, key),
             caller,
           ),
         status: 201,
@@ -67,11 +67,11 @@ export function addScheduleRoutes(
 
   router.patch(
     PATH,
-    change(req => ({
+    mutate(req => ({
       eventId: 'schedule-change',
       act: async caller =>
         schedules.describe(
-          await scheduleControl.update(
+          await scheduleWriter.update(
             parseObjectRefParams(req),
             req.body,
             caller,
@@ -83,7 +83,7 @@ export function addScheduleRoutes(
 
   router.post(
     `${PATH}/runs`,
-    change(req => ({
+    mutate(req => ({
       eventId: 'schedule-run',
       act: async caller => {
         const key = req.get('Idempotency-Key');
@@ -97,11 +97,11 @@ export function addScheduleRoutes(
 
   router.delete(
     PATH,
-    change(req => ({
+    mutate(req => ({
       eventId: 'schedule-delete',
       act: caller => {
         const { uid } = getValidatedQuery<{ uid: string }>(req);
-        return scheduleControl.delete(parseObjectRefParams(req), uid, caller);
+        return scheduleWriter.delete(parseObjectRefParams(req), uid, caller);
       },
     })),
   );

@@ -22,8 +22,8 @@ export interface ScheduleContext {
   now: Date;
   titleOf: PipelineTitleLookup;
   /** The workloads of a schedule that the caller may read, newest first. */
-  runsOf(schedule: LiveSchedule): readonly LiveWorkload[];
-  refusalsOf(schedule: LiveSchedule): ScheduleView['refusals'];
+  getRuns(schedule: LiveSchedule): readonly LiveWorkload[];
+  getRefusals(schedule: LiveSchedule): ScheduleView['refusals'];
 }
 
 /** A schedule as a row of a list. */
@@ -36,7 +36,7 @@ export function toScheduleSummary(
   const { objective, pipeline, isClusterWide } =
     summarizeWorkloadTemplate(schedule);
   const title = context.titleOf({ ...resource, pipeline });
-  const runs = context.runsOf(live);
+  const runs = context.getRuns(live);
   const [last] = runs;
   const timingProblem = findTimingProblem(spec);
   const problem =
@@ -69,7 +69,7 @@ export function toScheduleSummary(
     }),
     running: runs.filter(({ stored }) => isRunning(stored)).length,
     ...(problem !== undefined && { problem }),
-    refusals: context.refusalsOf(live),
+    refusals: context.getRefusals(live),
   };
 }
 

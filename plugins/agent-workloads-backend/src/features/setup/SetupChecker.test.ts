@@ -20,7 +20,7 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
   const store = new InMemoryClusterStore({ namespaces });
   store.put(anEnvironment());
   const list = jest.fn().mockResolvedValue([]);
-  const ask = jest.fn().mockResolvedValue({
+  const apiFetch = jest.fn().mockResolvedValue({
     status: 200,
     body: { status: { allowed: true, userInfo: { username: 'portal' } } },
   });
@@ -28,16 +28,16 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
     execution: {
       registry: { pluginSources: ['agent-workloads', 'scaffolder'] },
     },
-    clusters: [{ store, ask, provisioner: objects }],
+    clusters: [{ store, apiFetch, provisioner: objects }],
     artifactStores: { forNamespace: () => ({ list, read: jest.fn() }) },
     policyHealth: {
       read: async () => ({ engine: 'built-in', healthy: true }),
     },
-    absentApprovers: {
+    approverValidator: {
       check: async () => [
         {
           problems: ['group:default/gone is not in the catalog'],
-          anybody: true,
+          canBeApproved: true,
         },
       ],
     },
@@ -45,7 +45,7 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
     approvalsConfig: { isOAuthEnabled: true },
     unknownKeys: ['default'],
   });
-  return { setup, store, ask, list };
+  return { setup, store, ask: apiFetch, list };
 }
 
 it('names what does not work', async () => {

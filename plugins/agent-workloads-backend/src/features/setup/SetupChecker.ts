@@ -28,13 +28,13 @@ import { checkCluster } from './checkCluster';
 import { checkOAuthClaim, type OAuthSettings } from './checkOAuthClaim';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
 
-type SetupCluster = Pick<Cluster, 'store' | 'ask' | 'provisioner'>;
+type SetupCluster = Pick<Cluster, 'store' | 'apiFetch' | 'provisioner'>;
 
 interface Options {
   clusters: readonly SetupCluster[];
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
   policyHealth: Pick<PolicyHealth, 'read'>;
-  absentApprovers: Pick<ApproverValidator, 'check'>;
+  approverValidator: Pick<ApproverValidator, 'check'>;
   settings: { defaultApprovers: readonly string[] };
   execution: { registry: { pluginSources: readonly string[] } };
   approvalsConfig: OAuthSettings;
@@ -115,10 +115,10 @@ export class SetupChecker {
   }
 
   async #checkBackend(): Promise<SetupLine[]> {
-    const { policyHealth, absentApprovers, settings } = this.#options;
+    const { policyHealth, approverValidator, settings } = this.#options;
     const policy = await policyHealth.read();
     const approvers = [...settings.defaultApprovers];
-    const [check] = await absentApprovers.check([{ approvers }]);
+    const [check] = await approverValidator.check([{ approvers }]);
     const problems = check?.problems ?? [];
     return [
       {
@@ -153,14 +153,14 @@ export class SetupChecker {
   }
 
   async #checkCluster(cluster: SetupCluster): Promise<SetupLine[]> {
-    const { store, ask } = cluster;
+    const { store, apiFetch } = cluster;
     const what = 'The cluster answers';
-    if (!ask || store.problem)
+    if (!apiFetch || store.problem)
       return [{ what, healthy: false, reason: store.problem }];
     try {
       const { namespaces, watchesAll } = store;
       const { problems } = await checkCluster({
-        ask,
+        apiFetch,
         kubectl: 'kubectl',
         namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
       });

@@ -10,7 +10,7 @@ function aCluster(
   ...answers: Array<[RegExp, Awaited<ReturnType<ApiServerFetch>>]>
 ) {
   const asked: Array<{ method: string; path: string }> = [];
-  const ask: ApiServerFetch = async (method, path, body) => {
+  const apiFetch: ApiServerFetch = async (method, path, body) => {
     asked.push({ method, path });
     const found = answers.find(([pattern]) =>
       pattern.test(`${method} ${path} ${JSON.stringify(body ?? '')}`),
@@ -27,12 +27,12 @@ function aCluster(
       return { status: 200, body: { items: [{ data: { bucket: 'b' } }] } };
     return OK;
   };
-  return { asked, ask };
+  return { asked, apiFetch };
 }
 
-const check = (cluster: { ask: ApiServerFetch }, options = {}) =>
+const check = (cluster: { apiFetch: ApiServerFetch }, options = {}) =>
   checkCluster({
-    ask: cluster.ask,
+    apiFetch: cluster.apiFetch,
     kubectl,
     namespaces: ['team-a'],
     ...options,

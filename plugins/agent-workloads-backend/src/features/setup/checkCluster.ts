@@ -7,7 +7,7 @@ import { checkCrds } from './checkCrds';
 import { checkRbac, chooseNamespaces } from './checkRbac';
 
 interface Options {
-  ask: ApiServerFetch;
+  apiFetch: ApiServerFetch;
   /** The command in the suggested repairs. */
   kubectl: string;
   /** Empty means all. */
@@ -31,8 +31,8 @@ export interface ClusterCheck {
  * missing object or permission, it names the command that fixes it.
  */
 export async function checkCluster(options: Options): Promise<ClusterCheck> {
-  const { ask, kubectl, contextNamespace } = options;
-  const review = await ask(
+  const { apiFetch, kubectl, contextNamespace } = options;
+  const review = await apiFetch(
     'POST',
     '/apis/authentication.k8s.io/v1/selfsubjectreviews',
     {},
@@ -50,11 +50,11 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
     };
   const user = review.body?.status?.userInfo?.username ?? 'your account';
   const namespaces = await chooseNamespaces(
-    ask,
+    apiFetch,
     options.namespaces,
     contextNamespace,
   );
-  const context = { ask, kubectl, user, namespaces };
+  const context = { apiFetch, kubectl, user, namespaces };
   let problems = await checkCrds(context);
   if (problems.length === 0) problems = await checkRbac(context);
   if (problems.length === 0) problems = await checkAdmission(context);
@@ -64,11 +64,11 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
 
 /** Checks that the admission policies accept this account as the backend's service account. */
 async function checkAdmission({
-  ask,
+  apiFetch,
   user,
   namespaces,
 }: Options & { user: string }): Promise<SetupProblem[]> {
-  const { status, body } = await ask(
+  const { status, body } = await apiFetch(
     'POST',
     `/apis/agent-workloads.io/v1alpha1/namespaces/${
       namespaces[0] ?? 'default'
@@ -101,7 +101,7 @@ async function checkAdmission({
 
 /** A namespace without a pipeline or parameters is no error, because it may become an environment later. */
 async function findEnvironments({
-  ask,
+  apiFetch,
   kubectl,
   namespaces,
 }: Options): Promise<Pick<ClusterCheck, 'environment' | 'notes'>> {
@@ -110,7 +110,7 @@ async function findEnvironments({
   const notes: SetupProblem[] = [];
   for (const namespace of namespaces.length > 0 ? namespaces : ['']) {
     const namespacePath = namespace && `/namespaces/${namespace}`;
-    const { body } = await ask(
+    const { body } = await apiFetch(
       'GET',
       `/api/v1${namespacePath}/configmaps?${selector}`,
     );

@@ -42,14 +42,14 @@ function loadBundledSchema(): Schema {
 
 /** Reports the CRDs that are missing or outdated in the cluster. */
 export async function checkCrds(options: {
-  ask: ApiServerFetch;
+  apiFetch: ApiServerFetch;
   kubectl: string;
 }): Promise<SetupProblem[]> {
-  const { ask, kubectl } = options;
+  const { apiFetch, kubectl } = options;
   const [argo, workloads, openapi] = await Promise.all([
-    ask('GET', '/apis/argoproj.io/v1alpha1'),
-    ask('GET', '/apis/agent-workloads.io/v1alpha1'),
-    ask('GET', '/openapi/v3/apis/agent-workloads.io/v1alpha1'),
+    apiFetch('GET', '/apis/argoproj.io/v1alpha1'),
+    apiFetch('GET', '/apis/agent-workloads.io/v1alpha1'),
+    apiFetch('GET', '/openapi/v3/apis/agent-workloads.io/v1alpha1'),
   ]);
   const problems: SetupProblem[] = [];
   if (argo.status !== 200)

@@ -16,15 +16,19 @@ interface ResourceAttributes {
 
 /** Returns the permissions that the account lacks in a namespace. An empty namespace means the whole cluster. */
 async function findMissingPermissions(
-  ask: ApiServerFetch,
+  apiFetch: ApiServerFetch,
   permissions: readonly ResourceAttributes[],
   namespace: string,
 ): Promise<ResourceAttributes[]> {
   const answers = await Promise.all(
     permissions.map(permission =>
-      ask('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
-        spec: { resourceAttributes: { namespace, ...permission } },
-      }),
+      apiFetch(
+        'POST',
+        '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+        {
+          spec: { resourceAttributes: { namespace, ...permission } },
+        },
+      ),
     ),
   );
   // The embedded cluster does not implement access reviews, and allows the backend everything.
@@ -35,13 +39,13 @@ async function findMissingPermissions(
 
 /** All namespaces if the account has cluster-wide permissions, otherwise the namespace of the context. */
 export async function chooseNamespaces(
-  ask: ApiServerFetch,
+  apiFetch: ApiServerFetch,
   namespaces: readonly string[],
   contextNamespace = 'default',
 ): Promise<readonly string[]> {
   if (namespaces.length > 0) return namespaces;
   const missing = await findMissingPermissions(
-    ask,
+    apiFetch,
     PORTAL_RIGHTS.environment,
     '',
   );
@@ -50,12 +54,12 @@ export async function chooseNamespaces(
 
 /** Reports the permissions that the backend's account lacks, with the binding that grants them. */
 export async function checkRbac(options: {
-  ask: ApiServerFetch;
+  apiFetch: ApiServerFetch;
   kubectl: string;
   user: string;
   namespaces: readonly string[];
 }): Promise<SetupProblem[]> {
-  const { ask, kubectl, user, namespaces } = options;
+  const { apiFetch, kubectl, user, namespaces } = options;
   const subject = formatSubjectFlag(user);
   const role = '--clusterrole=agent-workloads-portal-environment';
   const scopes = [
@@ -82,7 +86,7 @@ export async function checkRbac(options: {
   ];
   const problems: SetupProblem[] = [];
   for (const { where, namespace, rights, cure } of scopes) {
-    const missing = await findMissingPermissions(ask, rights, namespace);
+    const missing = await findMissingPermissions(apiFetch, rights, namespace);
     const hasNone = missing.length === rights.length && rights.length > 1;
     if (missing.length > 0)
       problems.push({

@@ -5,7 +5,7 @@ import { SetupChecker } from './SetupChecker';
 export function setupFeature(unknownKeys: readonly string[]): Feature {
   return createFeature({
     deps: [
-      'absentApprovers',
+      'approverValidator',
       'approvalsConfig',
       'artifactStores',
       'connections',

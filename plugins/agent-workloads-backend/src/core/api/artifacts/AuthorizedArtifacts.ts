@@ -67,8 +67,8 @@ interface Options {
   workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
   permissions: Pick<WorkloadPermissions, 'authorize'>;
   /** The S3 store of an environment. Undefined if none is configured. */
-  storeOf(ref: WorkloadRef): ArtifactStore | undefined;
-  execution: Pick<ExecutionServices, 'requests' | 'work'>;
+  getArtifactStore(ref: WorkloadRef): ArtifactStore | undefined;
+  execution: Pick<ExecutionServices, 'requests' | 'actionStore'>;
   clock: Clock;
 }
 
@@ -168,10 +168,10 @@ export class AuthorizedArtifacts {
   async read(
     ref: AttemptRef,
     { credentials, signal }: ReadOptions,
-  ): Promise<{ seen: AttemptSnapshot; files: RunFiles }> {
+  ): Promise<{ snapshot: AttemptSnapshot; files: RunFiles }> {
     const attempt = await this.getReadableAttempt(ref, credentials);
     return {
-      seen: attempt,
+      snapshot: attempt,
       files: this.getRunFiles(attempt, signal, this.#cache),
     };
   }
@@ -196,11 +196,11 @@ export class AuthorizedArtifacts {
       ...(cache && {
         // Other callers may share this read, so it must not abort with this one.
         signal: AbortSignal.timeout(TIMEOUT_MS),
-        recall: <T>(key: string, read: () => Promise<T>) =>
+        readCached: <T>(key: string, read: () => Promise<T>) =>
           cache.get(key, toCacheOptions(attempt), read),
       }),
     };
-    return new RunFiles(this.#options.storeOf(resource), run, options);
+    return new RunFiles(this.#options.getArtifactStore(resource), run, options);
   }
 
   /** An attempt whose files the caller may read. */

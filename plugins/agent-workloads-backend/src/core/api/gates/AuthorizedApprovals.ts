@@ -69,7 +69,7 @@ import {
 const MAX_TRIES = 6;
 
 interface Options {
-  live: Pick<LiveWorkloads, 'readUncached'>;
+  liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   clock: Clock;
   members: Pick<GroupMembership, 'getOwnershipRefs'>;
@@ -124,7 +124,8 @@ export class AuthorizedApprovals {
     }: DecisionRequest & { idempotencyKey: string },
     options: CallOptions,
   ): Promise<GateDecision> {
-    const { live, callers, clock, approverCredentials } = this.#options;
+    const { liveWorkloads, callers, clock, approverCredentials } =
+      this.#options;
     const caller = await callers.resolve(options.credentials, PERMISSIONS, {
       fresh: true,
     });
@@ -137,7 +138,7 @@ export class AuthorizedApprovals {
     assertInteractive(person, 'decide at a gate');
     checkComment(request);
     for (let tries = 1; ; tries += 1) {
-      const workload = await live.readUncached(ref, caller);
+      const workload = await liveWorkloads.readUncached(ref, caller);
       const gate = getTrustedGate(workload, ref);
       const id = computeDecisionId(person.userEntityRef, gate, idempotencyKey);
       const recorded = gate.decisions?.find(decision => decision.id === id);
@@ -236,14 +237,15 @@ export class AuthorizedApprovals {
     assertCanReadArtifacts(options.caller.artifacts, workload.resource);
     const attempt = await attempts.getLive(workload, gate.attempt);
     const files = attempt && artifacts.getRunFiles(attempt, options.signal);
-    const { proposal, uses, work } = (await files?.loadDossier(gate)) ?? {};
+    const { proposal, descriptors, actionRecords } =
+      (await files?.loadDossier(gate)) ?? {};
     if (!proposal && (await files?.isRequestLost()))
       throw new NotFoundError(REQUEST_LOST_MESSAGE);
     if (!proposal)
       throw new NotFoundError(
         `The proposal of attempt ${gate.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
       );
-    assertEarlyActionsUnchanged(work, selection);
+    assertEarlyActionsUnchanged(actionRecords, selection);
     // Whoever sends a proposal back need not answer its questions.
     const questions = proposal.questions?.filter(
       ({ id }) =>
@@ -252,11 +254,11 @@ export class AuthorizedApprovals {
     const verdicts = gate.policy?.actionVerdicts;
     const problem =
       findSelectionProblem({ ...proposal, questions }, verdicts, selection) ??
-      (uses && findEditProblem(proposal, uses, selection));
+      (descriptors && findEditProblem(proposal, descriptors, selection));
     if (problem) {
       throw new InputError(problem);
     }
-    return uses !== undefined;
+    return descriptors !== undefined;
   }
 }
 

@@ -23,9 +23,9 @@ import type { ApproverCredentials } from '../../execution/ApproverCredentials';
 import { toGateKey } from '../../storage/ActionStore';
 
 interface Options {
-  live: Pick<LiveWorkloads, 'readUncached'>;
+  liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
-  execution: Pick<ExecutionServices, 'work'>;
+  execution: Pick<ExecutionServices, 'actionStore'>;
   approverCredentials: ApproverCredentials;
 }
 
@@ -58,7 +58,8 @@ export class AuthorizedContinuations {
     ref: GateRef,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
-    const { live, callers, execution, approverCredentials } = this.#options;
+    const { liveWorkloads, callers, execution, approverCredentials } =
+      this.#options;
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS, {
       fresh: true,
     });
@@ -70,7 +71,7 @@ export class AuthorizedContinuations {
         `${peopleOnlyMessage}. ${actor} may not do it for ${user}`,
       );
     assertInteractive(person, 'continue');
-    const workload = await live.readUncached(ref, caller);
+    const workload = await liveWorkloads.readUncached(ref, caller);
     const gate = workload
       .gates()
       .find(({ trusted }) => trusted?.nodeId === ref.nodeId)?.trusted;
@@ -90,7 +91,7 @@ export class AuthorizedContinuations {
     const key = toGateKey(gate);
     // Store the credentials afterwards, so that a second caller does not replace those already in
     // use.
-    const changed = await execution.work.continue(key, user);
+    const changed = await execution.actionStore.continue(key, user);
     if (changed) approverCredentials.set(key, { user, credentials });
     return {
       changed,

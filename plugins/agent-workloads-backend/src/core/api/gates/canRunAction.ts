@@ -35,13 +35,13 @@ export function canRunAction(
  * stopped.
  */
 export async function canRunActionNow(
-  live: Pick<LiveWorkloads, 'readUncached'>,
+  liveWorkloads: Pick<LiveWorkloads, 'readUncached'>,
   { workloadUid: uid, early, ...gateRef }: ActionStartRequest,
 ): Promise<boolean> {
   const readable = { includes: () => true };
   try {
     return canRunAction(
-      await live.readUncached({ ...gateRef, uid }, { readable }),
+      await liveWorkloads.readUncached({ ...gateRef, uid }, { readable }),
       gateRef,
       early,
     );

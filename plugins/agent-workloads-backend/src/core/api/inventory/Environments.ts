@@ -4,7 +4,7 @@ import {
   type EnvironmentView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore, ConfigMap } from '../../kube/ClusterStore';
-import type { NamespaceRef, NamespaceView } from '../permissions';
+import type { NamespaceRef, NamespaceAccess } from '../permissions';
 import type { Clusters } from '../../kube/Clusters';
 import { readCatalogMetadata } from './readCatalogMetadata';
 
@@ -12,7 +12,7 @@ import { readCatalogMetadata } from './readCatalogMetadata';
 export function listEnvironments(
   clusters: Clusters,
   where: { cluster?: string },
-  { visible, launchable }: NamespaceView,
+  { visible, launchable }: NamespaceAccess,
 ): EnvironmentView[] {
   return [...clusters.values()]
     .filter(({ name }) => where.cluster === undefined || name === where.cluster)

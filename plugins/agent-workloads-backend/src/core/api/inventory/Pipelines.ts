@@ -28,7 +28,7 @@ import {
   type TermsSettings,
 } from '../../domain/gate/terms';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import type { NamespaceView } from '../permissions';
+import type { NamespaceAccess } from '../permissions';
 import { readCatalogMetadata } from './readCatalogMetadata';
 import type { Clusters } from '../../kube/Clusters';
 import { readParameterTypes } from './readParameterTypes';
@@ -54,7 +54,7 @@ interface LaunchDefaults {
 export function listPipelines(
   clusters: Clusters,
   where: { cluster?: string; namespace?: string },
-  { visible, launchable, ...defaults }: NamespaceView & LaunchDefaults,
+  { visible, launchable, ...defaults }: NamespaceAccess & LaunchDefaults,
 ): PipelineView[] {
   return [...clusters.values()]
     .filter(({ name }) => where.cluster === undefined || name === where.cluster)

@@ -37,7 +37,7 @@ export interface AllowedNamespaces {
 }
 
 /** The namespaces that a caller may see, and those in which they may launch. */
-export interface NamespaceView {
+export interface NamespaceAccess {
   visible: AllowedNamespaces;
   launchable: AllowedNamespaces;
 }
@@ -89,7 +89,7 @@ export class NamespacePermissions {
     return (await this.authorize(credentials, permission)).visible;
   }
 
-  getView(credentials: BackstageCredentials): Promise<NamespaceView> {
+  getView(credentials: BackstageCredentials): Promise<NamespaceAccess> {
     return this.authorize(credentials, {
       visible: agentWorkloadEnvironmentReadPermission,
       launchable: agentWorkloadCreatePermission,

@@ -201,7 +201,7 @@ async function play(given: Scenario, seen: Set<string>, isStrict = false) {
       else if (step.type === 'crash')
         // The backend dies after an action has run, and before it has recorded that.
         jest
-          .spyOn(portal.ports.execution.work, 'recordResult')
+          .spyOn(portal.ports.execution.actionStore, 'recordResult')
           .mockRejectedValueOnce(new Error('crashed'));
       else if (step.type === 'askAgain') {
         await run.stop();

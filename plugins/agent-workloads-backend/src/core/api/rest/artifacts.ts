@@ -3,7 +3,7 @@ import { NotFoundError } from '@backstage/errors';
 import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
 import type { CoreRouteOptions } from './CoreRouteOptions';
 import type { HttpCaller } from './handlers';
-import { DownloadLimiter } from './Readers';
+import { DownloadLimiter } from './DownloadLimiter';
 import { parseAttemptParams, getValidatedQuery } from './requestParams';
 import { sendFile } from './sendFile';
 
@@ -11,7 +11,7 @@ const ATTEMPT_PATH = '/workloads/:cluster/:namespace/:name/attempts/:attempt';
 
 export function addArtifactRoutes(
   router: Router,
-  { artifacts, openRecorded, read }: CoreRouteOptions,
+  { artifacts, openAudited, read }: CoreRouteOptions,
 ): void {
   const limiter = new DownloadLimiter();
   const readFiles = (handler: (req: Request, caller: HttpCaller) => unknown) =>
@@ -31,8 +31,8 @@ export function addArtifactRoutes(
     `${ATTEMPT_PATH}/proposals/:digest`,
     readFiles(async (req, caller) => {
       const ref = parseAttemptParams(req);
-      const { seen, files } = await artifacts.read(ref, caller);
-      const found = seen
+      const { snapshot, files } = await artifacts.read(ref, caller);
+      const found = snapshot
         .gates()
         .find(({ gate }) => gate.proposalDigest === req.params.digest);
       const proposal = found && (await files.readVerifiedProposal(found.gate));
@@ -73,7 +73,7 @@ export function addArtifactRoutes(
         eventId: 'artifact-read',
         meta: { ...ref, file: file ?? '' },
       };
-      const opened = await openRecorded([req, res], event, caller => {
+      const opened = await openAudited([req, res], event, caller => {
         limiter.acquire(caller.credentials, res);
         return artifacts.open(ref, { ...caller, range: req.get('Range') });
       });

@@ -17,11 +17,11 @@ const resultMeta = ({ changed }: RequestResult) => ({ changed });
 /** Runs workloads again, stops and deletes them. */
 export function addControlRoutes(
   router: Router,
-  { change, control }: CoreRouteOptions,
+  { mutate, control }: CoreRouteOptions,
 ): void {
   router.post(
     `${PATH}/run-again`,
-    change(req => {
+    mutate(req => {
       const body: RunAgainRequest = req.body;
       return {
         eventId: 'workload-run-again',
@@ -34,7 +34,7 @@ export function addControlRoutes(
 
   router.post(
     `${PATH}/stop`,
-    change(req => {
+    mutate(req => {
       const body: StopRunRequest = req.body;
       return {
         eventId: 'workload-stop',
@@ -47,7 +47,7 @@ export function addControlRoutes(
 
   router.delete(
     PATH,
-    change(req => ({
+    mutate(req => ({
       eventId: 'workload-delete',
       act: caller => {
         const { uid } = getValidatedQuery<{ uid: string }>(req);

@@ -355,7 +355,7 @@ describe('POST …/gates/{nodeId}/decisions', () => {
   });
 
   it("takes no gate's seal at another workload", async () => {
-    put(aGate({ place: { ...TEST_PLACE, workloadUid: 'another' } }));
+    put(aGate({ scope: { ...TEST_PLACE, workloadUid: 'another' } }));
     expect((await decide()).status).toBe(409);
   });
 

@@ -16,13 +16,13 @@ import {
 } from '../../domain/actions/actionRecords';
 import { toDecisionView } from '../workloads/toGateView';
 import type { CoreRouteOptions } from './CoreRouteOptions';
-import { DownloadLimiter } from './Readers';
+import { DownloadLimiter } from './DownloadLimiter';
 import { parseAttemptParams, parseWorkloadParams } from './requestParams';
 
 /** Routes to read gates and to submit decisions. */
 export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
   const { approvals, artifacts, continuations, workloads } = routes;
-  const { gateEvaluations, change, objections, read } = routes;
+  const { gateEvaluations, mutate, objections, read } = routes;
   const limiter = new DownloadLimiter();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
@@ -30,8 +30,8 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
       limiter.acquire(caller.credentials, res);
       const { nodeId } = req.params;
       const ref = parseAttemptParams(req);
-      const { seen, files } = await artifacts.read(ref, caller);
-      const found = seen.gates().find(({ gate }) => gate.nodeId === nodeId);
+      const { snapshot, files } = await artifacts.read(ref, caller);
+      const found = snapshot.gates().find(({ gate }) => gate.nodeId === nodeId);
       const { gateHistory, phase, pipeline } = await workloads.get(ref, caller);
       const gate = gateHistory.find(view => view.nodeId === nodeId);
       if (!found || !gate)
@@ -42,9 +42,10 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
       const isEnded = isFinalPhase(phase);
       const mayContinue =
         !isEnded &&
-        findCurrentAction(dossier.work?.filter(item => !item.otherGate) ?? [])
-          ?.state === 'waiting' &&
-        (await continuations.mayContinue(seen.resource, found, caller));
+        findCurrentAction(
+          dossier.actionRecords?.filter(item => !item.otherGate) ?? [],
+        )?.state === 'waiting' &&
+        (await continuations.mayContinue(snapshot.resource, found, caller));
       const objected = await objections.list(
         { ...ref, pipeline: pipeline.name },
         dossier,
@@ -60,7 +61,7 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
 
   router.post(
     '/workloads/:cluster/:namespace/:name/gates/:nodeId/decisions',
-    change(req => {
+    mutate(req => {
       const { nodeId = '' } = req.params;
       const gate = { ...parseWorkloadParams(req), nodeId };
       const body: DecisionRequest = req.body;
@@ -86,7 +87,7 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
 
   router.post(
     '/workloads/:cluster/:namespace/:name/gates/:nodeId/continuations',
-    change(req => {
+    mutate(req => {
       const gate = {
         ...parseWorkloadParams(req),
         nodeId: req.params.nodeId ?? '',
@@ -120,14 +121,14 @@ function toDossierContent(
     ...(dossier.warnings && { warnings: [...dossier.warnings] }),
     questions,
     actions: actions.map(
-      ({ proposed, verdict, reason, before, runs }, index) => ({
+      ({ proposed, verdict, reason, before, effective }, index) => ({
         proposed,
         ...toBackendActionView(proposed, index, dossier, run),
         ...(verdict && { verdict }),
         ...(reason && { reason }),
         ...(before && { before }),
         ...(objections[index] && { objection: objections[index] }),
-        ...(runs && { runs }),
+        ...(effective && { runs: effective }),
       }),
     ),
   };
@@ -136,12 +137,12 @@ function toDossierContent(
 function toBackendActionView(
   action: ProposedAction,
   index: number,
-  { uses = {}, work = [], otherGates = [] }: Dossier,
+  { descriptors = {}, actionRecords = [], otherGates = [] }: Dossier,
   run: { isEnded: boolean },
 ): { portal?: PortalAction } {
-  const descriptor = findActionDescriptor(action, uses);
+  const descriptor = findActionDescriptor(action, descriptors);
   if (!descriptor) return {};
-  const item = work.find(entry => entry.action.id === action.id);
+  const item = actionRecords.find(entry => entry.action.id === action.id);
   const sharingGates = otherGates.filter(({ indexes }) => indexes.has(index));
   return {
     portal: {

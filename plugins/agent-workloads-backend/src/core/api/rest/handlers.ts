@@ -77,7 +77,7 @@ export function createHandlers({
         res.json(await handler(req, await authenticateUser(req, res)));
       },
     /** Opens a resource for a user or a service, and audits the read. */
-    openRecorded: <T>(
+    openAudited: <T>(
       [req, res]: [Request, Response],
       event: { eventId: string; meta: JsonObject },
       open: (caller: HttpCaller) => Promise<T>,
@@ -87,7 +87,7 @@ export function createHandlers({
         { ...event, severityLevel: 'low', request: req },
         async () => open(await authenticate(req, res)),
       ),
-    change:
+    mutate:
       <T>(describe: (req: Request) => AuditedMutation<T>): Handler =>
       async (req, res) => {
         const {

@@ -23,10 +23,10 @@ const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 async function start() {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const cases = new GateEvaluationStore(knex);
+  const gateEvaluations = new GateEvaluationStore(knex);
   const history = new InMemoryHistory();
   const started = await startApi({ history, db: knex });
-  return { ...started, cases };
+  return { ...started, gateEvaluations };
 }
 let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {
@@ -46,7 +46,7 @@ function ended(
   outcome: GateEvaluation['outcome'] = 'Approved',
   pipeline = 'refunds',
 ) {
-  return api.cases.add(
+  return api.gateEvaluations.add(
     api.store.clusterUid,
     { namespace: 'demo', pipeline },
     {

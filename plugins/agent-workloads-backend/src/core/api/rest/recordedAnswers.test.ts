@@ -122,8 +122,8 @@ function named<T>(value: T, name: string): T {
 async function start() {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const cases = new GateEvaluationStore(knex);
-  const changes = new PolicyChangeStore(knex);
+  const gateEvaluations = new GateEvaluationStore(knex);
+  const policyChanges = new PolicyChangeStore(knex);
   const platform = {
     engine: 'built-in',
     evaluate: async () => ({ verdict: 'review' as const, reasons: [] }),
@@ -133,8 +133,11 @@ async function start() {
     history,
     settings: { defaultApprovers: ['group:default/approvers'] },
     policies: {
-      ...{ cases, changes, rego, platform },
-      leftOvers: new OrphanedPolicies({ cases, changes }),
+      ...{ gateEvaluations, policyChanges, rego, platform },
+      orphanedPolicies: new OrphanedPolicies({
+        gateEvaluations,
+        policyChanges,
+      }),
     },
     db: knex,
   });
@@ -142,7 +145,7 @@ async function start() {
   store.namespaces = [NAMESPACE];
   store.templates.receive(aTemplate(), true);
   store.environments.receive(anEnvironment(), true);
-  return { ...api, history, cases };
+  return { ...api, history, gateEvaluations };
 }
 type Api = Awaited<ReturnType<typeof start>>;
 
@@ -263,13 +266,13 @@ function addRun(
 
 /** The gate of a run, about the proposal. The policy leaves the decision to people. */
 function gateOf({ store }: Api, name: string, attempt: number) {
-  const place = {
+  const scope = {
     clusterUid: store.clusterUid,
     namespace: NAMESPACE,
     workloadUid: `uid-${name}`,
   };
   const gate = aGate({
-    place,
+    scope,
     nodeId: `${name}-1-gate`,
     workflowUid: `run-${name}`,
     attempt,
@@ -288,16 +291,16 @@ function gateOf({ store }: Api, name: string, attempt: number) {
       ],
     },
   });
-  return { place, gate };
+  return { place: scope, gate };
 }
 
 /** The gate after grace approved it. */
 function approvedGate(api: Api, name: string, attempt: number): WorkloadGate {
-  const { place, gate } = gateOf(api, name, attempt);
+  const { place: scope, gate } = gateOf(api, name, attempt);
   const comment = 'Both were in the shop today.';
   const by = ['user:default/grace'];
   const at = '2026-11-23T12:07:30Z';
-  const resolution = new WorkloadSeals(TEST_SEALER, place).sealResolution(
+  const resolution = new WorkloadSeals(TEST_SEALER, scope).sealResolution(
     gate,
     { state: 'Approved', by, comment, at },
   );
@@ -307,7 +310,7 @@ function approvedGate(api: Api, name: string, attempt: number): WorkloadGate {
     reason: formatResolution(resolution),
     resolvedAt: at,
     resolution,
-    decisions: [aDecision(gate, { place, comment, at })],
+    decisions: [aDecision(gate, { scope, comment, at })],
   };
 }
 
@@ -322,7 +325,11 @@ function addRuns(api: Api): void {
   });
 }
 
-async function addPast({ store, history, cases }: Api): Promise<void> {
+async function addPast({
+  store,
+  history,
+  gateEvaluations,
+}: Api): Promise<void> {
   await history.upsert({
     ...named(anArchivedAttempt(store), DONE),
     workloadUid: `uid-${DONE}`,
@@ -330,7 +337,7 @@ async function addPast({ store, history, cases }: Api): Promise<void> {
     phase: 'Failed',
     nodes: [],
   });
-  await cases.add(
+  await gateEvaluations.add(
     store.clusterUid,
     { namespace: NAMESPACE, pipeline: 'visual-analysis-template' },
     {

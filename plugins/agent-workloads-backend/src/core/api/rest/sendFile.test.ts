@@ -29,7 +29,7 @@ it('leaves a reader who takes nothing', async () => {
         length: Number.MAX_SAFE_INTEGER,
         body,
       },
-      { download: true, patienceMs: 100 },
+      { download: true, idleTimeoutMs: 100 },
     ),
   );
   server = createServer(app).listen(0, '127.0.0.1');

@@ -9,9 +9,9 @@ const IDLE_TIMEOUT_MS = 30_000;
 export async function sendFile(
   res: Response,
   file: OpenFile,
-  options: { download: boolean; patienceMs?: number },
+  options: { download: boolean; idleTimeoutMs?: number },
 ): Promise<void> {
-  const { download, patienceMs = IDLE_TIMEOUT_MS } = options;
+  const { download, idleTimeoutMs = IDLE_TIMEOUT_MS } = options;
   const { serving, range, length, body } = file;
   const disposition = download || serving.attachment ? 'attachment' : 'inline';
   res.status(range ? 206 : 200).set({
@@ -29,7 +29,7 @@ export async function sendFile(
     }),
   });
   // On a timeout, Node closes the connection.
-  res.setTimeout(patienceMs);
+  res.setTimeout(idleTimeoutMs);
   try {
     await pipeline(body, res);
   } catch {

@@ -13,7 +13,7 @@ import {
 
 export function addWorkloadRoutes(
   router: Router,
-  { change, launcher, read, readAsPerson, workloads }: CoreRouteOptions,
+  { mutate, launcher, read, readAsPerson, workloads }: CoreRouteOptions,
 ): void {
   router.get(
     '/workloads',
@@ -33,7 +33,7 @@ export function addWorkloadRoutes(
   const preview = readAsPerson((req, { credentials }) =>
     launcher.preview(req.body, credentials, req.get('Idempotency-Key')),
   );
-  const launch = change(req => {
+  const launch = mutate(req => {
     const request: LaunchRequest = req.body;
     const { cluster, namespace, name = '', pipeline } = request;
     const key = req.get('Idempotency-Key');

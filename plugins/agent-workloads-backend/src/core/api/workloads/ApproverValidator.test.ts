@@ -36,7 +36,7 @@ const absent = new ApproverValidator({ members, logger });
 const termsWith = (...approvers: string[]) =>
   aGate({ terms: { approvers, requester: 'user:default/ada' } }).terms;
 
-const FINE = { problems: [], anybody: true };
+const FINE = { problems: [], canBeApproved: true };
 const ALONE =
   'Nobody could approve but user:default/ada, who launched the workload';
 
@@ -55,9 +55,9 @@ it.each<[string[], string[], boolean]>([
   [['group:default/ours'], [ALONE], true],
   [['group:default/ours', 'user:default/grace'], [], true],
   [[], [], false],
-])('%j: %j', async (approvers, problems, anybody) => {
+])('%j: %j', async (approvers, problems, canBeApproved) => {
   await expect(absent.check([termsWith(...approvers)])).resolves.toMatchObject([
-    { problems, anybody },
+    { problems, canBeApproved },
   ]);
 });
 
@@ -70,11 +70,11 @@ it.each<[string, string, boolean]>([
   ['group:default/nowhere', 'user:default/grace', false],
 ])(
   'if a member of %s must approve and %s may: %j',
-  async (group, approver, anybody) => {
+  async (group, approver, canBeApproved) => {
     const terms = { ...termsWith(approver), mustInclude: [group] };
     const problems = [`A member of ${group} must approve, but none may`];
     await expect(absent.check([terms])).resolves.toEqual([
-      { problems: anybody ? [] : problems, anybody },
+      { problems: canBeApproved ? [] : problems, canBeApproved },
     ]);
   },
 );
@@ -88,7 +88,7 @@ it('does not count the requester as the member who must approve', async () => {
   await expect(absent.check([terms])).resolves.toEqual([
     {
       problems: ['A member of group:default/ours must approve, but none may'],
-      anybody: false,
+      canBeApproved: false,
     },
   ]);
 });
@@ -103,8 +103,8 @@ it('warns if fewer people can approve than the gate needs', async () => {
   await expect(absent.check([terms])).resolves.toEqual([
     {
       problems: ['The gate needs 2 approvals, but only 1 person can approve'],
-      areTooFew: true,
-      anybody: true,
+      hasTooFew: true,
+      canBeApproved: true,
     },
   ]);
 });

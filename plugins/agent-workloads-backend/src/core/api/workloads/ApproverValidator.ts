@@ -18,9 +18,9 @@ export interface ApproverCheck {
   /** One sentence for each problem. */
   problems: string[];
   /** False when the gate could never get its approvals. */
-  anybody: boolean;
+  canBeApproved: boolean;
   /** True if too few people can approve right now. A group may still gain members. */
-  areTooFew?: true;
+  hasTooFew?: true;
 }
 
 type Users = Awaited<ReturnType<GroupMembership['expandToUsers']>>;
@@ -58,7 +58,7 @@ export class ApproverValidator {
       this.#options.logger.warn(
         `Failed to look up approvers in the catalog: ${error}`,
       );
-      return termsList.map(() => ({ problems: [], anybody: true }));
+      return termsList.map(() => ({ problems: [], canBeApproved: true }));
     }
   }
 }
@@ -101,7 +101,7 @@ function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
     );
   return {
     problems,
-    anybody: people.size > 0 && absent.length === 0,
-    ...(people.size > 0 && eligibleCount < needed && { areTooFew: true }),
+    canBeApproved: people.size > 0 && absent.length === 0,
+    ...(people.size > 0 && eligibleCount < needed && { hasTooFew: true }),
   };
 }

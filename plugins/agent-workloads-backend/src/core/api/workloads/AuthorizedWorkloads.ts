@@ -49,13 +49,13 @@ import {
 } from './workloadViews';
 
 interface Options {
-  live: LiveWorkloads;
+  liveWorkloads: LiveWorkloads;
   history: History;
   attempts: AttemptReader;
   callers: Pick<CallerResolver, 'resolve'>;
   permissions: Pick<WorkloadPermissions, 'authorize'>;
   namespacePermissions: Pick<NamespacePermissions, 'getVisible'>;
-  absentApprovers: ApproverValidator;
+  approverValidator: ApproverValidator;
   audience: Pick<ActiveViewers, 'add'>;
   clock: Clock;
 }
@@ -79,7 +79,7 @@ export class AuthorizedWorkloads {
     query: ListWorkloadsQuery,
     { credentials }: CallOptions,
   ): Promise<WorkloadPage> {
-    const { audience, callers, history, live } = this.#options;
+    const { audience, callers, history, liveWorkloads } = this.#options;
     const context = this.#buildViewContext(
       await callers.resolve(credentials, VIEW_PERMISSIONS),
     );
@@ -87,10 +87,10 @@ export class AuthorizedWorkloads {
     const toItems = (items: WorkloadSnapshot[]) =>
       items.map(snapshot => toWorkloadSummary(snapshot, context));
     if (!query.archived) {
-      const page = queryLiveWorkloads(live.list, query, context);
+      const page = queryLiveWorkloads(liveWorkloads.list, query, context);
       return { ...page, items: toItems(page.items) };
     }
-    const { counts } = queryLiveWorkloads(live.list, {}, context);
+    const { counts } = queryLiveWorkloads(liveWorkloads.list, {}, context);
     const find = (asked: ListWorkloadsQuery) =>
       history.list(buildArchiveQuery(asked, context.caller));
     const finishedSince = oneDayBefore(context.now);
@@ -102,7 +102,7 @@ export class AuthorizedWorkloads {
     return {
       ...page,
       items: toItems(
-        page.items.map(record => live.getArchivedSnapshot(record)),
+        page.items.map(record => liveWorkloads.getArchivedSnapshot(record)),
       ),
       counts: { ...counts, failures24h: failures.total },
     };
@@ -113,14 +113,14 @@ export class AuthorizedWorkloads {
     { archived }: Pick<ListWorkloadsQuery, 'archived'>,
     { credentials }: CallOptions,
   ): Promise<WorkloadFilters> {
-    const { callers, history, live } = this.#options;
+    const { callers, history, liveWorkloads } = this.#options;
     const context = this.#buildViewContext(
       await callers.resolve(credentials, VIEW_PERMISSIONS),
     );
     const { filter } = buildArchiveQuery({}, context.caller);
     const scopes = archived
       ? await history.listRunScopes({ filter, limit: MAX_FILTER_SCOPES })
-      : listLiveScopes(live.list.read(context.now), context.caller);
+      : listLiveScopes(liveWorkloads.list.read(context.now), context.caller);
     return collectFilterValues(scopes, context.titleOf);
   }
 
@@ -129,7 +129,7 @@ export class AuthorizedWorkloads {
     { attempt: requestedAttempt, ...ref }: WorkloadRef & { attempt?: number },
     { credentials }: CallOptions,
   ): Promise<WorkloadDetail> {
-    const { audience, callers, history, live } = this.#options;
+    const { audience, callers, history, liveWorkloads } = this.#options;
     const asked = { ...VIEW_PERMISSIONS, ...CONTROL_PERMISSIONS };
     const caller = await callers.resolve(credentials, asked);
     audience.add(caller);
@@ -137,7 +137,7 @@ export class AuthorizedWorkloads {
     const newest =
       found.kind === 'live'
         ? found.live
-        : live.getArchivedSnapshot(found.record);
+        : liveWorkloads.getArchivedSnapshot(found.record);
     if (requestedAttempt !== undefined && requestedAttempt !== newest.attempt)
       return this.#getEarlierAttempt(newest, requestedAttempt, caller);
     const { attempt, status, uid, clusterUid } = newest;
@@ -165,11 +165,11 @@ export class AuthorizedWorkloads {
     attempt: number,
     caller: Caller,
   ): Promise<WorkloadDetail> {
-    const { history, live } = this.#options;
+    const { history, liveWorkloads } = this.#options;
     const record = await history.get({ clusterUid, workloadUid: uid, attempt });
     if (!record) throw attemptNotFoundError(resource.name, attempt);
     return toWorkloadDetail(
-      live.getArchivedSnapshot(record),
+      liveWorkloads.getArchivedSnapshot(record),
       [],
       this.#buildViewContext(caller),
     );
@@ -180,7 +180,7 @@ export class AuthorizedWorkloads {
     const waiting = detail.gateHistory.filter(
       ({ state, terms }) => state === 'Waiting' && terms.mode !== 'Policy',
     );
-    const checks = await this.#options.absentApprovers.check(
+    const checks = await this.#options.approverValidator.check(
       waiting.map(({ terms }) => terms),
     );
     return {
@@ -199,11 +199,11 @@ export class AuthorizedWorkloads {
     { store, workload, person }: LaunchedWorkload,
     { credentials }: CallOptions,
   ): Promise<WorkloadDetail> {
-    const { callers, live } = this.#options;
+    const { callers, liveWorkloads } = this.#options;
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS, {
       person,
     });
-    const snapshot = live.getSnapshot(store, workload);
+    const snapshot = liveWorkloads.getSnapshot(store, workload);
     const { attempt, status } = snapshot;
     const attempts = [{ attempt, ...computeStanding(status) }];
     return toWorkloadDetail(snapshot, attempts, this.#buildViewContext(caller));
@@ -240,7 +240,7 @@ export class AuthorizedWorkloads {
     { readable }: { readable: AllowedWorkloads },
     credentials: BackstageCredentials,
   ): Promise<WorkloadLookup> {
-    const live = await this.#options.live.read(ref);
+    const live = await this.#options.liveWorkloads.read(ref);
     if (live) {
       if (!readable.includes(live.resource)) {
         throw createWorkloadNotFoundError(ref);
@@ -262,19 +262,19 @@ export class AuthorizedWorkloads {
     ref: WorkloadRef,
     credentials: BackstageCredentials,
   ): Promise<void> {
-    const { namespacePermissions, live } = this.#options;
+    const { namespacePermissions, liveWorkloads } = this.#options;
     const visible = await namespacePermissions.getVisible(credentials);
     if (visible.includes(ref)) {
-      live.assertMissing(ref);
+      liveWorkloads.assertMissing(ref);
     }
   }
 
   #buildViewContext(caller: Caller): ViewContext {
-    const { clock, live } = this.#options;
+    const { clock, liveWorkloads } = this.#options;
     return {
       caller,
       now: clock.now(),
-      titleOf: scope => live.getPipelineTitle(scope),
+      titleOf: scope => liveWorkloads.getPipelineTitle(scope),
     };
   }
 }
@@ -286,12 +286,12 @@ function listLiveScopes(
 ): ArchivedRunScope[] {
   return [...groups].flatMap(({ rows }) => {
     const [first] = rows;
-    if (!first || !readable.includes(first.seen.resource)) return [];
+    if (!first || !readable.includes(first.source.resource)) return [];
     const pipelines = Array.from(
       rows,
-      ({ seen }) => seen.spec.orchestration.workflowTemplateRef.name,
+      ({ source }) => source.spec.orchestration.workflowTemplateRef.name,
     );
-    const { resource } = first.seen;
+    const { resource } = first.source;
     return [...new Set(pipelines)].map(pipeline => ({ ...resource, pipeline }));
   });
 }

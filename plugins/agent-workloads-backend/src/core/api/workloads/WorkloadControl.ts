@@ -45,9 +45,9 @@ import {
 const MAX_CONFLICT_ATTEMPTS = 6;
 
 interface Options {
-  live: Pick<LiveWorkloads, 'readUncached'>;
+  liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
-  absentApprovers: Pick<ApproverValidator, 'check'>;
+  approverValidator: Pick<ApproverValidator, 'check'>;
   execution?: Pick<ExecutionServices, 'requests'>;
   clock: Clock;
   settings: TermsSettings;
@@ -137,7 +137,7 @@ export class WorkloadControl {
     ref: WorkloadRef,
     { credentials, service }: CallOptions & { service?: string },
   ): Promise<string | undefined> {
-    const { callers, live } = this.#options;
+    const { callers, liveWorkloads } = this.#options;
     const caller = await callers.resolve(credentials, {
       readable: agentWorkloadReadPermission,
       stop: CONTROL_PERMISSIONS.stop,
@@ -147,7 +147,7 @@ export class WorkloadControl {
       assertPerson(caller, 'Sign in to withdraw a request').userEntityRef;
     let stoppedBy: string | undefined;
     const { changed } = await this.#updateStatus(
-      () => live.readUncached(ref, caller),
+      () => liveWorkloads.readUncached(ref, caller),
       async found => {
         const { resource, stopRequest } = found;
         const isOwn = service !== undefined || resource.requester === by;
@@ -168,22 +168,22 @@ export class WorkloadControl {
   #prepareStop(
     found: LiveWorkload,
     caller: Pick<ControlCaller, 'by'>,
-    { attempt: seen, strategy }: StopRunRequest,
+    { attempt: expectedAttempt, strategy }: StopRunRequest,
   ): StatusUpdate {
     const { stored, requests } = found;
     const answer = evaluateStopRequest(stored, requests, {
-      seen,
+      expectedAttempt,
       strategy,
-      stop: getStopIntent(stored, seen, found.stopRequest),
+      stop: getStopIntent(stored, expectedAttempt, found.stopRequest),
     });
     const stopRequest = this.#buildStopRequest(found, caller, {
-      attempt: seen,
+      attempt: expectedAttempt,
       strategy,
     });
     return {
       answer,
       status: { ...stored.status, stopRequest },
-      message: `Attempt ${seen} ends in a moment`,
+      message: `Attempt ${expectedAttempt} ends in a moment`,
       end: strategy,
     };
   }
@@ -234,7 +234,7 @@ export class WorkloadControl {
     ref: WorkloadRef,
     caller: ControlCaller,
   ): Promise<LiveWorkload> {
-    const found = await this.#options.live.readUncached(ref, caller);
+    const found = await this.#options.liveWorkloads.readUncached(ref, caller);
     assertPermitted(found, caller);
     return found;
   }

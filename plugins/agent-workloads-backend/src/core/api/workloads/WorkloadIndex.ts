@@ -19,10 +19,10 @@ export interface WorkloadGroup<T> {
 }
 
 export interface WorkloadIndexRow<T> extends SortedRow {
-  seen: T;
-  alike: WorkloadGroup<T>;
+  source: T;
+  group: WorkloadGroup<T>;
   /** When its next gate closes, in milliseconds. */
-  closes: number;
+  closesAtMs: number;
 }
 
 /**
@@ -81,9 +81,12 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     if (now.getTime() >= this.#nextClosingTime) {
       this.#nextClosingTime = Infinity;
       for (const row of this.#newestFirst)
-        if (now.getTime() >= row.closes) this.#assignGroup(row, now);
+        if (now.getTime() >= row.closesAtMs) this.#assignGroup(row, now);
         else
-          this.#nextClosingTime = Math.min(this.#nextClosingTime, row.closes);
+          this.#nextClosingTime = Math.min(
+            this.#nextClosingTime,
+            row.closesAtMs,
+          );
     }
     return { newestFirst: this.#newestFirst, groups: this.#groups.values() };
   }
@@ -94,8 +97,8 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     for (const [key, ref] of this.#changed) {
       const snapshot = this.#find(ref);
       const row = this.#rows.get(key);
-      if (row && snapshot?.uid === row.seen.uid) {
-        row.seen = snapshot;
+      if (row && snapshot?.uid === row.source.uid) {
+        row.source = snapshot;
         this.#assignGroup(row, now);
         continue;
       }
@@ -110,9 +113,9 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
         const added = {
           key: snapshot.createdAt,
           id,
-          seen: snapshot,
-          alike: group,
-          closes: 0,
+          source: snapshot,
+          group,
+          closesAtMs: 0,
         };
         this.#assignGroup(added, now);
         this.#rows.set(key, added);
@@ -129,16 +132,16 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
 
   #assignGroup(row: WorkloadIndexRow<T>, now: Date): void {
     this.#removeFromGroup(row);
-    const { key, closes } = computeGroupKey(row.seen, now);
-    row.alike = this.#groups.get(key) ?? { key, rows: new Set() };
-    row.alike.rows.add(row);
-    this.#groups.set(key, row.alike);
-    row.closes = closes;
-    this.#nextClosingTime = Math.min(this.#nextClosingTime, closes);
+    const { key, closesAtMs } = computeGroupKey(row.source, now);
+    row.group = this.#groups.get(key) ?? { key, rows: new Set() };
+    row.group.rows.add(row);
+    this.#groups.set(key, row.group);
+    row.closesAtMs = closesAtMs;
+    this.#nextClosingTime = Math.min(this.#nextClosingTime, closesAtMs);
   }
 
   #removeFromGroup(row: WorkloadIndexRow<T>): void {
-    const { key, rows } = row.alike;
+    const { key, rows } = row.group;
     rows.delete(row);
     if (rows.size === 0) this.#groups.delete(key);
   }
@@ -161,7 +164,7 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
 function computeGroupKey(
   { resource, uid, state, standing, openGates }: WorkloadSnapshot,
   now: Date,
-): { key: string; closes: number } {
+): { key: string; closesAtMs: number } {
   const { cluster, namespace, owner, requester } = resource;
   const closingTimes = openGates.map(({ gate, trusted = gate }) =>
     Number(getClosingTime(trusted) ?? Infinity),
@@ -188,6 +191,6 @@ function computeGroupKey(
       standing,
       gates,
     ]),
-    closes: Math.min(...closingTimes.filter(end => end > now.getTime())),
+    closesAtMs: Math.min(...closingTimes.filter(end => end > now.getTime())),
   };
 }

@@ -26,7 +26,7 @@ function start() {
   };
   new WorkloadSignals({
     clusters,
-    live: new LiveWorkloads(live),
+    liveWorkloads: new LiveWorkloads(live),
     audience,
     signals: { publish },
     clock,

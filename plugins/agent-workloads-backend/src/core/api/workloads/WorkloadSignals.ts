@@ -19,7 +19,7 @@ const MAX_RECIPIENTS = 100;
 
 interface Options {
   clusters: Clusters;
-  live: Pick<LiveWorkloads, 'getSnapshot'>;
+  liveWorkloads: Pick<LiveWorkloads, 'getSnapshot'>;
   audience: ActiveViewers;
   signals: SignalsService;
   clock: Clock;
@@ -32,7 +32,7 @@ interface Options {
  */
 export class WorkloadSignals {
   readonly #options: Options;
-  readonly #pending = new Map<string, () => void>();
+  readonly #cancelByUid = new Map<string, () => void>();
   #unsubscribe: Array<() => void> = [];
 
   constructor(options: Options) {
@@ -40,12 +40,12 @@ export class WorkloadSignals {
   }
 
   start(): void {
-    const { clusters, live } = this.#options;
+    const { clusters, liveWorkloads } = this.#options;
     this.#unsubscribe = [...clusters.values()].flatMap(store => {
       const { workloads, workflows } = store;
       const notify = (workload: AgentWorkload) =>
         this.#scheduleSignal(workload.metadata.uid, () =>
-          live.getSnapshot(store, workload),
+          liveWorkloads.getSnapshot(store, workload),
         );
       return [
         // The initial list of a namespace is not a change.
@@ -64,9 +64,9 @@ export class WorkloadSignals {
 
   stop(): void {
     this.#unsubscribe.forEach(unsubscribe => unsubscribe());
-    this.#pending.forEach(cancel => cancel());
+    this.#cancelByUid.forEach(cancel => cancel());
     this.#unsubscribe = [];
-    this.#pending.clear();
+    this.#cancelByUid.clear();
   }
 
   /** Throttled: one signal per workload and interval. */
@@ -75,7 +75,7 @@ export class WorkloadSignals {
     getSnapshot: () => { resource: WorkloadResource },
   ): void {
     const { audience, clock, logger, signals } = this.#options;
-    if (this.#pending.has(uid) || audience.isEmpty) {
+    if (this.#cancelByUid.has(uid) || audience.isEmpty) {
       return;
     }
     const message: WorkloadSignal = { uid };
@@ -92,11 +92,11 @@ export class WorkloadSignals {
       });
     };
     const notify = () => {
-      this.#pending.delete(uid);
+      this.#cancelByUid.delete(uid);
       publish().catch(error =>
         logger.debug('Failed to publish signal', { error }),
       );
     };
-    this.#pending.set(uid, clock.schedule(notify, THROTTLE_MS));
+    this.#cancelByUid.set(uid, clock.schedule(notify, THROTTLE_MS));
   }
 }

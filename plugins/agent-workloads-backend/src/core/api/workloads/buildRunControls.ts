@@ -52,7 +52,7 @@ export function buildRunControls(
   const stop = findDenial(
     'stop',
     evaluateStopRequest(stored, requests, {
-      seen: attempt,
+      expectedAttempt: attempt,
       strategy: 'Terminate',
       stop: getStopIntent(stored, attempt, stopRequest),
     }),

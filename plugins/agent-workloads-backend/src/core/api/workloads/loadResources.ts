@@ -6,15 +6,18 @@ import { toArchivedResource } from './WorkloadSnapshot';
 /** Loads workloads for conditions that the permission framework evaluates itself. */
 export function loadResources(
   refs: readonly string[],
-  { live, history }: { live: LiveWorkloads; history: History },
+  {
+    liveWorkloads,
+    history,
+  }: { liveWorkloads: LiveWorkloads; history: History },
 ): Promise<Array<WorkloadResource | undefined>> {
   return Promise.all(
     refs.map(async text => {
       const ref = parseResourceRef(text);
-      if (!ref || !live.hasCluster(ref.cluster)) {
+      if (!ref || !liveWorkloads.hasCluster(ref.cluster)) {
         return undefined;
       }
-      const found = live.find(ref);
+      const found = liveWorkloads.find(ref);
       const record = found ? undefined : await history.findByName(ref);
       return found?.resource ?? (record && toArchivedResource(record));
     }),

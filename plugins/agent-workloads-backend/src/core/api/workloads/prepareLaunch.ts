@@ -34,7 +34,7 @@ export interface LaunchOptions {
   clusters: Clusters;
   namespacePermissions: Pick<NamespacePermissions, 'assertAllowed'>;
   callers: Pick<CallerResolver, 'assertPerson'>;
-  absentApprovers: Pick<ApproverValidator, 'check'>;
+  approverValidator: Pick<ApproverValidator, 'check'>;
   settings: TermsSettings;
 }
 

@@ -18,7 +18,7 @@ function waiting(count: number) {
   const put = (i: number, change: Parameters<typeof aGate>[0] = {}) => {
     const uid = `uid-${i}`;
     const { clusterUid } = store;
-    const place = { clusterUid, namespace: 'demo', workloadUid: uid };
+    const scope = { clusterUid, namespace: 'demo', workloadUid: uid };
     const creationTimestamp = new Date(NOW.getTime() - i * 60_000);
     store.put(
       aWorkload({
@@ -27,18 +27,18 @@ function waiting(count: number) {
           uid,
           creationTimestamp: creationTimestamp.toISOString(),
         },
-        status: { phase: 'Suspended', gates: [aGate({ place, ...change })] },
+        status: { phase: 'Suspended', gates: [aGate({ scope, ...change })] },
       }),
     );
-    return place;
+    return scope;
   };
   for (let i = 0; i < count; i++) put(i);
-  const live = new LiveWorkloads({
+  const liveWorkloads = new LiveWorkloads({
     clusters: new Map([[store.name, store]]),
     sealer: TEST_SEALER,
     history: new InMemoryHistory(),
   });
-  return { store, live, put };
+  return { store, liveWorkloads, put };
 }
 
 function aViewer(now = NOW) {
@@ -52,13 +52,13 @@ function aViewer(now = NOW) {
 }
 
 it('looks only at what changed, and asks once about workloads that are alike', () => {
-  const { store, live, put } = waiting(1_000);
-  live.list.read(NOW);
+  const { store, liveWorkloads, put } = waiting(1_000);
+  liveWorkloads.list.read(NOW);
   const reads = jest.spyOn(store.workloads, 'get');
   const lists = jest.spyOn(store.workloads, 'list');
   const viewer = aViewer();
   const { items, total, counts } = queryLiveWorkloads(
-    live.list,
+    liveWorkloads.list,
     { limit: 3 },
     viewer,
   );
@@ -74,7 +74,7 @@ it('looks only at what changed, and asks once about workloads that are alike', (
   expect(viewer.caller.readable.includes.mock.calls.length).toBeLessThan(5);
   expect(reads).not.toHaveBeenCalled();
   put(7);
-  expect(live.list.read(NOW).newestFirst).toHaveLength(1_000);
+  expect(liveWorkloads.list.read(NOW).newestFirst).toHaveLength(1_000);
   expect(reads).toHaveBeenCalledTimes(1);
   expect(lists).not.toHaveBeenCalled();
 });
@@ -91,13 +91,14 @@ it('checks the seals of many new workloads one by one, before somebody opens a l
 });
 
 it('counts gates that differ from the others on their own', () => {
-  const { live, put } = waiting(4);
-  const place = put(1);
-  put(1, { decisions: [aDecision(aGate({ place }), { place })] });
+  const { liveWorkloads, put } = waiting(4);
+  const scope = put(1);
+  put(1, { decisions: [aDecision(aGate({ scope }), { scope })] });
   put(2, { terms: { approvers: ['group:default/legal'] } });
   put(3, { deadline: '2026-11-23T12:08:00Z' });
   const counted = (now?: Date) =>
-    queryLiveWorkloads(live.list, {}, aViewer(now)).counts.waitingForMe;
+    queryLiveWorkloads(liveWorkloads.list, {}, aViewer(now)).counts
+      .waitingForMe;
   expect(counted(new Date('2026-11-23T12:07:00Z'))).toBe(2);
   expect(counted()).toBe(1);
   expect(counted(new Date('2026-11-23T12:36:00Z'))).toBe(0);

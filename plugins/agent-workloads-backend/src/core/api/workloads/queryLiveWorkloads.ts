@@ -48,27 +48,27 @@ export function queryLiveWorkloads(
     ...{ failed24h: 0, failures24h: 0 },
   };
   const filters = buildRowFilters(query);
-  const matches = ({ seen }: WorkloadIndexRow<WorkloadSnapshot>) =>
-    filters.every(filter => filter(seen));
+  const matches = ({ source }: WorkloadIndexRow<WorkloadSnapshot>) =>
+    filters.every(filter => filter(source));
   const matchingGroups = new Set<WorkloadGroup<WorkloadSnapshot>>();
   let [total, waitingGates] = [0, 0];
   for (const group of groups) {
     const { rows } = group;
-    const [{ seen } = {}] = rows;
-    if (!seen || !context.caller.readable.includes(seen.resource)) continue;
-    const { state, standing = state } = seen;
-    const forCaller = countDecidableGates(seen, context);
+    const [{ source } = {}] = rows;
+    if (!source || !context.caller.readable.includes(source.resource)) continue;
+    const { state, standing = state } = source;
+    const forCaller = countDecidableGates(source, context);
     counts.waitingForMe += forCaller * rows.size;
     if (state === 'Suspended') counts.waiting += rows.size;
     if (state === 'Running') counts.running += rows.size;
     if (state === 'Failed') {
-      const ended = count(rows, row => hasEndedSince(row.seen, since));
+      const ended = count(rows, row => hasEndedSince(row.source, since));
       counts.failed24h += ended;
       if (standing === 'Failed') counts.failures24h += ended;
     }
-    const gates = countMatchingGates(seen, query, forCaller);
+    const gates = countMatchingGates(source, query, forCaller);
     const isWanted = query.waitingForMe === undefined || gates > 0;
-    if (!isWanted || !matchesGroupFilters(seen, query, context)) continue;
+    if (!isWanted || !matchesGroupFilters(source, query, context)) continue;
     const size = filters.length > 0 ? count(rows, matches) : rows.size;
     matchingGroups.add(group);
     total += size;
@@ -76,20 +76,20 @@ export function queryLiveWorkloads(
   }
   function* found() {
     for (const row of newestFirst)
-      if (matchingGroups.has(row.alike) && matches(row)) yield row;
+      if (matchingGroups.has(row.group) && matches(row)) yield row;
   }
   const page =
     sort === DEFAULT_SORT
       ? paginateRows(found(), { ...query, sort, total })
       : paginateRows(
-          Array.from(found(), ({ seen, id }) => ({
-            seen,
+          Array.from(found(), ({ source, id }) => ({
+            source,
             id,
-            key: getSortKey(seen, sort),
+            key: getSortKey(source, sort),
           })),
           { ...query, sort },
         );
-  const items = page.items.map(({ seen }) => seen);
+  const items = page.items.map(({ source }) => source);
   return { ...page, items, waitingGates, counts };
 }
 

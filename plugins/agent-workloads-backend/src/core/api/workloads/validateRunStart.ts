@@ -49,10 +49,10 @@ export async function validateRunStart(
   { store, workload, template, by }: NextRun,
   options: {
     settings: TermsSettings;
-    absentApprovers: Pick<ApproverValidator, 'check'>;
+    approverValidator: Pick<ApproverValidator, 'check'>;
   },
 ): Promise<RunStartValidation> {
-  const { settings, absentApprovers } = options;
+  const { settings, approverValidator } = options;
   const { metadata, spec } = workload;
   const { namespace } = metadata;
   const lookup = createTemplateLookup(store, namespace);
@@ -75,12 +75,12 @@ export async function validateRunStart(
   });
   const approvers = await checkApprovers(
     { template, lookup, terms },
-    absentApprovers,
+    approverValidator,
   );
   const reported = problems.map(({ message }) => message);
   // A pipeline applied with `kubectl` was never linted, so warn the requester about gates that may
   // not work.
-  const gates = template
+  const gateFindings = template
     ? lintTemplate(template, { lookup }).filter(
         ({ rule, message }) =>
           rule?.startsWith('gate-') && !reported.includes(message),
@@ -89,7 +89,10 @@ export async function validateRunStart(
   return {
     terms,
     problems: [...problems, ...approvers.problems],
-    warnings: [...approvers.warnings, ...gates.map(({ message }) => message)],
+    warnings: [
+      ...approvers.warnings,
+      ...gateFindings.map(({ message }) => message),
+    ],
   };
 }
 
@@ -100,17 +103,17 @@ async function checkApprovers(
     lookup: TemplateLookup;
     terms: GateTerms;
   },
-  absentApprovers: Pick<ApproverValidator, 'check'>,
+  approverValidator: Pick<ApproverValidator, 'check'>,
 ): Promise<{ problems: Problem[]; warnings: string[] }> {
   const { template, lookup, terms } = launch;
   const hasGate = template && listPipelineGates(template, lookup).length > 0;
   if (!hasGate || terms.mode === 'Policy')
     return { problems: [], warnings: [] };
-  let [check] = await absentApprovers.check([terms]);
+  let [check] = await approverValidator.check([terms]);
   // Shortly after the first startup the catalog may still be ingesting, so retry without the cache.
-  if (check && !check.anybody)
-    [check] = await absentApprovers.check([terms], true);
-  if (!check || check.anybody)
+  if (check && !check.canBeApproved)
+    [check] = await approverValidator.check([terms], true);
+  if (!check || check.canBeApproved)
     return { problems: [], warnings: check?.problems ?? [] };
   const reason = check.problems.join(', ') || 'no approvers are named';
   const message = `The gate could never get its approvals: ${reason}. Name other approvers in the workload. If the approval floor of the pipeline names approvers, its owner must change them there`;
@@ -121,11 +124,11 @@ async function checkApprovers(
 /** Throws an error with all problems. */
 export function assertNoProblems(
   problems: readonly Problem[],
-  what: string,
+  messagePrefix: string,
 ): void {
   if (problems.length === 0) return;
   const reasons = problems.map(({ field, message }) =>
     field ? `${field}: ${message}` : message,
   );
-  throw new InputError(`${what}. ${reasons.join('. ')}`);
+  throw new InputError(`${messagePrefix}. ${reasons.join('. ')}`);
 }

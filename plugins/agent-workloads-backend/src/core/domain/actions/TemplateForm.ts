@@ -14,7 +14,7 @@ import {
   expandBranches,
   type Schema,
 } from './formFields';
-import { findMisplacedValues } from './misplacedValues';
+import { findUnknownValues } from './unknownValues';
 
 /** Each round can open a branch with more defaults. Real forms need two or three. */
 const MAX_ROUNDS = 20;
@@ -71,8 +71,8 @@ export class TemplateForm {
   }
 
   /** The paths of values whose field is in a branch that the other values don't select. */
-  findInactive(values: Schema): string[] {
-    return findMisplacedValues(
+  findHiddenPaths(values: Schema): string[] {
+    return findUnknownValues(
       values,
       toPageDefinitions(this.#pages),
       (definition, value) => ({

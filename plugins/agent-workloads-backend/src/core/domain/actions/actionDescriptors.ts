@@ -52,18 +52,20 @@ export function getDescriptorKey({ use, parameters }: ProposedAction): string {
 /** Undefined if a pipeline step runs the action. */
 export function findActionDescriptor(
   action: ProposedAction,
-  uses: ActionDescriptors,
+  descriptors: ActionDescriptors,
 ): ActionDescriptor | undefined {
-  return action.use === undefined ? undefined : uses[getDescriptorKey(action)];
+  return action.use === undefined
+    ? undefined
+    : descriptors[getDescriptorKey(action)];
 }
 
 /** The proposal as approvers see it and as it runs. For backend actions, the registry overrides what the agent claims. */
 export function applyActionDescriptors(
   proposal: Proposal,
-  uses: ActionDescriptors,
+  descriptors: ActionDescriptors,
 ): Proposal {
   const actions = proposal.actions.map(action => {
-    const descriptor = findActionDescriptor(action, uses);
+    const descriptor = findActionDescriptor(action, descriptors);
     if (!descriptor) return action;
     return {
       ...action,
@@ -78,10 +80,10 @@ export function applyActionDescriptors(
 /** Adds the registry's attributes to the actions of a proposal that already has its descriptors applied. */
 export function addRegistryAttributes(
   { actions }: Proposal,
-  uses: ActionDescriptors,
+  descriptors: ActionDescriptors,
 ): PolicyAction[] {
   return actions.map(action => {
-    const descriptor = findActionDescriptor(action, uses);
+    const descriptor = findActionDescriptor(action, descriptors);
     if (!descriptor) return action;
     const { schema: _schema, ...rest } = action;
     const { readOnly, idempotent, template, readsUser } = descriptor;
@@ -164,8 +166,8 @@ function simplifySchema({ properties, items, ...keywords }: Schema): Schema {
 }
 
 /** Warnings for the requester. Approvers see the same warning next to each action. */
-export function listUserWarnings(uses: ActionDescriptors): string[] {
-  return Object.values(uses)
+export function listUserWarnings(descriptors: ActionDescriptors): string[] {
+  return Object.values(descriptors)
     .filter(({ readsUser }) => readsUser)
     .map(
       ({ template }) =>

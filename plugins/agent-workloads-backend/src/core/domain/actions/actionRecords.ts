@@ -24,7 +24,7 @@ export interface ApprovedAction {
 
 /** An approved action with its index in the proposal. */
 export interface IndexedAction {
-  place: number;
+  index: number;
   action: ApprovedAction;
 }
 
@@ -42,7 +42,7 @@ export interface ActionRecord extends PortalResult, IndexedAction {
 /** The actions that the action runner executes for one gate. */
 export interface GateActions {
   nodeId: string;
-  reading: ActionDescriptorsResult;
+  descriptorResult: ActionDescriptorsResult;
   /** In the order in which they run. Until the gate is approved, it has only early actions. */
   items: ActionRecord[];
   /** Set if the database was restored while the gate was active. Actions may have started before then without a record. */
@@ -61,17 +61,18 @@ const BACKEND_STEP_NAME = 'portal';
 
 /** The actions of a proposal that the action runner executes. */
 export function listApprovedActions(
-  actions: ReadonlyArray<{ runs?: ProposedAction }>,
-  uses: ActionDescriptors,
+  actions: ReadonlyArray<{ effective?: ProposedAction }>,
+  descriptors: ActionDescriptors,
 ): IndexedAction[] {
-  return actions.flatMap(({ runs }, index) => {
-    const descriptor = runs && findActionDescriptor(runs, uses);
-    if (runs?.use === undefined || !descriptor) return [];
-    const { id, title, use, parameters: input = {} } = runs;
+  return actions.flatMap(({ effective }, index) => {
+    const descriptor =
+      effective && findActionDescriptor(effective, descriptors);
+    if (effective?.use === undefined || !descriptor) return [];
+    const { id, title, use, parameters: input = {} } = effective;
     const { idempotent, template, readsUser } = descriptor;
     const action = { id, title, use, input, idempotent };
     return {
-      place: index,
+      index,
       action: {
         ...action,
         ...(template && { template }),

@@ -4,7 +4,7 @@ import type { Proposal } from '../contract/proposal';
 import { isRecord } from '../run/nodeShape';
 import { truncate, getErrorMessage } from '../text';
 import { toPageDefinitions, type Schema } from './formFields';
-import { findMisplacedValues } from './misplacedValues';
+import { findUnknownValues } from './unknownValues';
 import { TemplateForm } from './TemplateForm';
 import {
   findActionDescriptor,
@@ -55,10 +55,10 @@ function checkTemplateInput(
   const pages = descriptor.form ?? [];
   const form = new TemplateForm(pages);
   const { values, errors, schemaError } = form.submit(given);
-  const misplaced = findMisplacedValues(given, toPageDefinitions(pages));
+  const misplaced = findUnknownValues(given, toPageDefinitions(pages));
   // A default can have keys without a field. They come back in an edit.
   const defaults = misplaced.length > 0 ? form.submit({}).values : {};
-  const unknown = misplaced
+  const unknownFields = misplaced
     .filter(({ path }) => getValueAtPath(defaults, path) === undefined)
     .map(
       ({ path, fields }) =>
@@ -70,7 +70,7 @@ function checkTemplateInput(
   const input = buildTemplateInput(parameters, values);
   const problem =
     findSizeProblem(input) ??
-    summarize(unknown) ??
+    summarize(unknownFields) ??
     findSchemaProblem(descriptor, input, errors);
   if (problem) return { problem };
   if (schemaError) {
@@ -79,7 +79,7 @@ function checkTemplateInput(
   }
   // Create also submits such a value, if somebody enters it and then switches the branch.
   const warnings = form
-    .findInactive(values)
+    .findHiddenPaths(values)
     .filter(path => getValueAtPath(given, path) !== undefined)
     .slice(0, MAX_LISTED_PROBLEMS)
     .map(
@@ -92,11 +92,11 @@ function checkTemplateInput(
 /** Checks what an approver has edited. An edit runs exactly as it was approved, so it must not lack a default. */
 export function findEditProblem(
   { actions }: Proposal,
-  uses: ActionDescriptors,
+  descriptors: ActionDescriptors,
   { edited = {} }: Selection,
 ): string | undefined {
   for (const action of actions) {
-    const descriptor = findActionDescriptor(action, uses);
+    const descriptor = findActionDescriptor(action, descriptors);
     const problem =
       descriptor &&
       Object.hasOwn(edited, action.id) &&

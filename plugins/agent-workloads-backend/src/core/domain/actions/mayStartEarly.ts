@@ -22,7 +22,7 @@ export function mayStartEarly(
       policy?.verdict !== 'deny';
   return (
     mayProceed &&
-    !isDenied((resolution ?? policy)?.actionVerdicts, early.place) &&
+    !isDenied((resolution ?? policy)?.actionVerdicts, early.index) &&
     !isChangedBySelection(
       readSelection(resolution ?? approvals.at(-1) ?? {}),
       early,

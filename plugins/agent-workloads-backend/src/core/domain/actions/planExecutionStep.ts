@@ -14,7 +14,7 @@ export type ExecutionStep =
   | { kind: 'follow' }
   /** The replica that ran the action crashed. */
   | { kind: 'lost' }
-  | { kind: 'wait'; why: string };
+  | { kind: 'wait'; reason: string };
 
 /** How long an approver's token is still valid, and how long ago they approved or selected Continue with it. */
 export interface TokenLifetime {
@@ -35,14 +35,14 @@ export function planExecutionStep(
     signedIn: string | undefined;
     token?: TokenLifetime;
     /** True if a replica has recently sent a heartbeat for the gate. */
-    isHeld: boolean;
+    isLeased: boolean;
     withoutPeople: WithoutPeople;
   },
 ): ExecutionStep {
-  const { signedIn, token, isHeld, withoutPeople } = facts;
+  const { signedIn, token, isLeased, withoutPeople } = facts;
   if (item.state === 'running') {
     if (item.task !== undefined) return { kind: 'follow' };
-    return { kind: isHeld ? 'nothing' : 'lost' };
+    return { kind: isLeased ? 'nothing' : 'lost' };
   }
   if (item.state !== 'queued') return { kind: 'nothing' };
   if (item.by === POLICY_ACTOR)
@@ -50,7 +50,7 @@ export function planExecutionStep(
       ? { kind: 'run' }
       : {
           kind: 'wait',
-          why: item.action.readsUser
+          reason: item.action.readsUser
             ? 'The policy approved it, but the template reads "user", so it only runs with the credentials of an approver'
             : 'The policy approved it alone, but the config does not let the portal run it with its own account',
         };
@@ -58,14 +58,14 @@ export function planExecutionStep(
     return item.action.template !== undefined && token && expiresSoon(token)
       ? {
           kind: 'wait',
-          why: `The token of ${item.by} expires in less than three minutes, so the template could fail halfway. Continue sends a new one. If it doesn't, reload the page`,
+          reason: `The token of ${item.by} expires in less than three minutes, so the template could fail halfway. Continue sends a new one. If it doesn't, reload the page`,
         }
       : { kind: 'run' };
-  return isHeld
+  return isLeased
     ? { kind: 'nothing' }
     : {
         kind: 'wait',
-        why: `It needs the sign-in of ${item.by}. That has ended, or the portal was restarted`,
+        reason: `It needs the sign-in of ${item.by}. That has ended, or the portal was restarted`,
       };
 }
 

@@ -124,7 +124,7 @@ export function buildPreviousFile(options: {
   mounted: ReadonlySet<string>;
   resolution: Pick<RecordedResolution, 'by' | 'comment' | 'selection'>;
   proposal: Proposal | undefined;
-  work?: readonly ActionRecord[];
+  actionRecords?: readonly ActionRecord[];
   /** At all gates of the attempt. */
   decisions: readonly GateDecision[];
 }): RunFile[] {
@@ -136,7 +136,7 @@ export function buildPreviousFile(options: {
     comment,
     ...(proposal && { proposal }),
     ...(resolution.selection && { changes: readSelection(resolution) }),
-    ...buildActionResultsField(options.work),
+    ...buildActionResultsField(options.actionRecords),
   };
   const comments = options.decisions.flatMap(decision =>
     decision.comment ? { by: decision.by, text: decision.comment } : [],

@@ -25,7 +25,7 @@ export function assessGate(
   const isOver = gate.node !== undefined && !isWaiting(gate);
   if (!record || isForged || isOver) return { ...gate, opened };
   const escalation = gate.record && escalateIfDue(observed, gate.record);
-  const judgement = evaluateGate(
+  const outcome = evaluateGate(
     {
       ...record,
       ...(escalation && { escalation }),
@@ -36,7 +36,7 @@ export function assessGate(
     gate.verdict,
     observed.now,
   );
-  return { ...gate, opened, escalation, judgement };
+  return { ...gate, opened, escalation, outcome };
 }
 
 /** Creates the record when the evidence is readable. If the gate is already over, uses what is known. */
@@ -44,25 +44,25 @@ function openGateIfReady(
   { now, run, attempt, terms, seals, spec }: ObservedWorkload,
   gate: ObservedGate,
 ): WorkloadGate | undefined {
-  const { node, opening } = gate;
-  if (!run || !node || !opening) return undefined;
+  const { node, openingEvidence } = gate;
+  if (!run || !node || !openingEvidence) return undefined;
   const deadline = computeGateDeadline(node, spec.timeouts.suspendGate);
   const end = getClosingTime({ terms, deadline });
   const isOver = !isWaiting(gate) || (end !== undefined && now >= end);
-  if ('problem' in opening && !isOver) return undefined;
+  if ('problem' in openingEvidence && !isOver) return undefined;
   return createGateRecord({
     run,
     node,
     attempt,
     terms,
     deadline,
-    ...('digest' in opening
+    ...('digest' in openingEvidence
       ? {
-          evidenceDigest: opening.digest,
-          proposalDigest: opening.proposalDigest,
-          doneBefore: opening.doneBefore,
+          evidenceDigest: openingEvidence.digest,
+          proposalDigest: openingEvidence.proposalDigest,
+          doneBefore: openingEvidence.doneBefore,
         }
-      : { evidenceDigest: opening.fallback }),
+      : { evidenceDigest: openingEvidence.fallback }),
     seals,
   });
 }

@@ -18,8 +18,9 @@ export function serializeApprovedFile(dossier: Dossier): string {
     ...(answers && { answers }),
     // Another gate can record an action that this one excluded after the file was written.
     ...buildActionResultsField(
-      dossier.work?.filter(
-        ({ otherGate, place }) => !otherGate || dossier.actions[place]?.runs,
+      dossier.actionRecords?.filter(
+        ({ otherGate, index }) =>
+          !otherGate || dossier.actions[index]?.effective,
       ),
     ),
   };

@@ -29,18 +29,25 @@ export function buildPolicyInput(options: {
   gate: WorkloadGate;
   evidence: Evidence;
   files: readonly StoredFile[];
-  uses?: ActionDescriptors;
-  asked?: RequestContent['outputs'];
+  descriptors?: ActionDescriptors;
+  requestOutputs?: RequestContent['outputs'];
   /** Whether approvers have approved a run with the same steps. */
   approvedBefore: boolean;
 }): PolicyInput {
-  const { observed, run, gate, evidence, uses = {}, asked } = options;
+  const {
+    observed,
+    run,
+    gate,
+    evidence,
+    descriptors = {},
+    requestOutputs,
+  } = options;
   const { metadata } = observed.workload;
   const { spec } = observed;
   const bucket = observed.environment?.bucket ?? '';
   const proposal =
     evidence.proposal && 'proposal' in evidence.proposal
-      ? applyActionDescriptors(evidence.proposal.proposal, uses)
+      ? applyActionDescriptors(evidence.proposal.proposal, descriptors)
       : undefined;
   return {
     workload: {
@@ -58,7 +65,9 @@ export function buildPolicyInput(options: {
     gate: { name: gate.name, attempt: gate.attempt, terms: gate.terms },
     steps: {
       ...evidence.outputs,
-      ...(asked && { [REQUEST_STEP_NAME]: { outputs: asked } }),
+      ...(requestOutputs && {
+        [REQUEST_STEP_NAME]: { outputs: requestOutputs },
+      }),
     },
     artifacts: listUpstreamArtifacts(run, gate.nodeId).map(artifact => {
       const files = options.files.filter(
@@ -77,7 +86,7 @@ export function buildPolicyInput(options: {
       };
     }),
     actions: toPolicyActions(
-      proposal ? addRegistryAttributes(proposal, uses) : [],
+      proposal ? addRegistryAttributes(proposal, descriptors) : [],
     ),
     ...(proposal && isEmptyProposal(proposal) && { nothingProposed: true }),
     ...(proposal?.confidence !== undefined && {

@@ -19,22 +19,22 @@ export type FinalVerdict = PolicyVerdict &
 /** Combines both policies, the team rules and the backend's own checks. Used by gates and by policy trials. */
 export function computeFinalVerdict(
   facts: OverruleContext & {
-    forPeople: readonly PolicyReason[];
+    reviewReasons: readonly PolicyReason[];
     objected?: ObjectedActions;
   },
-): { joined: FinalVerdict; passes: AutoApproval[] } {
-  const { input, own, forPeople, objected } = facts;
-  const { platform, passes } = overruleWithTeamRules(facts);
+): { finalVerdict: FinalVerdict; autoApprovals: AutoApproval[] } {
+  const { input, pipelineVerdict, reviewReasons, objected } = facts;
+  const { platform, autoApprovals } = overruleWithTeamRules(facts);
   const joint = joinVerdicts(input.actions, [
-    combinePolicyVerdicts(input, { platform, own }),
+    combinePolicyVerdicts(input, { platform, pipelineVerdict }),
     ...(objected ? [buildObjectionVerdict(objected)] : []),
   ]);
   const isObjected = new Set(objected?.ids);
-  const verdict = requireManualReview(joint, input, [...forPeople]);
+  const verdict = requireManualReview(joint, input, [...reviewReasons]);
   return {
-    joined: { ...verdict, ...buildVerdictReport(input.actions, verdict) },
-    passes: passes.filter(
-      ({ place }) => !isObjected.has(input.actions[place]?.id ?? ''),
+    finalVerdict: { ...verdict, ...buildVerdictReport(input.actions, verdict) },
+    autoApprovals: autoApprovals.filter(
+      ({ index }) => !isObjected.has(input.actions[index]?.id ?? ''),
     ),
   };
 }

@@ -14,12 +14,12 @@ const refund = (id: string, amount = 20) => ({
 const did = (
   attempt: number,
   action: ReturnType<typeof refund>,
-  isUnclear = false,
+  isOutcomeUnknown = false,
 ): PriorAction => ({
   attempt,
   id: action.id,
-  contents: new Set([computeActionDigest(action)]),
-  isUnclear,
+  contentDigests: new Set([computeActionDigest(action)]),
+  isOutcomeUnknown,
 });
 
 it.each<
@@ -69,13 +69,20 @@ it.each<
   ],
   [
     'an action whose parameters nobody can read any more',
-    [{ attempt: 2, id: 'a', contents: new Set(), isUnclear: false }],
+    [
+      {
+        attempt: 2,
+        id: 'a',
+        contentDigests: new Set(),
+        isOutcomeUnknown: false,
+      },
+    ],
     [refund('a'), refund('b')],
     [{ attempt: 2, kind: 'unclear' }, undefined],
   ],
   [
     'something that nobody can read any more',
-    [{ attempt: 1, contents: new Set(), isUnclear: true }],
+    [{ attempt: 1, contentDigests: new Set(), isOutcomeUnknown: true }],
     [refund('a'), refund('b')],
     [
       { attempt: 1, kind: 'unclear' },

@@ -11,11 +11,11 @@ export interface ActionIdentity {
 export interface PriorAction {
   attempt: number;
   /** True if the action was approved, but whether it ran is unknown. */
-  isUnclear: boolean;
+  isOutcomeUnknown: boolean;
   /** Undefined if the attempt's results are unreadable, in which case it may have been any action. */
   id?: string;
   /** Digests of its content, as proposed and as edited by approvers. Empty if the content is no longer readable. */
-  contents: ReadonlySet<string>;
+  contentDigests: ReadonlySet<string>;
 }
 
 /** The largest distance, in attempts, that one character can encode. */
@@ -72,8 +72,9 @@ export function encodeDoneBefore(
   const exact = actions.map(action => {
     const content = computeActionDigest(action);
     return take(
-      ({ id, contents }) =>
-        id === action.id && (contents.size === 0 || contents.has(content)),
+      ({ id, contentDigests }) =>
+        id === action.id &&
+        (contentDigests.size === 0 || contentDigests.has(content)),
     );
   });
   const codes = actions.map((action, index) => {
@@ -81,10 +82,12 @@ export function encodeDoneBefore(
     if (before)
       return encodePriorMatch(
         attempt - before.attempt,
-        before.isUnclear || before.contents.size === 0 ? 'unclear' : 'done',
+        before.isOutcomeUnknown || before.contentDigests.size === 0
+          ? 'unclear'
+          : 'done',
       );
     const content = computeActionDigest(action);
-    const same = take(({ contents }) => contents.has(content));
+    const same = take(({ contentDigests }) => contentDigests.has(content));
     if (same) return encodePriorMatch(attempt - same.attempt, 'same');
     const changed = take(({ id }) => id === action.id);
     if (changed) return encodePriorMatch(attempt - changed.attempt, 'changed');

@@ -21,7 +21,7 @@ export interface DossierAction {
   /** How it matches an action of an earlier attempt. */
   before?: PriorActionMatch;
   /** As it runs after an approval, with the changes of approvers. Undefined if it does not run. An early action runs as proposed. */
-  runs?: ProposedAction;
+  effective?: ProposedAction;
 }
 
 /**
@@ -35,10 +35,10 @@ export interface Dossier {
   proposal?: Proposal;
   actions: readonly DossierAction[];
   /** Set if the proposal has actions for the action runner. */
-  uses?: ActionDescriptors;
-  work?: readonly ActionRecord[];
-  /** The part of `work` that has no record, because the database was lost or restored. */
-  lost?: readonly ActionRecord[];
+  descriptors?: ActionDescriptors;
+  actionRecords?: readonly ActionRecord[];
+  /** The part of `actionRecords` that has no record, because the database was lost or restored. */
+  lostRecords?: readonly ActionRecord[];
   otherGates?: readonly OtherGate[];
   /** Warnings about the templates and their values, from when the gate opened. */
   warnings?: readonly string[];
@@ -48,7 +48,7 @@ export interface Dossier {
 export function buildDossier(
   gate: WorkloadGate,
   proposal: Proposal | undefined,
-  work?: readonly ActionRecord[],
+  actionRecords?: readonly ActionRecord[],
 ): Dossier {
   const { policy, resolution, doneBefore } = gate;
   const { actions = [] } = proposal ?? {};
@@ -59,15 +59,15 @@ export function buildDossier(
   const denied = (resolution ?? policy)?.actionVerdicts;
   const running = new Map(
     applySelection(actions, selection, doneBefore)
-      .filter(({ place }) => !isDenied(denied, place))
-      .map(({ action, place }) => [place, action]),
+      .filter(({ index }) => !isDenied(denied, index))
+      .map(({ action, index }) => [index, action]),
   );
   const early = new Set(
-    listStartedEarlyActions(work).map(({ place }) => place),
+    listStartedEarlyActions(actionRecords).map(({ index }) => index),
   );
   return {
     gate,
-    ...(work && { work }),
+    ...(actionRecords && { actionRecords }),
     ...(proposal && { proposal }),
     actions: actions.map((proposed, index) => ({
       proposed,
@@ -75,7 +75,7 @@ export function buildDossier(
       reason:
         policy?.reasons?.[Number(policy.actionReasons?.charAt(index) || '-')],
       before: getPriorMatch(gate, index),
-      runs: early.has(index) ? proposed : running.get(index),
+      effective: early.has(index) ? proposed : running.get(index),
     })),
   };
 }
@@ -84,5 +84,5 @@ export function buildDossier(
 export function listActionsToRun({
   actions,
 }: Pick<Dossier, 'actions'>): ProposedAction[] {
-  return actions.flatMap(({ runs }) => runs ?? []);
+  return actions.flatMap(({ effective }) => effective ?? []);
 }

@@ -17,12 +17,12 @@ export function findEarlyActionIndexes(facts: {
   actions: readonly PolicyAction[];
   actionVerdicts: string | undefined;
   /** Reasons for a manual review, regardless of the policy verdicts. */
-  forPeople: readonly PolicyReason[];
+  reviewReasons: readonly PolicyReason[];
   withoutPeople: WithoutPeople | undefined;
 }): number[] {
-  const { gate, actions, actionVerdicts, forPeople, withoutPeople } = facts;
+  const { gate, actions, actionVerdicts, reviewReasons, withoutPeople } = facts;
   // Another action needing a user's permissions does not hold this one back.
-  const isHeld = forPeople.some(
+  const isHeld = reviewReasons.some(
     ({ code }) => code !== NEEDS_PERSON_REASON.code,
   );
   if (isHeld || gate.terms.mode !== 'PolicyThenManual') return [];

@@ -470,7 +470,7 @@ it('says what is missing, and who gave', () => {
       'an answer from the policy engine test',
       '2 approvals of group:default/risk',
     ],
-    held: false,
+    isOverdue: false,
   });
 });
 
@@ -495,7 +495,7 @@ it.each<[GateWithEvidence['evidence'], string]>([
     kind: 'waiting',
     given: [GRACE],
     missing: [missing],
-    held: false,
+    isOverdue: false,
   });
 });
 

@@ -22,7 +22,7 @@ export type PolicyEvaluationResult =
       /** Why the policy denies what approvers edited. */
       deniedEdit?: string;
       /** The policy input and verdict, kept for trying out other policies later. */
-      seen?: {
+      evaluation?: {
         input: PolicyInput;
         platform: PolicyVerdict;
         forPeople?: readonly PolicyReason[];
@@ -30,7 +30,7 @@ export type PolicyEvaluationResult =
       /** Ids of the actions to start now, while approvers decide on the others. */
       early?: readonly string[];
       /** The actions that only team rules allow. */
-      passes?: readonly AutoApproval[];
+      autoApprovals?: readonly AutoApproval[];
     }
   /** No valid answer. The report says `review` and why. */
   | { kind: 'failed'; report: GatePolicyReport };
@@ -58,7 +58,7 @@ export type GateOutcome =
       /** What is still needed. Each fits into “waits for … and …”. */
       missing: string[];
       /** True if the gate waits past its deadline. */
-      held: boolean;
+      isOverdue: boolean;
     }
   | {
       kind: 'approved';
@@ -150,7 +150,7 @@ export function evaluateGate(
     kind: 'waiting',
     given: approvedBy,
     missing: listUnmetRequirements(gate, approvals, verdict),
-    held: now >= new Date(gate.deadline),
+    isOverdue: now >= new Date(gate.deadline),
   };
 }
 

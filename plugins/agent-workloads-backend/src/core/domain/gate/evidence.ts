@@ -86,11 +86,11 @@ export type EvidenceCheck =
       evidence: Evidence;
       files: readonly StoredFile[];
       /** Set if the proposal has actions for the action runner. */
-      uses?: ActionDescriptors;
+      descriptors?: ActionDescriptors;
       /** The progress of those actions. */
-      work?: readonly ActionRecord[];
+      actionRecords?: readonly ActionRecord[];
       /** Set for a request. */
-      asked?: RequestContent['outputs'];
+      requestOutputs?: RequestContent['outputs'];
     }
   | { kind: 'changed'; what: string }
   /** Approvers and the policy can't see all that the agent proposes, so nobody can approve it. */
@@ -173,7 +173,7 @@ export function canModelReadInternet(run: Run, nodeId: string): boolean {
     if (phase === 'Skipped' || phase === 'Omitted') return [];
     return templateName ?? templateRef?.template ?? '';
   });
-  const { internet, model } = run.reach;
+  const { internet, model } = run.networkAccess;
   return (
     before.some(name => internet.has(name)) &&
     before.some(name => model.has(name))

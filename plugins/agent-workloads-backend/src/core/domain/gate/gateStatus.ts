@@ -100,7 +100,7 @@ function updateGateRecord(
 /** Returns the outcome, if there is one. Withdraws an approval if the evidence changes or the run is stopped before the node ends. */
 function computeResolution(
   observed: ObservedWorkload,
-  { record, decisions, resolution, check, judgement }: ObservedGate,
+  { record, decisions, resolution, check, outcome }: ObservedGate,
 ): RecordedResolution | undefined {
   if (observed.stop && resolution?.state === 'Approved') return undefined;
   if (
@@ -108,17 +108,17 @@ function computeResolution(
     (resolution.state !== 'Approved' || check?.kind !== 'changed')
   )
     return resolution;
-  if (!record || !check || !judgement || judgement.kind === 'waiting')
+  if (!record || !check || !outcome || outcome.kind === 'waiting')
     return undefined;
   return observed.seals.sealResolution(record, {
-    state: STATE_BY_OUTCOME[judgement.kind],
-    by: 'by' in judgement ? judgement.by.slice(0, MAX_RECORDED_APPROVERS) : [],
-    ...(judgement.comment && { comment: truncate(judgement.comment, 1024) }),
-    ...('sentBack' in judgement && { sentBack: true }),
-    ...('selection' in judgement &&
-      judgement.selection && { selection: judgement.selection }),
-    ...('actionVerdicts' in judgement && {
-      actionVerdicts: judgement.actionVerdicts,
+    state: STATE_BY_OUTCOME[outcome.kind],
+    by: 'by' in outcome ? outcome.by.slice(0, MAX_RECORDED_APPROVERS) : [],
+    ...(outcome.comment && { comment: truncate(outcome.comment, 1024) }),
+    ...('sentBack' in outcome && { sentBack: true }),
+    ...('selection' in outcome &&
+      outcome.selection && { selection: outcome.selection }),
+    ...('actionVerdicts' in outcome && {
+      actionVerdicts: outcome.actionVerdicts,
     }),
     at: toKubeTimestamp(getNextRecordTime(decisions, observed.now)),
   });
@@ -155,7 +155,7 @@ function findTerminalState(
   }
   // The record is permanently marked as approved before the action runner runs an action.
   const { resolution, check } = gate;
-  const hasActions = check?.kind === 'same' && check.uses !== undefined;
+  const hasActions = check?.kind === 'same' && check.descriptors !== undefined;
   if (
     resolution?.state === 'Approved' &&
     (hasActions || isExecutingActions(gate))

@@ -31,13 +31,16 @@ it.each<[PolicyVerdict, PolicyVerdict, Verdict, string]>([
   // A policy that leaves an action to its verdict on the run can't be overruled by the other one.
   [says('review'), says('allow', 'allow'), 'review', 'rr'],
   [says('allow', 'allow'), says('review'), 'review', 'rr'],
-])('the stricter verdict wins: %j and %j', (platform, own, run, actions) => {
-  const report = buildVerdictReport(
-    ACTIONS,
-    joinVerdicts(ACTIONS, [platform, own]),
-  );
-  expect([report.verdict, report.actionVerdicts]).toEqual([run, actions]);
-});
+])(
+  'the stricter verdict wins: %j and %j',
+  (platform, pipelineVerdict, run, actions) => {
+    const report = buildVerdictReport(
+      ACTIONS,
+      joinVerdicts(ACTIONS, [platform, pipelineVerdict]),
+    );
+    expect([report.verdict, report.actionVerdicts]).toEqual([run, actions]);
+  },
+);
 
 it('keeps the reason for an action if the other policy gives none', () => {
   const joined = joinVerdicts(ACTIONS, [

@@ -8,7 +8,10 @@ import { flagUnclearAmounts } from './flagUnclearAmounts';
 /** Combines the platform's and the pipeline's verdicts. Amounts that no policy can compare require a review. */
 export function combinePolicyVerdicts(
   { actions }: Pick<PolicyInput, 'actions'>,
-  { platform, own }: { platform: PolicyVerdict; own?: PolicyVerdict },
+  {
+    platform,
+    pipelineVerdict,
+  }: { platform: PolicyVerdict; pipelineVerdict?: PolicyVerdict },
 ): PolicyVerdict {
   const unclear = flagUnclearAmounts(actions);
   const amountVerdict = {
@@ -18,7 +21,7 @@ export function combinePolicyVerdicts(
   };
   return joinVerdicts(actions, [
     platform,
-    ...(own ? [own] : []),
+    ...(pipelineVerdict ? [pipelineVerdict] : []),
     ...(unclear.length > 0 ? [amountVerdict] : []),
   ]);
 }

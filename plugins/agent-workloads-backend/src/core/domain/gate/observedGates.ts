@@ -33,7 +33,7 @@ export interface ObservedGate {
   /** Messages about invalid seals. */
   tampered: string[];
   /** The evidence of a gate that is about to open. */
-  opening?: EvidenceReadResult;
+  openingEvidence?: EvidenceReadResult;
   /** The record that this reconcile creates for a gate without one. */
   opened?: WorkloadGate;
   /** Whether the evidence is still the same, if this reconcile may resolve the gate. */
@@ -42,15 +42,15 @@ export interface ObservedGate {
    * The actions that the action runner executes, early or after the approval. The node waits for them. Empty until it
    * starts.
    */
-  work?: readonly ActionRecord[];
-  /** Other gates that show some of the same actions. `work` includes what they recorded for those. */
+  actionRecords?: readonly ActionRecord[];
+  /** Other gates that show some of the same actions. `actionRecords` includes what they recorded for those. */
   otherGates?: readonly OtherGate[];
   /** The policy's result in this reconcile. */
   verdict?: PolicyEvaluationResult;
   /** Set if the gate escalates in this reconcile. */
   escalation?: WorkloadGate['escalation'];
   /** The evaluation of a waiting gate in this reconcile. Absent if its record is forged. */
-  judgement?: GateOutcome;
+  outcome?: GateOutcome;
 }
 
 export interface ReadGatesOptions {

@@ -40,7 +40,7 @@ export interface ResolveGateEffect {
 
 /** Hands approved actions to the replica that has the credentials of `by`. */
 export interface StartActionsEffect {
-  type: 'beginWork';
+  type: 'startActions';
   gate: Pick<GateAddress, 'workflowUid' | 'nodeId'>;
   actions: IndexedAction[];
   /** The person who gave the last approval, or the policy. */
@@ -48,7 +48,7 @@ export interface StartActionsEffect {
   /** True if approvers are still deciding on the other actions. */
   isEarly?: true;
   /** Why the actions wait for Continue. */
-  waits?: string;
+  waitReason?: string;
   /** Approved actions that are recorded as not done, because another gate did not approve them. */
   refused?: RefusedAction[];
   /** The earliest time at which the actions may have started. */
@@ -57,7 +57,7 @@ export interface StartActionsEffect {
 
 /** Cancels the early actions that have not started. */
 export interface CancelActionsEffect {
-  type: 'closeWork';
+  type: 'cancelActions';
   gate: StartActionsEffect['gate'];
 }
 
@@ -95,7 +95,7 @@ export function planGateActions(
   run: Run,
   gate: ObservedGate,
 ): GatePlan {
-  const { record, node, resolution, check, verdict, judgement } = gate;
+  const { record, node, resolution, check, verdict, outcome } = gate;
   if (!node) return { actions: [] };
   if (!record)
     return {
@@ -112,7 +112,7 @@ export function planGateActions(
   if (actionPlan) return actionPlan;
   if (resolution && (resolution.state !== 'Approved' || isSame))
     return { actions: [buildResolveEffect(observed, run, gate, resolution)] };
-  if (judgement?.kind !== 'waiting' || resolution)
+  if (outcome?.kind !== 'waiting' || resolution)
     return {
       actions: [],
       recheckAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
@@ -121,7 +121,7 @@ export function planGateActions(
   const late = observed.now >= deadline;
   // The policy input includes the time, so the verdict may change when nothing else does.
   const asksPolicy =
-    record.terms.mode !== 'Manual' && judgement.given.length === 0;
+    record.terms.mode !== 'Manual' && outcome.given.length === 0;
   const recheckTimes =
     asksPolicy || verdict?.kind === 'failed' || !isSame
       ? [
@@ -142,28 +142,31 @@ function planEarlyActions({
   record,
   check,
   verdict,
-  work = [],
+  actionRecords = [],
 }: ObservedGate): StartActionsEffect[] {
   const proposal = getVerifiedProposal(check);
-  const uses = check?.kind === 'same' ? check.uses : undefined;
-  if (!record || !proposal || !uses || verdict?.kind !== 'verdict') return [];
+  const descriptors = check?.kind === 'same' ? check.descriptors : undefined;
+  if (!record || !proposal || !descriptors || verdict?.kind !== 'verdict')
+    return [];
   const { early = [], report } = verdict;
   // Wait until the status shows the verdict, so that users can see why an action ran.
   const isShown =
     record.policy?.verdict === report.verdict &&
     record.policy.actionVerdicts === report.actionVerdicts;
   if (!isShown || early.length === 0) return [];
-  const known = new Set(work.map(({ place }) => place));
+  const known = new Set(actionRecords.map(({ index }) => index));
   const actions = listApprovedActions(
-    applyActionDescriptors(proposal, uses).actions.map(runs => ({ runs })),
-    uses,
+    applyActionDescriptors(proposal, descriptors).actions.map(effective => ({
+      effective,
+    })),
+    descriptors,
   ).filter(
-    ({ place, action }) => early.includes(action.id) && !known.has(place),
+    ({ index, action }) => early.includes(action.id) && !known.has(index),
   );
   return actions.length > 0
     ? [
         {
-          type: 'beginWork',
+          type: 'startActions',
           gate: record,
           actions,
           by: POLICY_ACTOR,
@@ -177,15 +180,15 @@ function planEarlyActions({
 /** Undefined if all early actions of a gate without an approval have ended. */
 function planEarlyCancellation(
   observed: ObservedWorkload,
-  { record, work = [] }: ObservedGate,
+  { record, actionRecords = [] }: ObservedGate,
 ): GatePlan | undefined {
-  const own = work.filter(({ otherGate }) => !otherGate);
+  const own = actionRecords.filter(({ otherGate }) => !otherGate);
   if (!record || !findCurrentAction(own)) return undefined;
   const hasUnstarted = own.some(({ state }) =>
     ['queued', 'waiting'].includes(state),
   );
   return {
-    actions: hasUnstarted ? [{ type: 'closeWork', gate: record }] : [],
+    actions: hasUnstarted ? [{ type: 'cancelActions', gate: record }] : [],
     recheckAt: addMilliseconds(observed.now, ACTION_POLL_MS),
   };
 }
@@ -196,8 +199,8 @@ function planApprovedActions(
   run: Run,
   gate: ObservedGate,
 ): GatePlan | undefined {
-  const { record, resolution, check, decisions, work = [] } = gate;
-  const current = findCurrentAction(work);
+  const { record, resolution, check, decisions, actionRecords = [] } = gate;
+  const current = findCurrentAction(actionRecords);
   const requeueAfter = (ms: number) => ({
     actions: [],
     recheckAt: addMilliseconds(observed.now, ms),
@@ -206,24 +209,27 @@ function planApprovedActions(
     current &&
     requeueAfter(ACTION_POLL_MS * (isQueuedOrRunning(current) ? 1 : 3));
   // Early actions finish first, because their results determine whether the others may start.
-  if (hasQueuedApprovedActions(work) || work.some(isQueuedOrRunning))
+  if (
+    hasQueuedApprovedActions(actionRecords) ||
+    actionRecords.some(isQueuedOrRunning)
+  )
     return pollPlan;
   const proposal = getVerifiedProposal(check);
-  const uses = check?.kind === 'same' ? check.uses : undefined;
-  if (!record || !resolution || !proposal || !uses) return pollPlan;
+  const descriptors = check?.kind === 'same' ? check.descriptors : undefined;
+  if (!record || !resolution || !proposal || !descriptors) return pollPlan;
   // Wait until the status shows the approval, so that no action runs whose approval a stop could still withdraw.
   if (!isExecutingActions(gate)) return requeueAfter(ACTION_POLL_MS);
   const approved = { ...record, resolution, decisions };
   const dossier = buildDossier(
     approved,
-    applyActionDescriptors(proposal, uses),
+    applyActionDescriptors(proposal, descriptors),
   );
   const started = [
-    ...listStartedEarlyActions(work),
-    ...work.filter(item => item.otherGate),
+    ...listStartedEarlyActions(actionRecords),
+    ...actionRecords.filter(item => item.otherGate),
   ];
-  const remaining = listApprovedActions(dossier.actions, uses).filter(
-    ({ place }) => started.every(item => item.place !== place),
+  const remaining = listApprovedActions(dossier.actions, descriptors).filter(
+    ({ index }) => started.every(item => item.index !== index),
   );
   if (remaining.length === 0) return pollPlan;
   const plan = planSharedActions(
@@ -237,13 +243,20 @@ function planApprovedActions(
     ? POLICY_ACTOR
     : getEffectiveVotes(approved).approvals.at(-1)?.by ?? resolution.by.at(-1);
   if (!by) return requeueAfter(ACTION_POLL_MS);
-  const waits = started
+  const waitReason = started
     .map(item => findFollowUpBlocker(item, item))
     .find(Boolean);
   const approvedAt = resolution.at;
   return {
     actions: [
-      { type: 'beginWork', gate: record, ...plan, by, waits, approvedAt },
+      {
+        type: 'startActions',
+        gate: record,
+        ...plan,
+        by,
+        waitReason,
+        approvedAt,
+      },
     ],
     recheckAt: addMilliseconds(observed.now, ACTION_POLL_MS / 4),
   };
@@ -333,7 +346,7 @@ function buildResolutionFiles(
     if (gate.record?.proposalDigest && !proposal) return [];
     return buildPreviousFile({
       ...files,
-      work: gate.work,
+      actionRecords: gate.actionRecords,
       decisions: decisions.slice(0, first + 1),
       workflowName: getWorkflowName(observed.workload, observed.attempt + 1),
     });
@@ -348,7 +361,7 @@ function buildResolutionFiles(
   return buildApprovedFiles({
     workflowName: run.name,
     mounted: run.mountedFiles,
-    dossier: buildDossier(record, proposal, gate.work),
+    dossier: buildDossier(record, proposal, gate.actionRecords),
     gates: run.plan.filter(({ kind }) => kind === 'gate').length,
   });
 }

@@ -38,10 +38,10 @@ export function planSharedActions(
   const actions: IndexedAction[] = [];
   const refused: RefusedAction[] = [];
   for (const action of approved) {
-    const showing = others.filter(({ indexes }) => indexes.has(action.place));
+    const showing = others.filter(({ indexes }) => indexes.has(action.index));
     const message = unreached
       ? `The gate ${unreached.displayName} never opened, because a step before it failed`
-      : showing.map(other => other.refusalOf(action)).find(Boolean);
+      : showing.map(other => other.getRefusal(action)).find(Boolean);
     const later = showing.find(({ comesLater }) => comesLater);
     if (message) refused.push({ ...action, message });
     else if (later) return { waitsFor: later.name };
@@ -72,13 +72,14 @@ function readOtherGate(
       isUndecided ||
       (isExecutingActions(observed) &&
         getResolutionSortKey(observed) > getResolutionSortKey(own)),
-    refusalOf({ place, action }: IndexedAction): string | undefined {
+    getRefusal({ index, action }: IndexedAction): string | undefined {
       if (isUndecided) return undefined;
       if (!dossier) return `The gate ${name} did not approve it`;
-      const { runs } = dossier.actions[indexes.get(place) ?? -1] ?? {};
-      if (!runs) return `The gate ${name} excluded it`;
+      const { effective } = dossier.actions[indexes.get(index) ?? -1] ?? {};
+      if (!effective) return `The gate ${name} excluded it`;
       const isSame =
-        canonicalJson(runs.parameters ?? {}) === canonicalJson(action.input);
+        canonicalJson(effective.parameters ?? {}) ===
+        canonicalJson(action.input);
       return isSame
         ? undefined
         : `The gate ${name} approved it with different parameters`;

@@ -45,7 +45,7 @@ export function applySelection<
   actions: readonly T[],
   { excluded = [], included = [], edited = {} }: Selection,
   doneBefore: string | undefined,
-): Array<{ action: T; place: number }> {
+): Array<{ action: T; index: number }> {
   const excludedIds = new Set(excluded);
   const includedIds = new Set(included);
   return actions.flatMap((action, index) => {
@@ -55,9 +55,7 @@ export function applySelection<
     const parameters = Object.hasOwn(edited, action.id)
       ? edited[action.id]
       : action.parameters;
-    return [
-      { action: parameters ? { ...action, parameters } : action, place: index },
-    ];
+    return [{ action: parameters ? { ...action, parameters } : action, index }];
   });
 }
 

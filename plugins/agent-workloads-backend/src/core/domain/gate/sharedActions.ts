@@ -41,17 +41,17 @@ export function mergeSharedActionRecords(
   // A cancelled early action is not an outcome: approvers can still approve the action.
   const isOutcome = ({ isEarly, state }: ActionRecord) =>
     !isEarly || state !== 'notDone';
-  const known = new Set(own.filter(isOutcome).map(({ place }) => place));
+  const known = new Set(own.filter(isOutcome).map(({ index }) => index));
   const shared: ActionRecord[] = [];
   for (const { name, indexes, items } of others) {
     const byIndex = new Map(
-      items.filter(isOutcome).map(item => [item.place, item]),
+      items.filter(isOutcome).map(item => [item.index, item]),
     );
     for (const [index, otherIndex] of indexes) {
       const item = byIndex.get(otherIndex);
       if (!item || known.has(index)) continue;
       known.add(index);
-      shared.push({ ...item, place: index, otherGate: name });
+      shared.push({ ...item, index, otherGate: name });
     }
   }
   return [...shared, ...own];

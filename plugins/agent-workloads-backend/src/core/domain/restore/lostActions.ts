@@ -25,7 +25,13 @@ export const REQUEST_LOST_MESSAGE =
  * early counts, whatever the policy says now: it may have given another verdict in the meantime.
  */
 export function findLostActions(
-  { gate, actions, uses = {}, work = [], otherGates = [] }: Dossier,
+  {
+    gate,
+    actions,
+    descriptors = {},
+    actionRecords = [],
+    otherGates = [],
+  }: Dossier,
   facts: { restoredAt: string; withoutPeople: WithoutPeople | undefined },
 ): ActionRecord[] {
   const { resolution, openedAt, terms } = gate;
@@ -35,25 +41,25 @@ export function findLostActions(
   const wasOpen =
     terms.mode === 'PolicyThenManual' &&
     isBeforeRestore(openedAt, facts.restoredAt);
-  return actions.flatMap(({ proposed, runs }, index): ActionRecord[] => {
+  return actions.flatMap(({ proposed, effective }, index): ActionRecord[] => {
     const { use, independent } = proposed;
     if (use === undefined) return [];
-    const item = work.find(record => record.place === index);
+    const item = actionRecords.find(record => record.index === index);
     const lost = {
-      place: index,
+      index,
       state: 'perhapsDone',
       message: OUTCOME_LOST_MESSAGE,
     } as const;
     // Approvers can still approve an early action that was cancelled.
     const isOpen = !item || (item.isEarly && item.state === 'notDone');
-    if (wasApproved && runs && isOpen) {
+    if (wasApproved && effective && isOpen) {
       const by = resolution.by.at(-1) ?? POLICY_ACTOR;
-      return [{ ...lost, by, action: toAction(runs, use) }];
+      return [{ ...lost, by, action: toAction(effective, use) }];
     }
     const mayBeEarly =
       independent === true &&
       canRunWithoutPeople(
-        { ...findActionDescriptor(proposed, uses), use },
+        { ...findActionDescriptor(proposed, descriptors), use },
         facts.withoutPeople,
       ) &&
       !otherGates.some(({ indexes }) => indexes.has(index)) &&
@@ -73,11 +79,11 @@ export function findLostActions(
 
 /** Replaces the existing records of lost actions. */
 export function mergeLostActions(
-  work: readonly ActionRecord[] = [],
+  actionRecords: readonly ActionRecord[] = [],
   lost: readonly ActionRecord[],
 ): ActionRecord[] {
-  const indexes = new Set(lost.map(({ place }) => place));
-  return [...work.filter(({ place }) => !indexes.has(place)), ...lost];
+  const indexes = new Set(lost.map(({ index }) => index));
+  return [...actionRecords.filter(({ index }) => !indexes.has(index)), ...lost];
 }
 
 /**

@@ -35,7 +35,7 @@ function sumByCurrency(amounts: readonly Money[]): Money[] {
 
 export function addAutoApprovals(
   usage: DailyUsage,
-  autoApprovals: ReadonlyArray<Omit<AutoApproval, 'place'>>,
+  autoApprovals: ReadonlyArray<Omit<AutoApproval, 'index'>>,
 ): DailyUsage {
   const next = new Map(usage);
   for (const name of new Set([
@@ -84,7 +84,7 @@ function findExceededDailyLimit(
 /** Names the rule's or the platform's limit that this auto-approval would exceed. Undefined if it is within both. */
 export function findDailyLimitBlocker(
   usage: DailyUsage,
-  { rule: name, amount }: Omit<AutoApproval, 'place'>,
+  { rule: name, amount }: Omit<AutoApproval, 'index'>,
   { frame, rule }: { frame: TeamFrame; rule: TeamRuleLimits },
 ): string | undefined {
   const ruleLimit = findExceededDailyLimit(

@@ -31,7 +31,7 @@ export interface PolicyEdit {
   people: readonly string[];
   at: string;
   /** Set if the backend changed only this rule. Otherwise, any line of the text can affect every rule. */
-  only?: { name: string; gates?: RuleOrigin['gates'] };
+  changedRule?: { name: string; gates?: RuleOrigin['gates'] };
 }
 
 /** The authors of each rule after a change. */
@@ -39,23 +39,27 @@ export function updateRuleOrigins(
   last: LastPolicyChange | undefined,
   edit: PolicyEdit,
 ): RuleOrigins {
-  const { before, after, names, only, at } = edit;
+  const { before, after, names, changedRule, at } = edit;
   const old = new Map(Object.entries(last?.origins ?? {}));
   // A new name may be a renamed rule.
   const renamed = [...old]
-    .filter(([name, { since }]) => since && !only && !names.includes(name))
+    .filter(
+      ([name, { since }]) => since && !changedRule && !names.includes(name),
+    )
     .flatMap(([, { people }]) => people);
   const next = (name: string): RuleOrigin => {
     const { people = [], gates } = old.get(name) ?? {};
     const known = findRuleOrigin(last, before, name);
-    const isTouched = only ? only.name === name : before !== after || !known;
+    const isTouched = changedRule
+      ? changedRule.name === name
+      : before !== after || !known;
     if (!names.includes(name)) return { people };
     if (!isTouched) return known ?? { people };
     const all = [...people, ...(known ? [] : renamed), ...edit.people];
     return {
       people: [...new Set(all.map(ref => ref.toLowerCase()))],
       since: at,
-      gates: only?.gates ?? gates,
+      gates: changedRule?.gates ?? gates,
     };
   };
   return Object.fromEntries(

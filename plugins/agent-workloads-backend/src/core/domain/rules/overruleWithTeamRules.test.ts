@@ -22,26 +22,26 @@ function overruled({
   platform = {},
   rule = {},
   frame = {},
-  trustsUnknown = false,
+  allowUnknownRequester = false,
 }) {
   const reasons = ['confidence-low', 'model-reads-internet', 'more'];
   const origin = { people: [], since: '2026-11-01T00:00:00Z' };
   return overruleWithTeamRules({
-    ...{ openedAt: at, spent: new Map(), trustsUnknown },
+    ...{ openedAt: at, usage: new Map(), allowUnknownRequester },
     input: { ...gate.input, ...input },
     platform: {
       ...gate.platform,
       ...platform,
       teamsMayOverrule: { ...FRAME, reasons, ...frame },
     },
-    own: {
+    pipelineVerdict: {
       ...because('allow'),
       rules: [{ name: 'all', actions: ['a'], origin, ...rule }],
     },
   });
 }
 const passes = (facts: Parameters<typeof overruled>[0]) =>
-  overruled(facts).passes.length;
+  overruled(facts).autoApprovals.length;
 const proposing = (parameters: object) => ({
   actions: [{ id: 'a', title: 'Refund', parameters }],
 });
@@ -66,7 +66,7 @@ it.each([
       rule: { amountPerDay: { EUR: 300 } },
       frame: { amountPerDay: { EUR: 500, USD: 500 } },
     });
-    expect(result.passes).toEqual([]);
+    expect(result.autoApprovals).toEqual([]);
     expect(result.platform.actions).toMatchObject([
       { id: 'a', verdict: 'review', reasons: [{ code }] },
     ]);
@@ -96,7 +96,7 @@ it('passes nothing that a page can have told a model, even if the frame names th
 it('passes a run of an unknown requester only if the config trusts those', () => {
   const input = { requester: undefined };
   expect(passes({ input })).toBe(0);
-  expect(passes({ input, trustsUnknown: true })).toBe(1);
+  expect(passes({ input, allowUnknownRequester: true })).toBe(1);
 });
 
 it.each([

@@ -31,14 +31,14 @@ export interface PipelineVerdict extends PolicyVerdict {
 export interface OverruleContext {
   input: PolicyInput;
   platform: PolicyVerdict;
-  own: PipelineVerdict | undefined;
+  pipelineVerdict: PipelineVerdict | undefined;
   openedAt: string;
   /** What the rules have auto-approved today. */
-  spent: DailyUsage;
+  usage: DailyUsage;
   /** True if the action at this index does not use up the limits: it is already counted, or it does not run. */
-  isFree?(index: number): boolean;
+  isExempt?(index: number): boolean;
   /** True if the config lets team rules apply when the requester is unknown. */
-  trustsUnknown: boolean;
+  allowUnknownRequester: boolean;
 }
 
 /** Stands for reasons that did not fit into a verdict, and are therefore unknown. */
@@ -56,43 +56,48 @@ const NO_AMOUNT_MESSAGE =
  */
 export function overruleWithTeamRules(facts: OverruleContext): {
   platform: PolicyVerdict;
-  passes: AutoApproval[];
+  autoApprovals: AutoApproval[];
 } {
-  const { input, platform, own, isFree } = facts;
+  const { input, platform, pipelineVerdict, isExempt } = facts;
   const frame = platform.teamsMayOverrule;
-  const rules = own?.rules ?? [];
+  const rules = pipelineVerdict?.rules ?? [];
   if (
     !frame ||
-    !own ||
+    !pipelineVerdict ||
     rules.length === 0 ||
     input.gate.terms.mode === 'Manual'
   )
-    return { platform, passes: [] };
-  const passes: AutoApproval[] = [];
+    return { platform, autoApprovals: [] };
+  const autoApprovals: AutoApproval[] = [];
   const autoApproved = new Map<string, ActionVerdict>();
   const blocked: ActionVerdict[] = [];
-  let { spent } = facts;
+  let { usage } = facts;
   for (const [index, action] of input.actions.entries()) {
     const { id } = action;
-    if (!mayOverrule(platform, id, frame) || !allowsAction(own, id)) continue;
-    const match = findMatchingRule(action, index, { ...facts, spent, frame });
-    if (match?.why)
-      blocked.push({ id, verdict: 'review', reasons: [match.why] });
+    if (!mayOverrule(platform, id, frame) || !allowsAction(pipelineVerdict, id))
+      continue;
+    const match = findMatchingRule(action, index, { ...facts, usage, frame });
+    if (match?.reason)
+      blocked.push({ id, verdict: 'review', reasons: [match.reason] });
     else if (match) {
       autoApproved.set(id, {
         id,
         verdict: 'allow',
         reasons: [buildAutoApprovalReason(match.rule)],
       });
-      passes.push(match.pass);
-      if (!isFree?.(index)) spent = addAutoApprovals(spent, [match.pass]);
+      autoApprovals.push(match.autoApproval);
+      if (!isExempt?.(index))
+        usage = addAutoApprovals(usage, [match.autoApproval]);
     }
   }
   const others = (platform.actions ?? []).filter(
     ({ id }) => !autoApproved.has(id),
   );
   // The reasons against the run are only about what can still run.
-  const denied = [...(platform.actions ?? []), ...(own.actions ?? [])]
+  const denied = [
+    ...(platform.actions ?? []),
+    ...(pipelineVerdict.actions ?? []),
+  ]
     .filter(({ verdict }) => verdict === 'deny')
     .map(({ id }) => id);
   const coversAllActions =
@@ -106,7 +111,7 @@ export function overruleWithTeamRules(facts: OverruleContext): {
       ...(coversAllActions && { verdict: 'allow', reasons: [] }),
       actions: [...blocked, ...others, ...autoApproved.values()],
     },
-    passes,
+    autoApprovals,
   };
 }
 
@@ -115,19 +120,26 @@ function findMatchingRule(
   action: PolicyAction,
   index: number,
   facts: OverruleContext & { frame: TeamFrame },
-): { rule: TeamRule; pass: AutoApproval; why?: PolicyReason } | undefined {
-  const { own, spent, frame, isFree } = facts;
+):
+  | { rule: TeamRule; autoApproval: AutoApproval; reason?: PolicyReason }
+  | undefined {
+  const { pipelineVerdict, usage, frame, isExempt } = facts;
   const { amount, problem } = getCountableAmount(action, frame);
-  const candidates = (own?.rules ?? [])
+  const candidates = (pipelineVerdict?.rules ?? [])
     .filter(rule => rule.origin && rule.actions.includes(action.id))
     .map(rule => {
-      const pass = { place: index, rule: rule.name, ...(amount && { amount }) };
+      const autoApproval = {
+        index,
+        rule: rule.name,
+        ...(amount && { amount }),
+      };
       const exceededLimit =
-        !isFree?.(index) && findDailyLimitBlocker(spent, pass, { frame, rule });
+        !isExempt?.(index) &&
+        findDailyLimitBlocker(usage, autoApproval, { frame, rule });
       const uncounted =
         problem ??
         (rule.amountPerDay && !amount ? NO_AMOUNT_MESSAGE : undefined);
-      const why =
+      const reason =
         findRuleBlocker(rule, facts) ??
         (uncounted ? buildBlockedReason('amount', uncounted) : undefined) ??
         (exceededLimit
@@ -136,9 +148,9 @@ function findMatchingRule(
               `there is no room for it today: ${exceededLimit}`,
             )
           : undefined);
-      return { rule, pass, why };
+      return { rule, autoApproval, reason };
     });
-  return candidates.find(({ why }) => !why) ?? candidates[0];
+  return candidates.find(({ reason }) => !reason) ?? candidates[0];
 }
 
 /** The amount that counts against the limits, or why they can't count the action. */
@@ -209,9 +221,11 @@ function mayOverrule(
   );
 }
 
-function allowsAction(own: PolicyVerdict, id: string): boolean {
-  const named = (own.actions ?? []).filter(entry => entry.id === id);
-  return (named.length > 0 ? named : [own]).every(
+function allowsAction(pipelineVerdict: PolicyVerdict, id: string): boolean {
+  const named = (pipelineVerdict.actions ?? []).filter(
+    entry => entry.id === id,
+  );
+  return (named.length > 0 ? named : [pipelineVerdict]).every(
     ({ verdict }) => verdict === 'allow',
   );
 }
@@ -226,7 +240,7 @@ function buildBlockedReason(code: string, why: string): PolicyReason {
 /** Why a rule auto-approves nothing at this gate. */
 function findRuleBlocker(
   { origin, until }: TeamRule,
-  { input, openedAt, trustsUnknown }: OverruleContext,
+  { input, openedAt, allowUnknownRequester }: OverruleContext,
 ): PolicyReason | undefined {
   const requester = input.requester?.toLowerCase();
   if (input.modelReadsInternet)
@@ -234,7 +248,7 @@ function findRuleBlocker(
       'internet',
       'a page from the internet can have told the model',
     );
-  if (requester === undefined && !trustsUnknown)
+  if (requester === undefined && !allowUnknownRequester)
     return buildBlockedReason(
       'requester',
       'the portal does not know who requested the run',

@@ -37,7 +37,7 @@ export interface RuleOrigin {
 /** An action that only a team rule allows. */
 export interface AutoApproval {
   /** In the proposal. */
-  place: number;
+  index: number;
   rule: string;
   amount?: Money;
 }

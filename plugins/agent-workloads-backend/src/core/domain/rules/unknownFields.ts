@@ -11,7 +11,7 @@ const KNOWN_FIELDS = {
 export interface UnknownField {
   name: string;
   /** The missing field that it resembles. */
-  meant?: string;
+  suggestion?: string;
   /** True if ignoring it could let through what the policy meant to stop. */
   isUnsafe: boolean;
 }
@@ -40,14 +40,16 @@ export function listUnknownObjectFields(
   return Object.entries(object)
     .filter(([name]) => !known.includes(name))
     .map(([name, value]) => {
-      const meant = missing.find(field => resemblesField(name, value, field));
+      const suggestion = missing.find(field =>
+        resemblesField(name, value, field),
+      );
       const isUnsafe =
-        (meant === 'actions' &&
+        (suggestion === 'actions' &&
           object.verdict !== 'deny' &&
           containsVerdicts(value)) ||
         // Without its verdict, a denied action would be open to approval.
-        (meant === 'verdict' && value === 'deny');
-      return { name, meant, isUnsafe };
+        (suggestion === 'verdict' && value === 'deny');
+      return { name, suggestion, isUnsafe };
     });
 }
 

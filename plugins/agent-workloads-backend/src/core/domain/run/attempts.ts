@@ -12,14 +12,14 @@ export function getWorkflowName(
 }
 
 /**
- * Returns the attempt to reconcile. A new attempt starts only after the previous run has ended. `requested`: attempts
+ * Returns the attempt to reconcile. A new attempt starts only after the previous run has ended. `requestedAttempts` come
  * from run requests with a valid seal.
  */
 export function getCurrentAttempt(
   workload: Pick<AgentWorkload, 'spec' | 'status'>,
-  requested: readonly number[] = [],
+  requestedAttempts: readonly number[] = [],
 ): number {
-  const wanted = Math.max(workload.spec.attempt ?? 1, ...requested);
+  const wanted = Math.max(workload.spec.attempt ?? 1, ...requestedAttempts);
   const last = workload.status?.attempt;
   if (last === undefined || wanted <= last) return last ?? wanted;
   const idle =

@@ -55,7 +55,7 @@ export interface Run {
   repeats: boolean;
   /** Names of the files that the steps read, see {@link listMountedFiles}. */
   mountedFiles: ReadonlySet<string>;
-  reach: NetworkAccess;
+  networkAccess: NetworkAccess;
   plan: PlannedStep[];
   graph: NodeView[];
   progress: { done: number; total: number };
@@ -125,7 +125,7 @@ export function readWorkflow(
       status?.storedWorkflowTemplateSpec,
       Object.values(status?.storedTemplates ?? {}),
     ),
-    reach: readNetworkAccess(workflow),
+    networkAccess: readNetworkAccess(workflow),
     plan,
     graph,
     progress: computeProgress(graph, plan),

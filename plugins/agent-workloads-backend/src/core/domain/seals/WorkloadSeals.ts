@@ -81,7 +81,7 @@ export interface AttemptStart {
 export class WorkloadSeals {
   readonly #sealer: Sealer;
 
-  constructor(sealer: Sealer, readonly place: SealScope) {
+  constructor(sealer: Sealer, readonly scope: SealScope) {
     this.#sealer = sealer;
   }
 
@@ -153,13 +153,13 @@ export class WorkloadSeals {
     { requests } = this.readRequests(workload.status),
   ): Requester {
     return attempt === 1
-      ? verifyLaunchRequester(this.#sealer, this.place.clusterUid, workload)
+      ? verifyLaunchRequester(this.#sealer, this.scope.clusterUid, workload)
       : findAttemptRequester(requests, workload, attempt);
   }
 
   /** The `series` of `request.json`. It is built from uids, so a re-created schedule or workload starts a new one. */
   getSeriesId(workload: AgentWorkload): string {
-    const { clusterUid, workloadUid } = this.place;
+    const { clusterUid, workloadUid } = this.scope;
     const scheduleUid = verifyScheduledBy(this.#sealer, clusterUid, workload);
     return scheduleUid ? `schedule-${scheduleUid}` : `workload-${workloadUid}`;
   }
@@ -291,14 +291,14 @@ export class WorkloadSeals {
   }
 
   #seal(kind: SealKind, content: object): string {
-    return this.#sealer.seal(kind, this.place, content);
+    return this.#sealer.seal(kind, this.scope, content);
   }
 
   #verify<T extends { mac?: string }>(
     kind: SealKind,
     { mac, ...content }: T,
   ): boolean {
-    return this.#sealer.verify(kind, this.place, content, mac);
+    return this.#sealer.verify(kind, this.scope, content, mac);
   }
 }
 

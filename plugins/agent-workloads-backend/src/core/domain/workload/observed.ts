@@ -67,16 +67,16 @@ export interface ObservedWorkload {
   /** True if somebody started the ended run again in Argo. */
   retried?: boolean;
   /** When to recheck the events of pods that have not started. */
-  lookAgainAt?: Date;
+  recheckPodsAt?: Date;
   /** True if a Workflow of another owner has the attempt's name. */
   nameTaken: boolean;
   gates: ObservedGate[];
   /** What the steps of the ended run did, but should not have done. */
   resultProblems?: readonly string[];
   /** Workflows of this workload that still have the controller's finalizer, including the current attempt's. */
-  held: readonly Workflow[];
+  heldWorkflows: readonly Workflow[];
   /** Messages about records with an invalid seal. Gates have their own. */
   tampered: string[];
   /** A problem that occurred while applying an effect. The controller writes it to the status. */
-  trouble?: Problem;
+  effectProblem?: Problem;
 }

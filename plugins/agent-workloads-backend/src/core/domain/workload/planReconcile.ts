@@ -48,9 +48,9 @@ export type Effect =
   | { type: 'stopWorkflow'; workflow: Run; strategy: 'Stop' | 'Terminate' }
   /** Archives the new status before it is written to the workload. */
   | { type: 'archive' }
-  | { type: 'hold'; workload: AgentWorkload }
+  | { type: 'addFinalizer'; workload: AgentWorkload }
   | {
-      type: 'release';
+      type: 'removeFinalizer';
       kind: 'AgentWorkload' | 'Workflow';
       object: AgentWorkload | Workflow;
     };
@@ -136,14 +136,14 @@ function planDeletion(observed: ObservedWorkload): ReconcilePlan {
 }
 
 function planFinalizerRemoval(observed: ObservedWorkload): Effect[] {
-  const workflows = observed.held.map(
-    (object): Effect => ({ type: 'release', kind: 'Workflow', object }),
+  const workflows = observed.heldWorkflows.map(
+    (object): Effect => ({ type: 'removeFinalizer', kind: 'Workflow', object }),
   );
   const { workload } = observed;
   return workload.metadata.finalizers?.includes(ARCHIVE_FINALIZER)
     ? [
         ...workflows,
-        { type: 'release', kind: 'AgentWorkload', object: workload },
+        { type: 'removeFinalizer', kind: 'AgentWorkload', object: workload },
       ]
     : workflows;
 }
@@ -154,7 +154,7 @@ function planStart(observed: ObservedWorkload): Effect[] {
     return [];
   // Add the finalizer before the run exists. The end of an earlier attempt removes it.
   if (!workload.metadata.finalizers?.includes(ARCHIVE_FINALIZER))
-    return [{ type: 'hold', workload }];
+    return [{ type: 'addFinalizer', workload }];
   const effectiveWorkload = { ...workload, spec: observed.spec };
   const { templates } = walkPipeline(template, observed.lookup);
   const mounted = listMountedFiles(template.spec, templates);
@@ -213,7 +213,7 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
     ...(gates.length === 0 && run.startedAt
       ? [new Date(observed.now.getTime() + remaining)]
       : []),
-    ...(observed.lookAgainAt ? [observed.lookAgainAt] : []),
+    ...(observed.recheckPodsAt ? [observed.recheckPodsAt] : []),
     ...(run.startedAt || observed.now >= getStartDeadline(run)
       ? []
       : [getStartDeadline(run)]),

@@ -178,9 +178,16 @@ describe('a person who stops an attempt', () => {
     },
   ])(
     'hears $want when $when',
-    ({ workload, requests = [], seen = 1, strategy = 'Stop', stop, want }) => {
+    ({
+      workload,
+      requests = [],
+      seen: expectedAttempt = 1,
+      strategy = 'Stop',
+      stop,
+      want,
+    }) => {
       const answer = evaluateStopRequest(workload, requests, {
-        seen,
+        expectedAttempt,
         strategy,
         stop,
       });

@@ -96,11 +96,11 @@ export function evaluateStopRequest(
   workload: AgentWorkload,
   requests: readonly RunRequest[],
   {
-    seen: seenAttempt,
+    expectedAttempt: seenAttempt,
     strategy,
     stop,
   }: {
-    seen: number;
+    expectedAttempt: number;
     strategy: StopIntent['strategy'];
     stop: StopIntent | undefined;
   },

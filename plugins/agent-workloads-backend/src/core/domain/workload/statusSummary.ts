@@ -101,7 +101,7 @@ function buildWorkflowCreatedCondition(
       }`,
     };
   const problem =
-    observed.trouble ??
+    observed.effectProblem ??
     (observed.nameTaken ? buildNameTakenProblem(observed) : undefined);
   if (problem)
     return {
@@ -251,7 +251,7 @@ function buildStatusMessage(
       describeCompletion(observed.gates).message,
       ...(observed.resultProblems ?? []),
     ].join('. ');
-  if (observed.trouble) return observed.trouble.message;
+  if (observed.effectProblem) return observed.effectProblem.message;
   if (problems.length > 0) return formatProblems(problems);
   if (!observed.run)
     return observed.nameTaken
@@ -281,12 +281,14 @@ function buildStatusMessage(
 function describePausedAction(
   gates: readonly ObservedGate[],
 ): string | undefined {
-  const { work = [] } =
+  const { actionRecords = [] } =
     gates
       .filter(isExecutingActions)
-      .find(gate => findCurrentAction(gate.work ?? [])?.state === 'waiting') ??
-    {};
-  return describeActionProgress(work);
+      .find(
+        gate =>
+          findCurrentAction(gate.actionRecords ?? [])?.state === 'waiting',
+      ) ?? {};
+  return describeActionProgress(actionRecords);
 }
 
 /** Why a gate can't open. */
@@ -294,8 +296,10 @@ function findGateOpenBlocker(
   gates: readonly ObservedGate[],
 ): string | undefined {
   return gates
-    .map(({ opening }) =>
-      opening && 'problem' in opening ? opening.problem : undefined,
+    .map(({ openingEvidence }) =>
+      openingEvidence && 'problem' in openingEvidence
+        ? openingEvidence.problem
+        : undefined,
     )
     .find(Boolean);
 }
@@ -305,12 +309,13 @@ function describeWaitingGate(
   records: readonly WorkloadGate[],
 ): string[] {
   const record = records.find(other => other.nodeId === gate.nodeId);
-  const { work = [] } = gate;
+  const { actionRecords = [] } = gate;
   // While the gate is undecided, the status says what approvers must do. A rejection waits only for a running action.
   const isHeld =
-    gate.resolution && findCurrentAction(work)?.state === 'running';
+    gate.resolution && findCurrentAction(actionRecords)?.state === 'running';
   const progress =
-    (isExecutingActions(gate) || isHeld) && describeActionProgress(work);
+    (isExecutingActions(gate) || isHeld) &&
+    describeActionProgress(actionRecords);
   if (progress) return [progress];
   if (record && isExecutingActions(gate) && gate.otherGates?.length)
     return [
@@ -325,7 +330,7 @@ function describeWaitingGate(
     return [
       `Gate ${record.name} can't be approved, because the seal of its record is not valid`,
     ];
-  const { check, judgement } = gate;
+  const { check, outcome } = gate;
   if (record.evidenceChanged) return [describeEvidenceChange(record, check)];
   if (record.problem !== undefined)
     return [`Nobody can approve at the gate ${record.name}. ${record.problem}`];
@@ -337,12 +342,10 @@ function describeWaitingGate(
         reason: formatResolution(record.resolution),
       }),
     ];
-  if (judgement?.kind !== 'waiting') return [];
+  if (outcome?.kind !== 'waiting') return [];
   const problem = check?.kind === 'unreadable' ? ` (${check.problem})` : '';
   return [
-    `Gate ${record.name} waits for ${judgement.missing.join(
-      ' and ',
-    )}${problem}`,
+    `Gate ${record.name} waits for ${outcome.missing.join(' and ')}${problem}`,
   ];
 }
 

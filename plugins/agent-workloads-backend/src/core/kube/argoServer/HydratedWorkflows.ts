@@ -20,8 +20,8 @@ export interface HydratedWorkflowsOptions {
 interface Entry {
   uid: string;
   /** The last status that was read with its nodes. Absent before the first read and after a failed one. */
-  whole?: { status: Workflow['status'] };
-  reading: boolean;
+  hydrated?: { status: Workflow['status'] };
+  isLoading: boolean;
   failures: number;
 }
 
@@ -95,8 +95,8 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
   #isHydrated(namespace: string): boolean {
     if (this.#hydratedNamespaces.has(namespace)) return true;
     const filled = [...this.#entries].every(
-      ([key, { whole, failures }]) =>
-        whole ||
+      ([key, { hydrated, failures }]) =>
+        hydrated ||
         failures > 0 ||
         (namespace !== '' && !key.startsWith(`${namespace}/`)),
     );
@@ -107,8 +107,8 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
   #hydrate(workflow: Workflow): Workflow {
     if (!isOffloaded(workflow)) return workflow;
     const entry = this.#entries.get(toCacheKey(workflow.metadata));
-    return entry?.whole && entry.uid === workflow.metadata.uid
-      ? { ...workflow, ...entry.whole }
+    return entry?.hydrated && entry.uid === workflow.metadata.uid
+      ? { ...workflow, ...entry.hydrated }
       : workflow;
   }
 
@@ -118,7 +118,7 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     if (deleted) this.#entries.delete(key);
     else if (isOffloaded(workflow)) void this.#read(workflow);
     else {
-      const entry = { reading: false, failures: 0, whole: { status } };
+      const entry = { isLoading: false, failures: 0, hydrated: { status } };
       this.#entries.set(key, { uid: metadata.uid, ...entry });
     }
     this.#notifyListeners(workflow, deleted);
@@ -130,19 +130,19 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     const entry = this.#getOrCreateEntry(metadata);
     this.#timers.get(key)?.();
     this.#timers.delete(key);
-    if (entry.reading) return;
-    entry.reading = true;
+    if (entry.isLoading) return;
+    entry.isLoading = true;
     const version = metadata.resourceVersion;
     try {
       const read = await this.#options.read(metadata, metadata.uid);
       entry.failures = 0;
-      if (read) entry.whole = { status: withoutOffload(read.status) };
+      if (read) entry.hydrated = { status: withoutOffload(read.status) };
     } catch (error) {
-      entry.whole = undefined;
+      entry.hydrated = undefined;
       this.#scheduleRetry(metadata, entry, error);
       return;
     } finally {
-      entry.reading = false;
+      entry.isLoading = false;
     }
     const latest = this.#options.workflows.get(metadata);
     if (!latest || this.#entries.get(key) !== entry) return;
@@ -154,7 +154,7 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     const key = toCacheKey(metadata);
     const existing = this.#entries.get(key);
     if (existing?.uid === uid) return existing;
-    const entry: Entry = { uid, reading: false, failures: 0 };
+    const entry: Entry = { uid, isLoading: false, failures: 0 };
     this.#entries.set(key, entry);
     return entry;
   }

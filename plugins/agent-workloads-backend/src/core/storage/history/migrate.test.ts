@@ -21,7 +21,7 @@ it('waits while another replica brings the tables up to date', async () => {
 
 it('gives up if the lock stays', async () => {
   const db = await lockedDatabase();
-  await expect(migrate(db, { patienceMs: -1 })).rejects.toMatchObject({
+  await expect(migrate(db, { lockTimeoutMs: -1 })).rejects.toMatchObject({
     name: 'MigrationLocked',
   });
 });

@@ -10,16 +10,16 @@ const LOCK_TIMEOUT_MS = 60_000;
 export async function migrate(
   db: Knex,
   {
-    patienceMs = LOCK_TIMEOUT_MS,
+    lockTimeoutMs = LOCK_TIMEOUT_MS,
     pause = () => wait(500),
-  }: { patienceMs?: number; pause?: () => Promise<unknown> } = {},
+  }: { lockTimeoutMs?: number; pause?: () => Promise<unknown> } = {},
 ): Promise<void> {
   const directory = resolvePackagePath(
     '@agent-workloads/backstage-plugin-agent-workloads-backend',
     'migrations',
   );
   await assertNotNewer(db, directory);
-  const deadline = Date.now() + patienceMs;
+  const deadline = Date.now() + lockTimeoutMs;
   for (;;) {
     try {
       await db.migrate.latest({ directory });

@@ -25,7 +25,7 @@ describe.each(databases.eachSupportedId())('RestoreGuard on %p', database => {
       const guard = replica();
       const found: string[] = [];
       guard.onRestore(cluster => found.push(cluster));
-      for (const name of ['a', 'b']) await guard.check(name);
+      for (const name of ['a', 'b']) await guard.detectRestore(name);
       return found;
     };
     return { db, clock, api: a.api, store, replica, record, restored };

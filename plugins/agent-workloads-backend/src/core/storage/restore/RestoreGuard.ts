@@ -82,7 +82,7 @@ export class RestoreGuard {
   }
 
   /** Resolves when the records of this cluster can be trusted. If it finds a restore, it corrects them first. */
-  async check(name: string): Promise<void> {
+  async detectRestore(name: string): Promise<void> {
     const cluster = this.#find(name);
     // Nothing starts in a cluster that was removed from the config.
     if (cluster) await this.#sync(cluster).catch(throwCheckFailed);

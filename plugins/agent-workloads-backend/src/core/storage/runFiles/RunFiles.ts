@@ -76,11 +76,11 @@ interface RunFilesOptions {
   timeoutMs: number;
   execution?: {
     requests: RequestSource;
-    work: Pick<ActionStore, 'listByRun'>;
+    actionStore: Pick<ActionStore, 'listByRun'>;
     withoutPeople?: WithoutPeople;
   };
   /** Returns a cached read of the same file if the UI requests it again. */
-  recall?<T>(key: string, read: () => Promise<T>): Promise<T>;
+  readCached?<T>(key: string, read: () => Promise<T>): Promise<T>;
 }
 
 /**
@@ -149,22 +149,22 @@ export class RunFiles {
     const { execution } = this.#options;
     const checkRestore = gate.resolution !== undefined;
     const stored = (
-      await execution?.work.listByRun(this.run.uid, { checkRestore })
+      await execution?.actionStore.listByRun(this.run.uid, { checkRestore })
     )?.find(({ nodeId }) => nodeId === gate.nodeId);
     const dossier = await this.#buildDossierWithActions(gate, proposal, stored);
     // Every such gate gets a row when it opens. So without one, the database has lost it.
     const restoredAt = stored ? stored.restoredAt : END_OF_TIME;
     if (!execution || !restoredAt) return dossier;
     const { withoutPeople } = execution;
-    const lost = findLostActions(dossier, { restoredAt, withoutPeople });
-    const work = mergeLostActions(dossier.work, lost);
-    const { actions } = buildDossier(gate, dossier.proposal, work);
+    const lostRecords = findLostActions(dossier, { restoredAt, withoutPeople });
+    const actionRecords = mergeLostActions(dossier.actionRecords, lostRecords);
+    const { actions } = buildDossier(gate, dossier.proposal, actionRecords);
     // A waiting gate reloads its action descriptors, because approvers need the real ones.
     const isEndedWithoutRow = !stored && gate.state !== 'Waiting';
-    const uses = isEndedWithoutRow
+    const descriptors = isEndedWithoutRow
       ? buildPlaceholderDescriptors(proposal)
-      : dossier.uses;
-    return { ...dossier, actions, uses, work, lost };
+      : dossier.descriptors;
+    return { ...dossier, actions, descriptors, actionRecords, lostRecords };
   }
 
   async #buildDossierWithActions(
@@ -172,16 +172,20 @@ export class RunFiles {
     proposal: Proposal,
     stored: GateActions | undefined,
   ): Promise<Dossier> {
-    if (!stored || 'problem' in stored.reading)
+    if (!stored || 'problem' in stored.descriptorResult)
       return buildDossier(gate, proposal);
-    const { items: work } = stored;
-    const { uses, warnings } = stored.reading;
-    const described = applyActionDescriptors(proposal, uses);
-    const otherGates = await readOtherGates(this, { ...gate, proposal, uses });
-    const items = mergeSharedActionRecords(work, otherGates);
+    const { items: actionRecords } = stored;
+    const { uses: descriptors, warnings } = stored.descriptorResult;
+    const described = applyActionDescriptors(proposal, descriptors);
+    const otherGates = await readOtherGates(this, {
+      ...gate,
+      proposal,
+      descriptors,
+    });
+    const items = mergeSharedActionRecords(actionRecords, otherGates);
     return {
       ...buildDossier(gate, described, items),
-      uses,
+      descriptors,
       otherGates,
       warnings,
     };
@@ -189,7 +193,9 @@ export class RunFiles {
 
   /** Lists the actions that the backend runs at the gates of this run. */
   async listGateActions(): Promise<GateActions[]> {
-    return (await this.#options.execution?.work.listByRun(this.run.uid)) ?? [];
+    return (
+      (await this.#options.execution?.actionStore.listByRun(this.run.uid)) ?? []
+    );
   }
 
   /** Like `listGateActions`, for one gate whose proposal has actions with `use`. */
@@ -199,7 +205,7 @@ export class RunFiles {
     const found = (await this.listGateActions()).find(
       gateActions => gateActions.nodeId === nodeId,
     );
-    return found ?? { nodeId, reading: { problem }, items: [] };
+    return found ?? { nodeId, descriptorResult: { problem }, items: [] };
   }
 
   /** True for a request whose content the database does not have. */
@@ -255,7 +261,7 @@ export class RunFiles {
     );
     const lost = new Map<string, readonly ActionRecord[]>();
     for (const gate of gates)
-      lost.set(gate.nodeId, (await this.loadDossier(gate)).lost ?? []);
+      lost.set(gate.nodeId, (await this.loadDossier(gate)).lostRecords ?? []);
     const stored = new Map(
       (await this.listGateActions()).map(({ nodeId, items }) => [
         nodeId,
@@ -301,18 +307,18 @@ export class RunFiles {
     return { evidence: buildEvidence(run, nodeId, files, proposal), files };
   }
 
-  /** What people saw at a gate. `seen` is missing if somebody changed it since. */
+  /** What people saw at a gate. `verified` is missing if somebody changed it since. */
   async readVerifiedEvidence(gate: WorkloadGate): Promise<{
-    seen?: Awaited<ReturnType<RunFiles['readEvidence']>>;
+    verified?: Awaited<ReturnType<RunFiles['readEvidence']>>;
     /** True if there is a proposal, even an unreadable one. */
     hasProposal: boolean;
   }> {
     let hasProposal = false;
     for (const version of DIGEST_VERSIONS) {
-      const seen = await this.readEvidence(gate, version);
-      hasProposal ||= seen.evidence.proposal !== undefined;
-      if (computeEvidenceDigest(seen.evidence) === gate.evidenceDigest)
-        return { seen, hasProposal };
+      const verified = await this.readEvidence(gate, version);
+      hasProposal ||= verified.evidence.proposal !== undefined;
+      if (computeEvidenceDigest(verified.evidence) === gate.evidenceDigest)
+        return { verified, hasProposal };
     }
     return { hasProposal };
   }
@@ -322,8 +328,8 @@ export class RunFiles {
     const store = this.store;
     const { bucket, uid } = this.run;
     if (!store || bucket === undefined) return undefined;
-    const { recall = (_key, read) => read(), ...options } = this.#options;
-    return recall(`${uid} ${key}`, () =>
+    const { readCached = (_key, read) => read(), ...options } = this.#options;
+    return readCached(`${uid} ${key}`, () =>
       readFile(
         store,
         { bucket, key },

@@ -24,7 +24,7 @@ interface GateFiles {
 /** Reads the other gates of a run that show some of the same actions with `use`. Rejects if S3 is unavailable. */
 export async function readOtherGates(
   files: GateFiles,
-  gate: { nodeId: string; proposal: Proposal; uses: ActionDescriptors },
+  gate: { nodeId: string; proposal: Proposal; descriptors: ActionDescriptors },
 ): Promise<OtherGate[]> {
   const gateNodes = listGateNodes(files.run).filter(
     ({ id }) => id !== gate.nodeId,
@@ -40,8 +40,11 @@ export async function readOtherGates(
     if (!reading || 'problem' in reading) continue;
     const indexes = mapSharedActionIndexes(gate.proposal, reading.proposal);
     if (indexes.size === 0) continue;
-    const { uses } = stored && 'uses' in stored.reading ? stored.reading : gate;
-    const proposal = applyActionDescriptors(reading.proposal, uses);
+    const descriptors =
+      stored && 'uses' in stored.descriptorResult
+        ? stored.descriptorResult.uses
+        : gate.descriptors;
+    const proposal = applyActionDescriptors(reading.proposal, descriptors);
     others.push({
       nodeId,
       name,

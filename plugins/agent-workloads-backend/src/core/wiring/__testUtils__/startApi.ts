@@ -143,9 +143,9 @@ export async function startApi(options: {
   provisioning?: ClusterProvisioning & { namespaces: string[] };
   /** Only for the routes of policies. */
   policies?: {
-    cases: ApiOptions['gateEvaluations'];
-    changes: ApiOptions['policyChanges'];
-    leftOvers: ApiOptions['leftOvers'];
+    gateEvaluations: ApiOptions['gateEvaluations'];
+    policyChanges: ApiOptions['policyChanges'];
+    orphanedPolicies: ApiOptions['orphanedPolicies'];
     platform: ApiOptions['policy'];
     rego: RegoEngine;
   };
@@ -252,11 +252,11 @@ export async function startApi(options: {
             ...IDLE_EXECUTION,
             ...options.requests,
             db: options.db ?? ({} as ApiOptions['db']),
-            gateEvaluations: policies.cases,
-            policyChanges: policies.changes,
-            leftOvers: policies.leftOvers,
+            gateEvaluations: policies.gateEvaluations,
+            policyChanges: policies.policyChanges,
+            orphanedPolicies: policies.orphanedPolicies,
             policy: policies.platform,
-            absentApprovers: new ApproverValidator({ ...deps, members }),
+            approverValidator: new ApproverValidator({ ...deps, members }),
             settings: {
               approvalFloor: {},
               defaultApprovers: ['group:default/risk'],

@@ -49,8 +49,8 @@ export async function startPipeline(knex: Knex) {
   const { registry, actions: offered } = aBackstage();
   offered.list.mockResolvedValue({ actions: [REFUND] });
   const clock = new FakeClock('2026-11-23T12:10:00Z');
-  const work = new ActionStore(knex, clock);
-  const execution = { work, registry, requests: new RequestStore(knex) };
+  const actionStore = new ActionStore(knex, clock);
+  const execution = { actionStore, registry, requests: new RequestStore(knex) };
   const api = await startApi({
     history,
     clock,
@@ -94,7 +94,7 @@ export async function startPipeline(knex: Knex) {
   }
 
   async function runActions(): Promise<void> {
-    for (const gate of await work.listPendingGates())
+    for (const gate of await actionStore.listPendingGates())
       while (await api.actionRunner?.reconcileGate(gate));
   }
 

@@ -13,15 +13,17 @@ type Rule = PipelineRules['rules'][number];
  */
 export function describePolicyRules(facts: {
   source: Rule['source'];
-  written: readonly RegoRule[];
+  parsedRules: readonly RegoRule[];
   reasons: readonly PolicyReason[];
   frame?: TeamFrame;
 }): Rule[] {
-  const { source, written, reasons, frame } = facts;
-  const titled = written.filter(({ title, teamRule }) => title && !teamRule);
+  const { source, parsedRules, reasons, frame } = facts;
+  const titled = parsedRules.filter(
+    ({ title, teamRule }) => title && !teamRule,
+  );
   const named = new Set(titled.flatMap(({ codes }) => codes));
   const others = new Set([
-    ...written.flatMap(({ codes }) => codes),
+    ...parsedRules.flatMap(({ codes }) => codes),
     ...reasons.map(({ code }) => code),
   ]);
   const untitled = [...others]

@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { SHIPPED_POLICY } from '../../../core/policy/RegoPolicyEvaluator';
 import { listPolicyWarnings } from './listPolicyWarnings';
-import { splitByUsage } from './ruleUsage';
+import { splitRulesByUsage } from './ruleUsage';
 
 const policy = (rules: string) => `package agent_workloads.gate\n\n${rules}\n`;
 const DENY = 'deny contains "no" if blocked(input)\n\nblocked(x) if x.bad';
 const unusedIn = (rules: string) =>
-  splitByUsage(policy(`${rules}\n\n${DENY}`)).unused.map(({ name }) => name);
+  splitRulesByUsage(policy(`${rules}\n\n${DENY}`)).unused.map(
+    ({ name }) => name,
+  );
 
 it.each([
   'decision := {"verdict": "deny"} if count(deny) > 0',
@@ -40,7 +42,9 @@ it.each([
 
 it('tells rules with the same prefix apart', () => {
   const text = policy('decision := is.small\nis.small := 1\nis.known := 2');
-  expect(splitByUsage(text).unused).toMatchObject([{ body: 'is.known := 2' }]);
+  expect(splitRulesByUsage(text).unused).toMatchObject([
+    { body: 'is.known := 2' },
+  ]);
 });
 
 it('names unknown fields in branches that the given answer does not show', () => {

@@ -3,7 +3,7 @@ import {
   COMMENT_OR_STRING_PATTERN,
   type RegoRule,
 } from '../../../core/domain/rules/parseRegoRules';
-import { splitByUsage } from './ruleUsage';
+import { splitRulesByUsage } from './ruleUsage';
 import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
 import {
   findUnknownFields,
@@ -21,7 +21,7 @@ const LITERAL_PARTS = new RegExp(
 
 /** Names the parts of a policy that have no effect. `decision` is its answer to any input. */
 export function listPolicyWarnings(text: string, decision: unknown): string[] {
-  const { used, unused } = splitByUsage(text);
+  const { used, unused } = splitRulesByUsage(text);
   const fields = [
     ...findUnknownFields(decision),
     ...findUnknownLiteralFields(used),
@@ -39,15 +39,15 @@ export function listPolicyWarnings(text: string, decision: unknown): string[] {
   return [...new Set(warnings)].slice(0, MAX_WARNINGS);
 }
 
-function describeField({ name, meant }: UnknownField): string {
+function describeField({ name, suggestion }: UnknownField): string {
   const field = `The decision has the unknown field "${truncate(
     name,
     MAX_NAME_LENGTH,
   )}"`;
-  if (!meant) return `${field}, which has no effect.`;
-  return meant === 'actions' || meant === 'verdict'
-    ? `${field}. Did you mean "${meant}"? Gates stop if this field holds a verdict.`
-    : `${field}, which has no effect. Did you mean "${meant}"?`;
+  if (!suggestion) return `${field}, which has no effect.`;
+  return suggestion === 'actions' || suggestion === 'verdict'
+    ? `${field}. Did you mean "${suggestion}"? Gates stop if this field holds a verdict.`
+    : `${field}, which has no effect. Did you mean "${suggestion}"?`;
 }
 
 /** One answer shows only one branch of a policy, so this looks at the objects in its text that are shaped like answers. */
@@ -74,7 +74,7 @@ function findUnknownLiteralFields(rules: readonly RegoRule[]): UnknownField[] {
         return listUnknownObjectFields(object, 'reason');
       const asAction =
         'id' in object ? listUnknownObjectFields(object, 'action') : [];
-      return asAction.filter(({ meant }) => meant === 'verdict');
+      return asAction.filter(({ suggestion }) => suggestion === 'verdict');
     })
-    .filter(({ name, meant }) => meant || !read.has(name));
+    .filter(({ name, suggestion }) => suggestion || !read.has(name));
 }

@@ -21,7 +21,7 @@ const ARGUMENTS = /^\s*[\w.]+\(([^)]*)\)/;
  * Splits the rules of a policy into those that `decision` or `pass_alone` read, directly or through other rules, and the
  * rest. It works on the text, because the engine doesn't expose its syntax tree.
  */
-export function splitByUsage(text: string): {
+export function splitRulesByUsage(text: string): {
   used: RegoRule[];
   unused: RegoRule[];
 } {

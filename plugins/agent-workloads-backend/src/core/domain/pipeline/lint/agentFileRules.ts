@@ -29,16 +29,19 @@ const VOLUME_EXAMPLE = `spec.volumes:
         - configMap: { name: '{{workflow.name}}-approved', optional: true }`;
 
 /** Finds proposals and evidence that the UI can't show, and approvals that no step can read. */
-export function checkAgentFiles(
+export function lintGateArtifacts(
   pipeline: Pipeline,
   { templates, gates }: Pick<PipelineWalkResult, 'templates' | 'gates'>,
   resolveTemplate: TemplateResolver,
 ): LintFinding[] {
   const { spec } = asWorkflowTemplate(pipeline);
   const mounted = listMountedFiles(spec, templates);
-  const isRead = readsApprovals(mounted) || endsAtGate(pipeline);
+  const isApprovalConsumed = readsApprovals(mounted) || endsAtGate(pipeline);
   const wrongMount = findApprovalMountProblem(mounted, gates);
-  const hasAlternative = hasConditionalProposal(pipeline, resolveTemplate);
+  const isProposalConditional = hasConditionalProposal(
+    pipeline,
+    resolveTemplate,
+  );
   return listIndexedTemplates(pipeline).flatMap(({ template, path }) =>
     (template.outputs?.artifacts ?? []).flatMap((artifact, index) => {
       const artifactPath = `${path}.outputs.artifacts[${index}]`;
@@ -66,7 +69,7 @@ export function checkAgentFiles(
         ];
       if (artifact.name !== PROPOSAL_ARTIFACT) return [];
       return [
-        ...(artifact.optional && !hasAlternative
+        ...(artifact.optional && !isProposalConditional
           ? [
               error(
                 'proposal-optional',
@@ -87,7 +90,7 @@ export function checkAgentFiles(
         ...(wrongMount
           ? [error('gate-approval-unnamed', artifactPath, wrongMount)]
           : []),
-        ...(isRead
+        ...(isApprovalConsumed
           ? []
           : [
               error(

@@ -2,7 +2,7 @@ import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-worklo
 import type { WorkflowTemplate } from '../../run/argo';
 import { checkPipelineMetadata } from '../preflightPipeline';
 import { walkPipeline, type TemplateLookup } from '../walkPipeline';
-import { checkAgentFiles } from './agentFileRules';
+import { lintGateArtifacts } from './agentFileRules';
 import { checkAnnotations } from './annotations';
 import { findExceededLimit } from './bounds';
 import { checkContainers } from './containers';
@@ -96,9 +96,9 @@ function lintPipeline(
     ...checkSecrets(pipeline, {
       safeSecrets,
       read: others.read,
-      targetsIn: owner => createTemplateResolver(owner, others),
+      getResolver: owner => createTemplateResolver(owner, others),
     }),
-    ...checkAgentFiles(pipeline, walk, resolveTemplate),
+    ...lintGateArtifacts(pipeline, walk, resolveTemplate),
     ...checkSeveralGates(pipeline, walk, resolveTemplate),
     ...checkContainers(pipeline),
     ...checkAnnotations(pipeline),

@@ -34,7 +34,7 @@ interface Scope {
   ended?: ReadonlySet<string>;
   loop: boolean;
   globals: ReadonlySet<string>;
-  targetOf: TemplateResolver;
+  resolveTarget: TemplateResolver;
 }
 
 const WORKFLOW_VARIABLES =
@@ -47,14 +47,14 @@ const SIBLING_VARIABLES =
 /** Finds every `{{…}}` whose value does not exist, or does not exist yet. */
 export function checkReferences(
   pipeline: Pipeline,
-  targetOf: TemplateResolver,
+  resolveTarget: TemplateResolver,
 ): LintFinding[] {
   const workflowScope: Scope = {
     pipeline,
     siblings: new Map(),
     loop: false,
     globals: listGlobalOutputs(pipeline),
-    targetOf,
+    resolveTarget,
   };
   const { templates: _, templateDefaults: __, ...rest } = pipeline.spec;
   return [
@@ -234,7 +234,7 @@ function checkSiblingVariable(
   head: 'tasks' | 'steps',
   [name = '', ...tail]: string[],
   path: string,
-  { group, siblings, ended, template, targetOf }: Scope,
+  { group, siblings, ended, template, resolveTarget }: Scope,
 ): LintFinding | undefined {
   const what = head === 'tasks' ? 'task' : 'step';
   const sibling = siblings.get(name);
@@ -264,7 +264,7 @@ function checkSiblingVariable(
       path,
       `{{${head}.${name}.${rest}}} is not a known variable of Argo. Correct the name`,
     );
-  const target = targetOf(sibling);
+  const target = resolveTarget(sibling);
   if (target === 'unknown' || target === undefined) return undefined;
   const declared = (target.outputs?.[kind] ?? []).map(other => other.name);
   return declared.some(other => other === output || output === `${other}.path`)

@@ -32,7 +32,7 @@ type Fields = Record<string, unknown>;
 interface SecretOptions {
   safeSecrets: readonly string[] | undefined;
   read(name: string, clusterScope: boolean): Pipeline | undefined;
-  targetsIn(owner: Pipeline): TemplateResolver;
+  getResolver(owner: Pipeline): TemplateResolver;
 }
 
 /** Finds steps that have a Secret before a gate: there, a manipulated agent could use it. */
@@ -51,13 +51,13 @@ export function checkSecrets(
   );
 }
 
-/** The templates that a run may reach. With `targetsIn`, only those that run although nobody has approved anything. */
+/** The templates that a run may reach. With `getResolver`, only those that run although nobody has approved anything. */
 export function listReachableSteps(
   pipeline: Pipeline,
   {
     read,
-    targetsIn,
-  }: Pick<SecretOptions, 'read'> & Partial<Pick<SecretOptions, 'targetsIn'>>,
+    getResolver,
+  }: Pick<SecretOptions, 'read'> & Partial<Pick<SecretOptions, 'getResolver'>>,
 ): IndexedTemplate[] {
   const { entrypoint, onExit, hooks } = pipeline.spec;
   const pending: Array<IndexedTemplate & { owner: Pipeline }> = [];
@@ -86,7 +86,7 @@ export function listReachableSteps(
     reached.set(template, step);
     const containsGate =
       gatePredicates.get(owner) ??
-      (targetsIn ? createGatePredicate(targetsIn(owner)) : () => false);
+      (getResolver ? createGatePredicate(getResolver(owner)) : () => false);
     gatePredicates.set(owner, containsGate);
     const approved = listGatedTasks(template, containsGate);
     for (const { task, field } of listTemplateTasks(template)) {

@@ -32,11 +32,17 @@ export async function restorableGate(db: Knex, actions: object[]) {
   const store = { name: 'embedded', clusterUid: 'cluster-uid-1' };
   const clusters = [{ store, marker }];
   const restores = new RestoreGuard({ db, clusters, clock, logger });
-  const work = new ActionStore(db, clock, restores);
+  const actionStore = new ActionStore(db, clock, restores);
   const { registry, actions: offered } = aBackstage();
   const withoutPeople = { actions: ['shop:refund'], templates: [] };
   const requests = new RequestStore(db);
-  const execution = { work, registry, requests, restores, withoutPeople };
+  const execution = {
+    actionStore,
+    registry,
+    requests,
+    restores,
+    withoutPeople,
+  };
   const cluster = await proposing(
     JSON.stringify({ actions }),
     DOM,
@@ -52,7 +58,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
       await history.upsert(attempt);
   Object.assign(cluster.ports, {
     history,
-    autoApprovals: new AutoApprovalStore(db, restores),
+    autoApprovalLedger: new AutoApprovalStore(db, restores),
   });
   const advance = async (ms = 10_000) => {
     await clock.advance(ms);
@@ -66,7 +72,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
     ran.push(id);
     return { kind: 'done', output: {} };
   });
-  const live = new LiveWorkloads({
+  const liveWorkloads = new LiveWorkloads({
     clusters: new Map([[store.name, cluster.store]]),
     history,
     sealer: TEST_SEALER,
@@ -74,7 +80,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
   const approverCredentials = new ApproverCredentials(clock);
   const runner = new ActionRunner({
     ...{ execution, approverCredentials, withoutPeople, clock, logger },
-    isOpen: start => canRunActionNow(live, start),
+    isOpen: start => canRunActionNow(liveWorkloads, start),
     auth: mockServices.auth(),
     auditor: {
       createEvent: async () => ({ async success() {}, async fail() {} }),
@@ -96,7 +102,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
   };
   const select = async ({ run: shouldRun = true } = {}) => {
     const user = 'user:default/grace';
-    await work.continue(toGateKey(gate()), user);
+    await actionStore.continue(toGateKey(gate()), user);
     const credentials = mockCredentials.user(user);
     approverCredentials.set(toGateKey(gate()), { user, credentials });
     if (shouldRun) await run();
@@ -127,7 +133,7 @@ export async function restorableGate(db: Knex, actions: object[]) {
     },
     /** What pages, answers and webhooks read. */
     async states() {
-      const { work: items = [] } = await files().loadDossier(gate());
+      const { actionRecords: items = [] } = await files().loadDossier(gate());
       return items.map(({ action, state }) => `${action.id} ${state}`).sort();
     },
     /** An approver selects Continue whenever that helps. */

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import express, { type Response } from 'express';
-import { DownloadLimiter } from './Readers';
+import { DownloadLimiter } from './DownloadLimiter';
 
 const adam = mockCredentials.user('user:default/adam');
 

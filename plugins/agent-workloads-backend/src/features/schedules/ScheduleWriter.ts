@@ -69,7 +69,7 @@ function generateDryRunName(schedule: string): string {
  * Creates, changes and deletes schedules for people. Whoever creates or changes one becomes the requester of its
  * workloads.
  */
-export class ScheduleControl {
+export class ScheduleWriter {
   readonly #options: Options;
 
   constructor(options: Options) {

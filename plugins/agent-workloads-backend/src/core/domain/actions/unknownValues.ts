@@ -9,7 +9,7 @@ import {
 } from './formFields';
 
 /** A value for which the form has no field. */
-export interface MisplacedValue {
+export interface UnknownValue {
   path: string;
   /** The fields that exist beside it. */
   fields: string[];
@@ -19,12 +19,12 @@ export interface MisplacedValue {
  * Finds values without a field, at any depth. The scaffolder ignores a misspelled value, so the default would run in its place.
  * `resolve` selects the branches that count.
  */
-export function findMisplacedValues(
+export function findUnknownValues(
   value: unknown,
   given: readonly FieldDefinition[],
   resolve = (definition: FieldDefinition, _value: unknown) => definition,
   path = '',
-): MisplacedValue[] {
+): UnknownValue[] {
   if (typeof value !== 'object' || value === null) return [];
   // A field extension decides for itself what its value looks like.
   if (path && expandBranches(given).some(({ schema }) => schema['ui:field']))
@@ -41,7 +41,7 @@ export function findMisplacedValues(
       const parts = select(({ items, additionalItems }) =>
         Array.isArray(items) ? items[index] ?? additionalItems : items,
       );
-      return findMisplacedValues(item, parts, resolve, `${path}[${index}]`);
+      return findUnknownValues(item, parts, resolve, `${path}[${index}]`);
     });
   const fields = getFieldDefinitions(definitions);
   const isFreeForm =
@@ -58,6 +58,6 @@ export function findMisplacedValues(
     if (!parts && !isFreeForm)
       return { path: fieldPath, fields: [...fields.keys()] };
     const own = parts ?? select(schema => schema.additionalProperties);
-    return findMisplacedValues(inner, own, resolve, fieldPath);
+    return findUnknownValues(inner, own, resolve, fieldPath);
   });
 }

@@ -17,12 +17,12 @@ class TooManyRequestsError extends CustomErrorBase {
 
 /** Limits concurrent downloads. Tracks one entry per open file. */
 export class DownloadLimiter {
-  readonly #names: string[] = [];
-  readonly #all: number;
+  readonly #callers: string[] = [];
+  readonly #maxTotal: number;
 
-  /** `all` is the limit across all callers. */
-  constructor({ all = MAX_TOTAL_DOWNLOADS }: { all?: number } = {}) {
-    this.#all = all;
+  /** `maxTotal` is the limit across all callers. */
+  constructor({ maxTotal = MAX_TOTAL_DOWNLOADS }: { maxTotal?: number } = {}) {
+    this.#maxTotal = maxTotal;
   }
 
   /** Holds a slot until the response closes. Throws if a limit is reached. */
@@ -36,8 +36,11 @@ export class DownloadLimiter {
     if (res.closed) return;
     const name =
       principal.type === 'user' ? principal.userEntityRef : principal.subject;
-    const own = this.#names.filter(other => other === name).length;
-    if (own >= MAX_DOWNLOADS_PER_CALLER || this.#names.length >= this.#all) {
+    const own = this.#callers.filter(other => other === name).length;
+    if (
+      own >= MAX_DOWNLOADS_PER_CALLER ||
+      this.#callers.length >= this.#maxTotal
+    ) {
       res.set('Retry-After', RETRY_AFTER_SECONDS);
       throw own >= MAX_DOWNLOADS_PER_CALLER
         ? new TooManyRequestsError(
@@ -47,9 +50,9 @@ export class DownloadLimiter {
             'Too many people are reading files now. Try again in a few seconds',
           );
     }
-    this.#names.push(name);
+    this.#callers.push(name);
     res.once('close', () => {
-      this.#names.splice(this.#names.indexOf(name), 1);
+      this.#callers.splice(this.#callers.indexOf(name), 1);
     });
   }
 }
