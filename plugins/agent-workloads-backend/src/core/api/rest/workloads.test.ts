@@ -38,13 +38,19 @@ describe('GET /workloads/{cluster}/{namespace}/{name}', () => {
     expect(body).toMatchObject({
       phase: 'Suspended',
       progress: { done: 3, total: 5 },
-      gates: [{ name: 'suspend-gate', waitingForMe: true }],
+      gates: [
+        {
+          name: 'suspend-gate',
+          waitingForMe: true,
+          approvers: ['group:default/risk'],
+        },
+      ],
       attempts: [{ attempt: 1, phase: 'Suspended' }],
       gateHistory: [
         {
           viewer: { mayDecide: true },
           given: [],
-          missing: ['1 approval of group:default/risk'],
+          missing: ['1 approval from group:default/risk'],
           policy: { verdict: 'review', reasons: [] },
         },
       ],
@@ -121,21 +127,21 @@ describe('GET /workloads/{cluster}/{namespace}/{name}', () => {
   it('lets nobody decide while another portal holds the cluster, and says so', async () => {
     putWaiting(api.store);
     await get('/workloads/embedded/demo/competitors');
-    api.store.writeProblem = 'Another portal runs the workloads';
+    api.store.writeProblem = 'Another Backstage instance runs the workloads';
     const { body } = await get('/workloads/embedded/demo/competitors');
     expect(body.gateHistory[0].viewer).toEqual({
       mayDecide: false,
-      reason: 'Another portal runs the workloads',
+      reason: 'Another Backstage instance runs the workloads',
     });
   });
 
   it('tells why a workload does not go on while the portal runs nothing in its cluster', async () => {
     api.store.put(aWorkload({ status: undefined }));
-    api.store.writeProblem = 'The portal may not hold a Lease';
+    api.store.writeProblem = "The backend isn't allowed to hold a Lease";
     const { body } = await get('/workloads/embedded/demo/competitors');
     expect(body).toMatchObject({
       phase: 'Pending',
-      message: 'The portal may not hold a Lease',
+      message: "The backend isn't allowed to hold a Lease",
     });
   });
 
@@ -157,7 +163,7 @@ describe('GET /workloads/{cluster}/{namespace}/{name}', () => {
     const { body } = await get('/workloads/embedded/demo/competitors');
     expect(body.gateHistory[0].viewer).toEqual({
       mayDecide: false,
-      reason: expect.stringContaining('Somebody other than the portal'),
+      reason: expect.stringContaining('changed outside Backstage'),
     });
   });
 });

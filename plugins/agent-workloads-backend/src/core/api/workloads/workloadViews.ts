@@ -6,7 +6,10 @@ import {
   type WorkloadGate,
   type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getCurrentDeadline } from '../../domain/gate/deadlines';
+import {
+  getCurrentApprovers,
+  getCurrentDeadline,
+} from '../../domain/gate/deadlines';
 import { isDoneBefore } from '../../domain/gate/doneBefore';
 import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/run/blockedStep';
@@ -132,6 +135,10 @@ function summarizeWaitingGates(
     name: open.gate.name,
     deadline: toKubeTimestamp(getCurrentDeadline(open.trusted ?? open.gate)),
     waitingForMe: isDecidable(open),
+    ...(open.trusted &&
+      open.trusted.terms.mode !== 'Policy' && {
+        approvers: getCurrentApprovers(open.trusted),
+      }),
     ...countProposedActions(open.gate),
   }));
 }
