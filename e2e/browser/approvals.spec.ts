@@ -26,7 +26,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
   const name = freshName('orders');
   await openTemplate(rita, 'approval-question');
   await rita.getByRole('textbox', { name: /^Name/ }).fill(name);
-  await createFrom(rita, /This task waits for 1 approval of Platform/);
+  await createFrom(rita, /This task waits for 1 approval from Platform/);
   await expect(rita.getByText(/Error/)).toHaveCount(0);
   const task = new URL(rita.url()).pathname;
   const gate = rita.getByRole('link', { name: 'Open the gate' });
@@ -50,9 +50,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
     })
     .toMatchObject({
       link: task,
-      description: expect.stringMatching(
-        /^Approved\. One click is left: Retry/,
-      ),
+      description: expect.stringMatching(/^Select Retry to continue your task/),
     });
 
   await rita.getByRole('button', { name: 'Retry', exact: true }).click();
@@ -64,7 +62,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
 for (const [decision, says] of [
   ['reject', /Rejected by Petra Lind: Too large\./],
   ['sendBack', /Sent back by Petra Lind: Too large\./],
-  ['none', /Nobody decided until/],
+  ['none', /Nobody decided before/],
 ] as const)
   test(`a template says why it does not go on: ${decision}`, async ({
     rita,
@@ -74,7 +72,7 @@ for (const [decision, says] of [
     await rita.getByRole('textbox', { name: /^Name/ }).fill(freshName('db'));
     if (decision === 'none')
       await choose(rita, /Time to decide/, /^30 seconds/);
-    await createFrom(rita, /This task waits for 1 approval of Platform/);
+    await createFrom(rita, /This task waits for 1 approval from Platform/);
 
     const path = await rita
       .getByRole('link', { name: 'Open the gate' })

@@ -36,7 +36,7 @@ test('an approver comes from a notification and rejects, and the requester learn
 
   await open(adam, '/notifications');
   await adam
-    .getByRole('link', { name: `Asked you to decide: ${objective}` })
+    .getByRole('link', { name: `Rita Reyes asks: ${objective}` })
     .click();
   await adam
     .getByRole('textbox', { name: /Comment/ })

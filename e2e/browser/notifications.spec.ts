@@ -30,11 +30,11 @@ test('the requester reminds the approvers, and one decides on a phone with three
   );
   await expect(rita.getByText(/^Waiting for 1 approval/)).toBeVisible();
   await rita.getByRole('button', { name: 'Remind' }).click();
-  await expect(rita.getByText(/^The reminder is on its way/)).toBeVisible();
+  await expect(rita.getByText(/^Reminder sent/)).toBeVisible();
   await openTab(rita, 'Gate');
   await rita.getByRole('button', { name: 'Remind' }).click();
   await expect(
-    rita.getByText('You have reminded them in the last hour.'),
+    rita.getByText('You already sent a reminder in the last hour.'),
   ).toBeVisible();
 
   const adam = await signIn(browser, USERS.approver, PHONE);

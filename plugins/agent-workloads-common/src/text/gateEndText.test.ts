@@ -19,11 +19,14 @@ it.each<[Partial<GateEnd>, string]>([
     },
     'Sent back by <a>: No',
   ],
-  [{ state: 'TimedOut' }, 'Nobody decided until <2026-12-22>'],
-  [{ state: 'TimedOut', given: ['a'] }, 'Only <a> approved until <2026-12-22>'],
+  [{ state: 'TimedOut' }, 'Nobody decided before <2026-12-22>'],
+  [
+    { state: 'TimedOut', given: ['a'] },
+    'Only <a> approved before <2026-12-22>',
+  ],
   [
     { state: 'TimedOut', given: ['a'], evidenceChanged: true },
-    'The evidence was changed after the gate opened, so no approval counted until <2026-12-22>',
+    'The evidence changed after the gate opened, so no approval counted before <2026-12-22>',
   ],
   [{ state: 'Cancelled', reason: 'The run has ended' }, 'The run has ended'],
   [{ state: 'Cancelled' }, 'Cancelled'],

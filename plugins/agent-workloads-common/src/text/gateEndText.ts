@@ -25,12 +25,12 @@ export function gateEndText(
   const { state, outcome, given } = gate;
   const named = (refs: readonly string[]) => refs.map(say.person).join(', ');
   if (state === 'TimedOut') {
-    const until = `until ${say.time(gate.deadline)}`;
+    const before = `before ${say.time(gate.deadline)}`;
     if (gate.evidenceChanged)
-      return `The evidence was changed after the gate opened, so no approval counted ${until}`;
+      return `The evidence changed after the gate opened, so no approval counted ${before}`;
     return given.length > 0
-      ? `Only ${named(given)} approved ${until}`
-      : `Nobody decided ${until}`;
+      ? `Only ${named(given)} approved ${before}`
+      : `Nobody decided ${before}`;
   }
   if (!outcome) {
     const { reason = state } = gate;

@@ -63,8 +63,8 @@ const sees = (name: string, ...expected: string[]) =>
 it('asks the approvers, and tells only the requester how they decided', async () => {
   const cluster = await waitingCluster();
   notify(cluster);
-  await sees('grace', 'Asked you to decide');
-  await sees('linus', 'Asked you to decide');
+  await sees('grace', 'ada asks');
+  await sees('linus', 'ada asks');
   expect(await titles('ada')).toEqual([]);
 
   const [asked] = await portal.seenBy('grace');
@@ -90,27 +90,27 @@ it('reminds once of those who have not decided', async () => {
     }),
   );
   notify(cluster);
-  await sees('grace', 'Asked you to decide');
-  await sees('linus', 'Asked you to decide');
+  await sees('grace', 'ada asks');
+  await sees('linus', 'ada asks');
   await cluster.decide({ by: 'user:default/grace' });
   await cluster.settle();
   await cluster.skipToDeadline();
-  await sees('linus', 'Reminded you to decide');
-  expect(await titles('grace')).toEqual(['Asked you to decide']);
+  await sees('linus', 'Reminder');
+  expect(await titles('grace')).toEqual(['ada asks']);
 });
 
 it('tells a person once that somebody counts on them', async () => {
   const cluster = await waitingCluster();
   const send = jest.fn(portal.notifications.send.bind(portal.notifications));
   const first = notify(cluster, { notifications: { send } });
-  await sees('linus', 'Asked you to decide');
+  await sees('linus', 'ada asks');
   await cluster.decide({
     by: 'user:default/grace',
     decision: 'claim',
     assignee: 'user:default/linus',
   });
-  await sees('linus', 'grace asked you to decide', 'Asked you to decide');
-  expect(await titles('grace')).toEqual(['Asked you to decide']);
+  await sees('linus', 'grace assigned you', 'ada asks');
+  expect(await titles('grace')).toEqual(['ada asks']);
   await first.stop();
   const second = notify(cluster, { notifications: { send } });
   await cluster.clock.advance(1_000);
@@ -126,10 +126,10 @@ it('asks more people after the first deadline', async () => {
   };
   const cluster = await waitingCluster(launched({ spec: { approval } }));
   notify(cluster);
-  await sees('grace', 'Asked you to decide');
+  await sees('grace', 'ada asks');
   expect(await titles('linus')).toEqual([]);
   await cluster.expire();
-  await sees('linus', 'Asked you to decide');
+  await sees('linus', 'ada asks');
 });
 
 it('says that a gate expired, and not that nobody can decide, if the portal was down at its deadline', async () => {
@@ -151,7 +151,7 @@ it('tells the requester that no approver is left', async () => {
   const approval = { approvers: ['group:default/empty'] };
   const cluster = await waitingCluster(launched({ spec: { approval } }));
   notify(cluster);
-  await sees('ada', 'Nobody can decide');
+  await sees('ada', 'No approver available');
   expect(await titles('grace')).toEqual([]);
 });
 
@@ -159,7 +159,7 @@ it('repeats nothing after a restart, and forgets gates that are gone', async () 
   const cluster = await waitingCluster();
   const send = jest.fn(portal.notifications.send.bind(portal.notifications));
   const first = notify(cluster, { notifications: { send } });
-  await sees('grace', 'Asked you to decide');
+  await sees('grace', 'ada asks');
   await first.stop();
 
   const second = notify(cluster, { notifications: { send } });
@@ -196,7 +196,7 @@ it('tries again while Backstage takes no notifications, and complains once', asy
   send.mockImplementation(options => portal.notifications.send(options));
   await soon(async () => {
     await cluster.clock.advance(60_000);
-    expect(await titles('grace')).toEqual(['Asked you to decide']);
+    expect(await titles('grace')).toEqual(['ada asks']);
   });
 });
 
@@ -204,17 +204,17 @@ it('leaves people alone who turned a topic off', async () => {
   await portal.turnOff('grace', 'gate-waiting');
   const cluster = await waitingCluster();
   notify(cluster);
-  await sees('linus', 'Asked you to decide');
+  await sees('linus', 'ada asks');
   expect(await titles('grace')).toEqual([]);
 });
 
 it('asks all 500 members of a group', async () => {
   const approval = { approvers: ['group:default/crowd'] };
   notify(await waitingCluster(launched({ spec: { approval } })));
-  await sees(crowd.at(-1) ?? '', 'Asked you to decide');
+  await sees(crowd.at(-1) ?? '', 'ada asks');
   await soon(async () => {
     const all = await Promise.all(crowd.map(titles));
-    expect(all).toEqual(crowd.map(() => ['Asked you to decide']));
+    expect(all).toEqual(crowd.map(() => ['ada asks']));
   });
 });
 
@@ -244,7 +244,7 @@ it('asks the right people about 200 gates that open together, in 10 seconds of w
     store.put(aWorkload({ metadata: { name, uid: workloadUid }, status }));
   }
   for (const name of people) {
-    await sees(name, 'Asked you to decide');
+    await sees(name, 'ada asks');
     const [seen] = await portal.seenBy(name);
     expect(seen?.payload.link).toContain(`/demo/${name}/gate`);
   }

@@ -66,7 +66,6 @@ export interface NotifierOptions {
   sealer: Sealer;
   clock: Clock;
   logger: LoggerService;
-  timeZone: string;
   artifactTimeoutMs: number;
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
   execution?: Pick<ExecutionServices, 'requests' | 'actionStore'>;
@@ -195,7 +194,7 @@ export class Notifier {
         await this.#recordSent(run, { ...last, content: 'over', people: [] });
     }
     await this.#notifyAssignees(run, sent, signal);
-    const { history, timeZone, execution } = this.#options;
+    const { history, execution } = this.#options;
     const approved = gates.filter(({ state }) => state === 'Approved');
     // Early actions have run, however the gate ended.
     const ended =
@@ -210,7 +209,6 @@ export class Notifier {
     const result = buildResultNotification(
       { ...run, gateActions },
       gates,
-      timeZone,
       await findPreviousScheduledRun(run, history),
     );
     const last = sent.find(({ scope }) => scope === result?.scope);
@@ -298,14 +296,13 @@ export class Notifier {
     last: SentNotification | undefined,
     signal: AbortSignal,
   ): Promise<number[]> {
-    const { clock, timeZone } = this.#options;
+    const { clock } = this.#options;
     const now = clock.now();
     // At a deadline, the workload's reconciler acts first, and its update triggers another reconcile here.
     if (isOverdue(gate, now)) return [];
     const buildDraft = buildApproverNotification(run, gate, {
       content: last?.content,
       now,
-      timeZone,
     });
     if (buildDraft) {
       const people = await listEligibleApprovers(
@@ -314,7 +311,7 @@ export class Notifier {
         now,
       );
       if (people.length === 0) {
-        const unmet = buildNoApproverNotification(run, gate, timeZone);
+        const unmet = buildNoApproverNotification(run, gate, now);
         const { requester } = run;
         if (requester && last?.content !== unmet.content)
           await this.#send(run, unmet, [requester], [requester], signal);
@@ -335,14 +332,14 @@ export class Notifier {
     sent: readonly SentNotification[],
     signal: AbortSignal,
   ): Promise<void> {
-    const { clock, timeZone } = this.#options;
+    const { clock } = this.#options;
     const now = clock.now();
     const { status } = this.#store.workloads.get(run) ?? {};
     if (!status || !this.#workloadExists(run) || status.attempt !== run.attempt)
       return;
     const current = { ...run, status };
     for (const gate of this.#getVerifiedGates(current)) {
-      const draft = buildAssigneeNotification(current, gate, timeZone);
+      const draft = buildAssigneeNotification(current, gate, now);
       if (
         draft &&
         Date.parse(draft.at) > subtractMs(now, MAX_EVENT_AGE_MS).getTime() &&

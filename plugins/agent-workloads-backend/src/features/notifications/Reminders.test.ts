@@ -33,7 +33,7 @@ it('lets only the requester remind those who can decide, and not again at once',
   await remind('ada', 'another').expect(409);
   expect((await remind('ada')).body).toEqual({
     changed: true,
-    message: 'The reminder is on its way to 2 people',
+    message: 'Reminder sent to 2 people',
   });
   expect((await remind('ada')).body.changed).toBe(false);
   expect(api.notifications.send.mock.calls).toMatchObject([
@@ -42,7 +42,7 @@ it('lets only the requester remind those who can decide, and not again at once',
         recipients: { entityRef: ['user:default/grace', 'user:default/linus'] },
         payload: {
           topic: 'gate-reminder',
-          title: expect.stringMatching(/^ada reminded you to decide: /),
+          title: expect.stringMatching(/^Reminder from ada: /),
         },
       },
     ],

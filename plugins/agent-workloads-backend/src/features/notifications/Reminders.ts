@@ -1,13 +1,9 @@
 import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
-import {
-  timeText,
-  type RequestResult,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateRef } from '../../core/api/gates/AuthorizedApprovals';
 import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import type { Clock } from '../../core/runtime/Clock';
-import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
 import {
   assertPerson,
   VIEW_PERMISSIONS,
@@ -22,6 +18,7 @@ import {
   buildGateLink,
   buildNotificationScope,
   formatNotificationTitle,
+  formatTimeLeft,
   TOPICS,
 } from './gateNotifications';
 import { neutralizeMarkup } from './neutralizeMarkup';
@@ -32,7 +29,6 @@ interface Options {
   members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
   notifications: NotificationService;
   log: Pick<NotificationStore, 'listForWorkload' | 'put'>;
-  settings: { timeZone?: string };
   clock: Clock;
 }
 
@@ -53,9 +49,11 @@ export class Reminders {
   ): Promise<RequestResult> {
     const { liveWorkloads, callers, members, notifications, log, clock } =
       this.#options;
-    const { timeZone = 'UTC' } = this.#options.settings;
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS);
-    const by = assertPerson(caller, 'Only people may remind').userEntityRef;
+    const by = assertPerson(
+      caller,
+      'Only users can send reminders',
+    ).userEntityRef;
     const workload = await liveWorkloads.readUncached(ref, caller);
     const {
       resource,
@@ -66,13 +64,11 @@ export class Reminders {
       status,
     } = workload;
     if (resource.requester?.toLowerCase() !== by.toLowerCase())
-      throw new NotAllowedError(
-        'Only the requester of a run may remind its approvers',
-      );
+      throw new NotAllowedError('Only the requester can remind the approvers');
     const gate = workload.openGates.find(
       open => open.gate.nodeId === ref.nodeId,
     )?.trusted;
-    if (!gate) throw new ConflictError('This gate does not wait any more');
+    if (!gate) throw new ConflictError('This gate is no longer waiting');
 
     const now = clock.now();
     const scope = buildNotificationScope(
@@ -86,13 +82,13 @@ export class Reminders {
     if (last && now.getTime() < Date.parse(last.content) + REMINDER_COOLDOWN_MS)
       return {
         changed: false,
-        message: 'You have reminded them in the last hour',
+        message: 'You already sent a reminder in the last hour',
       };
     const entityRef = await listEligibleApprovers(gate, members, now);
     if (entityRef.length === 0)
       return {
         changed: false,
-        message: 'Nobody is left who can decide. The page of the gate says why',
+        message: 'No approver is available to remind',
       };
     const nameOf = await members.loadDisplayNames([by]);
     await notifications.send({
@@ -106,17 +102,12 @@ export class Reminders {
         link: buildGateLink({ ...resource, workloadUid, attempt }, gate),
         title: neutralizeMarkup(
           formatNotificationTitle(
-            `${nameOf(by)} reminded you to decide`,
+            `Reminder from ${nameOf(by)}`,
             { spec, status },
             gate,
           ),
         ),
-        description: neutralizeMarkup(
-          `Decide by ${timeText(
-            getCurrentDeadline(gate),
-            timeZone,
-          )}. Workload ${resource.name}.`,
-        ),
+        description: formatTimeLeft(gate, now),
       },
     });
     const sent = {
@@ -130,7 +121,7 @@ export class Reminders {
     const people = entityRef.length === 1 ? 'person' : 'people';
     return {
       changed: true,
-      message: `The reminder is on its way to ${entityRef.length} ${people}`,
+      message: `Reminder sent to ${entityRef.length} ${people}`,
     };
   }
 }

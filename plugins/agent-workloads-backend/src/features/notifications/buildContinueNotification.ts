@@ -32,10 +32,10 @@ export function buildContinueNotification(
       link: buildGateLink(run, gate),
       topic: TOPICS.waiting,
       severity: 'high',
-      title: formatNotificationTitle('Approved, but not done', run, gate),
+      title: formatNotificationTitle('Approved, but paused', run, gate),
       description: `${
-        count === 1 ? '1 action waits' : `${count} actions wait`
-      } until an approver selects Continue. The page of the gate says why.`,
+        count === 1 ? '1 action is' : `${count} actions are`
+      } waiting for an approver to select Continue. Open the gate to see why.`,
     }),
   };
 }

@@ -1,13 +1,11 @@
 import {
   gateEndText,
   taskPath,
-  timeText,
   waitingTaskOf,
   type ShownState,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeDigest } from '../../core/domain/digest';
-import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
 import {
   POLICY_ACTOR,
   getEffectiveVotes,
@@ -76,7 +74,6 @@ const isDecidedByPeople = ({ resolution }: WorkloadGate) =>
 export function buildResultNotification(
   run: RunWithActions,
   gates: readonly WorkloadGate[],
-  timeZone: string,
   series?: ScheduleHistory,
 ): NotificationDraft | undefined {
   const [gate] = gates
@@ -109,7 +106,7 @@ export function buildResultNotification(
             buildRunResultPayload(
               run,
               nameOf,
-              gate && describeGateResult(gate, timeZone, nameOf),
+              gate && describeGateResult(gate, nameOf),
             ),
         }
       : undefined;
@@ -133,9 +130,9 @@ export function buildResultNotification(
       severity: gate.state === 'Approved' ? 'normal' : 'high',
       title: formatNotificationTitle(formatGateState(gate), run, gate),
       description: joinSentences([
-        task && 'Approved. One click is left: Retry',
+        task && 'Select Retry to continue your task',
         gate.state !== 'Approved' && describeEarlyActions(items),
-        describeGateResult(gate, timeZone, nameOf),
+        describeGateResult(gate, nameOf),
       ]),
     }),
   };
@@ -207,7 +204,6 @@ function formatGateState({ state, resolution }: WorkloadGate): string {
 
 function describeGateResult(
   gate: WorkloadGate,
-  timeZone: string,
   nameOf: DisplayNameLookup,
 ): string {
   const { approvals } = getEffectiveVotes({
@@ -217,11 +213,10 @@ function describeGateResult(
   const end = gateEndText(
     {
       ...gate,
-      deadline: getCurrentDeadline(gate).toISOString(),
       outcome: gate.resolution,
       given: approvals.map(({ by }) => by),
     },
-    { person: nameOf, time: time => timeText(time, timeZone) },
+    { person: nameOf, time: () => 'the deadline' },
   );
   const { excluded = [], edited = {} } = readSelection(gate.resolution ?? {});
   const formatCount = (count: number, what: string) =>
@@ -229,8 +224,8 @@ function describeGateResult(
     `${count} ${count === 1 ? 'action was' : 'actions were'} ${what}`;
   // A long comment is cut, so it comes last.
   return joinSentences([
-    formatCount(excluded.length, 'left out'),
-    formatCount(Object.keys(edited).length, 'changed'),
+    formatCount(excluded.length, 'excluded'),
+    formatCount(Object.keys(edited).length, 'edited'),
     end,
   ]);
 }
@@ -244,7 +239,7 @@ function joinSentences(all: ReadonlyArray<string | false | undefined>): string {
 /** A step describes deviations from the approval in its own text, so only the run's page shows them. */
 function describeRunResult(run: AttemptRecord): string {
   return differsFromApproval(run)
-    ? 'The results differ from what was approved. The page of the run says more.'
+    ? 'The results differ from what was approved. Open the run for details.'
     : run.status.message ?? run.phase;
 }
 

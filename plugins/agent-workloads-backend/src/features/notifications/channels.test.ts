@@ -100,7 +100,7 @@ it('reaches approvers by mail and Slack, with a link to the gate', async () => {
   });
   expect(mails[0]).toMatchObject({
     to: [{ address: 'grace@example.com' }],
-    subject: expect.stringContaining('Asked you to decide: Compare the prices'),
+    subject: expect.stringContaining('ada asks: Compare the prices'),
     text: expect.stringContaining(link),
   });
   const [url, message] = messages[0] ?? [];

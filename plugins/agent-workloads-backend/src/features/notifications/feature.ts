@@ -20,14 +20,9 @@ export function notificationsFeature(): Feature {
       'notifications',
       'execution',
       'sealer',
-      'settings',
     ],
     init(services, extensions) {
-      const options = {
-        ...services,
-        log: new NotificationStore(services.db),
-        timeZone: services.settings.timeZone ?? 'UTC',
-      };
+      const options = { ...services, log: new NotificationStore(services.db) };
       extensions.addRoutes((router, helpers) =>
         addReminderRoutes(router, {
           ...helpers,

@@ -1,10 +1,12 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { buildDossier } from '../../core/domain/gate/dossier';
+import { buildRequestArtifacts } from '../../core/domain/request/requestKey';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { InMemoryClusterStore, aGate } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import {
   buildApproverNotification,
+  formatTimeLeft,
   getGateNotificationScope,
   getReminderTime,
   type NotificationDraft,
@@ -32,21 +34,20 @@ const inFull = (notice: NotificationDraft | undefined) =>
 const resultOf = (
   run: typeof RUN,
   gate: WorkloadGate,
-  timeZone = 'UTC',
 ): ReturnType<NotificationDraft['payload']> | undefined =>
-  inFull(buildResultNotification(run, [gate], timeZone))?.payload;
+  inFull(buildResultNotification(run, [gate]))?.payload;
 
 const ask = (options: {
+  run?: typeof RUN;
   gate?: WorkloadGate;
   content?: string;
   time?: string;
   actions?: Array<Record<string, string | number>>;
 }) => {
   const { gate = GATE, content, time = '12:05', actions } = options;
-  const notice = buildApproverNotification(RUN, gate, {
+  const notice = buildApproverNotification(options.run ?? RUN, gate, {
     content,
     now: at(time),
-    timeZone: 'UTC',
   });
   const proposal = actions && {
     actions: actions.map((parameters, index) => ({
@@ -69,32 +70,54 @@ describe('the notification to the approvers', () => {
         topic: 'gate-waiting',
         severity: 'normal',
         icon: 'help',
-        title: 'Asked you to decide: Compare the prices of two shops',
-        description:
-          'Decide by 23 Nov, 12:35 UTC. Runs 3 actions (60.00 EUR). Requested by Name of user:default/ada. The policy says: confidence 0.93 is below 0.95. Workload gone, pipeline visual-analysis-template.',
+        title: 'Name of user:default/ada asks: Compare the prices of two shops',
+        description: '3 actions (60.00 EUR) · 30 minutes left',
       },
     });
   });
 
   it('names the gate if the run has several', () => {
     const run = { ...RUN, status: { ...RUN.status, gates: [GATE, GATE] } };
-    const options = { now: at('12:05'), timeZone: 'UTC' };
+    const options = { now: at('12:05') };
     const notice = buildApproverNotification(
       run,
       GATE,
       options,
     )?.(buildDossier(GATE, undefined));
     expect(inFull(notice)?.payload.title).toBe(
-      'Asked you to decide: Compare the prices of two shops (suspend-gate)',
+      'Name of user:default/ada asks: Compare the prices of two shops (suspend-gate)',
     );
   });
 
   it('has no words of the agent', () => {
     const evil = { 'see http://evil.test': 1, amount: 1, currency: '<a>' };
-    const notice = ask({ actions: [evil, evil] });
-    expect(notice?.payload.description).toContain(
-      'Runs 2 actions (not every amount is readable). Requested',
+    expect(ask({ actions: [evil] })?.payload.description).toBe(
+      '1 action (total unknown) · 30 minutes left',
     );
+  });
+
+  it('names the only action of a request', () => {
+    const orchestration = {
+      ...RUN.spec.orchestration,
+      parameters: { portal_request: 'sha256:0' },
+    };
+    const run = {
+      ...RUN,
+      spec: { ...RUN.spec, orchestration },
+      artifacts: buildRequestArtifacts(GATE.nodeId, ''),
+    };
+    expect(ask({ run, actions: [{}] })?.payload.description).toBe(
+      'Click http://evil.test · 30 minutes left',
+    );
+  });
+
+  it.each([
+    ['2026-11-26T11:59:00Z', '2 days left'],
+    ['2026-11-23T13:00:00Z', '1 hour left'],
+    ['2026-11-23T12:00:30Z', 'Less than a minute left'],
+    ['2026-11-23T12:00:00Z', 'Overdue'],
+  ])('gives the time until %s as "%s"', (deadline, text) => {
+    expect(formatTimeLeft({ deadline }, at('12:00'))).toBe(text);
   });
 
   it.each<[string, Parameters<typeof ask>[0], string | undefined]>([
@@ -126,7 +149,7 @@ describe('the notification to the approvers', () => {
     const gate = { ...GATE, escalation };
     const asked = ask({ gate, content: 'reminded', time: '12:35' });
     expect(asked?.payload).toMatchObject({ topic: 'gate-waiting' });
-    expect(asked?.payload.description).toContain('Decide by 23 Nov, 13:05');
+    expect(asked?.payload.description).toBe('30 minutes left');
     const content = asked?.content;
     // Counted from the opening of the gate, the reminder would come at 12:53.
     expect(ask({ gate, content, time: '12:58' })).toBeUndefined();
@@ -171,10 +194,9 @@ describe('the notification to the requester', () => {
     expect(resultOf(run, gate)?.title.split(':')[0]).toBe(title);
   });
 
-  it('has times as people read them', () => {
-    const gate = { ...closed('TimedOut'), deadline: '2026-12-21T23:58:59Z' };
-    expect(resultOf(running, gate, 'Europe/Berlin')?.description).toMatch(
-      /^Nobody decided until 22 Dec,? 00:58 /,
+  it('says that the time ran out, without a timestamp', () => {
+    expect(resultOf(running, closed('TimedOut'))?.description).toBe(
+      'Nobody decided before the deadline',
     );
   });
 
@@ -228,7 +250,7 @@ describe('the notification to the requester', () => {
 
     it('comes after each failure, with its cause', () => {
       expect(
-        inFull(buildResultNotification(ended('Failed'), [], 'UTC'))?.payload,
+        inFull(buildResultNotification(ended('Failed'), []))?.payload,
       ).toMatchObject({
         topic: 'run-result',
         severity: 'high',
@@ -270,7 +292,6 @@ describe('the notification to the requester', () => {
             buildResultNotification(
               run,
               [],
-              'UTC',
               await findPreviousScheduledRun(run, history),
             ),
           ),
@@ -308,9 +329,7 @@ describe('the notification to the requester', () => {
     });
 
     it('does not come from a schedule, which may find nothing every night', () => {
-      expect(
-        buildResultNotification(nothing, [byPolicy], 'UTC', {}),
-      ).toBeUndefined();
+      expect(buildResultNotification(nothing, [byPolicy], {})).toBeUndefined();
     });
   });
 
@@ -329,7 +348,7 @@ describe('the notification to the requester', () => {
     expect(
       resultOf({ ...RUN, status }, { ...gate, resolution })?.description,
     ).toBe(
-      'The run completed. 2 actions were left out. 1 action was changed. Approved by Name of user:default/grace: Kim gets a tent',
+      'The run completed. 2 actions were excluded. 1 action was edited. Approved by Name of user:default/grace: Kim gets a tent',
     );
   });
 

@@ -1,7 +1,6 @@
 import {
   addAmounts,
   formatMoney,
-  timeText,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
@@ -10,6 +9,7 @@ import { findActiveClaim } from '../../core/domain/gate/claim';
 import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
 import { listActionsToRun, type Dossier } from '../../core/domain/gate/dossier';
 import { listStartedEarlyActions } from '../../core/domain/actions/actionRecords';
+import { getArchivedRequestKey } from '../../core/domain/request/requestKey';
 import { truncate } from '../../core/domain/text';
 import type { AttemptRecord } from '../../core/storage/history/History';
 
@@ -44,6 +44,14 @@ export const TOPICS = {
 };
 
 const MAX_TITLE_LENGTH = 120;
+/** Backstage's list shows only the first 100 characters of a description. */
+const MAX_ACTION_TITLE_LENGTH = 60;
+
+const TIME_UNITS = [
+  ['day', 24 * 60 * 60_000],
+  ['hour', 60 * 60_000],
+  ['minute', 60_000],
+] as const;
 
 /** Nobody needs a reminder of a gate that just opened. */
 const MIN_REMINDER_WINDOW_MS = 10 * 60_000;
@@ -64,7 +72,7 @@ export function getReminderTime(
 export function buildApproverNotification(
   run: AttemptRecord,
   gate: WorkloadGate,
-  { content, now, timeZone }: { content?: string; now: Date; timeZone: string },
+  { content, now }: { content?: string; now: Date },
 ): ((dossier: Dossier) => NotificationDraft) | undefined {
   // Until the policy has answered, nobody knows if the gate needs people.
   const waits = gate.state === 'Waiting' && !gate.resolution && gate.policy;
@@ -75,8 +83,11 @@ export function buildApproverNotification(
   const next = reminder && now >= reminder ? second : first;
   if (!waits || content === second || content === next) return undefined;
   const isReminder = content === first;
-  const until = timeText(getCurrentDeadline(gate), timeZone);
   const { requester } = gate.terms;
+  const formatPrefix = (nameOf: DisplayNameLookup) => {
+    if (isReminder) return 'Reminder';
+    return requester ? `${nameOf(requester)} asks` : 'Approval requested';
+  };
   return dossier => ({
     scope: getGateNotificationScope(gate),
     content: next,
@@ -87,23 +98,10 @@ export function buildApproverNotification(
       // Backstage would show a green tick for the severity `normal`.
       icon: 'help',
       // The title stays accurate after someone has decided.
-      title: formatNotificationTitle(
-        isReminder ? 'Reminded you to decide' : 'Asked you to decide',
-        run,
-        gate,
-      ),
-      description: [
-        // The page shows only the first 100 characters at once.
-        `Decide by ${until}.`,
-        dossier.proposal && summarizeProposal(dossier),
-        `Requested by ${
-          requester ? nameOf(requester) : 'somebody outside the portal'
-        }.`,
-        formatPolicyReason(gate),
-        `Workload ${run.name}, pipeline ${run.pipeline.name}.`,
-      ]
+      title: formatNotificationTitle(formatPrefix(nameOf), run, gate),
+      description: [summarizeActions(run, dossier), formatTimeLeft(gate, now)]
         .filter(Boolean)
-        .join(' '),
+        .join(' · '),
     }),
   });
 }
@@ -112,7 +110,7 @@ export function buildApproverNotification(
 export function buildAssigneeNotification(
   run: AttemptRecord,
   gate: WorkloadGate,
-  timeZone: string,
+  now: Date,
 ): (NotificationDraft & { person: string; at: string }) | undefined {
   const claim = findActiveClaim(gate.decisions ?? []);
   const { assignee: person } = claim ?? {};
@@ -128,14 +126,11 @@ export function buildAssigneeNotification(
       severity: 'high',
       icon: 'help',
       title: formatNotificationTitle(
-        `${nameOf(claim.by)} asked you to decide`,
+        `${nameOf(claim.by)} assigned you`,
         run,
         gate,
       ),
-      description: `Decide by ${timeText(
-        getCurrentDeadline(gate),
-        timeZone,
-      )}. Workload ${run.name}.`,
+      description: formatTimeLeft(gate, now),
     }),
   };
 }
@@ -144,7 +139,7 @@ export function buildAssigneeNotification(
 export function buildNoApproverNotification(
   run: AttemptRecord,
   gate: WorkloadGate,
-  timeZone: string,
+  now: Date,
 ): NotificationDraft {
   return {
     scope: getGateNotificationScope(gate),
@@ -153,11 +148,8 @@ export function buildNoApproverNotification(
       link: buildGateLink(run, gate),
       topic: TOPICS.gateResult,
       severity: 'high',
-      title: formatNotificationTitle('Nobody can decide', run, gate),
-      description: `No approver is left until ${timeText(
-        getCurrentDeadline(gate),
-        timeZone,
-      )}. The page of the gate says why.`,
+      title: formatNotificationTitle('No approver available', run, gate),
+      description: `Open the gate to see why · ${formatTimeLeft(gate, now)}`,
     }),
   };
 }
@@ -225,28 +217,43 @@ export function listMentionedUsers({
   );
 }
 
+/** Uses the largest unit and rounds down, as the pages do. */
+export function formatTimeLeft(
+  gate: Pick<WorkloadGate, 'deadline' | 'escalation'>,
+  now: Date,
+): string {
+  const ms = getCurrentDeadline(gate).getTime() - now.getTime();
+  const [unit, size] = TIME_UNITS.find(([, least]) => ms >= least) ?? [];
+  if (!size) return ms > 0 ? 'Less than a minute left' : 'Overdue';
+  const count = Math.floor(ms / size);
+  return `${count} ${unit}${count === 1 ? '' : 's'} left`;
+}
+
 /**
- * Agents write titles and summaries. An email from Backstage must not carry their links, so this contains only numbers.
+ * An email from Backstage must not carry the unreviewed words of a pipeline's agent, so its proposal appears only as
+ * numbers. The action of a request has the same author as the request's title.
  */
-function summarizeProposal(dossier: Dossier): string {
+function summarizeActions(
+  run: AttemptRecord,
+  dossier: Dossier,
+): string | undefined {
   const startedIds = listStartedEarlyActions(dossier.actionRecords ?? []).map(
     ({ action }) => action.id,
   );
   const actions = listActionsToRun(dossier).filter(
     ({ id }) => !startedIds.includes(id),
   );
+  const [first, second] = actions;
+  if (!first) return undefined;
   const { sums, unreadable } = addAmounts(actions);
   const total =
     unreadable > 0
-      ? 'not every amount is readable'
+      ? 'total unknown'
       : sums.map(money => formatMoney(money, 'en')).join(' + ');
-  const count = `Runs ${actions.length} ${
-    actions.length === 1 ? 'action' : 'actions'
-  }`;
-  return total ? `${count} (${total}).` : `${count}.`;
-}
-
-function formatPolicyReason({ policy }: WorkloadGate): string | undefined {
-  const [reason] = policy?.reasons ?? [];
-  return reason && `The policy says: ${reason.message.replace(/\.$/, '')}.`;
+  const isNamed =
+    !second && getArchivedRequestKey(run) && first.title !== run.spec.objective;
+  const what = isNamed
+    ? truncate(first.title, MAX_ACTION_TITLE_LENGTH)
+    : `${actions.length} ${second ? 'actions' : 'action'}`;
+  return total ? `${what} (${total})` : what;
 }

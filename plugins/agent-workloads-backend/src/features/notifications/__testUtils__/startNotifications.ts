@@ -103,7 +103,6 @@ export async function startNotifications(options: {
         members: new GroupMembership({ ...ready, clock: rest.clock }),
         sealer: TEST_SEALER,
         logger: mockServices.logger.mock(),
-        timeZone: 'UTC',
         artifactTimeoutMs: 1_000,
         artifactStores: { forNamespace: () => undefined },
         ...rest,
