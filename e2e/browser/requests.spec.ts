@@ -207,11 +207,13 @@ test('after a failure or without a right, the rest waits for Continue', async ({
     adam.getByText('“New database db” failed before it.'),
   ).toBeVisible();
   await adam.getByRole('button', { name: 'Continue' }).click();
-  await expect(adam.getByText(/Adam Osei may not run it/)).toBeVisible();
+  await expect(
+    adam.getByText(/Adam Osei doesn't have permission to run it/),
+  ).toBeVisible();
   const gate = (await rita.client.getWorkload(refOf(id))).gateHistory[0];
   await expect(
     rita.client.continueActions(refOf(id), gate?.nodeId ?? ''),
-  ).rejects.toThrow('You requested this run');
+  ).rejects.toThrow("You can't approve your own request");
 
   await openGate(petra, url);
   await petra.getByRole('button', { name: 'Continue' }).click();

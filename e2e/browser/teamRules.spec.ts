@@ -56,9 +56,7 @@ test('three clicks from the gate let a small refund pass alone', async ({
 
   await openGate(petra, (await asks([refund(13)])).url);
   await petra.getByText('Rules and details').click();
-  await expect(
-    petra.getByText(/confidence of the proposal is below/),
-  ).toBeVisible();
+  await expect(petra.getByText(/if the confidence is below/)).toBeVisible();
   await petra.getByRole('link', { name: 'Open the policy' }).click();
   await click(petra, 'Amount limit');
   await expect(

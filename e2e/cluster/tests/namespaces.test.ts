@@ -103,6 +103,6 @@ it('knows that what lay in a namespace is gone with it, though the rights went t
   ).toBeUndefined();
   const elsewhere = { namespace: 'default', name: 'any' };
   await expect(store.readWorkload(elsewhere)).rejects.toThrow(
-    "portal's own account",
+    "backend's service account",
   );
 });

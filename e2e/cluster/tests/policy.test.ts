@@ -256,7 +256,7 @@ describe('an OPA server with a bundle', () => {
     expect((await evaluator.evaluate(input, { signal })).verdict).toBe('allow');
     await first.stop();
     await expect(evaluator.evaluate(input, { signal })).rejects.toThrow(
-      "can't reach OPA",
+      "Can't reach OPA",
     );
     const second = await startOpa('--bundle', folder);
     started.push(() => second.stop());

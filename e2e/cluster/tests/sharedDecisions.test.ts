@@ -21,7 +21,7 @@ const PORT = 25_071;
 const TIMEOUT_MS = 300_000;
 const APPROVERS = 'group:default/approvers';
 const PLATFORM = 'group:default/platform';
-const ANYBODY = `1 approval of ${APPROVERS}, ${PLATFORM}`;
+const ANYBODY = `1 approval from ${APPROVERS}, ${PLATFORM}`;
 
 const admin = KubeApi.asAdmin();
 const made: WorkloadRef[] = [];
@@ -94,7 +94,7 @@ it(
       },
     });
     await decide('adam', run, { decision: 'approve' });
-    await expectMissing(run, ANYBODY, `an approval by ${PLATFORM}`);
+    await expectMissing(run, ANYBODY, `an approval from ${PLATFORM}`);
     await decide('adam', run, { decision: 'withdraw' });
     await decide('petra', run, { decision: 'approve' });
     await expectMissing(run, ANYBODY);

@@ -39,7 +39,7 @@ const CASES = {
   },
   node: {
     template: { nodeSelector: { 'example.com/place': 'nowhere' } },
-    says: /No node takes the pod: the node selector/,
+    says: /The pod can't be scheduled: the node selector/,
   },
   account: {
     template: { serviceAccountName: 'missing' },

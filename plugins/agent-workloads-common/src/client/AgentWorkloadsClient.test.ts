@@ -145,7 +145,7 @@ it.each([
   [
     'the status if the body says nothing',
     null,
-    { code: 'ApiError', message: "The portal's backend answered 409 Conflict" },
+    { code: 'ApiError', message: 'The backend answered 409 Conflict' },
   ],
 ])('fails with %s', async (_, body, error) => {
   const { client } = clientWith(() =>
@@ -188,7 +188,7 @@ it('says that a file broke off on its way', async () => {
     nodeId: 'n',
     artifact: 'shots',
   });
-  await expect(reading).rejects.toThrow(/^The file broke off on its way/);
+  await expect(reading).rejects.toThrow(/^The download was interrupted/);
 });
 
 it('passes on a log as it comes', async () => {

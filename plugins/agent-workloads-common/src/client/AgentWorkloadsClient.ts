@@ -373,7 +373,7 @@ export class AgentWorkloadsClient {
       // The backend checks large files while it sends them. It stops if a file differs from its recorded checksum.
       throw new ApiError(
         0,
-        'The file broke off on its way. Either the connection failed, or the file is no longer the one that its step stored. Try again.',
+        'The download was interrupted. Either the connection failed, or the file is no longer the one that its step stored. Try again.',
       );
     }
   }

@@ -26,7 +26,7 @@ export async function refusal(response: Response): Promise<ApiError> {
     ? new ApiError(status, message, name)
     : new ApiError(
         status,
-        `The portal's backend answered ${status} ${statusText}`.trim(),
+        `The backend answered ${status} ${statusText}`.trim(),
       );
 }
 
@@ -40,7 +40,7 @@ export function noAnswer(
   const reason = error.cause ?? error;
   return new ApiError(
     0,
-    `The portal's backend does not answer at ${url}: ${reason}. Try again, and see its log if that lasts.`,
+    `The backend does not answer at ${url}: ${reason}. Try again, and see its log if that lasts.`,
     'ServiceUnavailableError',
   );
 }

@@ -113,7 +113,7 @@ describe('completeEnvironmentValues', () => {
       'approvers: must be a list of at most 50 such texts',
       'litellmModels[0].name: is missing',
       'secrets: must be an object',
-      'quota.cpu: "many" has not the right form',
+      'quota.cpu: "many" has an invalid format',
     ]);
     expect(problemsOf('text')[0]).toBe('The values: must be an object');
     expect(problemsOf({ ...LEAST, litellmModels: {} })).toEqual([

@@ -14,7 +14,7 @@ const NO_OBJECT = 'must be an object';
 const formProblem = (value: string, form: RegExp) =>
   form.test(value)
     ? undefined
-    : `${JSON.stringify(value)} has not the right form`;
+    : `${JSON.stringify(value)} has an invalid format`;
 
 /** Forms send an empty text for an empty field, and people write e.g. `cpu: 8`. */
 function asText(given: unknown) {
@@ -47,7 +47,7 @@ export const text = (form = PLAIN, preset?: string) =>
 
 export const url = (protocols: string[], preset?: string) =>
   checkedText(value => {
-    if (!URL.canParse(value)) return `${JSON.stringify(value)} is no URL`;
+    if (!URL.canParse(value)) return `${JSON.stringify(value)} is not a URL`;
     const { protocol, username, password, searchParams } = new URL(value);
     if (!protocols.includes(protocol) || !value.startsWith(`${protocol}//`))
       return `must start with ${protocols.join('// or ')}//`;

@@ -56,7 +56,7 @@ const argoServerSchema = strict({
     {
       path: ['url'],
       message:
-        'must be an https URL, because the portal sends a token with every request. To allow http, set insecureSkipVerify: true',
+        'must be an https URL, because the backend sends a token with every request. To allow http, set insecureSkipVerify: true',
     },
   )
   .refine(

@@ -10,7 +10,7 @@ export function describeCertificateError(error: unknown): string | undefined {
     cause?: unknown;
   };
   if (UNKNOWN_AUTHORITY.test(String(code)))
-    return 'has a certificate whose authority the portal does not know. Give its certificate to the portal with NODE_EXTRA_CA_CERTS';
+    return 'has a certificate from an unknown authority. Add the CA certificate with NODE_EXTRA_CA_CERTS';
   if (String(code).includes('CERT'))
     return `has a certificate that is not valid (${code})`;
   return cause === undefined ? undefined : describeCertificateError(cause);

@@ -225,7 +225,10 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
     world.mayRun = who => who === PETRA;
     await world.aReplica({ signedIn: ADAM }).go();
     expect(await world.items()).toMatchObject([
-      { state: 'waiting', message: `${ADAM} may not run template:default/db` },
+      {
+        state: 'waiting',
+        message: `${ADAM} doesn't have permission to run template:default/db`,
+      },
     ]);
     await world.aReplica().continue(PETRA);
     expect(world.ran).toEqual([`a by ${PETRA}`]);

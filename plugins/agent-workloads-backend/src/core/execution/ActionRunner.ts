@@ -138,7 +138,7 @@ export class ActionRunner {
           await execution.actionStore.heartbeat(gate);
         return this.#pollTask(gate, current);
       case 'lost': {
-        const message = 'The portal ended before the action answered';
+        const message = 'The backend stopped before the action returned';
         await this.#record(gate, current, {
           state: current.action.idempotent ? 'queued' : 'perhapsDone',
           message,
@@ -205,19 +205,19 @@ export class ActionRunner {
         (!template || (await registry.templates.mayRun(template, credentials)));
       this.#unavailableSince.delete(gate);
       if (found && 'problem' in found)
-        return `The portal can't run it now: ${found.problem}`;
+        return `Can't run it right now: ${found.problem}`;
       if (mayRun) return undefined;
       const described =
         template && (await registry.templates.describe(template));
       return described && 'problem' in described
-        ? `The portal can't run it now: ${described.problem}`
-        : `${by} may not run ${template ?? use}`;
+        ? `Can't run it right now: ${described.problem}`
+        : `${by} doesn't have permission to run ${template ?? use}`;
     } catch (error) {
       const now = clock.now().getTime();
       const since = this.#unavailableSince.get(gate) ?? now;
       this.#unavailableSince.set(gate, since);
       if (now - since < UNAVAILABLE_GRACE_MS) throw error;
-      return `The portal could not start it: ${getErrorMessage(error)}`;
+      return `Failed to start it: ${getErrorMessage(error)}`;
     }
   }
 

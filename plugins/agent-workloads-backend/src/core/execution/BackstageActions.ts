@@ -86,7 +86,7 @@ export class BackstageActions {
       }
       if (!pluginSources.includes(plugin))
         return {
-          problem: `the portal has no action ${id}, because ${PLUGIN_SOURCES_KEY} of its config does not list ${plugin}`,
+          problem: `there is no action ${id}, because ${PLUGIN_SOURCES_KEY} in app-config does not list ${plugin}`,
         };
       const pluginActions = registered.filter(action =>
         action.id.startsWith(`${plugin}:`),
@@ -106,7 +106,7 @@ export class BackstageActions {
         return { problem };
       }
       if (found.schema.secrets)
-        return { problem: `${id} needs secrets, and the portal stores none` };
+        return { problem: `${id} needs secrets, which are never stored` };
       const { title, attributes, schema } = found;
       const { readOnly, destructive, idempotent } = attributes;
       const input = { ...schema.input };

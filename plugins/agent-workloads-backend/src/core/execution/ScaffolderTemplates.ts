@@ -140,7 +140,7 @@ export class ScaffolderTemplates {
     if (!task)
       return {
         state: 'perhapsDone',
-        message: 'The scaffolder does not know the task any more',
+        message: 'The scaffolder no longer has the task',
       };
     // An open task is queued, and has no worker yet.
     if (task.status === 'open') return undefined;

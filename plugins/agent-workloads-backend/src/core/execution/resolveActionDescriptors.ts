@@ -29,7 +29,7 @@ export async function resolveActionDescriptors(
   const actions = proposal.actions.filter(({ use }) => use !== undefined);
   if (actions.length > MAX_ACTIONS)
     return {
-      problem: `The portal runs at most ${MAX_ACTIONS} actions after a gate, and ${actions.length} have "use"`,
+      problem: `Backstage runs at most ${MAX_ACTIONS} actions after a gate, and ${actions.length} have "use"`,
     };
   const describe = await registry.loadDescriptors();
   const warnings: string[] = [];
@@ -52,7 +52,7 @@ export async function resolveActionDescriptors(
     const key = getDescriptorKey(action);
     const use = descriptors.get(key) ?? (await read(action));
     const refuse = (reason: string) => ({
-      problem: `The portal can't run the action ${action.id}: ${reason}`,
+      problem: `Can't run the action ${action.id}: ${reason}`,
     });
     if ('problem' in use) return refuse(use.problem);
     const checked = checkInput(use, action.parameters ?? {});

@@ -14,7 +14,7 @@ export function toActionResult(
     const { output } = invoked;
     if (action.template === undefined)
       return Buffer.byteLength(JSON.stringify(output) ?? '') > MAX_OUTPUT_BYTES
-        ? { state: 'done', message: 'Its answer is too large to keep' }
+        ? { state: 'done', message: 'Its output is too large to store' }
         : { state: 'done', output };
     return isRecord(output) && typeof output.taskId === 'string'
       ? { state: 'running', task: output.taskId }
@@ -23,8 +23,11 @@ export function toActionResult(
   const { kind, message } = invoked;
   if (kind === 'failed') return { state: 'failed', message };
   if (kind === 'refused')
-    return { state: 'waiting', message: `${by} may not run it: ${message}` };
+    return {
+      state: 'waiting',
+      message: `${by} doesn't have permission to run it: ${message}`,
+    };
   return action.idempotent
-    ? { state: 'waiting', message: `It gave no clear answer: ${message}` }
+    ? { state: 'waiting', message: `It returned no clear result: ${message}` }
     : { state: 'perhapsDone', message };
 }

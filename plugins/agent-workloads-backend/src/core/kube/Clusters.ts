@@ -35,11 +35,11 @@ export function assertCacheSynced(
     .find(Boolean);
   if (problem && caches.every(cache => cache.synced)) {
     throw new ServiceUnavailableError(
-      `The portal can't read the namespace "${namespace}" of the cluster "${store.name}": ${problem}. The portal tries again by itself. If this lasts, ask an administrator of the cluster to give the portal access`,
+      `Can't read the namespace "${namespace}" of the cluster "${store.name}": ${problem}. The backend will retry. If this continues, ask a cluster administrator to give it access`,
     );
   }
   throw new ServiceUnavailableError(
-    `The cluster "${store.name}" has not answered the portal yet. Try again in a moment. If this lasts, an administrator can read the log of the portal`,
+    `The cluster "${store.name}" hasn't responded yet. Try again in a moment. If this continues, ask an administrator to check the backend's log`,
   );
 }
 

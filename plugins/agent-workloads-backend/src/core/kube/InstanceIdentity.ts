@@ -97,16 +97,16 @@ export function describeLeaseConflict(
   const lastRenewal =
     conflicting.spec?.renewTime?.replace(/\.\d+Z$/, 'Z') ?? 'never';
   return [
-    `Another portal runs the workloads of cluster "${cluster}": ${getAnnotation(
+    `Another Backstage instance runs the workloads of cluster "${cluster}": ${getAnnotation(
       conflicting,
       'portal',
     )}, instance "${
       labels?.[LABELS.instance]
     }", since ${creationTimestamp}, last seen ${lastRenewal}.`,
-    'It has another integrity key, so this portal does not change anything there.',
-    'If both are replicas of one portal, give them the same key (agentWorkloads.integrity).',
-    'If they are different portals, give this one its own agentWorkloads.instance and other namespaces.',
-    `If the other portal no longer exists, or has a new key, an administrator of the cluster can run: kubectl -n ${namespace} delete lease ${name}`,
+    'It has another integrity key, so this one changes nothing there.',
+    'If both are replicas of one instance, give them the same key (agentWorkloads.integrity).',
+    'If they are different instances, give this one its own agentWorkloads.instance and other namespaces.',
+    `If the other instance no longer exists, or has a new key, a cluster administrator can run: kubectl -n ${namespace} delete lease ${name}`,
   ].join(' ');
 }
 

@@ -97,7 +97,7 @@ it('does not make our own lack of rights the fault of whoever asks', async () =>
   const read = api.store.readWorkload(REF);
   await expect(read).rejects.toMatchObject({
     name: expect.not.stringMatching('NotAllowed'),
-    message: expect.stringContaining("portal's own account"),
+    message: expect.stringContaining("backend's service account"),
   });
   await api.close();
 });
@@ -372,7 +372,7 @@ it('sends no write of any kind while another portal holds the cluster', async ()
   for (const write of writes)
     await expect(write).rejects.toMatchObject({
       name: 'ServiceUnavailableError',
-      message: expect.stringContaining('Another portal'),
+      message: expect.stringContaining('Another Backstage instance'),
     });
   store.recordEvent(workload, { type: 'Normal', reason: 'X', message: 'x' });
   await api.close();

@@ -167,7 +167,7 @@ export class KubeClusterStore {
   get clusterUid(): string {
     if (this.#clusterUid === undefined)
       throw new ServiceUnavailableError(
-        `Cluster ${this.name} has not answered yet. An administrator can read the log of the portal`,
+        `Cluster ${this.name} has not answered yet. An administrator can check the backend's log`,
       );
     return this.#clusterUid;
   }
@@ -454,7 +454,7 @@ export class KubeClusterStore {
     } catch (error) {
       const problem = `The cluster does not answer: ${describeFetchError(
         error,
-      )}. The portal tries again. An administrator can check agentWorkloads.clusters`;
+      )}. The backend will retry. An administrator can check agentWorkloads.clusters`;
       // Retries happen every few seconds, so log only when the problem changes.
       if (problem !== this.#problem)
         logger.warn('Failed to connect to cluster', { cluster: name, problem });

@@ -75,7 +75,7 @@ export function translateError(
     case 401:
     case 403:
       return new ForwardedError(
-        `The portal's own account may not do this (${explanation}). Ask an administrator of the cluster to grant it`,
+        `The backend's service account isn't allowed to do this (${explanation}). Ask a cluster administrator to grant it`,
         error,
       );
     default:

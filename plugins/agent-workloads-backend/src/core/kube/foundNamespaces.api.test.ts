@@ -182,7 +182,7 @@ it('takes what it may not read for missing only where the namespace is gone', as
   const { api, store } = await open(server => server.make('a'));
   api.forbidden.add('a');
   const read = () => store.readWorkload({ namespace: 'a', name: 'x' });
-  await expect(read()).rejects.toThrow("portal's own account");
+  await expect(read()).rejects.toThrow("backend's service account");
   api.leave('a', { exists: false });
   expect(await read()).toBeUndefined();
   expect(await store.namespaceExists('a')).toBe(false);

@@ -89,7 +89,7 @@ function explainOldInstall(error: unknown, { kind }: KindInfo): unknown {
     error instanceof KubeApiError && [403, 404].includes(error.statusCode);
   return isOld
     ? new Error(
-        `The cluster does not offer the resource ${kind} to the portal yet. Ask an administrator of the cluster to apply install/base again`,
+        `The cluster does not offer the resource ${kind} yet. Ask a cluster administrator to apply install/base again`,
       )
     : error;
 }

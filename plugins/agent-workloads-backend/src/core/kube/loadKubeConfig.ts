@@ -53,7 +53,7 @@ function loadFile(
     addTokenFiles(config, path);
   } catch (error) {
     throw new Error(
-      `The portal can't read the kubeconfig ${path} of cluster ${cluster}. Check agentWorkloads.clusters`,
+      `Can't read the kubeconfig ${path} of cluster ${cluster}. Check agentWorkloads.clusters`,
       { cause: error },
     );
   }

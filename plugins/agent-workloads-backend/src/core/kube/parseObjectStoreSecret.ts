@@ -20,7 +20,7 @@ export function parseObjectStoreSecret(
     if (value.trim()) return value.trim();
     const missing = secret ? `has no value for ${key}` : 'does not exist';
     throw new NotFoundError(
-      `Secret ${name} in namespace ${namespace} ${missing}. The portal needs it to read artifacts`,
+      `Secret ${name} in namespace ${namespace} ${missing}. The backend needs it to read artifacts`,
     );
   };
   const isTemporary = secret?.data?.sessiontoken !== undefined;

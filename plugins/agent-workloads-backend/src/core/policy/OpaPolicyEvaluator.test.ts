@@ -106,7 +106,7 @@ describe('OpaPolicyEvaluator', () => {
       },
       /can't read OPA's answer/,
     ],
-    ['a hang-up', (_req, res) => res.destroy(), /can't reach OPA/],
+    ['a hang-up', (_req, res) => res.destroy(), /Can't reach OPA/],
   ])('rejects %s', async (_what, answer, why) => {
     opa.behaviour.answer = answer;
     await expect(ask()).rejects.toThrow(why);
@@ -167,7 +167,7 @@ describe('OpaPolicyEvaluator', () => {
     await opa.stop();
     const error = await ask({ token: 's3cret' }).catch(e => e);
     expect(error.message).toBe(
-      "The portal can't reach OPA (ECONNREFUSED). Check agentWorkloads.policy.opa in the config of the portal",
+      "Can't reach OPA (ECONNREFUSED). Check agentWorkloads.policy.opa in app-config",
     );
     expect(JSON.stringify([error, error.stack])).not.toContain('s3cret');
   });
@@ -176,7 +176,7 @@ describe('OpaPolicyEvaluator', () => {
     await opa.stop();
     const one = evaluator();
     await expect(one.evaluate(INPUT, { signal })).rejects.toThrow(
-      "can't reach OPA",
+      "Can't reach OPA",
     );
     await opa.restart();
     expect(await one.evaluate(INPUT, { signal })).toEqual(ALLOW);

@@ -12,8 +12,7 @@ import { withDeadline } from './withDeadline';
 
 /** A real response has a few sentences for each of at most 1,000 actions. */
 const MAX_BYTES = 1024 * 1024;
-const CONFIG_HINT =
-  'Check agentWorkloads.policy.opa in the config of the portal';
+const CONFIG_HINT = 'Check agentWorkloads.policy.opa in app-config';
 
 export interface OpaPolicyOptions {
   /** Address of OPA. It may have a path, e.g. behind a proxy. */
@@ -118,9 +117,7 @@ async function readResponseText(response: Response): Promise<string> {
   const { status, body } = response;
   if (status === 200) {
     return readBoundedText(body, MAX_BYTES).catch(error => {
-      throw new OpaError(
-        `The portal can't read OPA's answer: ${describeError(error)}`,
-      );
+      throw new OpaError(`Can't read OPA's answer: ${describeError(error)}`);
     });
   }
   await body?.cancel();
@@ -170,9 +167,7 @@ function toOpaError(error: unknown): Error {
   if (advice) return new OpaError(`OPA ${advice}`);
   return error instanceof OpaError
     ? error
-    : new OpaError(
-        `The portal can't reach OPA (${describeError(error)}). ${CONFIG_HINT}`,
-      );
+    : new OpaError(`Can't reach OPA (${describeError(error)}). ${CONFIG_HINT}`);
 }
 
 function describeError(error: unknown): string {

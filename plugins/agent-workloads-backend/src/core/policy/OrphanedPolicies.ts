@@ -84,7 +84,8 @@ export function buildOrphanedPolicyReason(pipelines: readonly string[]) {
   const names = pipelines.map(name => getPolicyFileNames(name).text).join(', ');
   return {
     code: 'policy-left-over',
-    message: `The pipeline of the policy ${names} is gone. Perhaps this pipeline has replaced it.`,
-    wouldPass: 'An answer on the page Policy whether it is for this pipeline.',
+    message: `The pipeline of the policy ${names} no longer exists. This pipeline may have replaced it.`,
+    wouldPass:
+      'A confirmation on the Policy page of whether it applies to this pipeline.',
   };
 }

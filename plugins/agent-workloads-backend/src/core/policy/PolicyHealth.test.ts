@@ -25,19 +25,19 @@ describe('PolicyHealth', () => {
     await health.read();
     expect(logger.warn).not.toHaveBeenCalled();
 
-    probe.mockRejectedValue(new Error("The portal can't reach OPA"));
+    probe.mockRejectedValue(new Error("Can't reach OPA"));
     for (let look = 0; look < 3; look += 1) {
       await clock.advance(15_000);
       expect(await health.read()).toEqual({
         engine: 'opa',
         healthy: false,
-        message: "The portal can't reach OPA",
+        message: "Can't reach OPA",
       });
     }
     expect(logger.warn.mock.calls).toEqual([
       [
         'Policy engine is unavailable',
-        { engine: 'opa', message: "The portal can't reach OPA" },
+        { engine: 'opa', message: "Can't reach OPA" },
       ],
     ]);
 

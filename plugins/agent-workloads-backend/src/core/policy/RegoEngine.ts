@@ -101,7 +101,7 @@ export class RegoEngine {
     signal: AbortSignal,
   ): Promise<unknown> {
     const timeoutMs = this.#timeoutMs;
-    const timedOut = `The policy did not answer within ${timeoutMs} ms, so the portal stopped it`;
+    const timedOut = `The policy did not answer within ${timeoutMs} ms, so it was stopped`;
     const data = { agent_workloads: { settings: this.#settings } };
     const request: RegoRequest = {
       // Some editors start a file with a byte order mark.

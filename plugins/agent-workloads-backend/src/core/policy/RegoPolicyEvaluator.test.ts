@@ -158,12 +158,12 @@ describe('RegoPolicyEvaluator', () => {
     expect(reasons).toEqual([
       {
         code: 'confidence-low',
-        message: 'The data is 90 % complete. Below 95 %, people decide.',
-        wouldPass: 'Data that is at least 95 % complete.',
+        message: 'Data is 90% complete, below the required 95%.',
+        wouldPass: 'Data that is at least 95% complete.',
       },
     ]);
     expect(actions?.[0]?.reasons[0]?.message).toContain(
-      'The data for the whole proposal is 90 % complete.',
+      'Data for the whole proposal is 90% complete,',
     );
   });
 
@@ -189,7 +189,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`);
     [
       'calls an unknown function',
       'decision := decide(input)',
-      "own.rego, line 2, column 19: the portal's engine has no function decide",
+      'own.rego, line 2, column 19: the built-in engine has no function decide',
     ],
     [
       'has a space that is none',

@@ -81,9 +81,9 @@ export class RegoPolicyEvaluator implements PolicyEngine {
       throw new Error(`${name}: ${read.problem}`);
     } catch (error) {
       throw new Error(
-        `The portal can't read the policy ${
+        `Can't read the policy ${
           this.#file
-        }. Check agentWorkloads.policy.file in the config of the portal`,
+        }. Check agentWorkloads.policy.file in app-config`,
         { cause: error },
       );
     }

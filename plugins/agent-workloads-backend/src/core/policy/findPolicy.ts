@@ -39,7 +39,7 @@ export async function readPolicy(
   return {
     policies,
     found: {
-      problem: `The portal reads ${name} only from the ConfigMap ${POLICIES_CONFIGMAP}, but ${
+      problem: `The backend reads ${name} only from the ConfigMap ${POLICIES_CONFIGMAP}, but ${
         copy.configMap
       } has ${
         text === undefined ? 'it' : 'another text'
@@ -58,7 +58,7 @@ export function findPolicy(
   const { text: name } = getPolicyFileNames(pipeline);
   const text = files[name];
   if (Object.hasOwn(unreadable, name))
-    return { problem: `The portal can't read ${name}: ${unreadable[name]}` };
+    return { problem: `Can't read ${name}: ${unreadable[name]}` };
   // Some clusters keep an empty text where a policy was removed.
   if (text !== undefined)
     return text.trim() === '' ? undefined : { name, text };
@@ -69,6 +69,6 @@ export function findPolicy(
   return similarName === undefined
     ? undefined
     : {
-        problem: `The portal does not use the policy ${similarName}, because its name must be ${name}. Rename the file, or delete it`,
+        problem: `The backend ignores the policy ${similarName}, because its name must be ${name}. Rename the file, or delete it`,
       };
 }

@@ -34,5 +34,5 @@ export function formatRegoError(
     /^could not find function (\S+)/.exec(message) ?? [];
   return unknownFunction === undefined
     ? `${where}: ${message}`
-    : `${where}: the portal's engine has no function ${unknownFunction}. Write the rule without it`;
+    : `${where}: the built-in engine has no function ${unknownFunction}. Write the rule without it`;
 }

@@ -235,7 +235,7 @@ it('does not take a gate for changed if only a newer version can read its propos
   expect(cluster.gate()).toMatchObject({
     state: 'Waiting',
     problem:
-      'The portal could not read proposal.json when the gate opened. Run the workload again',
+      "proposal.json couldn't be read when the gate opened. Run the workload again",
   });
   expect(cluster.gate()?.evidenceChanged).toBeFalsy();
 });
@@ -364,17 +364,17 @@ describe('what the step after the gate reports', () => {
     [
       'an action twice',
       done('T-1', 'T-1'),
-      'The step synthesis did actions more than once, as its result.json says: T-1. Undo what is too much, and correct the program of the step',
+      'The step synthesis ran actions more than once, according to its result.json: T-1. Undo the duplicates, and fix the step',
     ],
     [
       'actions that nobody approved',
       done('T-1', 'T-2', 'T-9'),
-      'The step synthesis did what nobody approved, as its result.json says: T-2, T-9. Undo it, and correct the program of the step',
+      "The step synthesis ran actions that weren't approved, according to its result.json: T-2, T-9. Undo them, and fix the step",
     ],
     [
       'something else',
       '{"done":[{"id":"T-1"}]}',
-      "The file result.json of the step synthesis can't be read: done[0].ok is missing. Check what the step did, and correct its program",
+      "The file result.json of the step synthesis can't be read: done[0].ok is missing. Check what the step did, and fix the step",
     ],
   ])('is a problem if it names %s', async (_what, result, says) => {
     const cluster = await reporting(result);

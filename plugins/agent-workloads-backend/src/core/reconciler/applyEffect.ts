@@ -106,9 +106,9 @@ async function createRun(
     signal.throwIfAborted();
     return createProblem(
       'ResultsOutOfReach',
-      `The run can't start, because its steps need the results of earlier attempts, and the object store does not answer: ${stringifyError(
+      `The run can't start, because its steps need the results of earlier attempts, and S3 isn't responding: ${stringifyError(
         error,
-      )}. The portal tries again`,
+      )}. The backend will retry`,
     );
   }
   const name = getWorkflowName(workload, attempt);

@@ -74,7 +74,8 @@ export async function applyTeamRules(
   };
   if (!platform.teamsMayOverrule || !pipelineVerdict?.rules?.length)
     return apply({ usage: new Map(), counted: new Set() });
-  if (!autoApprovalLedger) throw new Error('this portal counts no limits');
+  if (!autoApprovalLedger)
+    throw new Error("this backend doesn't track daily limits");
   const { scope, link } = getAutoApprovalScope(observed, gate);
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
     const result = apply(await autoApprovalLedger.getUsage(scope));

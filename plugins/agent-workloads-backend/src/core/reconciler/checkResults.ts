@@ -33,7 +33,7 @@ export async function checkResults(
       const dossier = await files.loadDossier({ ...record, resolution });
       if (!dossier.proposal)
         return [
-          `Somebody changed the proposal of the gate ${record.name} in the object store, so the portal can't compare it with the results. Check what the steps did`,
+          `Somebody changed the proposal of the gate ${record.name} in the S3 bucket, so it can't be compared with the results. Check what the steps did`,
         ];
       // Early actions were auto-approved, regardless of how the gate ended.
       listStartedEarlyActions(dossier.actionRecords).forEach(({ action }) =>
@@ -50,7 +50,7 @@ export async function checkResults(
     signal.throwIfAborted();
     // The run must end even if S3 is unavailable.
     return [
-      `The portal can't compare the results with the approval, because the object store does not answer: ${stringifyError(
+      `The results can't be compared with the approval, because S3 isn't responding: ${stringifyError(
         error,
       )}. Check what the steps did`,
     ];

@@ -198,7 +198,7 @@ it('ends in the archive what was removed against its finalizer, at once and whil
     phase: 'Failed',
     ended: true,
     status: {
-      message: expect.stringContaining('removed from the cluster'),
+      message: expect.stringContaining('force-deleted from the cluster'),
       conditions: expect.arrayContaining([
         expect.objectContaining({ type: 'Succeeded', status: 'False' }),
       ]),

@@ -268,7 +268,7 @@ it.each([{ excluded: ['a'] }, { edited: { a: { amount: 5 } } }])(
   async selection => {
     const gate = await aGate();
     await expect(gate.approve(selection)).rejects.toThrow(
-      '“Refund a”, and the portal has already begun it',
+      '“Refund a” was auto-approved and has already started',
     );
   },
 );

@@ -107,7 +107,7 @@ it('needs an approval by a member of each group that must take part', async () =
   await cluster.decide();
   await cluster.settle();
   expect(cluster.gate()?.state).toBe('Waiting');
-  expect(cluster.status()?.message).toContain(`an approval by ${legal}`);
+  expect(cluster.status()?.message).toContain(`an approval from ${legal}`);
   await cluster.decide({ by: 'user:default/joan', groups: [legal] });
   await cluster.settle();
   expect(cluster.gate()?.state).toBe('Approved');

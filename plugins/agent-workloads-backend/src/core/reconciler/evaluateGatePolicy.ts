@@ -158,7 +158,7 @@ export async function evaluateGatePolicy(
     });
     return toFailedOutcome(baseReport, {
       code: ENGINE_UNAVAILABLE_CODE,
-      message: `The policy gave no answer: ${getErrorMessage(error)}`,
+      message: `The policy didn't answer: ${getErrorMessage(error)}`,
     });
   }
 }
@@ -242,7 +242,7 @@ async function findSelectionDenial(
   const kind = denied && Object.hasOwn(edited, denied.id) ? 'edited ' : '';
   const subject = denied ? `the ${kind}action ${denied.id}` : 'these actions';
   return `The policy denies ${subject}: ${
-    reason?.message ?? 'it gives no reason'
+    reason?.message ?? 'no reason given'
   }`;
 }
 
@@ -252,12 +252,12 @@ function getSkipReason(check: EvidenceCheck) {
   return check.kind === 'unreadable'
     ? {
         code: 'evidence-unreadable',
-        message: `The policy was not asked: the evidence is not readable: ${check.problem}`,
+        message: `The policy wasn't evaluated because the evidence can't be read: ${check.problem}`,
       }
     : {
         code: 'evidence-changed',
         message:
-          'The policy was not asked: the evidence is not what it was when the gate opened',
+          "The policy wasn't evaluated because the evidence changed after the gate opened",
       };
 }
 

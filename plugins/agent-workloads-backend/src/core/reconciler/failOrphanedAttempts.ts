@@ -9,7 +9,7 @@ import type { ObjectRef } from '../kube/ClusterStore';
 import type { ReconcilerPorts } from './ports';
 
 const WORKLOAD_REMOVED_MESSAGE =
-  'The workload was removed from the cluster against its finalizer; how its run ended is not known';
+  'The workload was force-deleted from the cluster, so the outcome of its run is unknown';
 
 /** Ends the attempts of a removed workload in the archive. Otherwise the archive would show them as running forever. */
 export async function failOrphanedAttempts(

@@ -92,7 +92,7 @@ async function recordActionDescriptors(
   proposal: Proposal,
   restoredAt?: string,
 ): Promise<void> {
-  if (!execution) throw new Error('this portal runs no actions');
+  if (!execution) throw new Error("this backend doesn't run actions");
   const { namespace, name, uid: workloadUid } = observed.workload.metadata;
   const { cluster } = observed;
   const { nodeId } = gate;
@@ -198,7 +198,7 @@ export async function compareEvidence(
       return {
         kind: 'invalid',
         problem:
-          'The portal could not read proposal.json when the gate opened. Run the workload again',
+          "proposal.json couldn't be read when the gate opened. Run the workload again",
       };
     return ports.artifacts && files.run.bucket === undefined
       ? { kind: 'unreadable', problem: 'the environment names no bucket' }

@@ -29,9 +29,7 @@ it.each([
   expect(await verdictOn(parameters)).toMatchObject({
     verdict: 'review',
     actionVerdicts: 'ra',
-    reasons: [
-      { message: `The amount of this action is ${amount}, and no number.` },
-    ],
+    reasons: [{ message: `The amount is ${amount}, which isn't a number.` }],
   });
 });
 

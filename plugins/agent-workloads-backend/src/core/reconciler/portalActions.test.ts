@@ -127,7 +127,7 @@ it('says after the run that an action is perhaps done', async () => {
   await cluster.settle();
   expect(node?.phase).toBe('Succeeded');
   expect(cluster.condition('ResultDiffers')?.message).toContain(
-    'does not know how these actions ended: db',
+    'outcome of these actions is unknown: db',
   );
 });
 

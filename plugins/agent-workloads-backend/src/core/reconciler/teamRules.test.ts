@@ -111,7 +111,10 @@ it('passes a small refund that the platform leaves to people, names the rule, an
   const { gate, counted, settle } = await aGate();
   expect(gate()).toMatchObject({
     state: 'Approved',
-    resolution: { by: ['policy'], comment: 'Team rule: Everything passes' },
+    resolution: {
+      by: ['policy'],
+      comment: 'Auto-approval rule: Everything passes',
+    },
   });
   await settle();
   expect(await counted()).toEqual(['12']);

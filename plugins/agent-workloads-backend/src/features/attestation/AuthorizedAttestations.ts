@@ -58,7 +58,7 @@ export class AuthorizedAttestations {
     const snapshot = await artifacts.getReadableAttempt(ref, credentials);
     if (!signer)
       throw new ServiceUnavailableError(
-        'The portal has no key to sign records with. Set agentWorkloads.signing in the config of the portal',
+        'No signing key is configured. Set agentWorkloads.signing in app-config',
       );
     const { gate, resolution } = getDecidedGate(snapshot, ref);
     const stored = artifacts.getRunFiles(snapshot, signal);
@@ -135,7 +135,7 @@ function getDecidedGate(
   const { gate: stored, trusted: gate } = found;
   const refuse = (reason: string) =>
     new ConflictError(
-      `The portal can't sign the record of the gate ${stored.name}, because ${reason}`,
+      `Can't sign the record of the gate ${stored.name}, because ${reason}`,
     );
   if (stored.state === 'Waiting')
     throw refuse('it still waits. Try again when it is decided');
@@ -146,7 +146,7 @@ function getDecidedGate(
     Boolean(resolution) === Boolean(stored.resolution) &&
     resolution?.by.every(by => voters.has(by)) !== false;
   if (!gate || !isIntact)
-    throw refuse('somebody other than the portal changed the record');
+    throw refuse('the record was changed outside Backstage');
   if (resolution?.state !== stored.state)
     throw refuse(
       `neither people nor the policy decided there: ${

@@ -283,8 +283,11 @@ describe('the signed record of a gate', () => {
   });
 
   it.each([
-    ['dom/proposal.json', /its proposal is not there any more/],
-    ['screenshot/evidence/why.md', /its evidence is not what people saw/],
+    ['dom/proposal.json', /its proposal is no longer available/],
+    [
+      'screenshot/evidence/why.md',
+      /its evidence is not what the approvers saw/,
+    ],
   ])('is refused after a change of %s', async (file, message) => {
     await anApprovedGate();
     api.artifactStore.put('artifacts', `${RUN}/${file}`, '{"actions":[]}');

@@ -77,7 +77,7 @@ export class AuthorizedLogs {
     const attempt = await workloads.loadAttempt(ref, { credentials, readable });
     if (!permitted.includes(attempt.resource)) {
       throw new NotAllowedError(
-        `You may not read logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,
+        `You can't view the logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,
       );
     }
     const step = findTry(attempt.view, ref.nodeId);

@@ -90,7 +90,7 @@ it('tells in plain words what happened, newest first', async () => {
         step: 'scraper',
         nodeId: NODE_IDS.scraper,
       },
-      message: 'The pod got the node node-1',
+      message: 'The pod was scheduled on the node node-1',
       original: 'Scheduled: Successfully assigned demo/x to node-1',
     }),
   ]);

@@ -173,10 +173,10 @@ it('does for no program what it does for people, and nothing that they may not',
   const input = { cluster: 'embedded', namespace: 'team-a' };
   const service = mockCredentials.service();
   await expect(invoke('launch-workload', launch, service)).rejects.toThrow(
-    'Only people may launch workloads',
+    'can launch workloads',
   );
   await expect(invoke('delete-environment', input, service)).rejects.toThrow(
-    'Only people may remove environments',
+    'can remove environments',
   );
   for (const name of [
     'agentworkload.create',

@@ -153,7 +153,7 @@ export class AuthorizedPolicies {
     const { credentials, signal } = options;
     const person = await callers.assertPerson(
       credentials,
-      'Only people may change policies',
+      'Only users can change policies',
     );
     assertInteractive(person, 'save policies or team rules');
     const { userEntityRef } = person;
@@ -383,7 +383,7 @@ export class AuthorizedPolicies {
     const { value: [latest] = [] } = await last.next();
     if (!latest) {
       throw new InputError(
-        'No gate of this pipeline has ended yet. Run it once, so that the portal knows what a policy sees',
+        'No gate of this pipeline has ended yet. Run it once, to get a sample input for the policy',
       );
     }
     const now = toLocalTime(clock.now(), settings.timeZone ?? 'UTC');

@@ -149,7 +149,7 @@ export class AuthorizedRules {
     const lastDay = addDays(this.#today(), RULE_LIFETIME_DAYS);
     if (change === 'renew' && until > lastDay)
       throw new ConflictError(
-        `The rule ${rule} counts until ${until}, which is more than ${RULE_LIFETIME_DAYS} days from now. The portal has changed nothing`,
+        `The rule ${rule} counts until ${until}, which is more than ${RULE_LIFETIME_DAYS} days from now. Nothing was changed`,
       );
     const draft =
       change === 'remove'
@@ -164,7 +164,7 @@ export class AuthorizedRules {
       (change === 'renew' && state === 'unknownAuthor')
     )
       throw new ConflictError(
-        `The portal can't ${change} ${rule} by itself. Change the text of the policy, and save it`,
+        `Can't ${change} ${rule} automatically. Edit the policy and save it`,
       );
     await policies.write(ref, { ...draft, version: saved.version }, options, {
       changedRule: { name: rule },

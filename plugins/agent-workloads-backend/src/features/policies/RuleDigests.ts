@@ -119,7 +119,9 @@ export class RuleDigests {
           topic: TOPICS.rules,
           link: buildPolicyPageLink(store, key),
           title: neutralizeMarkup(
-            `A rule of ${key.pipeline} passed ${formatUsage(usage)} last week`,
+            `A rule in ${key.pipeline} auto-approved ${formatUsage(
+              usage,
+            )} last week`,
           ),
           description: neutralizeMarkup(
             formatDigestText(
@@ -140,7 +142,7 @@ export class RuleDigests {
 function formatUsage({ actions, sums }: AutoApprovalTotals): string {
   const money = sums.map(sum => formatMoney(sum, 'en')).join(' and ');
   const count = `${actions} ${actions === 1 ? 'action' : 'actions'}`;
-  return money ? `${count} with ${money}` : count;
+  return money ? `${count} (${money})` : count;
 }
 
 function formatDigestText(
@@ -149,9 +151,8 @@ function formatDigestText(
 ): string {
   return [
     `${title.replace(/\.$/, '')}.`,
-    workloads.length > 0 &&
-      `Look at examples: ${truncate(workloads.join(', '), 200)}.`,
-    until && `It ends after ${until}, unless somebody renews it.`,
+    workloads.length > 0 && `Examples: ${truncate(workloads.join(', '), 200)}.`,
+    until && `It expires after ${until} unless it's renewed.`,
   ]
     .filter(Boolean)
     .join(' ');

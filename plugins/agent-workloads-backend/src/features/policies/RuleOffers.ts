@@ -98,7 +98,7 @@ export class RuleOffers {
     const { prepared } = await this.#prepareOffer(ref, gateId, options);
     if (prepared?.offer.id !== id)
       throw new ConflictError(
-        'The portal does not offer this rule any more: people have decided at other gates, or the policy has changed',
+        'This rule is no longer suggested, because of newer decisions or a policy change',
       );
     if (!prepared.offer.mayTake)
       return {
@@ -119,7 +119,7 @@ export class RuleOffers {
     const access = await authorizePipelineRead(this.#options, ref, credentials);
     const person = await callers.assertPerson(
       credentials,
-      'Only people get offers',
+      'Only users get rule suggestions',
     );
     const gate = await gateEvaluations.get(
       access.store.clusterUid,

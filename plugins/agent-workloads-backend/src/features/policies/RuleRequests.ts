@@ -63,7 +63,7 @@ export class RuleRequests {
     const { db, clock, callers, requests, governors } = this.#options;
     const person = await callers.assertPerson(
       credentials,
-      'Only people may ask for rules',
+      'Only users can request rules',
     );
     assertInteractive(person, 'ask for team rules');
     const { userEntityRef: by } = person;
@@ -89,10 +89,10 @@ export class RuleRequests {
     const { approved, people, days, spared, gates } = first.offer;
     return requests.submit(
       {
-        title: `A rule for the pipeline ${ref.name}: ${rule.title}`,
-        description: `${people} people approved all ${approved} such actions in ${
+        title: `Auto-approval rule for ${ref.name}: ${rule.title}`,
+        description: `${people} people approved all ${approved} similar actions in ${
           days === 1 ? 'one day' : `${days} days`
-        }. The rule would have spared ${spared} of ${gates} gates. It never passes runs of who asks for it or approves it.`,
+        }. The rule would have auto-approved ${spared} of ${gates} gates. It never applies to runs requested by anyone who proposed or approved it.`,
         approvers: governors.length > 0 ? [...governors] : undefined,
         actions: [
           {

@@ -31,7 +31,7 @@ const MAX_EXAMPLES = 3;
 const MANUAL_MODE_CAUSE: WaitingCause = {
   source: 'portal',
   code: 'manual',
-  message: 'The terms of the gate leave every decision to people.',
+  message: 'This gate always needs approval.',
 };
 
 /** Reports what another version of the pipeline's policy would have done at past gates. */
@@ -135,7 +135,7 @@ function listWaitingCauses({
     const { code, message } = reason;
     return { source: sourceOf(reason), code, message };
   });
-  const message = 'The policy leaves it to people, and gives no reason.';
+  const message = 'The policy requires approval, without giving a reason.';
   const isOwn = [pipelineVerdict, ...(pipelineVerdict.actions ?? [])].some(
     decision => decision.verdict !== 'allow',
   );

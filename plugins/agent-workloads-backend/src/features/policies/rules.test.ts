@@ -148,7 +148,7 @@ it('says the rules of the platform in words, and which of them teams may overrul
   expect(
     all.filter((rule: { mayOverrule: boolean }) => rule.mayOverrule),
   ).toMatchObject([
-    { title: expect.stringContaining('confidence of the proposal is below') },
+    { title: expect.stringContaining('if the confidence is below') },
   ]);
   expect(frame.amountPerDay).toEqual([{ value: '500', currency: 'EUR' }]);
 });
@@ -280,7 +280,7 @@ it('says before a save which gates would still wait, and because of which rule',
     {
       source: 'platform',
       count: 2,
-      message: expect.stringContaining('confidence of the proposal is below'),
+      message: expect.stringContaining('if the confidence is below'),
     },
     {
       source: 'pipeline',
@@ -351,7 +351,7 @@ it('tries a proposal with what is left of the limit today', async () => {
   });
   expect(body.proposed.actionVerdicts).toBe('ra');
   expect(body.proposed.reasons.at(-1).message).toContain(
-    'Amounts up to the limit',
+    'Auto-approve amounts up to',
   );
 });
 
@@ -395,7 +395,8 @@ it('offers a rule, adds it with its tests, and says who made it from which gates
   expect((await take()).status).toBe(200);
   const [rule] = (await rules()).teamRules;
   expect(rule).toMatchObject({
-    title: 'Actions “Refund …” up to 100.00 EUR pass alone, with any customer',
+    title:
+      'Auto-approve “Refund …” actions up to 100.00 EUR, with any customer',
     ...{ state: 'counts', people: [ADA] },
   });
   expect(rule.gates).toHaveLength(10);

@@ -46,7 +46,7 @@ interface Options {
 /** The same error for missing environments and for those that the caller may not see. */
 const environmentNotFoundError = ({ cluster, namespace }: NamespaceRef) =>
   new NotFoundError(
-    `There is no environment ${cluster}/${namespace}, or you may not see it`,
+    `There is no environment ${cluster}/${namespace}, or you don't have permission to view it`,
   );
 
 const find = (

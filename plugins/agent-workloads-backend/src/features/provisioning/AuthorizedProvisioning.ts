@@ -219,7 +219,7 @@ export class AuthorizedProvisioning {
     const { provisioning } = getClusterOrThrow(this.#clusters, cluster);
     if (!provisioning)
       throw new NotImplementedError(
-        `The portal can't create environments in cluster "${cluster}", because it has no provisioner account there. Set agentWorkloads.clusters[].provisioner in the config of the portal`,
+        `Can't create environments in cluster "${cluster}", because it has no provisioner. Set agentWorkloads.clusters[].provisioner in app-config`,
       );
     return provisioning;
   }

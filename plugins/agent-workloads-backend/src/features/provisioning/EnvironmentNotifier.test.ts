@@ -75,7 +75,7 @@ it('tells each person once what they lose with an environment', async () => {
   const title = 'grace removed the environment Market research';
   const archive = 'Its earlier runs stay in the archive.';
   expect(toldBy(api.notifications.send)).toEqual({
-    'user:default/ada': `${title}. 1 run of yours waited for a decision: competitors. 1 run of yours had not ended: second. 1 schedule of yours is gone: nightly. ${archive}`,
+    'user:default/ada': `${title}. 1 of your runs was waiting for approval: competitors. 1 of your runs was in progress: second. 1 of your schedules was deleted: nightly. ${archive}`,
     'user:default/linus': `${title}. ${archive}`,
   });
   // A removal does not wait for people to hear of it.

@@ -38,11 +38,11 @@ interface AffectedResource extends WorkloadResource {
 
 const IMPACT_PHRASES = {
   waiting: [
-    'run of yours waited for a decision',
-    'runs of yours waited for a decision',
+    'of your runs was waiting for approval',
+    'of your runs were waiting for approval',
   ],
-  running: ['run of yours had not ended', 'runs of yours had not ended'],
-  schedule: ['schedule of yours is gone', 'schedules of yours are gone'],
+  running: ['of your runs was in progress', 'of your runs were in progress'],
+  schedule: ['of your schedules was deleted', 'of your schedules were deleted'],
 } as const;
 
 const MAX_NAME_LIST_LENGTH = 200;
@@ -98,7 +98,7 @@ export class EnvironmentNotifier {
     const store = getClusterOrThrow(this.#options.clusters, ref.cluster);
     if (!store.workloads.synced)
       throw new ServiceUnavailableError(
-        `The cluster "${ref.cluster}" has not answered the portal yet, so the portal does not know whom the removal concerns. Try again in a moment`,
+        `The cluster "${ref.cluster}" hasn't responded yet, so it's unknown who the removal affects. Try again in a moment`,
       );
     await this.#sendOrWarn(ref, () => this.#sendRemoval(store, ref, by));
   }

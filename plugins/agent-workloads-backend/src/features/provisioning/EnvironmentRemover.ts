@@ -104,7 +104,7 @@ export class EnvironmentRemover {
     const workloads = content.filter(({ kind }) => kind === KIND).length;
     return {
       state: 'Planned',
-      message: `The portal would end and archive ${workloads} workloads, and then delete the namespace ${name} with everything in it, including its volumes. Files in the bucket would stay`,
+      message: `This would stop and archive ${workloads} workloads, and then delete the namespace ${name} with everything in it, including its volumes. Files in the bucket would stay`,
       remaining: limitReportedObjects([...content, toObjectKey(namespace)]),
     };
   }
@@ -180,7 +180,7 @@ export class EnvironmentRemover {
     );
     const message =
       slow.length === 0
-        ? 'The portal ends and archives the runs. Then it deletes the namespace'
+        ? 'Stopping and archiving the runs, then deleting the namespace'
         : `Finalizers block the removal: ${slow
             .slice(0, 5)
             .map(
@@ -191,7 +191,7 @@ export class EnvironmentRemover {
             )
             .join(
               ', ',
-            )}. The portal of this namespace removes them after it archives the runs. Check that this portal runs, watches the namespace and may write there. If no portal watches the namespace, an administrator must remove the finalizers`;
+            )}. The controller removes them after it archives the runs. Check that it is running, watches the namespace and can write there. If no controller watches the namespace, an administrator must remove the finalizers`;
     return {
       state: 'Removing',
       message,
@@ -257,14 +257,14 @@ function removalFailedError(
   { message }: KubeFailure,
 ): Error {
   return new ConflictError(
-    `The portal can't remove the environment: ${description} failed. ${message}`,
+    `Can't remove the environment: ${description} failed. ${message}`,
   );
 }
 
 function assertEnvironment({ metadata: { name, labels } }: KubeObject): void {
   if (labels?.[LABELS.environment] !== 'true')
     throw new ConflictError(
-      `The namespace ${name} is not an environment, so the portal does not delete it. Environments have the label ${LABELS.environment}: "true"`,
+      `The namespace ${name} is not an environment, so it wasn't deleted. Environments have the label ${LABELS.environment}: "true"`,
     );
 }
 

@@ -122,7 +122,7 @@ it('says what to bind when the rights do not come', async () => {
   );
   expect(plan.objects.map(({ message }) => message)).toEqual([
     undefined,
-    expect.stringContaining('because the provisioner has no rights'),
+    expect.stringContaining('because the provisioner has no permissions'),
   ]);
 });
 
@@ -398,7 +398,7 @@ describe('pruning', () => {
     objects.fail('list', 'ConfigMap', refusal(403, 'no'));
     const result = await provisioner().apply(request, BY);
     expect(result.complete).toBe(false);
-    expect(result.objects[1]?.message).toContain("can't list the objects");
+    expect(result.objects[1]?.message).toContain("Can't list the objects");
   });
 });
 

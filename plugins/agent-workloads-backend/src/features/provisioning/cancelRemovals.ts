@@ -65,6 +65,6 @@ function toCancelFailure(key: ObjectKey, message: string): ManifestOutcome {
   return {
     ...key,
     outcome: 'failed',
-    message: `An unfinished removal closed this environment, and the portal can't open it again: ${message}`,
+    message: `An unfinished removal closed this environment, and it can't be reopened: ${message}`,
   };
 }

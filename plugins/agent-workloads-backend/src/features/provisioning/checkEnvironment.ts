@@ -123,7 +123,7 @@ async function checkWithTimeout(
   if (!objects)
     return [
       skippedCheck(
-        'the portal has no provisioner account in this cluster. Set agentWorkloads.clusters[].provisioner in its config',
+        'no provisioner is configured for this cluster. Set agentWorkloads.clusters[].provisioner in app-config',
       ),
     ];
   const timedOut = skippedCheck(

@@ -79,7 +79,7 @@ describe('whyNotReady', () => {
         }),
       ],
       [],
-      expect.stringContaining('No node takes the pod: too many pods. Let'),
+      expect.stringContaining("The pod can't be scheduled: too many pods. Let"),
     ],
     [
       'the last words of the newest pod that failed',

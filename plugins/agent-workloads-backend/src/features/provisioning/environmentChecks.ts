@@ -32,20 +32,14 @@ type Problem = Pick<SetupLine, 'reason' | 'cure'>;
 /** Checks what a run needs in order to start, and to continue after its gates. */
 export function checkRunPrerequisites(facts: EnvironmentFacts): SetupLine[] {
   return [
-    ...toCheckResults('Secrets that runs need', [
+    ...toCheckResults('Required Secrets', [
       ...findSecretProblems(facts),
       ...findUnusedSecretKeys(facts),
     ]),
-    ...toCheckResults('Account of the steps', findMissingRbac(facts)),
-    ...toCheckResults('Room for a run', findInsufficientQuotas(facts)),
+    ...toCheckResults('Service account of the steps', findMissingRbac(facts)),
+    ...toCheckResults('Quota for a run', findInsufficientQuotas(facts)),
     ...[...facts.needs].flatMap(([pipeline, steps]) =>
-      steps
-        ? []
-        : [
-            skippedCheck(
-              `the portal can't read all of the pipeline ${pipeline}`,
-            ),
-          ],
+      steps ? [] : [skippedCheck(`can't read all of the pipeline ${pipeline}`)],
     ),
   ];
 }

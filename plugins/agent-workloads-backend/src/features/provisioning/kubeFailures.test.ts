@@ -113,7 +113,7 @@ it('reports fields that belong to others, by field and manager', () => {
     { field: '.spec.replicas', manager: 'kubectl-scale' },
   ]);
   expect(refusal.message).toMatch(
-    /belong to kubectl-scale, so the portal does not change them/,
+    /belong to kubectl-scale, so they weren't changed/,
   );
 });
 
@@ -126,7 +126,7 @@ it('takes a cluster that is away for an error before the first change, and for a
     failure: {
       unreachable: true,
       message: expect.stringMatching(
-        /does not answer.*does not know if .* Try again/,
+        /does not answer.*unknown whether .* Try again/,
       ),
     },
   });

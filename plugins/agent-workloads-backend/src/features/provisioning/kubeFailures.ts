@@ -44,7 +44,7 @@ export async function tryKubeCallAfterWrite<T>(
     return await tryKubeCall(act);
   } catch (error) {
     if (!ServiceUnavailableError.is(error)) throw error;
-    const message = `${error.message}. The portal does not know if this object was changed. Try again when the cluster answers`;
+    const message = `${error.message}. It's unknown whether this object was changed. Try again when the cluster answers`;
     return { failure: { message, unreachable: true } };
   }
 }
@@ -138,7 +138,7 @@ function explainConflict(error: KubeApiError): KubeFailure {
   const names = owners.map(formatFieldManager).join(' and ');
   return {
     conflicts,
-    message: `${conflicts.length} of its fields belong to ${names}, so the portal does not change them. Ask the owner to change these fields, keep their values, or use another name for the object`,
+    message: `${conflicts.length} of its fields belong to ${names}, so they weren't changed. Ask the owner to change these fields, keep their values, or use another name for the object`,
   };
 }
 

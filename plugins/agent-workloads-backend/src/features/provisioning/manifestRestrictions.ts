@@ -117,7 +117,7 @@ function checkKindAllowed(
 function formatKindHint(kind: string): string {
   return kind.startsWith('Cluster') || kind === 'CustomResourceDefinition'
     ? 'An administrator applies cluster-wide objects once, with install/'
-    : 'To allow it, add it to agentWorkloads.provisioning.kinds in the config of the portal';
+    : 'To allow it, add it to agentWorkloads.provisioning.kinds in app-config';
 }
 
 function checkNamespaceAllowed(
@@ -168,7 +168,7 @@ export function formatNamespaceDenial(
   globs: readonly string[],
 ): string {
   const allowed = globs.length > 0 ? globs.join(', ') : 'none';
-  return `templates may not use the namespace ${name}. Allowed namespaces: ${allowed} (agentWorkloads.provisioning.namespaces in the config of the portal)`;
+  return `templates may not use the namespace ${name}. Allowed namespaces: ${allowed} (agentWorkloads.provisioning.namespaces in app-config)`;
 }
 
 /** The cluster enforces the same (install/base/provisioner.yaml). This check also names the field. */

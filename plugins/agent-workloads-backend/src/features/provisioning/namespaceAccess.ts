@@ -114,7 +114,7 @@ export function isNamespacePrerequisite(
 }
 
 export const formatMissingRoleBinding = (namespace: string) =>
-  `The provisioner has no rights in the namespace ${namespace}. Add a RoleBinding that gives it the ClusterRole agent-workloads-provisioner-environment`;
+  `The provisioner has no permissions in the namespace ${namespace}. Add a RoleBinding that gives it the ClusterRole agent-workloads-provisioner-environment`;
 
 /** The message for an object that the API server can't check yet. */
 export function describeSkippedDryRun(
@@ -124,5 +124,5 @@ export function describeSkippedDryRun(
   const namespace = getManifestNamespace(manifest);
   return access.get(namespace) === 'missing'
     ? `The API server can't check this yet, because the namespace ${namespace} does not exist yet`
-    : `The API server can't check this yet, because the provisioner has no rights in the namespace ${namespace} yet`;
+    : `The API server can't check this yet, because the provisioner has no permissions in the namespace ${namespace} yet`;
 }

@@ -218,7 +218,7 @@ describe('what decides in a pipeline', () => {
       [before, unreadable],
     ])
       expect(listGovernanceChanges(was, is)).toEqual([
-        'a pipeline that the portal can’t read',
+        'an unreadable pipeline',
       ]);
   });
 });

@@ -22,7 +22,7 @@ export function listGovernanceChanges(
   const previous = readPipeline(before);
   const current = readPipeline(after);
   if ('problems' in previous || 'problems' in current)
-    return ['a pipeline that the portal can’t read'];
+    return ['an unreadable pipeline'];
   const currentParts = extractGovernedParts(current.pipeline);
   return [...extractGovernedParts(previous.pipeline)]
     .filter(

@@ -132,7 +132,7 @@ function toListFailure(
     namespace,
     name: '*',
     outcome: 'failed',
-    message: `The portal can't list the objects that are no longer in the manifests: ${message}`,
+    message: `Can't list the objects that are no longer in the manifests: ${message}`,
   };
 }
 

@@ -47,7 +47,7 @@ export function registerDeleteEnvironment({
       const remove = async () => {
         const { userEntityRef: by } = await callers.assertPerson(
           credentials,
-          'Only people may remove environments, or programs for a person. This call is from no person',
+          'Only users, or services acting for a user, can remove environments',
         );
         return provisioning.remove(
           { cluster, namespace },

@@ -60,7 +60,7 @@ export function readSecretPlan(
     : annotationProblem(
         path,
         ANNOTATIONS.secretSource,
-        `names ${name}, but this namespace has no such secret. Check agentWorkloads.provisioning.secrets and secretNamespaces in the config of the portal`,
+        `names ${name}, but this namespace has no such secret. Check agentWorkloads.provisioning.secrets and secretNamespaces in app-config`,
       );
 }
 

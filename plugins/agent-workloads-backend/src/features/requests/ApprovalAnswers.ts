@@ -64,7 +64,7 @@ export class ApprovalAnswers {
     const { requestStore, approvalsConfig, liveWorkloads } = this.#options;
     const request = await requestStore.get(id);
     const missing = new NotFoundError(
-      `There is no request ${id} that you may read`,
+      `There is no request ${id} that you have permission to view`,
     );
     // After a restore of the database, only the workload may be left.
     const { cluster = '', namespace } = request ?? approvalsConfig;

@@ -230,18 +230,21 @@ export class ApprovalRequests {
       : undefined;
     if (service !== undefined && !config.services.includes(service))
       throw new NotAllowedError(
-        `The service ${service} may not ask without a person. Call with the token of a person, or add the service to ${CONFIG_KEY}.services in the portal's config`,
+        `The service ${service} can't send requests on its own. Use a user's token, or add the service to ${CONFIG_KEY}.services in app-config`,
       );
     const person =
       service === undefined
-        ? await callers.assertPerson(credentials, 'Sign in to ask')
+        ? await callers.assertPerson(
+            credentials,
+            'Sign in to request an approval',
+          )
         : undefined;
     const request = normalizeRequest(sent);
     const cluster = request.cluster ?? config.cluster;
     const namespace = request.namespace ?? config.namespace;
     if (!cluster || !namespace)
       throw new InputError(
-        `Nobody has said where people are asked. Set ${CONFIG_KEY}.cluster and ${CONFIG_KEY}.namespace in the portal's config, or cluster and namespace in the request`,
+        `Approval requests aren't configured. Set ${CONFIG_KEY}.cluster and ${CONFIG_KEY}.namespace in app-config, or cluster and namespace in the request`,
       );
     const by = person?.userEntityRef ?? formatServiceCaller(service ?? '');
     const launchId = computeLaunchId({ by, cluster, namespace, key });
@@ -336,7 +339,7 @@ export class ApprovalRequests {
     const pipeline = store.templates.get({ namespace, name });
     if (!pipeline)
       throw new InputError(
-        `The portal sees no pipeline ${name} in the namespace ${namespace} of the cluster "${cluster}". Check ${CONFIG_KEY}, or run: kubectl apply -n ${namespace} -f examples/approvals/pipeline.yaml`,
+        `There is no pipeline ${name} in the namespace ${namespace} of the cluster "${cluster}". Check ${CONFIG_KEY}, or run: kubectl apply -n ${namespace} -f examples/approvals/pipeline.yaml`,
       );
     return pipeline;
   }
@@ -379,7 +382,7 @@ function assertSameCallDigest(
 
 function idempotencyConflictError(id: string): ConflictError {
   return new ConflictError(
-    `This key has already asked ${id} with other content. Use a new key for another request`,
+    `This key was already used for ${id} with other content. Use a new key for another request`,
   );
 }
 

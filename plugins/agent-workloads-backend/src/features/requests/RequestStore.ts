@@ -214,7 +214,7 @@ export class RequestStore {
     const content: RequestContent = JSON.parse(row.content);
     if (computeDigest(content) !== digest)
       throw new Error(
-        `the database of the portal has other content for ${id} than its workload names`,
+        `the database has other content for ${id} than its workload names`,
       );
     // The backend may have crashed right after it created the workload.
     if (row.workload_uid === null) await this.bindToWorkload(id, workloadUid);

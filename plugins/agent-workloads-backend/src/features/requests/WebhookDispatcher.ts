@@ -181,7 +181,7 @@ export class WebhookDispatcher {
       const { problem } = failure;
       next = {
         tries: 0,
-        problem: `${problem}. The portal gave up after a day`,
+        problem: `${problem}. Delivery was abandoned after a day`,
       };
       logger.warn('Gave up delivering webhook after a day', { id, problem });
     } else if (failure) {
@@ -251,7 +251,7 @@ export class WebhookDispatcher {
       await response.body?.cancel();
       if (response.ok) return undefined;
       const { status, headers } = response;
-      const hint = status < 400 ? ', and the portal follows no redirect' : '';
+      const hint = status < 400 ? ", and redirects aren't followed" : '';
       const advice =
         status === 413 ? '. Set payload: short for this origin' : '';
       return {

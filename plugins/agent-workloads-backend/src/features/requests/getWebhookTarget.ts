@@ -9,12 +9,12 @@ export function getWebhookTarget(
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password)
     throw new InputError(
-      'The webhook must be an http(s) address without a password',
+      'The webhook must be an http(s) URL without a password',
     );
   const found = listed.find(({ origin }) => origin === url.origin);
   if (!found)
     throw new InputError(
-      `The portal does not call ${url.origin}. An administrator can add it to agentWorkloads.approvals.webhooks in the portal's config`,
+      `Webhooks can't be sent to ${url.origin}. An administrator can add it to agentWorkloads.approvals.webhooks in app-config`,
     );
   return found;
 }

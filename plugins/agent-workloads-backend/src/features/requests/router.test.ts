@@ -241,12 +241,12 @@ it.each<[string, object, string]>([
   [
     'another webhook',
     { webhook: 'https://bot.example.org/a' },
-    'does not call https://bot.example.org',
+    'be sent to https://bot.example.org',
   ],
   [
     'the requester as the only approver',
     { approvers: ['User:Ada'] },
-    'Nobody could approve but',
+    'The only possible approver is',
   ],
   ['too few approvers', { requiredApprovals: 3 }, 'only 2 people can approve'],
   [

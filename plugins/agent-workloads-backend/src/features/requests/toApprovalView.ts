@@ -226,7 +226,7 @@ function describeResults(
 
 function listPolicyReasons({ terms, policy }: GateView): string[] {
   return terms.mode === 'Manual'
-    ? ['The mode is Manual, so people always decide']
+    ? ['The mode is Manual, so approval is always required']
     : (policy?.reasons ?? []).map(({ message }) => message);
 }
 
@@ -252,7 +252,7 @@ function getStatusFromGate(
         (policy !== undefined && terms.mode === 'Manual'));
     return needsPeople
       ? { state, message: problem ?? missing.join('; ') }
-      : { state: 'Pending', message: 'a decision' };
+      : { state: 'Pending', message: 'The request is being evaluated' };
   }
   const message = gateEndText(gate, {
     person: ref => ref,
@@ -265,9 +265,9 @@ function getStatusFromGate(
   if (outcome?.state !== state)
     return {
       state: 'Failed',
-      message: 'The portal did not record this approval itself',
+      message: "This approval wasn't recorded by Backstage",
     };
   return dossier?.proposal
     ? { state, message }
-    : { state: 'Failed', message: 'Nobody can read what was approved' };
+    : { state: 'Failed', message: "The approved proposal can't be read" };
 }

@@ -46,7 +46,9 @@ export function toLiveSchedule(
 /** The same error for missing schedules and for those that the caller may not see. */
 export function scheduleNotFoundError(ref: WorkloadRef): NotFoundError {
   return new NotFoundError(
-    `There is no schedule ${toResourceRef(ref)}, or you may not see it`,
+    `There is no schedule ${toResourceRef(
+      ref,
+    )}, or you don't have permission to view it`,
   );
 }
 

@@ -217,7 +217,7 @@ export class ScheduleWriter {
     if (schedule.metadata.uid !== uid)
       return {
         changed: false,
-        message: `The schedule was deleted already. Another one has the name ${ref.name} now, and it was not deleted`,
+        message: `The schedule was already deleted. Another one has the name ${ref.name} now, and it was not deleted`,
       };
     await store.schedules.delete(ref, uid);
     const message = 'The schedule is deleted. Its workloads stay';

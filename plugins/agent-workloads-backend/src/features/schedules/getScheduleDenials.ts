@@ -17,7 +17,7 @@ export interface SchedulePermissions {
 }
 
 export const USER_REQUIRED_MESSAGE =
-  'Only people change schedules here, or services on their behalf. Change the resource in the cluster instead';
+  'Only users, or services acting for a user, can change schedules here. Change the resource in the cluster instead';
 
 /** The operations that the caller can't perform on a schedule, with the reasons that the API would give. */
 export function getScheduleDenials(
@@ -28,7 +28,7 @@ export function getScheduleDenials(
     if (store.writeProblem) return store.writeProblem;
     if (!isPerson) return USER_REQUIRED_MESSAGE;
     if (!allowed.includes(resource))
-      return `You lack the permission ${permission.name} in this namespace`;
+      return `You need the permission ${permission.name} in this namespace`;
     return schedule.metadata.deletionTimestamp
       ? 'The schedule is being deleted'
       : undefined;

@@ -49,6 +49,6 @@ export function assertGenerationMatches(
 ): void {
   if (metadata.generation !== generation)
     throw new ConflictError(
-      'The schedule was changed since you looked at it. Reload the page, and look at what it launches now',
+      'The schedule has changed since you loaded it. Reload the page and review what it launches',
     );
 }

@@ -62,14 +62,14 @@ it('names what does not work', async () => {
       [
         expect.stringContaining('group:default/gone is not in the catalog'),
         expect.stringContaining('agentWorkloads.approvals.requiredClaim'),
-        expect.stringContaining('does not know this key'),
+        expect.stringContaining('This key is unknown'),
       ],
     ],
     [
       'embedded',
       [
         'S3 does not answer',
-        expect.stringMatching(/^Not checked: .*no provisioner account/),
+        expect.stringMatching(/^Not checked: .*no provisioner is configured/),
       ],
     ],
   ]);
@@ -159,7 +159,7 @@ it('says for each environment what runs lack there, with the repair', async () =
   const { sections } = await setup.report(ALL);
   const problems = sections[1]?.lines.filter(line => !line.healthy);
   expect(problems).toContainEqual({
-    what: 'demo: Secrets that runs need',
+    what: 'demo: Required Secrets',
     healthy: false,
     reason: expect.stringContaining('agent-workloads-s3 does not exist'),
     cure: [expect.stringMatching(/^kubectl -n demo create secret/)],

@@ -5,13 +5,11 @@ import {
   type SetupSection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
-import { listStepRequirements } from '../../core/domain/pipeline/lint';
 import { getErrorMessage } from '../../core/domain/text';
 import { listVisibleNamespaces } from '../../core/api/inventory/cacheGaps';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { KINDS } from '../../core/kube/kinds';
-import { createTemplateLookup } from '../../core/kube/templates';
 import type { Cluster } from '../../core/wiring/openCluster';
 import type { AllowedNamespaces } from '../../core/api/permissions';
 import type { PolicyHealth } from '../../core/policy';
@@ -44,7 +42,7 @@ interface Options {
 
 /** Many permission policies deny what they don't know. */
 const NO_PERMISSION: SetupLine = {
-  what: 'You may see environments and pipelines',
+  what: 'You can view environments and pipelines',
   healthy: false,
   reason:
     'The permission policy of this Backstage denies you agentworkload.environment.read. Add the permissions agentworkload.* to it. The README of the backend plugin lists them',
@@ -128,13 +126,13 @@ export class SetupChecker {
       },
       approvers.length === 0
         ? {
-            what: 'There are approvers by default',
+            what: 'Default approvers are set',
             healthy: false,
             reason:
               'Each launch must name its approvers. Set agentWorkloads.defaults.approvers',
           }
         : {
-            what: `People can approve by default: ${approvers.join(', ')}`,
+            what: `The default approvers can approve: ${approvers.join(', ')}`,
             healthy: problems.length === 0,
             ...(problems.length > 0 && {
               reason: `${problems.join(
@@ -147,7 +145,7 @@ export class SetupChecker {
       ...this.#options.unknownKeys.map(key => ({
         what: `The config has agentWorkloads.${key}`,
         healthy: false,
-        reason: 'The portal does not know this key. Correct or remove it',
+        reason: 'This key is unknown. Correct or remove it',
       })),
     ];
   }
@@ -167,11 +165,11 @@ export class SetupChecker {
       return [
         { what, healthy: true },
         ...toCheckResults(
-          'Argo, the resources and the rights are there',
+          'Argo, the CRDs and the RBAC permissions are in place',
           problems.map(({ what: reason, cure }) => ({ reason, cure })),
         ),
         {
-          what: 'This portal may change workloads there',
+          what: 'This backend can manage workloads in the cluster',
           healthy: !store.writeProblem,
           ...(store.writeProblem && { reason: store.writeProblem }),
         },
@@ -266,11 +264,11 @@ export class SetupChecker {
     const unhealthy = (reason: string) => ({ what, healthy: false, reason });
     if (!environment)
       return unhealthy(
-        `The namespace has no ConfigMap ${name}, so gates show no proposals there. Set up an environment in it, or let the portal not watch it`,
+        `The namespace has no ConfigMap ${name}, so gates show no proposals there. Set up an environment in it, or stop watching it`,
       );
     if (!files)
       return unhealthy(
-        'The portal has no object store. Set agentWorkloads.artifacts.s3',
+        'No S3 storage is configured. Set agentWorkloads.artifacts.s3',
       );
     if (!bucket)
       return unhealthy(
@@ -292,13 +290,12 @@ function isApprovalsOnly(store: ClusterStore, namespace: string): boolean {
   const name = ENVIRONMENT_CONFIGMAP;
   const environment = store.environments.get({ namespace, name });
   if (!environment || environment.data?.bucket) return false;
-  const lookup = createTemplateLookup(store, namespace);
-  const pipelines = store.templates.list(namespace);
+  const templates = store.templates
+    .list(namespace)
+    .flatMap(({ spec }) => spec.templates ?? []);
   return (
-    pipelines.length > 0 &&
-    pipelines.every(
-      pipeline => listStepRequirements(pipeline, lookup)?.length === 0,
-    )
+    templates.length > 0 &&
+    templates.every(({ dag, steps, suspend }) => dag ?? steps ?? suspend)
   );
 }
 

@@ -5,8 +5,8 @@ import {
 import { PLUGIN_SOURCES_KEY } from '../../core/config/configValues';
 
 const REQUIRED_PLUGIN_SOURCES = [
-  [PLUGIN_ID, 'AI tools can’t ask for approvals'],
-  ['scaffolder', 'the portal can’t run approved templates'],
+  [PLUGIN_ID, 'MCP clients can’t request approvals'],
+  ['scaffolder', 'approved templates can’t run'],
 ] as const;
 
 /** Backstage lists only the actions of plugins that its config names. */

@@ -101,7 +101,7 @@ describe('a cluster', () => {
       ]),
     );
     expect(problems[0]?.what).toMatch(
-      /is older than this portal; it lacks spec\./,
+      /is older than this backend; it lacks spec\./,
     );
   });
 
@@ -117,13 +117,13 @@ describe('a cluster', () => {
     );
     expect(problems).toEqual([
       {
-        what: 'ann lacks rights in the cluster: get namespaces.',
+        what: 'ann lacks permissions in the cluster: get namespaces.',
         cure: [
           "kubectl --context prod create clusterrolebinding agent-workloads-portal-of-mine --clusterrole=agent-workloads-portal --user='ann'",
         ],
       },
       {
-        what: 'ann lacks rights in namespace team-a: update workflows.argoproj.io.',
+        what: 'ann lacks permissions in namespace team-a: update workflows.argoproj.io.',
         cure: [
           "kubectl --context prod -n team-a create rolebinding agent-workloads-portal-of-mine --clusterrole=agent-workloads-portal-environment --user='ann'",
         ],
@@ -134,7 +134,7 @@ describe('a cluster', () => {
   it('does not list rights of which none is there', async () => {
     const { problems } = await check(aCluster([/"resource":"leases"/, denied]));
     expect(problems[0]?.what).toBe(
-      "ann has none of the portal's rights in namespace agent-workloads-system.",
+      "ann has none of the backend's permissions in namespace agent-workloads-system.",
     );
   });
 
@@ -143,7 +143,7 @@ describe('a cluster', () => {
     const { problems } = await check(
       aCluster([/dryRun=All/, { status: 403, body: { message } }]),
     );
-    expect(problems[0]?.what).toMatch(/ann may not write as the portal/);
+    expect(problems[0]?.what).toMatch(/ann can't write as the backend/);
     expect(problems[0]?.cure.join()).toMatch(/portal-kubeconfig\.sh/);
   });
 
@@ -176,7 +176,7 @@ describe('the namespaces', () => {
       aCluster([/configmaps\?/, { status: 200, body: { items: [] } }]),
     );
     expect(problems).toEqual([]);
-    expect(notes[0]?.what).toMatch(/team-a is no environment yet/);
+    expect(notes[0]?.what).toMatch(/team-a is not an environment yet/);
   });
 });
 

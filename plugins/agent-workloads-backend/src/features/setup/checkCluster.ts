@@ -43,7 +43,7 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
       notes: [],
       problems: [
         {
-          what: 'The cluster does not accept the credentials of the portal.',
+          what: "The cluster does not accept the backend's credentials.",
           cure: [`${kubectl} auth whoami`],
         },
       ],
@@ -90,9 +90,9 @@ async function checkAdmission({
     return [];
   return [
     {
-      what: `${user} may not write as the portal: the admission policies of install/ name another account.`,
+      what: `${user} can't write as the backend: the admission policies of install/ name another account.`,
       cure: [
-        'Run the portal as its own account: `install/portal-kubeconfig.sh ADMIN-CONTEXT FILE` makes a kubeconfig for it,',
+        'Run the backend with its own service account: `install/portal-kubeconfig.sh ADMIN-CONTEXT FILE` makes a kubeconfig for it,',
         'or name this one in the policies: "Another account" in docs/how-to/own-cluster.md',
       ],
     },
@@ -119,7 +119,7 @@ async function findEnvironments({
     if (items.length === 0)
       notes.push({
         what: namespace
-          ? `Namespace ${namespace} is no environment yet: it has no ConfigMap ${ENVIRONMENT_CONFIGMAP}.`
+          ? `Namespace ${namespace} is not an environment yet: it has no ConfigMap ${ENVIRONMENT_CONFIGMAP}.`
           : `No namespace is an environment yet: none has a ConfigMap ${ENVIRONMENT_CONFIGMAP}.`,
         cure: [
           `node scripts/render-environment.js <values.yaml> <folder> && ${kubectl} apply --server-side -k <folder>`,

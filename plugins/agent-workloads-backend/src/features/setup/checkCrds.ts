@@ -65,7 +65,7 @@ export async function checkCrds(options: {
   const kinds = workloads.body?.resources?.map(({ kind }) => kind);
   if (kinds && !kinds.includes('AgentWorkloadSchedule'))
     problems.push({
-      what: 'The resource AgentWorkloadSchedule is not installed: the installation is older than this portal.',
+      what: 'The resource AgentWorkloadSchedule is not installed: the installation is older than this backend.',
       cure,
     });
   const served = Object.values(openapi.body?.components?.schemas ?? {}).find(
@@ -79,7 +79,7 @@ export async function checkCrds(options: {
     : [];
   if (missing.length > 0)
     problems.push({
-      what: `The installed AgentWorkload is older than this portal; it lacks ${missing
+      what: `The installed AgentWorkload is older than this backend; it lacks ${missing
         .slice(0, 3)
         .join(', ')}${missing.length > 3 ? ', …' : ''}.`,
       cure,

@@ -16,7 +16,7 @@ export async function checkPipelinePolicies(
   const environments = store.environments.list().slice(0, limit);
   const lines = environments.map(async ({ metadata }): Promise<SetupLine[]> => {
     const { namespace = '' } = metadata;
-    const readable = `The portal reads the policies of ${namespace}`;
+    const readable = `The backend can read the policies of ${namespace}`;
     try {
       const policies = await store.readPolicies(namespace);
       // A pipeline that the backend can't read must not be reported as deleted.
@@ -28,7 +28,7 @@ export async function checkPipelinePolicies(
         ...Object.entries(policies.unreadable).map(([name, problem]) => ({
           what: readable,
           healthy: false,
-          reason: `Nothing passes the gates of its pipeline: ${name}: ${problem}`,
+          reason: `No gate of its pipeline can be approved: ${name}: ${problem}`,
         })),
         ...(files.length === 0
           ? []
@@ -38,7 +38,7 @@ export async function checkPipelinePolicies(
                 healthy: false,
                 reason: `The pipeline of ${files.join(
                   ', ',
-                )} is gone, so this policy limits nothing. Move it on the page Policy of the new pipeline, or delete it from the ConfigMap ${POLICIES_CONFIGMAP}`,
+                )} is gone, so this policy limits nothing. Move it on the new pipeline's Policy page, or delete it from the ConfigMap ${POLICIES_CONFIGMAP}`,
               },
             ]),
       ];

@@ -91,8 +91,8 @@ export async function checkRbac(options: {
     if (missing.length > 0)
       problems.push({
         what: hasNone
-          ? `${user} has none of the portal's rights ${where}.`
-          : `${user} lacks rights ${where}: ${missing
+          ? `${user} has none of the backend's permissions ${where}.`
+          : `${user} lacks permissions ${where}: ${missing
               .map(formatPermission)
               .join(', ')}.`,
         cure: [cure],

@@ -86,7 +86,7 @@ export function assertCanReadArtifacts(
   const { name } = agentWorkloadArtifactReadPermission;
   if (!permitted.includes(workload))
     throw new NotAllowedError(
-      `You may not read the artifacts of ${workload.name}. You need the permission ${name}`,
+      `You can't view the artifacts of ${workload.name}. You need the permission ${name}`,
     );
 }
 
@@ -254,7 +254,7 @@ export class AuthorizedArtifacts {
     const { store } = this.getRunFiles(attempt, signal);
     if (!store) {
       throw new ServiceUnavailableError(
-        'The portal has no object store. Set agentWorkloads.artifacts.s3 in the config of the portal',
+        'No S3 storage is configured. Set agentWorkloads.artifacts.s3 in app-config',
       );
     }
     return store;

@@ -45,6 +45,6 @@ export function assertDigest(bytes: Buffer, sha256: string): void {
 
 function createDigestMismatchError(): Error {
   return new ConflictError(
-    'Somebody changed this file after the step stored it, so the portal does not show it.',
+    "This file was changed after the step stored it, so it isn't shown.",
   );
 }

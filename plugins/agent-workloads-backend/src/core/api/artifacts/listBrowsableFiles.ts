@@ -17,7 +17,7 @@ export interface BrowsableFile extends StoredFile {
 /** Nobody looks at more files of one step. */
 const MAX_FILES = 1000;
 const ILLEGAL_NAME =
-  'The portal does not read files with such a name. Remove invisible characters, backslashes, ".." and percent signs from it';
+  'This file name isn\'t supported. Remove invisible characters, backslashes, ".." and percent signs from it';
 
 /** Lists the files of a step for the UI. Rejects if the store is unavailable. */
 export async function listBrowsableFiles(
@@ -61,6 +61,6 @@ function createTruncationEntry(
     bytes: 0,
     contentType: 'application/octet-stream',
     title: 'More files',
-    problem: `The portal lists only ${MAX_FILES} files of a step. Pack the files that nobody reads`,
+    problem: `The list is limited to ${MAX_FILES} files per step. Archive the files that reviewers don't need`,
   };
 }

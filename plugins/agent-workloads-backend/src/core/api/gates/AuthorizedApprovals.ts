@@ -129,10 +129,10 @@ export class AuthorizedApprovals {
     const caller = await callers.resolve(options.credentials, PERMISSIONS, {
       fresh: true,
     });
-    const person = assertPerson(caller, 'Only people may decide at gates');
+    const person = assertPerson(caller, 'Only users can approve or reject');
     if (person.actor) {
       throw new NotAllowedError(
-        `Only people may decide at gates. ${person.actor} may not decide for ${person.userEntityRef}`,
+        `Only users can approve or reject. ${person.actor} can't decide on behalf of ${person.userEntityRef}`,
       );
     }
     assertInteractive(person, 'decide at a gate');
@@ -206,7 +206,7 @@ export class AuthorizedApprovals {
       fresh: true,
     });
     if (!ownershipEntityRefs) {
-      throw new InputError(`The catalog does not know ${assignee}`);
+      throw new InputError(`The catalog has no user ${assignee}`);
     }
     const viewer = {
       userEntityRef: assignee,
@@ -243,7 +243,7 @@ export class AuthorizedApprovals {
       throw new NotFoundError(REQUEST_LOST_MESSAGE);
     if (!proposal)
       throw new NotFoundError(
-        `The proposal of attempt ${gate.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
+        `The proposal of attempt ${gate.attempt} is no longer available. Its file in the S3 bucket was changed or deleted`,
       );
     assertEarlyActionsUnchanged(actionRecords, selection);
     // Whoever sends a proposal back need not answer its questions.
@@ -273,7 +273,7 @@ function getTrustedGate(workload: LiveWorkload, ref: GateRef): WorkloadGate {
   }
   if (!snapshot.trusted) {
     throw new ConflictError(
-      'Somebody other than the portal changed the record of this gate, so nobody can decide here. Launch the workload again',
+      "This gate's record was changed outside Backstage, so it can't be approved or rejected. Launch the workload again",
     );
   }
   return snapshot.trusted;
@@ -285,7 +285,7 @@ function assertCanDecide(
 ): void {
   if (decision === 'withdraw') {
     if (workload.stopping || !mayWithdraw(gate, viewer, now)) {
-      throw new ConflictError('You have no approval here to withdraw');
+      throw new ConflictError('You have no approval to withdraw');
     }
     return;
   }
@@ -307,10 +307,10 @@ function assertEarlyActionsUnchanged(
   );
   if (item) {
     throw new ConflictError(
-      `The rules allow “${truncate(
+      `“${truncate(
         item.action.title,
         120,
-      )}”, and the portal has already begun it. So nobody can exclude or edit it. Reload the page, and decide about the other actions`,
+      )}” was auto-approved and has already started, so it can't be excluded or edited. Reload the page to review the other actions`,
     );
   }
 }

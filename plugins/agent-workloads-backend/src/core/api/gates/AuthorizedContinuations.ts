@@ -63,12 +63,12 @@ export class AuthorizedContinuations {
     const caller = await callers.resolve(credentials, VIEW_PERMISSIONS, {
       fresh: true,
     });
-    const peopleOnlyMessage = 'Only people may continue at gates';
+    const peopleOnlyMessage = 'Only users can continue approved actions';
     const person = assertPerson(caller, peopleOnlyMessage);
     const { userEntityRef: user, actor } = person;
     if (actor)
       throw new NotAllowedError(
-        `${peopleOnlyMessage}. ${actor} may not do it for ${user}`,
+        `${peopleOnlyMessage}. ${actor} can't do it on behalf of ${user}`,
       );
     assertInteractive(person, 'continue');
     const workload = await liveWorkloads.readUncached(ref, caller);
@@ -86,7 +86,7 @@ export class AuthorizedContinuations {
     if (denial) throw new NotAllowedError(denial);
     if (!canRunAction(workload, gate))
       throw new ConflictError(
-        'The gate is not approved, or its run has ended. So nothing can continue',
+        "There's nothing to continue: the gate isn't approved, or the run has ended",
       );
     const key = toGateKey(gate);
     // Store the credentials afterwards, so that a second caller does not replace those already in
@@ -96,8 +96,8 @@ export class AuthorizedContinuations {
     return {
       changed,
       message: changed
-        ? 'The portal goes on with your rights'
-        : 'No action waits. Perhaps another approver was first',
+        ? 'Continuing with your permissions'
+        : 'No action is waiting. Another approver may have continued already',
     };
   }
 }

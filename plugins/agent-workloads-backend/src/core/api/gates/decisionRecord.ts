@@ -67,10 +67,12 @@ export function checkComment(request: DecisionRequest): void {
   const { comment } = toDecisionFields(request);
   if (!comment) {
     if (request.decision === 'reject') {
-      throw new InputError('To reject, write a comment that says why');
+      throw new InputError('To reject, add a comment that explains why');
     }
     if (request.decision === 'sendBack') {
-      throw new InputError('To send back, write what the agent must do better');
+      throw new InputError(
+        'To send back, add a comment that says what should change',
+      );
     }
     return;
   }
@@ -150,7 +152,7 @@ export function checkEvidence(
 ): void {
   if (gate.evidenceDigest !== request.evidenceDigest) {
     throw new ConflictError(
-      'The evidence of this gate is not the evidence that you saw. Reload the page and look again',
+      'The evidence has changed since you loaded it. Reload the page and review it again',
     );
   }
   if (gate.problem && request.decision === 'approve') {
@@ -158,7 +160,7 @@ export function checkEvidence(
   }
   if (gate.evidenceChanged && request.decision === 'approve') {
     throw new ConflictError(
-      'Somebody changed the evidence after the gate opened. You can only reject',
+      'The evidence changed after the gate opened, so you can only reject',
     );
   }
 }

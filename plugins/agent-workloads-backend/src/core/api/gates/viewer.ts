@@ -31,7 +31,7 @@ export type ViewerPermissions = GateView['viewer'];
 export const RUN_STOPPING_DENIAL = {
   mayDecide: false,
   code: 'resolved',
-  reason: 'The run is being stopped, so nobody can decide any more.',
+  reason: 'The run is stopping, so it can no longer be approved.',
 } as const satisfies ViewerPermissions;
 
 type ViewerDenial = Required<Pick<ViewerPermissions, 'code' | 'reason'>>;
@@ -107,14 +107,14 @@ function findGateDenial(
   if (gate.terms.mode === 'Policy') {
     return {
       code: 'policy-only',
-      reason: 'Only the policy decides at this gate.',
+      reason: 'This gate is decided by policy only.',
     };
   }
   return acceptsDecisions(gate, now)
     ? undefined
     : {
         code: 'expired',
-        reason: `The time for this gate ended at ${toKubeTimestamp(
+        reason: `This gate expired at ${toKubeTimestamp(
           getCurrentDeadline(gate),
         )}.`,
       };
@@ -155,13 +155,13 @@ function findViewerDenial(
   ) {
     return {
       code: 'self-approval',
-      reason: 'You requested this run. Another person must decide.',
+      reason: "You can't approve your own request.",
     };
   }
   if (hasDecided(gate, viewer)) {
     return {
       code: 'already-decided',
-      reason: 'You have already decided at this gate.',
+      reason: "You've already submitted your decision.",
     };
   }
   return findNonApproverDenial(gate, viewer);
@@ -209,7 +209,7 @@ function findNonApproverDenial(
     code: 'not-approver',
     reason:
       approvers.length > 0
-        ? `Only ${approvers.join(', ')} may decide.`
-        : 'This gate has no approvers. Ask the owner of the pipeline to name some.',
+        ? `Only ${approvers.join(', ')} can approve.`
+        : "This gate has no approvers. Ask the pipeline's owner to add some.",
   };
 }

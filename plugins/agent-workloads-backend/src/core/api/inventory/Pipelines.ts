@@ -90,7 +90,7 @@ export function listPipelines(
 }
 
 function formatLaunchDenial(namespace: string): string {
-  return `You may not launch workloads in ${namespace}. You need the permission ${agentWorkloadCreatePermission.name} there`;
+  return `You can't launch workloads in ${namespace}. You need the permission ${agentWorkloadCreatePermission.name} there`;
 }
 
 /** Not every cluster validates templates. An invalid one must not hide the others. */
@@ -112,9 +112,7 @@ function toPipelineViewSafely(
       title: name,
       parameters: [],
       gates: [],
-      problems: [
-        `The portal can't read this pipeline: ${stringifyError(error)}`,
-      ],
+      problems: [`Can't read this pipeline: ${stringifyError(error)}`],
     };
   }
 }

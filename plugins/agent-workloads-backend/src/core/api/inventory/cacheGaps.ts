@@ -50,7 +50,7 @@ export function findClusterProblem(
   }
   return seesAllNamespaces
     ? problems.join('; ')
-    : "The portal can't read this cluster now. An administrator can find the reason in the log of the portal";
+    : "Can't read this cluster right now. An administrator can find the reason in the backend's log";
 }
 
 /** Namespaces that the backend can't read, while others work. */

@@ -118,7 +118,7 @@ export function assertNamespacesAllowed(
   const denied = namespaces.filter(namespace => !allowed.includes(namespace));
   if (denied.length > 0)
     throw new NotAllowedError(
-      `You may not do this in ${denied
+      `You can't do this in ${denied
         .map(toNamespaceRef)
         .join(', ')}: the permission ${name} is missing there`,
     );

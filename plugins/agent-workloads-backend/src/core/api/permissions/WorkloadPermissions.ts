@@ -101,6 +101,6 @@ export function createWorkloadNotFoundError(
   return new NotFoundError(
     `There is no workload ${toResourceRef(
       workload,
-    )}${which}, or you may not see it`,
+    )}${which}, or you don't have permission to view it`,
   );
 }

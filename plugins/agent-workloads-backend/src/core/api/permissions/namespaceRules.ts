@@ -33,9 +33,7 @@ export const inCluster = createPermissionRule({
   description: 'Namespaces of one of the given clusters',
   resourceRef: agentWorkloadNamespaceResourceRef,
   paramsSchema: z.object({
-    clusters: refListSchema.describe(
-      "Names of clusters in the portal's config",
-    ),
+    clusters: refListSchema.describe('Names of clusters in app-config'),
   }),
   apply: ({ cluster }, { clusters }) => clusters.includes(cluster),
   toQuery: ({ clusters }) => ({ property: 'cluster', values: clusters }),

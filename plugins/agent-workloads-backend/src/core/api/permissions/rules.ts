@@ -63,7 +63,7 @@ export const inNamespace = createPermissionRule({
     cluster: z
       .string()
       .optional()
-      .describe("Only in the cluster of this name in the portal's config"),
+      .describe('Only in the cluster of this name in app-config'),
   }),
   apply: (workload, { namespaces, cluster }) =>
     namespaces.includes(workload.namespace) &&

@@ -44,10 +44,10 @@ export class DownloadLimiter {
       res.set('Retry-After', RETRY_AFTER_SECONDS);
       throw own >= MAX_DOWNLOADS_PER_CALLER
         ? new TooManyRequestsError(
-            `You read ${MAX_DOWNLOADS_PER_CALLER} files at a time already; wait until one of them is there`,
+            `You're already downloading ${MAX_DOWNLOADS_PER_CALLER} files at once. Wait for one to finish`,
           )
         : new ServiceUnavailableError(
-            'Too many people are reading files now. Try again in a few seconds',
+            'Too many downloads are in progress. Try again in a few seconds',
           );
     }
     this.#callers.push(name);

@@ -269,7 +269,7 @@ describe('GET …/nodes/{nodeId}/artifacts/{artifact}', () => {
       429,
       '5',
     ]);
-    expect(refused.text).toContain('20 files at a time');
+    expect(refused.text).toContain('20 files at once');
     const other = await get(
       `/nodes/${NODE_IDS.dom}/artifacts/facts`,
       as('ada'),

@@ -40,7 +40,7 @@ export function addArtifactRoutes(
         throw new NotFoundError(REQUEST_LOST_MESSAGE);
       if (!proposal)
         throw new NotFoundError(
-          `The proposal of attempt ${ref.attempt} is not there any more. Somebody changed or deleted its file in the object store`,
+          `The proposal of attempt ${ref.attempt} is no longer available. Its file in the S3 bucket was changed or deleted`,
         );
       return proposal;
     }),

@@ -63,7 +63,7 @@ describe('POST …/run-again', () => {
   it('asks for the next attempt in the name of the caller, with other inputs', async () => {
     putEnded();
     const { specDigest, refusals } = await controls();
-    expect(refusals).toEqual({ stop: 'Attempt 1 had ended already' });
+    expect(refusals).toEqual({ stop: 'Attempt 1 had already ended' });
     const changes = { objective: 'One shop', parameters: { max_pages: '5' } };
     const { body, status } = await post('run-again', {
       attempt: 1,
@@ -163,7 +163,7 @@ describe('POST …/stop', () => {
     const { body, status } = await decide();
     expect([status, body.error.message]).toEqual([
       409,
-      'The run is being stopped, so nobody can decide any more.',
+      'The run is stopping, so it can no longer be approved.',
     ]);
     expect((await stop()).body).toEqual({
       changed: false,

@@ -118,7 +118,7 @@ describe('POST …/gates/{nodeId}/decisions', () => {
     put({ ...GATE, evidenceChanged: true });
     const approval = await decide();
     expect(approval.status).toBe(409);
-    expect(approval.body.error.message).toContain('changed the evidence');
+    expect(approval.body.error.message).toContain('evidence changed');
     expect(await recorded()).toEqual([]);
 
     const { body } = await request(api.server)
@@ -202,7 +202,7 @@ describe('POST …/gates/{nodeId}/decisions', () => {
     await decide();
     const response = await decide({ key: 'key-67890' });
     expect(response.status).toBe(409);
-    expect(response.body.error.message).toContain('decided at this gate');
+    expect(response.body.error.message).toContain('already submitted');
     expect((await decide({ as: as('linus') })).status).toBe(201);
     expect(await recorded()).toHaveLength(2);
   });

@@ -133,10 +133,12 @@ describe('POST /workloads', () => {
   it.each(['', '?dryRun=true'])(
     'refuses while the portal runs nothing in the cluster, and says why %s',
     async query => {
-      api.store.writeProblem = 'The portal may not hold a Lease';
+      api.store.writeProblem = "The backend isn't allowed to hold a Lease";
       const { body, status } = await launch({}, as('ada'), query);
       expect(status).toBe(503);
-      expect(body.error.message).toBe('The portal may not hold a Lease');
+      expect(body.error.message).toBe(
+        "The backend isn't allowed to hold a Lease",
+      );
       expect(api.store.writes).toEqual([]);
     },
   );

@@ -109,8 +109,8 @@ it('shows who should decide, and others still can', async () => {
 });
 
 it.each([
-  ['who requested the run', 'user:default/ada', 'You requested this run'],
-  ['whom the catalog does not know', 'user:default/gone', 'does not know'],
+  ['who requested the run', 'user:default/ada', 'your own request'],
+  ['whom the catalog does not know', 'user:default/gone', 'has no user'],
 ])('does not delegate to a person %s', async (_who, assignee, why) => {
   const response = await decide('grace', { decision: 'claim', assignee });
   expect(response.status).toBe(400);

@@ -70,7 +70,7 @@ describe('a namespace that somebody may not see', () => {
       api.store.templates.problem = 'can not list templates in secret';
       const { text } = await get(path);
       expect(text).not.toContain('secret');
-      expect(text).toContain("The portal can't read this cluster now");
+      expect(text).toContain("Can't read this cluster right now");
     },
   );
 
@@ -78,7 +78,7 @@ describe('a namespace that somebody may not see', () => {
     const { body, status } = await launch('elsewhere');
     expect(status).toBe(400);
     expect(body.error.message).toBe(
-      'The portal does not watch the namespace "elsewhere" of the cluster "embedded"',
+      'The controller doesn\'t watch the namespace "elsewhere" of the cluster "embedded"',
     );
   });
 
@@ -136,7 +136,7 @@ describe('launching in some namespaces', () => {
       {
         namespace: 'secret',
         problems: [
-          'You may not launch workloads in secret. You need the permission agentworkload.create there',
+          "You can't launch workloads in secret. You need the permission agentworkload.create there",
         ],
       },
     ]);

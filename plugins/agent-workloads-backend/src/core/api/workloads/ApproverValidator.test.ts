@@ -38,7 +38,7 @@ const termsWith = (...approvers: string[]) =>
 
 const FINE = { problems: [], canBeApproved: true };
 const ALONE =
-  'Nobody could approve but user:default/ada, who launched the workload';
+  'The only possible approver is user:default/ada, who launched the workload';
 
 it.each<[string[], string[], boolean]>([
   [['user:default/grace'], [], true],
@@ -72,7 +72,9 @@ it.each<[string, string, boolean]>([
   'if a member of %s must approve and %s may: %j',
   async (group, approver, canBeApproved) => {
     const terms = { ...termsWith(approver), mustInclude: [group] };
-    const problems = [`A member of ${group} must approve, but none may`];
+    const problems = [
+      `A member of ${group} must approve, but none is eligible`,
+    ];
     await expect(absent.check([terms])).resolves.toEqual([
       { problems: canBeApproved ? [] : problems, canBeApproved },
     ]);
@@ -87,7 +89,9 @@ it('does not count the requester as the member who must approve', async () => {
   };
   await expect(absent.check([terms])).resolves.toEqual([
     {
-      problems: ['A member of group:default/ours must approve, but none may'],
+      problems: [
+        'A member of group:default/ours must approve, but none is eligible',
+      ],
       canBeApproved: false,
     },
   ]);

@@ -85,13 +85,13 @@ function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
       ),
   );
   absent.forEach(ref =>
-    problems.push(`A member of ${ref} must approve, but none may`),
+    problems.push(`A member of ${ref} must approve, but none is eligible`),
   );
   const eligibleCount = [...people].filter(mayApprove).length;
   const needed = terms.requiredApprovals ?? 1;
   if (people.size > 0 && eligibleCount === 0)
     problems.push(
-      `Nobody could approve but ${requester}, who launched the workload`,
+      `The only possible approver is ${requester}, who launched the workload`,
     );
   else if (people.size > 0 && eligibleCount < needed)
     problems.push(

@@ -104,7 +104,7 @@ export class Launcher {
   ): Promise<Launch> {
     const person = await this.#options.callers.assertPerson(
       credentials,
-      'Only people may launch workloads here, or services for a person. Apply the resource to the cluster instead',
+      'Only users, or services acting for a user, can launch workloads here. Apply the resource to the cluster instead',
     );
     const { userEntityRef: by } = person;
     const { cluster, namespace, pipeline } = request;

@@ -136,7 +136,7 @@ export class LiveWorkloads {
     const problem = store.workloads.getNamespaceProblem(namespace);
     if (problem) {
       throw new ServiceUnavailableError(
-        `The portal can't read the namespace "${namespace}" of the cluster "${cluster}" now: ${problem}. Try again in a moment`,
+        `Can't read the namespace "${namespace}" of the cluster "${cluster}" now: ${problem}. Try again in a moment`,
       );
     }
   }

@@ -197,10 +197,10 @@ export class WorkloadControl {
     const { store, stored } = await this.#readAuthorized(ref, caller);
     if (stored.metadata.uid !== uid)
       return unchangedResult(
-        `The workload was deleted already. Another one has the name ${ref.name} now, and it was not deleted`,
+        `The workload was already deleted. Another one has the name ${ref.name} now, and it was not deleted`,
       );
     if (stored.metadata.deletionTimestamp)
-      return unchangedResult('The workload is being deleted already');
+      return unchangedResult('The workload is already being deleted');
     await store.deleteWorkload(ref, uid);
     // Distinguishes this from a cleanup, which leaves the answer of a finished request unchanged.
     if (isRequestId(ref.name))
@@ -225,7 +225,7 @@ export class WorkloadControl {
     });
     const { userEntityRef: by } = assertPerson(
       caller,
-      'Only people do this, or services on their behalf; change the resource in the cluster instead',
+      'Only users, or services acting for a user, can do this. Change the resource in the cluster instead',
     );
     return { ...caller, by, action };
   }
@@ -282,7 +282,7 @@ export class WorkloadControl {
     const nextSpec = getNextAttemptSpec(stored, requests);
     if (computeSpecDigest(nextSpec) !== request.specDigest)
       throw new ConflictError(
-        'The spec of the workload was changed since you looked at it. Reload the page, and look at what would run',
+        "The workload's spec has changed since you loaded it. Reload the page and review what would run",
       );
     const spec = applyRunChanges(nextSpec, request.changes);
     const workload = { metadata: { namespace, name }, spec };

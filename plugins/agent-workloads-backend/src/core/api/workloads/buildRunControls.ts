@@ -85,5 +85,5 @@ export function listRequiredPermissions(
 }
 
 export function formatMissingPermission({ name }: WorkloadPermission): string {
-  return `You lack the permission ${name} for this workload`;
+  return `You need the permission ${name} for this workload`;
 }

@@ -99,7 +99,7 @@ function resolveOwner(
   );
   if (!isOwnRef) {
     throw new NotAllowedError(
-      `You may not launch workloads for ${owner}. Choose yourself or one of your groups as owner: ${ownRefs.join(
+      `You can't launch workloads for ${owner}. Choose yourself or one of your groups as owner: ${ownRefs.join(
         ', ',
       )}`,
     );
@@ -134,7 +134,7 @@ function assertClusterWritable({ writeProblem }: ClusterStore): void {
 function assertWatched(store: ClusterStore, namespace: string): void {
   if (!store.watches(namespace)) {
     throw new InputError(
-      `The portal does not watch the namespace "${namespace}" of the cluster "${store.name}"`,
+      `The controller doesn't watch the namespace "${namespace}" of the cluster "${store.name}"`,
     );
   }
 }

@@ -33,7 +33,7 @@ it.each([
     { reasons: [{ code: 'engine-unavailable', message: 'opa is down' }] },
     [
       'an answer from the policy engine opa',
-      '1 approval of group:default/risk',
+      '1 approval from group:default/risk',
     ],
   ],
   [

@@ -40,7 +40,7 @@ export interface GateContext {
 const TAMPERED: ViewerPermissions = {
   mayDecide: false,
   reason:
-    'Somebody other than the portal changed the record of this gate, so nobody can decide here. Launch the workload again.',
+    "This gate's record was changed outside Backstage, so it can't be approved or rejected. Launch the workload again.",
 };
 
 /** A gate for the API, without decisions that the backend did not record. */

@@ -116,7 +116,7 @@ async function checkApprovers(
   if (!check || check.canBeApproved)
     return { problems: [], warnings: check?.problems ?? [] };
   const reason = check.problems.join(', ') || 'no approvers are named';
-  const message = `The gate could never get its approvals: ${reason}. Name other approvers in the workload. If the approval floor of the pipeline names approvers, its owner must change them there`;
+  const message = `This run could never be approved: ${reason}. Choose other approvers. If the pipeline's approval floor sets them, ask its owner to change them`;
   const field = 'spec.approval.approvers';
   return { problems: [{ code: 'NoApprover', field, message }], warnings: [] };
 }

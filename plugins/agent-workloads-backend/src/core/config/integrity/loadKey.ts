@@ -42,7 +42,7 @@ export function readKey(
     return readFileSync(keyFile, 'utf8').trim();
   } catch (error) {
     throw new Error(
-      `The portal can't read the ${section} key ${keyFile}. Create it, or set agentWorkloads.${section}.generate: true`,
+      `Can't read the ${section} key ${keyFile}. Create it, or set agentWorkloads.${section}.generate: true`,
       { cause: error },
     );
   }

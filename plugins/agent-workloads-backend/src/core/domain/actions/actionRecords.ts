@@ -113,7 +113,7 @@ export function describeEarlyActions(
   );
   if (length === 0) return undefined;
   const what = length === 1 ? '1 action' : `${length} actions`;
-  return `The portal had already started ${what} that the rules allow`;
+  return `Backstage had already started ${what} that the policy allows`;
 }
 
 /** Backstage lets the backend's service credentials do everything, so the config lists what they may run. */
@@ -155,7 +155,7 @@ export function findFollowUpBlocker(
 ): string | undefined {
   const title = `“${truncate(action.title, 120)}”`;
   if (state === 'failed') return `${title} failed before it`;
-  if (state === 'perhapsDone') return `Nobody knows whether ${title} ran`;
+  if (state === 'perhapsDone') return `It's unknown whether ${title} ran`;
   return state === 'waiting' ? message : undefined;
 }
 
@@ -169,10 +169,8 @@ export function describeActionProgress(
     items.length > 1 ? ` (${items.indexOf(item) + 1} of ${items.length})` : '';
   const label = `“${truncate(item.action.title, 120)}”${position}`;
   if (item.state === 'waiting')
-    return `${label} is approved, and waits until an approver selects Continue at the gate. ${item.message}`;
-  return item.state === 'running'
-    ? `The portal runs ${label}`
-    : `The portal starts ${label}`;
+    return `${label} is approved, but paused until an approver selects Continue. ${item.message}`;
+  return item.state === 'running' ? `Running ${label}` : `Starting ${label}`;
 }
 
 /** The API view of an action. One that is still queued or waiting when the run ends never runs. */

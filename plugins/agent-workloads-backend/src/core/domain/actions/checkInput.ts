@@ -33,7 +33,7 @@ export function checkInput(
     const { secrets, values = {} } = parameters;
     if (descriptor.form && secrets && Object.keys(secrets).length > 0)
       return {
-        problem: 'it has secrets, and the portal stores none. Remove them',
+        problem: 'it has secrets, which are never stored. Remove them',
       };
     if (descriptor.form && isRecord(values) && !findSizeProblem(parameters))
       return checkTemplateInput(descriptor, parameters, values);
@@ -42,7 +42,7 @@ export function checkInput(
     return problem ? { problem } : { warnings: [] };
   } catch (error) {
     return {
-      problem: `the portal can't read its schema: ${getErrorMessage(error)}`,
+      problem: `its schema can't be read: ${getErrorMessage(error)}`,
     };
   }
 }

@@ -38,7 +38,7 @@ export function inspectTemplate(spec: Schema): TemplateFindings {
     SECRET_FIELD.test(JSON.stringify(spec.parameters ?? {}))
   )
     return refuse(
-      'needs secrets, or values that only its own form can get. The portal stores no secret, so a person must start it in Create',
+      'needs secrets, or values that only its own form can get. Secrets are never stored, so a user must start it in Create',
     );
   const approvalSteps = steps.filter(isApprovalStep);
   if (approvalSteps.some(alwaysRuns))

@@ -51,8 +51,8 @@ export function planExecutionStep(
       : {
           kind: 'wait',
           reason: item.action.readsUser
-            ? 'The policy approved it, but the template reads "user", so it only runs with the credentials of an approver'
-            : 'The policy approved it alone, but the config does not let the portal run it with its own account',
+            ? 'It was auto-approved, but the template reads "user", so it only runs with the credentials of an approver'
+            : "It was auto-approved, but app-config doesn't allow running it with the backend's credentials",
         };
   if (item.by === signedIn)
     return item.action.template !== undefined && token && expiresSoon(token)
@@ -65,7 +65,7 @@ export function planExecutionStep(
     ? { kind: 'nothing' }
     : {
         kind: 'wait',
-        reason: `It needs the sign-in of ${item.by}. That has ended, or the portal was restarted`,
+        reason: `It needs the credentials of ${item.by}, which expired or were lost in a backend restart`,
       };
 }
 

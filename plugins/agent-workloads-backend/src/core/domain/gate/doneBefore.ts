@@ -137,17 +137,17 @@ const REPEAT_REVIEW_REASONS: ReadonlyArray<
   [
     'unclear',
     'perhaps-done',
-    'An earlier attempt may have done some of these actions. Only a person can find out.',
+    'Needs approval: an earlier attempt may have run some of these actions.',
   ],
   [
     'same',
     'same-done',
-    'An earlier attempt did the same as some of these actions, with other ids. Only a person knows whether they are new.',
+    'Needs approval: an earlier attempt ran identical actions under other ids.',
   ],
   [
     'changed',
     'done-differently',
-    'An earlier attempt did some of these actions with other values. Only a person knows whether they must run again.',
+    'Needs approval: an earlier attempt ran some of these actions with different values.',
   ],
 ];
 
@@ -155,7 +155,7 @@ const REPEAT_REVIEW_REASONS: ReadonlyArray<
 const UNKNOWN_HISTORY_REASON = {
   code: 'earlier-unknown',
   message:
-    'The portal does not know what all earlier attempts did. Compare the actions with their results.',
+    "Needs approval: it's unknown what earlier attempts did. Check their results first.",
 };
 
 /** Why the policy can't auto-approve a proposal that follows earlier attempts. */

@@ -420,7 +420,7 @@ it.each<{ what: string; row: Omit<Row, 'why' | 'want'>; want: object }>([
     want: {
       kind: 'timedOut',
       comment: expect.stringMatching(
-        /^At .*, the gate still needed 1 approval of group:default/,
+        /^At .*, the gate still needed 1 approval from group:default/,
       ),
     },
   },
@@ -468,7 +468,7 @@ it('says what is missing, and who gave', () => {
     given: [GRACE],
     missing: [
       'an answer from the policy engine test',
-      '2 approvals of group:default/risk',
+      '2 approvals from group:default/risk',
     ],
     isOverdue: false,
   });

@@ -323,7 +323,7 @@ function listUnmetRequirements(
   const count = terms.requiredApprovals - approvals.length;
   const approvers = getCurrentApprovers({ terms, escalation });
   const who = approvers.length
-    ? ` of ${approvers.join(', ')}`
+    ? ` from ${approvers.join(', ')}`
     : ' (nobody is named as approver)';
   return [
     ...unanswered,
@@ -331,7 +331,7 @@ function listUnmetRequirements(
       ? [`${count} ${count === 1 ? 'approval' : 'approvals'}${who}`]
       : []),
     ...listMissingGroups(terms, approvals).map(
-      group => `an approval by ${group}`,
+      group => `an approval from ${group}`,
     ),
   ];
 }

@@ -21,7 +21,7 @@ export function flagUnclearAmounts(
             reasons: [
               {
                 code: 'amount-unclear',
-                message: `The amount of this action is ${amount}, and no number.`,
+                message: `The amount is ${amount}, which isn't a number.`,
                 wouldPass: 'A number in the field "amount".',
               },
             ],

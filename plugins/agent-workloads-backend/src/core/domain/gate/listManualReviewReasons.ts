@@ -16,13 +16,12 @@ const POLICY_MODE_IGNORED_CODES = [
 
 const POLICY_UPDATED_REASON = {
   code: 'policy-updated',
-  message:
-    'The portal got a new version of its policy after this gate opened. An update approves nothing.',
+  message: 'Needs approval: the policy was upgraded after this gate opened.',
 };
 
 export const NEEDS_PERSON_REASON = {
   code: 'needs-person',
-  message: 'The portal runs this only with the rights of a person.',
+  message: "Needs approval: it runs with the approver's permissions.",
   wouldPass:
     'Actions and templates that the config lists in agentWorkloads.approvals.withoutPeople.',
 };
@@ -54,8 +53,7 @@ export function listManualReviewReasons({
       ? [
           {
             code: 'question',
-            message:
-              'The agent asks a question that only an approver can answer.',
+            message: "Needs approval: there's a question to answer.",
           },
         ]
       : []),
@@ -63,8 +61,7 @@ export function listManualReviewReasons({
       ? [
           {
             code: 'sent-back',
-            message:
-              'An approver sent the last proposal back, so a person looks at this one.',
+            message: 'Needs approval: the last proposal was sent back.',
           },
         ]
       : []),

@@ -15,7 +15,7 @@ export const OBJECTION_DAYS = 30;
 
 export const OBJECTED_REASON: PolicyReason = {
   code: 'objected',
-  message: `Needs approval: a person objected to the same action within the last ${OBJECTION_DAYS} days.`,
+  message: `Needs approval: someone objected to the same action within the last ${OBJECTION_DAYS} days.`,
 };
 
 export const OBJECTIONS_UNREADABLE_REASON: PolicyReason = {

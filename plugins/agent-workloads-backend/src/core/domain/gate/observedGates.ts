@@ -114,14 +114,14 @@ function observeGate(
       !run.hasSameSteps(record),
     tampered: [
       ...(record && !trusted
-        ? [`the record of gate ${name} does not hold its seal`]
+        ? [`the record of gate ${name} has an invalid seal`]
         : []),
       ...(stored?.escalation !== record?.escalation
-        ? [`the escalation of gate ${name} does not hold its seal`]
+        ? [`the escalation of gate ${name} has an invalid seal`]
         : []),
       ...forged.map(
         ({ id, by }) =>
-          `decision ${id} by ${by} at gate ${name} does not hold its seal`,
+          `decision ${id} by ${by} at gate ${name} has an invalid seal`,
       ),
     ],
   };

@@ -89,7 +89,7 @@ it.each([
   const edited = { 'T-1': parameters };
   expect(findSelectionProblem({ actions: [action] }, 'a', { edited })).toBe(
     name &&
-      `The form of the action T-1 does not show ${name}, so nobody can edit it`,
+      `The form of the action T-1 does not show ${name}, so it can't be edited`,
   );
 });
 
@@ -152,6 +152,6 @@ it('accepts what fits', () => {
 it('keeps denied actions as they are', () => {
   const edited = { 'T-1': { amount: 15 } };
   expect(findSelectionProblem(PROPOSAL, 'da', { answers, edited })).toBe(
-    'The policy denies the action T-1, so nobody can edit it',
+    "The policy denies the action T-1, so it can't be edited",
   );
 });

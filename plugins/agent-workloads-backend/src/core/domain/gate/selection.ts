@@ -77,11 +77,11 @@ export function findSelectionProblem(
     const index = indexes.get(id) ?? -1;
     const { schema } = parametersForm(actions[index]?.schema);
     if (!schema)
-      return `The action ${id} has no schema that a form can show, so nobody can edit it. Exclude it, or reject`;
+      return `The action ${id} has no schema that a form can show, so it can't be edited. Exclude it, or reject`;
     if (excluded.includes(id))
       return `The action ${id} is excluded, so don't edit it`;
     if (isDenied(verdicts, index))
-      return `The policy denies the action ${id}, so nobody can edit it`;
+      return `The policy denies the action ${id}, so it can't be edited`;
     const problem = findParametersProblem(schema, parameters);
     if (problem) return `The action ${id} can't run like this: ${problem}`;
     const hidden = findHiddenChange(
@@ -90,7 +90,7 @@ export function findSelectionProblem(
       parameters,
     );
     if (hidden !== undefined)
-      return `The form of the action ${id} does not show ${hidden}, so nobody can edit it`;
+      return `The form of the action ${id} does not show ${hidden}, so it can't be edited`;
   }
   return questions
     .map(question => findAnswerProblem(question, answers))

@@ -54,7 +54,7 @@ export function findGateProblems({
       looped,
       'GateInLoop',
       'gate-in-loop',
-      'is in a loop, so the portal does not know the number of gates. Move it out of the loop',
+      'is in a loop, so the number of gates is unknown. Move it out of the loop',
     ],
     [
       template.outputs?.parameters !== undefined,

@@ -18,7 +18,7 @@ describe('ownObjectStore', () => {
     ['an address as one number', 'http://2130706433:9000'],
     ['an IPv6 address', 'http://[::1]:9000'],
     ['this machine', 'http://localhost:9000'],
-    ['what is no URL', 'minio:9000:x'],
+    ['what is not a URL', 'minio:9000:x'],
     ['nothing', undefined],
   ])('finds none behind %s', (_, endpoint) => {
     expect(findLocalS3Service(endpoint, 'team-a')).toBeUndefined();

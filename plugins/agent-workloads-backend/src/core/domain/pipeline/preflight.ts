@@ -22,14 +22,14 @@ export function preflight(options: PreflightOptions): Problem[] {
     problems.push({
       code: 'ShutdownRequested',
       field: 'spec.shutdown',
-      message: `spec.shutdown is ${shutdown}, so the portal starts nothing. Remove it to start the run`,
+      message: `spec.shutdown is ${shutdown}, so nothing starts. Remove it to start the run`,
     });
   // The forger may also be an approver. So no config lets this workload run, unlike one without a known requester.
   if (requester.kind === 'forged')
     problems.push({
       code: 'RequesterForged',
       field: 'metadata.annotations',
-      message: `${requester.message}. Remove the annotation, or launch the workload from the portal`,
+      message: `${requester.message}. Remove the annotation, or launch the workload from Backstage`,
     });
   else if (requester.kind === 'outdated')
     problems.push({
@@ -45,7 +45,7 @@ export function preflight(options: PreflightOptions): Problem[] {
       code: 'RequesterUnknown',
       field: 'metadata.annotations',
       message:
-        'The portal does not know who requested this workload. Launch it from the portal',
+        'The requester of this workload is unknown. Launch it from Backstage',
     });
   if (!template) {
     const { name, kind = 'WorkflowTemplate' } =
@@ -107,7 +107,7 @@ function checkEscalation({ spec }: PreflightOptions['workload']): Problem[] {
     {
       code: 'NoApprover',
       field: 'spec.approval.escalateTo',
-      message: 'Name the people who can decide after the first deadline',
+      message: 'Choose who can approve after the first deadline',
     },
   ];
 }

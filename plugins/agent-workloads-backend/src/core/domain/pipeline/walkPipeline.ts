@@ -138,7 +138,7 @@ export function walkPipeline(
       buildTemplateProblem(
         'too-large',
         'spec.templates',
-        `${pipeline.metadata.name} runs more than ${MAX_TASKS} tasks, so the portal can't find all its gates. Make the pipeline smaller`,
+        `${pipeline.metadata.name} runs more than ${MAX_TASKS} tasks, so not all of its gates can be found. Make the pipeline smaller`,
       ),
     );
   if (walk.gates.length > 0) walk.problems.push(...walk.lateHooks);
@@ -342,7 +342,7 @@ function resolveTaskTemplate(
     return buildTemplateProblem(
       'inline-template',
       field,
-      `Task ${task.name} has an inline template, and the portal can't check it. Move it to spec.templates`,
+      `Task ${task.name} has an inline template, which can't be checked. Move it to spec.templates`,
     );
   const found = findTemplate(walk, owner, task.template);
   if (found)

@@ -4,9 +4,9 @@ it.each([
   [
     'Scheduled',
     'Successfully assigned team-a/run-1 to node-1',
-    'The pod got the node node-1',
+    'The pod was scheduled on the node node-1',
   ],
-  ['Pulling', 'Pulling image "a:1"', 'The node pulls the image a:1'],
+  ['Pulling', 'Pulling image "a:1"', 'Pulling the image a:1'],
   [
     'Pulled',
     'Successfully pulled image "a:1" in 2.1s (2.1s including waiting). Image size: 9 bytes.',

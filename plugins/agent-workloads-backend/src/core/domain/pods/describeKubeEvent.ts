@@ -9,8 +9,8 @@ const EVENT_MESSAGES: Record<
   string,
   readonly [pattern: RegExp, words: string]
 > = {
-  Scheduled: [/ to (\S+)$/, 'The pod got the node $1'],
-  Pulling: [/image "([^"]+)"/, 'The node pulls the image $1'],
+  Scheduled: [/ to (\S+)$/, 'The pod was scheduled on the node $1'],
+  Pulling: [/image "([^"]+)"/, 'Pulling the image $1'],
   Pulled: [/image "([^"]+)"/i, 'The node has the image $1'],
   BackOff: [
     /pulling image "([^"]+)"/,
@@ -19,8 +19,8 @@ const EVENT_MESSAGES: Record<
   Created: [/container:? (\S+)/i, 'The container $1 is ready to start'],
   Started: [/container:? (\S+)/i, 'The container $1 started'],
   Killing: [/container (\S+)/, 'The container $1 is being stopped'],
-  Preempted: [/^/, 'A more important pod took the place of the pod'],
-  Evicted: [/(.+)/s, 'The node removed the pod: $1'],
+  Preempted: [/^/, 'The pod was preempted by one with a higher priority'],
+  Evicted: [/(.+)/s, 'The pod was evicted: $1'],
   WorkflowRunning: [/^/, 'The run started'],
   WorkflowSucceeded: [/^/, 'The run completed'],
   WorkflowFailed: [/(.*)/s, 'The run failed: $1'],

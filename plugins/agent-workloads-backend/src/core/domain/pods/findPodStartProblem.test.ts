@@ -72,37 +72,37 @@ describe('startProblem', () => {
     [
       'nodes that are too small',
       'Unschedulable: 0/3 nodes are available: 1 Insufficient memory, 2 Insufficient cpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.',
-      'No node takes the pod: too little cpu, too little memory',
+      "The pod can't be scheduled: too little cpu, too little memory",
     ],
     [
       'a taint and a selector',
       "Unschedulable: 0/2 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint {gpu: true}. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.",
-      'No node takes the pod: the pod does not tolerate the taint gpu, the node selector of the pod does not match',
+      "The pod can't be scheduled: the pod does not tolerate the taint gpu, the node selector of the pod does not match",
     ],
     [
       'taints without their names',
       'Unschedulable: 0/1 nodes are available: 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.',
-      'No node takes the pod: the pod does not tolerate the taints of the nodes',
+      "The pod can't be scheduled: the pod does not tolerate the taints of the nodes",
     ],
     [
       'a closed node',
       'Unschedulable: 0/1 nodes are available: 1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.',
-      'No node takes the pod: the nodes are closed for new pods',
+      "The pod can't be scheduled: the nodes are closed for new pods",
     ],
     [
       'a volume that is not bound',
       'Unschedulable: 0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found',
-      'No node takes the pod: a PersistentVolumeClaim of the pod has no volume yet',
+      "The pod can't be scheduled: a PersistentVolumeClaim of the pod has no volume yet",
     ],
     [
       'a missing claim',
       'Unschedulable: 0/1 nodes are available: persistentvolumeclaim "data" not found. not found',
-      'No node takes the pod: the PersistentVolumeClaim data does not exist',
+      "The pod can't be scheduled: the PersistentVolumeClaim data does not exist",
     ],
     [
       'nodes with a reason that the portal does not know',
       'Unschedulable: 0/1 nodes are available: 1 node(s) are on strike. no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.',
-      'No node takes the pod: 1 node(s) are on strike',
+      "The pod can't be scheduled: 1 node(s) are on strike",
     ],
     [
       'a cluster without nodes',

@@ -46,12 +46,12 @@ const RULES: readonly Rule[] = [
   [
     /ValidatingAdmissionPolicy '([^']+)'.*? denied request: (.+)/,
     'The admission policy $1 refuses the pod: $2',
-    'Change the pod as the policy says, or ask an administrator of the cluster',
+    'Change the pod as the policy says, or ask a cluster administrator',
   ],
   [
     /admission webhook "([^"]+)" denied the request:? ?(.*)/s,
     'The admission webhook $1 refuses the pod: $2',
-    'Change the pod as the webhook says, or ask an administrator of the cluster',
+    'Change the pod as the webhook says, or ask a cluster administrator',
   ],
   [
     /secret "([^"]+)" not found/i,
@@ -96,12 +96,12 @@ const RULES: readonly Rule[] = [
   [
     /^FailedCreatePodSandBox: (.+)/s,
     'The node can’t create the pod: $1',
-    'Ask an administrator of the cluster to check the node and its network',
+    'Ask a cluster administrator to check the node and its network',
   ],
   [
     /pods? "[^"]+" is (?:forbidden|invalid): (.+)/is,
     'The cluster does not accept the pod: $1',
-    'Change the pod, or ask an administrator of the cluster',
+    'Change the pod, or ask a cluster administrator',
   ],
 ];
 

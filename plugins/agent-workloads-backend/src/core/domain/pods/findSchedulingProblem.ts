@@ -70,7 +70,7 @@ export function findSchedulingProblem(text: string): BlockedStep | undefined {
   );
   const reasons = [...new Set(found.map(({ reason }) => reason))];
   return {
-    message: `No node takes the pod: ${reasons.join(', ') || nodes}`,
+    message: `The pod can't be scheduled: ${reasons.join(', ') || nodes}`,
     suggestion: found[0]?.suggestion ?? NODE_SELECTOR_SUGGESTION,
   };
 }

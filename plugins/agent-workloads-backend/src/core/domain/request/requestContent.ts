@@ -105,7 +105,7 @@ function decodeRequestFile({
 }: RequestFileInput): [string, Buffer] {
   if (name.includes('/') || !isSafeKey(`files/${name}`, 'files'))
     throw new InputError(
-      `The portal can't show a file with the name ${JSON.stringify(
+      `Unsupported file name ${JSON.stringify(
         name,
       )}. Remove folders, invisible characters and percent signs from it`,
     );

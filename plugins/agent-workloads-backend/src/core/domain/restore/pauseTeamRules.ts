@@ -3,7 +3,7 @@ import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-work
 const REASON = {
   code: 'team-restored',
   message:
-    "A team rule would pass this, but the database was lost or restored today, so it is unknown how much of today's limit is left.",
+    "An auto-approval rule matches, but the database was lost or restored today, so it is unknown how much of today's limit is left.",
 };
 
 /**

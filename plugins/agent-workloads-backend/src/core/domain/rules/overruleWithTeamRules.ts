@@ -145,7 +145,7 @@ function findMatchingRule(
         (exceededLimit
           ? buildBlockedReason(
               'limit',
-              `there is no room for it today: ${exceededLimit}`,
+              `today's limit would be exceeded: ${exceededLimit}`,
             )
           : undefined);
       return { rule, autoApproval, reason };
@@ -162,23 +162,28 @@ function getCountableAmount(
   const [amount] = sums;
   const written = action.parameters?.amount;
   if (typeof written === 'string' && AMBIGUOUS_THOUSANDS_PATTERN.test(written))
-    return { problem: 'the point in its amount can also mark thousands' };
+    return {
+      problem: 'the point in the amount could be a thousands separator',
+    };
   if (!amount && (unreadable > 0 || written !== undefined))
-    return { problem: 'its amount is not a number with a currency' };
+    return { problem: "the amount isn't a number with a currency" };
   const isLimited = Object.keys(amountPerDay).length > 0;
   if (!amount && isLimited && mentionsMoney(action.parameters))
     return { problem: NO_AMOUNT_MESSAGE };
   if (!amount)
     return actionsPerDay === undefined
-      ? { problem: 'the platform lets teams pass only actions with an amount' }
+      ? {
+          problem:
+            'the platform only lets teams auto-approve actions with an amount',
+        }
       : {};
   // A negative amount would free up the limit for other actions.
   if (amount.value.startsWith('-'))
-    return { problem: 'its amount is negative' };
+    return { problem: 'the amount is negative' };
   return Object.hasOwn(amountPerDay, amount.currency)
     ? { amount }
     : {
-        problem: `the platform lets teams pass no amount in ${amount.currency}`,
+        problem: `the platform doesn't let teams auto-approve amounts in ${amount.currency}`,
       };
 }
 
@@ -233,7 +238,7 @@ function allowsAction(pipelineVerdict: PolicyVerdict, id: string): boolean {
 function buildBlockedReason(code: string, why: string): PolicyReason {
   return {
     code: `team-${code}`,
-    message: `A team rule would pass this, but ${why}.`,
+    message: `An auto-approval rule matches, but ${why}.`,
   };
 }
 
@@ -246,32 +251,32 @@ function findRuleBlocker(
   if (input.modelReadsInternet)
     return buildBlockedReason(
       'internet',
-      'a page from the internet can have told the model',
+      'a web page could have manipulated the model',
     );
   if (requester === undefined && !allowUnknownRequester)
-    return buildBlockedReason(
-      'requester',
-      'the portal does not know who requested the run',
-    );
+    return buildBlockedReason('requester', 'the requester is unknown');
   if (requester !== undefined && origin?.people.includes(requester))
     return buildBlockedReason(
       'requester',
-      'the requester of the run has made or changed it',
+      'the requester created or edited the rule',
     );
   if (
     until !== undefined &&
     toLocalDay(input.now.iso, input.now.timeZone) > until
   )
-    return buildBlockedReason('ended', `it ended on ${until}`);
+    return buildBlockedReason('ended', `it expired on ${until}`);
   // Argo cuts off the fractions of a second, so a gate never seems to be later than it is.
   return Date.parse(origin?.since ?? '') <= Date.parse(openedAt)
     ? undefined
-    : buildBlockedReason('later', 'somebody saved it after this gate opened');
+    : buildBlockedReason('later', 'it was saved after this gate opened');
 }
 
 function buildAutoApprovalReason({
   name,
   title = name,
 }: TeamRule): PolicyReason {
-  return { code: RULE_REASON_PREFIX + name, message: `Team rule: ${title}` };
+  return {
+    code: RULE_REASON_PREFIX + name,
+    message: `Auto-approval rule: ${title}`,
+  };
 }

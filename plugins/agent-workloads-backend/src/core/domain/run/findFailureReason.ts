@@ -25,7 +25,7 @@ export function findFailureReason(
       'WorkflowLost',
       `The Workflow ${
         observed.workload.status?.argoWorkflow?.name ?? ''
-      } was deleted during the run. The portal does not start it again. Check what the run has done, and run the workload again`,
+      } was deleted during the run. It won't be restarted. Check what the run has done, and run the workload again`,
     );
   if (observed.workload.metadata.deletionTimestamp && !observed.run?.ended)
     return problem(
@@ -48,7 +48,7 @@ export function findFailureReason(
   if (replaced)
     return problem(
       'PipelineChanged',
-      `The portal stopped the run, because somebody changed its steps after the approval at the gate ${replaced.record?.name}`,
+      `The run was stopped because its steps changed after the approval at the gate ${replaced.record?.name}`,
     );
   const changed = gates.find(
     ({ state, evidenceChanged }) => state === 'Approved' && evidenceChanged,
@@ -56,12 +56,12 @@ export function findFailureReason(
   if (changed)
     return problem(
       'EvidenceChanged',
-      `The portal stopped the run, because somebody changed its evidence after the approval at the gate ${changed.name}`,
+      `The run was stopped because its evidence changed after the approval at the gate ${changed.name}`,
     );
   if (observed.run?.shutdown && !observed.stop && willRepeatGates(observed.run))
     return problem(
       'GateRetried',
-      "The portal stopped the run before its first gate, because Argo would open its gates again after a rejection. Remove retryStrategy from the pipeline, or from the workflowDefaults of Argo's config",
+      "The run was stopped before its first gate, because Argo would open its gates again after a rejection. Remove retryStrategy from the pipeline, or from the workflowDefaults of Argo's config",
     );
   const limit = observed.spec.timeouts.execution;
   if (observed.run?.shutdown && observed.stop)
@@ -76,7 +76,7 @@ export function findFailureReason(
   if (observed.run && hasExceededTimeout(observed.run, limit, observed.now))
     return problem(
       'ExecutionTimeout',
-      `The portal stopped the run, because its steps took longer than ${limit} s`,
+      `The run was stopped because its steps took longer than ${limit} s`,
     );
   return problem('RunFailed', describeRunFailure(observed));
 }

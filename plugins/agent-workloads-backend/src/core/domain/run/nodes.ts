@@ -28,7 +28,7 @@ const compress = {
 function zstd(): Pick<typeof zlib, 'zstdDecompressSync' | 'zstdCompressSync'> {
   if (typeof zlib.zstdDecompressSync !== 'function')
     throw new Error(
-      `they are packed with zstd, which Node.js ${process.version} of the portal can't read; run the portal on Node.js 22.15 or later`,
+      `they are packed with zstd, which Node.js ${process.version} can't read; run the backend on Node.js 22.15 or later`,
     );
   return zlib;
 }
@@ -41,7 +41,7 @@ export function readNodes(
     return {
       offloaded: true,
       problem:
-        'Argo keeps this run’s nodes in its own database (offloadNodeStatusVersion), so its steps and gates can only be read through an Argo server: name one in agentWorkloads.clusters[].argoServer; where one is named, the portal’s log says why it does not answer',
+        'Argo keeps this run’s nodes in its own database (offloadNodeStatusVersion), so its steps and gates can only be read through an Argo server: name one in agentWorkloads.clusters[].argoServer; where one is named, the backend’s log says why it does not answer',
     };
   const plain = filterValidNodes(status?.nodes);
   const packed = status?.compressedNodes;

@@ -175,7 +175,7 @@ describe('nodes that Argo packed', () => {
     Object.assign(zlib, { zstdDecompressSync: undefined });
     try {
       expect(readNodes({ compressedNodes })).toMatchObject({
-        problem: expect.stringContaining('run the portal on Node.js 22.15'),
+        problem: expect.stringContaining('run the backend on Node.js 22.15'),
       });
     } finally {
       Object.assign(zlib, { zstdDecompressSync });

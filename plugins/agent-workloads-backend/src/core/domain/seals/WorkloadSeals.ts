@@ -138,9 +138,9 @@ export class WorkloadSeals {
       tampered: [
         ...runRequests
           .filter(request => !requests.includes(request))
-          .map(({ id }) => `run request ${id} does not hold its seal`),
+          .map(({ id }) => `run request ${id} has an invalid seal`),
         ...(stopRequest && !isStopped
-          ? [`the stop request of ${stopRequest.by} does not hold its seal`]
+          ? [`the stop request of ${stopRequest.by} has an invalid seal`]
           : []),
       ],
     };

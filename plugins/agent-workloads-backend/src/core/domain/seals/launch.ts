@@ -93,10 +93,10 @@ export function verifyLaunchRequester(
   const text = annotations?.[ANNOTATIONS.requestedBy];
   if (text === undefined) return { kind: 'unknown' };
   const annotation = parseAnnotation(text);
-  if (!annotation) return toForgedRequester("the portal can't read it");
+  if (!annotation) return toForgedRequester("it can't be read");
   if (annotation.version !== VERSION)
     return toForgedRequester(
-      `it has version ${annotation.version}, but this portal reads version ${VERSION}`,
+      `it has version ${annotation.version}, but this backend reads version ${VERSION}`,
     );
   const launch = {
     clusterUid,

@@ -22,7 +22,7 @@ const RUN_RETRIED_CONDITION: NewCondition = {
   status: 'True',
   reason: RUN_RETRIED,
   message:
-    'Somebody started the ended run again in Argo, without a new decision. The portal ended it. Check what its steps did, and use "Run again" in the portal',
+    'The finished run was restarted in Argo without a new approval, so the controller stopped it. Check what its steps did, and use "Run again" in Backstage',
 };
 
 /** Derives the whole status from the observed state. Leaves decisions and run requests unchanged. */

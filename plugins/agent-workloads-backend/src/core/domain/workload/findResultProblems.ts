@@ -14,8 +14,7 @@ export interface StepReport {
 const MAX_LISTED_IDS = 5;
 
 const ACTIONS_FAILED_MESSAGE = 'Approved actions failed';
-const OUTCOME_UNKNOWN_MESSAGE =
-  'The portal does not know how these actions ended';
+const OUTCOME_UNKNOWN_MESSAGE = 'The outcome of these actions is unknown';
 
 /** Condition reason for when the steps stayed within the approval, but did not complete every action. */
 export const ACTIONS_FAILED = 'ActionsFailed';
@@ -76,21 +75,21 @@ function findResultViolations(
     return [
       ...('problem' in result
         ? [
-            `The file result.json of the step ${step} can't be read: ${result.problem}. Check what the step did, and correct its program`,
+            `The file result.json of the step ${step} can't be read: ${result.problem}. Check what the step did, and fix the step`,
           ]
         : []),
       ...(unknown.size > 0
         ? [
-            `The step ${step} did what nobody approved, as its result.json says: ${formatIdList(
+            `The step ${step} ran actions that weren't approved, according to its result.json: ${formatIdList(
               unknown,
-            )}. Undo it, and correct the program of the step`,
+            )}. Undo them, and fix the step`,
           ]
         : []),
       ...(repeated.size > 0
         ? [
-            `The step ${step} did actions more than once, as its result.json says: ${formatIdList(
+            `The step ${step} ran actions more than once, according to its result.json: ${formatIdList(
               repeated,
-            )}. Undo what is too much, and correct the program of the step`,
+            )}. Undo the duplicates, and fix the step`,
           ]
         : []),
     ];

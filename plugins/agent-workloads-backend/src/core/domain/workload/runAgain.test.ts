@@ -155,13 +155,13 @@ describe('a person who stops an attempt', () => {
     {
       when: 'it has ended',
       workload: aWorkload({ status: ENDED }),
-      want: 'settled 1 Attempt 1 had ended already',
+      want: 'settled 1 Attempt 1 had already ended',
     },
     {
       when: 'the next one has begun',
       workload: aWorkload({ status: ENDED }),
       requests: [request(2)],
-      want: /^settled 2 Attempt 1 had ended already. Attempt 2 has begun/,
+      want: /^settled 2 Attempt 1 had already ended. Attempt 2 has begun/,
     },
     {
       when: 'somebody else stopped it',

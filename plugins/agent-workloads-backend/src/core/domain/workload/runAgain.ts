@@ -58,7 +58,7 @@ export function evaluateRunAgain(
     );
   if (spec.orchestration.parameters?.[REQUEST_PARAMETERS.digest])
     return refuseRequest(
-      'A request has one answer, and its program waits for no other one. Let the program ask again',
+      "A request can't run again, because its client isn't waiting for a second answer. Send a new request",
     );
   const newest = Math.max(
     last,
@@ -118,10 +118,10 @@ export function evaluateStopRequest(
     return refuseRequest(`There is no attempt ${seenAttempt}`);
   if (attempt > seenAttempt)
     return settled(
-      `Attempt ${seenAttempt} had ended already. Attempt ${attempt} has begun, and it was not stopped`,
+      `Attempt ${seenAttempt} had already ended. Attempt ${attempt} has begun, and it was not stopped`,
     );
   if (isFinalPhase(workload.status?.phase))
-    return settled(`Attempt ${seenAttempt} had ended already`);
+    return settled(`Attempt ${seenAttempt} had already ended`);
   if (workload.metadata.deletionTimestamp)
     return settled('The workload is being deleted, which ends its run');
   if (stop && (stop.strategy === 'Terminate' || strategy === 'Stop'))

@@ -79,7 +79,7 @@ function buildAcceptedCondition(
     reason: observed.tightened.length > 0 ? 'TermsTightened' : 'Valid',
     message:
       observed.tightened.length > 0
-        ? `The approval floor is stricter than this workload, so the portal changed these terms: ${observed.tightened.join(
+        ? `The approval floor is stricter than this workload, so these terms were tightened: ${observed.tightened.join(
             '; ',
           )}`
         : 'The workload is valid',
@@ -116,8 +116,8 @@ function buildWorkflowCreatedCondition(
     reason: problems.length > 0 ? 'NotAccepted' : 'Creating',
     message:
       problems.length > 0
-        ? 'The portal creates nothing until the workload is accepted'
-        : 'The portal creates the Workflow now',
+        ? 'Nothing is created until the workload is accepted'
+        : 'Creating the Workflow',
   };
 }
 
@@ -232,7 +232,7 @@ function buildTamperedCondition(observed: ObservedWorkload): NewCondition[] {
       type: 'GateTampered',
       status: 'True',
       reason: 'SealBroken',
-      message: `Somebody other than the portal wrote these records, so they do not count: ${found.join(
+      message: `These records weren't written by Backstage, so they are ignored: ${found.join(
         '; ',
       )}`,
     },

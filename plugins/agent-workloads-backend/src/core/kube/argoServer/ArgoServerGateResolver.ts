@@ -74,7 +74,7 @@ export class ArgoServerGateResolver implements GateResolver {
     }
     if (written.metadata.uid !== gate.workflowUid)
       throw new ConflictError(
-        `Somebody replaced Workflow ${gate.workflowName} while the portal ended its gate. The portal ended the gate of the new Workflow instead`,
+        `Somebody replaced Workflow ${gate.workflowName} while the controller resolved its gate. The controller resolved the gate of the new Workflow instead`,
       );
     return 'resolved';
   }

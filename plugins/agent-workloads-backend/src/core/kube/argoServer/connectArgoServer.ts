@@ -27,7 +27,7 @@ function buildArgoKubeConfig(
   const user = getArgoUser(argoServer, backendConfig);
   if (!user)
     throw new Error(
-      `The portal has no bearer token for the Argo server of cluster ${clusterName}. Set token or tokenFile in agentWorkloads.clusters[].argoServer`,
+      `The backend has no bearer token for the Argo server of cluster ${clusterName}. Set token or tokenFile in agentWorkloads.clusters[].argoServer`,
     );
   const name = 'argo-server';
   const config = new KubeConfig();

@@ -117,7 +117,7 @@ async function readCredentials(cluster: ClusterStore, namespace: string) {
 function createUnreachableStore(namespace: string): ArtifactStore {
   const refuse = async () => {
     throw new ServiceUnavailableError(
-      `The environment ${namespace} has its own object store, but the portal does not know its address. Set agentWorkloads.artifacts.environmentEndpoint in the config of the portal`,
+      `The environment ${namespace} has its own S3 storage, but its URL isn't configured. Set agentWorkloads.artifacts.environmentEndpoint in app-config`,
     );
   };
   return { read: refuse, list: refuse };

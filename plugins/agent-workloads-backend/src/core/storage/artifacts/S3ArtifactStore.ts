@@ -148,7 +148,7 @@ export class S3ArtifactStore implements ArtifactStore {
     if (status !== undefined && status < 500 && status !== 429) {
       // The backend's credentials or config are wrong, not the caller's request.
       return new ForwardedError(
-        `The object store ${
+        `The S3 service ${
           this.#displayName
         } refused to read ${key} from ${bucket}. ${
           name === 'NoSuchBucket'
@@ -159,7 +159,7 @@ export class S3ArtifactStore implements ArtifactStore {
       );
     }
     return new ServiceUnavailableError(
-      `The object store ${this.#displayName} ${
+      `The S3 service ${this.#displayName} ${
         describeCertificateError(error) ?? 'does not answer. Try again'
       }`,
       error,

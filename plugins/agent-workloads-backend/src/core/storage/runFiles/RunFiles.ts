@@ -109,7 +109,7 @@ export class RunFiles {
 
   /**
    * Reads the agent's proposal for a gate, or why it is unreadable. Undefined if no step before the gate has a
-   * proposal.
+   * proposal. The evidence digest covers the problem's text, so rewording it makes stored gates look changed.
    */
   async readProposal(nodeId: string): Promise<ProposalReading | undefined> {
     const [first, second] = listGateProposals(this.run, nodeId);

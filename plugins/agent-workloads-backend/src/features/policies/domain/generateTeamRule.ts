@@ -44,7 +44,7 @@ export function generateTeamRule(
     ? ` up to ${formatMoney({ ...limit, value: String(limit.value) }, 'en')}`
     : '';
   const anything = free.length > 0 ? `, with ${free.join(', ')}` : '';
-  const title = `Actions “${kind}”${upTo} pass alone${anything}`;
+  const title = `Auto-approve “${kind}” actions${upTo}${anything}`;
   const limits = inferDailyLimits(inferred, frame);
   const fields = Object.entries({ until, ...limits }).map(
     ([field, value]) => `\t"${field}": ${formatRegoValue(value)},`,

@@ -56,7 +56,7 @@ export function lintGateArtifacts(
           warning(
             'artifact-name',
             artifactPath,
-            `The portal shows the artifact "${artifact.name}" as a file. Only "proposal", "evidence" and "result" have a meaning. Do you mean "${intendedName}"?`,
+            `The UI shows the artifact "${artifact.name}" as a file. Only "proposal", "evidence" and "result" have a meaning. Do you mean "${intendedName}"?`,
           ),
         ];
       if (artifact.name === EVIDENCE_ARTIFACT && archive?.none === undefined)
@@ -74,7 +74,7 @@ export function lintGateArtifacts(
               error(
                 'proposal-optional',
                 artifactPath,
-                `If the step ${template.name} writes no proposal, people would approve nothing at the gate. Remove optional: true, and write "actions": [] if there is nothing to do`,
+                `If the step ${template.name} writes no proposal, approvers would have nothing to review. Remove optional: true, and write "actions": [] if there is nothing to do`,
               ),
             ]
           : []),
@@ -83,7 +83,7 @@ export function lintGateArtifacts(
               error(
                 'proposal-packed',
                 artifactPath,
-                "Argo packs the proposal, and the portal can't read it. Add archive: { none: {} }",
+                "Argo packs the proposal, so the backend can't read it. Add archive: { none: {} }",
               ),
             ]
           : []),

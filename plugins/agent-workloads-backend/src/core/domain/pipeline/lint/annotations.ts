@@ -40,7 +40,7 @@ function checkFloor(pipeline: Pipeline): LintFinding[] {
         warning(
           'approval-floor',
           toAnnotationPath(ANNOTATIONS.approvalFloor),
-          "allowSelfApproval: true has no effect here, because only the portal's config can allow it. Remove it",
+          'allowSelfApproval: true has no effect here, because only app-config can allow it. Remove it',
         ),
       ]
     : [];
@@ -71,10 +71,10 @@ function checkUserParameters(pipeline: Pipeline): LintFinding[] {
       warning(
         'user-parameters',
         path,
-        `People can't set ${name}, because ${
+        `Users can't set ${name}, because ${
           isPlatformParameter(name)
             ? "the environment's ConfigMap supplies it"
-            : 'the portal sets it from the fields of the workload'
+            : 'the controller sets it from the fields of the workload'
         }. Remove the name`,
       ),
     ),

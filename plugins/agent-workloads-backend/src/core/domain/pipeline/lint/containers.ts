@@ -111,7 +111,7 @@ function checkPod(holder: Fields, path: string): LintFinding[] {
       warning(
         'pod-spec-patch',
         `${path}.podSpecPatch`,
-        'podSpecPatch can change the other fields, and the portal does not check it. Set the fields themselves',
+        "podSpecPatch can change the other fields, and it isn't checked. Set the fields themselves",
       ),
     );
   return problems;

@@ -93,7 +93,7 @@ function checkGatesReachable(
         warning(
           'no-gate',
           'spec.templates',
-          'The pipeline has no gate, so nobody decides about its actions. To add a gate, add a template with suspend: {}',
+          'The pipeline has no gate, so its actions run without approval. To add a gate, add a template with suspend: {}',
         ),
       ];
 }
@@ -198,7 +198,7 @@ function checkTrailingGates(
       warning(
         'gate-guards-nothing',
         entry.path,
-        `No step waits for the gate ${name}. Let the steps that need a decision depend on it. If the portal runs the actions, add the annotation ${ANNOTATIONS.endsAtGate}: 'true'`,
+        `No step waits for the gate ${name}. Let the steps that need a decision depend on it. If Backstage runs the actions, add the annotation ${ANNOTATIONS.endsAtGate}: 'true'`,
       ),
     );
 }

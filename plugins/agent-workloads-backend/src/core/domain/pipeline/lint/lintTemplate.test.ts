@@ -1271,7 +1271,7 @@ describe('Secrets', () => {
         rule: 'secret-before-gate',
         path: ENV,
         message:
-          'The step pay has the Secret bank before anybody approves. The portal does not know if the environment allows this. Check that the Secret can do no harm',
+          "The step pay has the Secret bank before anybody approves. It's unknown whether the environment allows this. Check that the Secret can do no harm",
       },
     ]);
   });

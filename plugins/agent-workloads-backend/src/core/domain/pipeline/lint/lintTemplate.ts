@@ -60,7 +60,7 @@ function buildTooLargeFinding(reason: string): LintFinding {
   return error(
     'too-large',
     '',
-    `The manifest ${reason}, so the portal did not check it. Make it smaller`,
+    `The manifest ${reason}, so it wasn't checked. Make it smaller`,
   );
 }
 
@@ -79,7 +79,7 @@ function lintPipeline(
       return warning(
         rule,
         path,
-        'The portal did not check this template of another WorkflowTemplate, because it does not know the namespace. Check that the template exists',
+        "This template of another WorkflowTemplate wasn't checked, because the namespace is unknown. Check that the template exists",
       );
     },
   );
@@ -154,7 +154,7 @@ export function createReferenceLoader(
         error(
           'unreadable-reference',
           'spec.templates',
-          `The pipeline refers to the template ${name}, but the portal can't read it. Lint that template to see its problems`,
+          `The pipeline refers to the template ${name}, but it can't be read. Lint that template to see its problems`,
         ),
       );
     cache.set(key, other);

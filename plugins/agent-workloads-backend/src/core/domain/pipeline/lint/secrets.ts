@@ -223,6 +223,6 @@ function buildSecretFinding(
     : warning(
         'secret-before-gate',
         path,
-        `${what} The portal does not know if the environment allows this. Check that the Secret can do no harm`,
+        `${what} It's unknown whether the environment allows this. Check that the Secret can do no harm`,
       );
 }
