@@ -6461,6 +6461,15 @@ export const spec = {
                 "wouldPass": {
                   "type": "string"
                 },
+                "verdict": {
+                  "type": "string",
+                  "enum": [
+                    "allow",
+                    "review",
+                    "deny"
+                  ],
+                  "description": "What the rule decides, if its source shows that."
+                },
                 "mayOverrule": {
                   "type": "boolean",
                   "description": "True if the frame lets team rules overrule it."

@@ -1457,6 +1457,7 @@ components:
               title: { type: string, description: From its METADATA. }
               message: { type: string, description: 'Of its last reason, if it has given one.' }
               wouldPass: { type: string }
+              verdict: { type: string, enum: [allow, review, deny], description: 'What the rule decides, if its source shows that.' }
               mayOverrule: { type: boolean, description: True if the frame lets team rules overrule it. }
         frame:
           description: Up to which limits team rules may pass actions. Absent if they may pass none.

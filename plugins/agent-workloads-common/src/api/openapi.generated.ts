@@ -1932,6 +1932,11 @@ export interface components {
                 /** @description Of its last reason, if it has given one. */
                 message?: string;
                 wouldPass?: string;
+                /**
+                 * @description What the rule decides, if its source shows that.
+                 * @enum {string}
+                 */
+                verdict?: "allow" | "review" | "deny";
                 /** @description True if the frame lets team rules overrule it. */
                 mayOverrule: boolean;
             }[];

@@ -1,12 +1,13 @@
 import type { Entity } from '@backstage/catalog-model';
 import { EntityProvider } from '@backstage/plugin-catalog-react';
 import { EditorView } from '@codemirror/view';
-import { act, cleanup, screen, waitFor } from '@testing-library/react';
+import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { TeamRule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ADAM, aTrial } from '../../dev/examples';
+import { ADAM, aPipeline, aTrial } from '../../dev/examples';
 import type { Changes, RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
+import type { Rule } from '../policies/sayRules';
 import { EntityPolicyContent } from './EntityPolicyContent';
 
 const PIPELINE: Entity = {
@@ -130,7 +131,9 @@ describe('the policy of a pipeline', () => {
     await userEvent.paste('{"actions": []}');
     await click('Try');
     expect(
-      await screen.findByText('Actions: 2 allowed, 1 for people, 0 denied.'),
+      await screen.findByText(
+        'Actions: 2 allowed, 1 for approval, 0 rejected.',
+      ),
     ).toBeVisible();
     expect(screen.getByText('The amount is above 1.')).toBeVisible();
     expect(screen.getByText(/people can't edit iban/)).toBeVisible();
@@ -212,7 +215,7 @@ describe('the policy of a pipeline', () => {
     await changeElsewhere(api);
     await click('Save');
     expect(
-      await screen.findByText(/This policy has changed since you began/),
+      await screen.findByText(/Someone else changed this policy/),
     ).toBeVisible();
     expect(await editor()).toHaveTextContent('package mine');
     await click('Save');
@@ -228,7 +231,7 @@ describe('the policy of a pipeline', () => {
     await changeElsewhere(api);
     await click('Save');
     await userEvent.click(
-      await screen.findByRole('button', { name: 'Show their text' }),
+      await screen.findByRole('button', { name: 'Show their version' }),
     );
     const text = await editor();
     await waitFor(() => expect(text).toHaveTextContent('package theirs'));
@@ -254,7 +257,7 @@ describe('the policy of a pipeline', () => {
     await write('', 'Tests');
     await click('Save');
     expect(await screen.findByText(/has no policy of its own/)).toBeVisible();
-    await click('Load this text');
+    await click('Load this version');
     expect(await editor()).toHaveTextContent('package first');
   });
 
@@ -298,18 +301,54 @@ describe('the policy of a pipeline', () => {
     });
     expect(
       (await screen.findByText('Be sure.')).closest('li'),
-    ).toHaveTextContent('Team rules may overrule it');
-    const rules = screen.getByRole('region', { name: 'Rules that count here' });
-    expect(rules).toHaveTextContent('Too much. The policy would allow: 5 EUR');
+    ).toHaveTextContent('Can be overridden');
+    const rules = screen.getByRole('region', { name: 'Rules' });
+    expect(rules).toHaveTextContent('Too much. Allowed with: 5 EUR');
     expect(rules).toHaveTextContent(
-      'at most 500.00 EUR a day, and today they passed 1 action, 12.00 EUR.',
+      'up to 500.00 EUR a day. Today: 1 action, 12.00 EUR.',
     );
     expect(rules).toHaveTextContent(
-      'At most 300.00 EUR a day. Last day: March 26, 2027.',
+      'Up to 300.00 EUR a day. Valid through March 26, 2027.',
     );
-    expect(rules).toHaveTextContent('it passed 4 actions, 137.50 EUR.');
+    expect(rules).toHaveTextContent('last 7 days: 4 actions, 137.50 EUR.');
     expect(screen.queryByRole('button', { name: 'Remove' })).toBeNull();
     await expectNoA11yProblems(container);
+  });
+
+  it('groups the rules by verdict with the pipeline’s threshold, and folds the Rego and what can’t apply', async () => {
+    const rule = (code: string, verdict: Rule['verdict'], title: string) => ({
+      ...{ source: 'platform' as const, codes: [code], verdict, title },
+      mayOverrule: false,
+    });
+    await open({
+      policy: SAVED,
+      pipelines: [aPipeline({ name: 'refunds', parameters: [] })],
+      rules: {
+        teamRules: [TEAM_RULE],
+        rules: [
+          rule('own', undefined, 'Something else'),
+          rule('too-large', 'deny', 'Reject large refunds'),
+          rule('pages-hopeless', 'deny', 'Reject if pages failed'),
+          rule('confidence-low', 'review', 'Ask below the threshold'),
+          rule('nothing-proposed', 'allow', 'Approve nothing'),
+        ],
+      },
+    });
+    await screen.findByText('Ask below the threshold of 95%');
+    const rules = within(screen.getByRole('region', { name: 'Rules' }));
+    expect(
+      rules.getAllByRole('heading', { level: 3 }).map(h => h.textContent),
+    ).toEqual([
+      'Auto-approval rules',
+      'Auto-approved',
+      'Needs approval',
+      'Rejected',
+      'Other rules',
+    ]);
+    expect(await editor()).not.toBeVisible();
+    expect(rules.queryByText('Reject if pages failed')).toBeNull();
+    await userEvent.click(rules.getByText(/^1 rule that is unlikely/));
+    expect(await rules.findByText('Reject if pages failed')).toBeVisible();
   });
 
   it('removes a team rule, but not over a draft', async () => {
@@ -339,9 +378,9 @@ describe('the policy of a pipeline', () => {
       policy: SAVED,
       rules: { teamRules: [{ ...TEAM_RULE, state: 'unknownAuthor' }] },
     });
-    await screen.findByText('Does not count yet');
+    await screen.findByText('Not active yet');
     await click('Save');
-    expect(await screen.findByText('Counts')).toBeVisible();
+    expect(await screen.findByText('Active')).toBeVisible();
     expect(screen.getByRole('button', { name: 'Save' })).toBeDisabled();
   });
 
@@ -369,11 +408,11 @@ describe('the policy of a pipeline', () => {
     });
     await write('package first\n');
     await write('package second\n');
-    const name = /^3 of the last 4 gates would still wait for people/;
+    const name = /^3 of the last 4 gates would still need approval/;
     expect(
       await screen.findByRole('list', { name }, { timeout: 5_000 }),
     ).toHaveTextContent(
-      'Be sure.A rule of the platform. It stops 3 gates.refunds-7',
+      'Be sure.Platform rule · Triggered at 3 gates.refunds-7',
     );
     expect(api.sent('/trials').at(-1)).toMatchObject({
       text: 'package second\n',
@@ -386,7 +425,8 @@ describe('the policy of a pipeline', () => {
   it('is only text for people who may not change it', async () => {
     await open({ policy: { ...SAVED, mayEdit: false } });
     expect(await editor()).toHaveAttribute('aria-readonly', 'true');
-    expect(screen.getByText(/You can only read this policy/)).toBeVisible();
+    await userEvent.click(screen.getByText('Policy of this pipeline'));
+    expect(screen.getByText(/This policy is read-only/)).toBeVisible();
     expect(screen.queryByRole('button', { name: 'Save' })).toBeNull();
   });
 });
@@ -409,10 +449,10 @@ it('gives back a text that is not saved, and says if the policy has changed sinc
   await open();
   expect(await editor()).toHaveTextContent('package mine');
   expect(
-    screen.getByText(/Somebody has changed the policy since/),
+    screen.getByText(/someone has changed the policy since/),
   ).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: 'Save' }));
-  expect(await screen.findByText(/so yours is not saved/)).toBeVisible();
+  expect(await screen.findByText(/your version wasn’t saved/)).toBeVisible();
   await userEvent.click(
     screen.getByRole('button', { name: 'Show the saved policy' }),
   );

@@ -1,5 +1,10 @@
 import { useEntity } from '@backstage/plugin-catalog-react';
-import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type PipelineRef,
+  takesField,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { pipelineKey } from '../shared/hooks/useLinks';
+import { usePipelines } from '../launch/usePipelines';
 import { Await } from '../shared/components/Await';
 import { Readable } from '../shared/components/Readable';
 import { useText } from '../shared/hooks/useText';
@@ -21,6 +26,11 @@ export const EntityPolicyContent = () => {
 
 function Policy({ pipeline }: { pipeline: PipelineRef }) {
   const t = useText();
+  const key = pipelineKey({ ...pipeline, kind: 'WorkflowTemplate' });
+  // Without it, all rules are listed, only without the pipeline's numbers.
+  const view = usePipelines().data?.items.find(
+    each => pipelineKey(each) === key,
+  );
   return (
     <Await
       query={usePolicy(pipeline)}
@@ -32,6 +42,10 @@ function Policy({ pipeline }: { pipeline: PipelineRef }) {
           key={JSON.stringify(pipeline)}
           pipeline={pipeline}
           policy={policy}
+          context={{
+            terms: view?.terms,
+            takesUrls: view && takesField(view, 'targetUrls'),
+          }}
         />
       )}
     </Await>

@@ -11,7 +11,9 @@ import type {
   PipelineRef,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { FoldedSection } from '../shared/components/FoldedSection';
 import { Nothing } from '../shared/components/Nothing';
+import type { RuleContext } from './groupRules';
 import { LeftOverPolicies } from './LeftOverPolicies';
 import { PolicyChanges } from './PolicyChanges';
 import { PolicyEffect } from './PolicyEffect';
@@ -61,6 +63,7 @@ const isSame = (one: PolicyDraft, other: PolicyDraft) =>
 export const PolicyEditor = (props: {
   pipeline: PipelineRef;
   policy: PipelinePolicy;
+  context: RuleContext;
 }) => {
   const { pipeline } = props;
   const t = useText();
@@ -72,6 +75,9 @@ export const PolicyEditor = (props: {
   // The editor stays open while somebody replaces a whole text.
   const [isOpen, setOpen] = useState(Boolean(saved.text || saved.tests));
   const [cursor, setCursor] = useState<TextPlace>();
+  // Most visitors only read the rules. Once the Rego is needed, it stays unfolded.
+  const [isUnfolded, setUnfolded] = useState(false);
+  if (!isUnfolded && (isChanged || cursor || saved.problem)) setUnfolded(true);
   const { mayEdit } = saved;
   const kept = useKeptDraft(pipeline, {
     saved,
@@ -141,6 +147,7 @@ export const PolicyEditor = (props: {
       <RulesSection
         pipeline={pipeline}
         rules={rules}
+        context={props.context}
         hasDraft={isChanged}
         onDiscard={() => setDraft(draftOf(saved))}
         onChanged={onRuleChanged}
@@ -204,7 +211,7 @@ export const PolicyEditor = (props: {
     <Grid container spacing={2}>
       <Grid item xs={12} md={8}>
         {top}
-        <Section title={t('policy.text')}>
+        <FoldedSection title={t('policy.text')} isOpen={isUnfolded}>
           <Typography
             variant="body2"
             color="textSecondary"
@@ -213,8 +220,10 @@ export const PolicyEditor = (props: {
             {t('policy.platform')} {!mayEdit && t('policy.readOnly')}
           </Typography>
           {editor('text')}
-        </Section>
-        <Section title={t('policy.tests')}>{editor('tests')}</Section>
+        </FoldedSection>
+        <FoldedSection title={t('policy.tests')} isOpen={isUnfolded}>
+          {editor('tests')}
+        </FoldedSection>
       </Grid>
       <Grid item xs={12} md={4}>
         <div className={classes.side}>

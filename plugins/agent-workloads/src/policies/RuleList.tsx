@@ -7,16 +7,26 @@ import type {
   PipelineRules,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { StatusLabel } from '../shared/components/StatusLabel';
+import { LazyDetails } from '../shared/components/LazyDetails';
 import { type Text, useText } from '../shared/hooks/useText';
+import {
+  formatThreshold,
+  getRuleGroup,
+  type RuleContext,
+  withThreshold,
+} from './groupRules';
 import { type Rule, sayLimits, sayPassed, sayRule } from './sayRules';
 import { TeamRuleItem } from './TeamRuleItem';
 
-const SOURCES = ['platform', 'pipeline'] as const;
+const GROUPS = ['allow', 'review', 'deny', 'other'] as const;
 
 const useStyles = makeStyles(theme => ({
   all: { display: 'grid', gap: theme.spacing(1.5), overflowWrap: 'anywhere' },
-  title: { margin: theme.spacing(0, 0, 0.5), fontSize: '0.875rem' },
+  title: {
+    margin: theme.spacing(0, 0, 0.5),
+    fontSize: '0.875rem',
+    fontWeight: 700,
+  },
   list: {
     display: 'grid',
     gap: theme.spacing(0.5),
@@ -24,36 +34,67 @@ const useStyles = makeStyles(theme => ({
     paddingLeft: theme.spacing(2.5),
   },
   team: { listStyle: 'none', margin: 0, padding: 0 },
+  stopped: { fontWeight: 600 },
   quiet: { color: theme.palette.text.secondary },
 }));
 
-/** The rules of the platform, of the pipeline and of its team, as sentences. */
-export const RuleList = (props: {
-  environment: EnvironmentRef;
-  rules: PipelineRules;
-  /** Says what a rule stopped at a gate. Such rules come first. */
-  sayStopped?(rule: Rule): string | undefined;
-  buttonsOf?(rule: TeamRule): ReactNode;
-}) => {
+/** A pipeline's rules as sentences: its team rules, then the others by what they decide. */
+export const RuleList = (
+  props: RuleContext & {
+    environment: EnvironmentRef;
+    rules: PipelineRules;
+    /** Says what a rule stopped at a gate. Such rules come first. */
+    sayStopped?(rule: Rule): string | undefined;
+    buttonsOf?(rule: TeamRule): ReactNode;
+  },
+) => {
   const { environment, sayStopped, buttonsOf } = props;
   const { rules, teamRules, server, problems } = props.rules;
+  const { mode, threshold, opaPolicy = 'strict' } = props.terms ?? {};
   const t = useText();
   const classes = useStyles();
-  const all = rules.map(rule => ({ rule, stopped: sayStopped?.(rule) }));
-  const parts = [
-    { name: 'stopped', items: all.filter(({ stopped }) => stopped) } as const,
-    ...SOURCES.map(name => ({
-      name,
-      items: all.filter(
-        ({ rule, stopped }) => !stopped && rule.source === name,
-      ),
-    })),
-  ];
-  const heading = (text: string) => (
-    <Typography variant="subtitle2" component="h3" className={classes.title}>
+  const all = rules.map(rule => {
+    const stopped = sayStopped?.(rule);
+    const group = stopped ? 'stopped' : getRuleGroup(rule, props);
+    return { rule: withThreshold(rule, props), stopped, group };
+  });
+  const unlikely = all.filter(({ group }) => group === 'unlikely');
+  const renderHeading = (text: string) => (
+    <Typography component="h3" className={classes.title}>
       {text}
     </Typography>
   );
+  const renderList = (items: typeof all) => (
+    <ul className={classes.list}>
+      {items.map(({ rule, stopped }, index) => (
+        <li key={index}>
+          <span dir="auto">{sayRule(t, rule)}</span>{' '}
+          <span className={classes.quiet}>
+            {[
+              (stopped || rule.source === 'pipeline') &&
+                t(`policy.rules.source.${rule.source}`),
+              rule.mayOverrule && t('policy.rules.mayOverrule'),
+            ]
+              .filter(Boolean)
+              .map(note => `· ${note}`)
+              .join(' ')}
+          </span>
+          {stopped && <div className={classes.stopped}>{stopped}</div>}
+        </li>
+      ))}
+    </ul>
+  );
+  const renderGroup = (name: 'stopped' | (typeof GROUPS)[number]) => {
+    const items = all.filter(({ group }) => group === name);
+    return (
+      items.length > 0 && (
+        <div key={name}>
+          {renderHeading(t(`policy.rules.parts.${name}`))}
+          {renderList(items)}
+        </div>
+      )
+    );
+  };
   return (
     <div className={classes.all}>
       {problems.map(problem => (
@@ -61,37 +102,17 @@ export const RuleList = (props: {
           {problem}
         </Alert>
       ))}
-      {server && <div>{t('policy.rules.server', { server })}</div>}
-      {parts
-        .filter(({ items }) => items.length > 0)
-        .map(({ name, items }) => (
-          <div key={name}>
-            {heading(t(`policy.rules.parts.${name}`))}
-            <ul className={classes.list}>
-              {items.map(({ rule, stopped }, place) => (
-                <li key={place}>
-                  <span dir="auto">{sayRule(t, rule)}</span>{' '}
-                  {rule.mayOverrule && (
-                    <StatusLabel tone="idle">
-                      {t('policy.rules.mayOverrule')}
-                    </StatusLabel>
-                  )}
-                  {stopped && (
-                    <div>
-                      <span className={classes.quiet}>
-                        {t(`policy.rules.source.${rule.source}`)}
-                      </span>{' '}
-                      <strong>{stopped}</strong>
-                    </div>
-                  )}
-                </li>
-              ))}
-            </ul>
-          </div>
-        ))}
+      {mode && threshold && (
+        <div>
+          {t(`policy.rules.mode.${mode}`, {
+            strictness: opaPolicy,
+            threshold: formatThreshold(threshold),
+          })}
+        </div>
+      )}
+      {renderGroup('stopped')}
       <div>
-        {heading(t('policy.team.title'))}
-        <div>{sayFrame(t, props.rules)}</div>
+        {renderHeading(t('policy.team.title'))}
         {teamRules.length > 0 && (
           <ul className={classes.team}>
             {teamRules.map(rule => (
@@ -104,12 +125,25 @@ export const RuleList = (props: {
             ))}
           </ul>
         )}
+        <div className={classes.quiet}>
+          {teamRules.length === 0 && `${t('policy.team.none')} `}
+          {formatFrame(t, props.rules)}
+        </div>
       </div>
+      {server && <div>{t('policy.rules.server', { server })}</div>}
+      {GROUPS.map(renderGroup)}
+      {unlikely.length > 0 && (
+        <LazyDetails
+          summary={t('policy.rules.unlikely', { count: unlikely.length })}
+        >
+          {renderList(unlikely)}
+        </LazyDetails>
+      )}
     </div>
   );
 };
 
-function sayFrame(t: Text, { frame, problems }: PipelineRules): string {
+function formatFrame(t: Text, { frame, problems }: PipelineRules): string {
   if (!frame) {
     // The frame may be a part of what the portal could not read.
     return t(`policy.frame.${problems.length > 0 ? 'unknown' : 'none'}`);

@@ -12,6 +12,7 @@ import { Failure } from '../shared/components/Failure';
 import { Section } from '../shared/components/Section';
 import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
+import type { RuleContext } from './groupRules';
 import { RuleList } from './RuleList';
 import { type RuleChange, useChangeRule } from './useRules';
 
@@ -23,6 +24,7 @@ const useStyles = makeStyles(theme => ({
 export const RulesSection = (props: {
   pipeline: PipelineRef;
   rules: ServerQuery<PipelineRules>;
+  context: RuleContext;
   /** True if the editor has changes that are not saved. A change of a rule would replace them. */
   hasDraft: boolean;
   onDiscard(): void;
@@ -57,6 +59,7 @@ export const RulesSection = (props: {
             <RuleList
               environment={pipeline}
               rules={loaded}
+              {...props.context}
               buttonsOf={loaded.mayEdit ? buttonsOf : undefined}
             />
             {hasDraft && loaded.mayEdit && loaded.teamRules.length > 0 && (

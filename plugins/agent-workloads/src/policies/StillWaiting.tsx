@@ -46,7 +46,7 @@ export const StillWaiting = (props: {
           <li key={`${source} ${code}`} className={classes.item}>
             <div dir="auto">{message}</div>
             <div className={classes.quiet}>
-              {t(`policy.rules.source.${source}`)}{' '}
+              {t(`policy.rules.source.${source}`)} ·{' '}
               {t('policy.waiting.gates', { count })}
             </div>
             <GateLinks environment={environment} gates={gates} />

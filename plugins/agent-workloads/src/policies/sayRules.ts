@@ -20,7 +20,7 @@ export function sayRule(t: Text, rule: Rule): string {
   if (title) return title;
   if (!message) return t('policy.rules.noWords', { codes: codes.join(', ') });
   return wouldPass
-    ? `${message} ${t('gate.verdict.wouldPass', { text: wouldPass })}`
+    ? `${message} ${t('policy.rules.wouldPass', { text: wouldPass })}`
     : message;
 }
 

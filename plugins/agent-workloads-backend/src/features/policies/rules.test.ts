@@ -144,7 +144,11 @@ async function decided({ onPage = true, rejected = -1 } = {}) {
 it('says the rules of the platform in words, and which of them teams may overrule', async () => {
   const { rules: all, frame, problems } = await rules();
   expect(problems).toEqual([]);
-  expect(all).toHaveLength(13);
+  expect(all.map((rule: { verdict?: string }) => rule.verdict).sort()).toEqual([
+    ...Array(2).fill('allow'),
+    ...Array(2).fill('deny'),
+    ...Array(9).fill('review'),
+  ]);
   expect(
     all.filter((rule: { mayOverrule: boolean }) => rule.mayOverrule),
   ).toMatchObject([
@@ -152,6 +156,19 @@ it('says the rules of the platform in words, and which of them teams may overrul
   ]);
   expect(frame.amountPerDay).toEqual([{ value: '500', currency: 'EUR' }]);
 });
+
+it.each([
+  ['amount-limit', 'review'],
+  ['domains', 'deny'],
+  ['destructive', undefined],
+])(
+  'reads the verdict of the example %s from its source',
+  async (name, verdict) => {
+    await save(example(`policies/${name}.rego`));
+    const { source, verdict: read } = (await rules()).rules.at(-1);
+    expect([source, read]).toEqual(['pipeline', verdict]);
+  },
+);
 
 it('says a rule without a title with the reason that its text gives today', async () => {
   await decided();
@@ -537,7 +554,7 @@ it('tells the people behind a rule once a week what it passed', async () => {
         recipients: { entityRef: [ADA] },
         payload: {
           title: expect.stringContaining(
-            'passed 2 actions with 21.00 EUR last week',
+            'auto-approved 2 actions (21.00 EUR) last week',
           ),
           description: expect.stringContaining('late-parcel'),
         },

@@ -1,0 +1,53 @@
+import type { ApprovalRules } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Rule } from './sayRules';
+
+/** What decides which rules can apply. */
+export type RuleContext = { terms?: ApprovalRules; takesUrls?: boolean };
+
+export type RuleGroup = NonNullable<Rule['verdict']> | 'other' | 'unlikely';
+
+/* Reason codes of the shipped policy. */
+const USES_THRESHOLD = [
+  'confidence',
+  'confidence-low',
+  'action-confidence-low',
+];
+const STRICT_ONLY = ['destructive-unknown', 'action-confidence-low'];
+const ABOUT_PAGES = [
+  'domain-not-allowed',
+  'pages-unknown',
+  'pages-hopeless',
+  'pages-failed',
+];
+
+const hasOnly = ({ source, codes }: Rule, known: string[]): boolean =>
+  source === 'platform' &&
+  codes.length > 0 &&
+  codes.every(code => known.includes(code));
+
+/** The heading under which a rule is listed. */
+export function getRuleGroup(
+  rule: Rule,
+  { terms = {}, takesUrls }: RuleContext,
+): RuleGroup {
+  const isUnlikely =
+    // Every run needs approval anyway, so only rejections change anything.
+    (terms.mode === 'Manual' &&
+      rule.source === 'platform' &&
+      (rule.verdict === 'allow' || rule.verdict === 'review')) ||
+    (terms.threshold !== undefined && hasOnly(rule, ['threshold-unknown'])) ||
+    (terms.opaPolicy === 'permissive' && hasOnly(rule, STRICT_ONLY)) ||
+    (takesUrls === false && hasOnly(rule, ABOUT_PAGES));
+  return isUnlikely ? 'unlikely' : rule.verdict ?? 'other';
+}
+
+/** E.g. "95%" for "0.95". */
+export const formatThreshold = (threshold: string): string =>
+  `${Number((Number(threshold) * 100).toFixed(4))}%`;
+
+/** Puts the pipeline's number into a title that only says "threshold". */
+export function withThreshold(rule: Rule, { terms }: RuleContext): Rule {
+  if (!terms?.threshold || !hasOnly(rule, USES_THRESHOLD)) return rule;
+  const number = `$& of ${formatThreshold(terms.threshold)}`;
+  return { ...rule, title: rule.title?.replace(/\bthreshold\b/, number) };
+}
