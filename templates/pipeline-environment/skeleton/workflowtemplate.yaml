@@ -80,30 +80,30 @@ spec:
         description: First part of the keys of all artifacts.
         value: runs
       - name: continues
-        description: Uids of failed runs whose crawl this run uses. The portal sets them.
+        description: Uids of failed runs whose crawl this run uses. Set by the controller.
         value: ''
       - name: follow_links
         description: Also read the pages that the target URLs link to. Choose No to watch exactly these pages.
         value: 'true'
         enum: ['true', 'false']
       - name: max_pages
-        description: How many pages to read at most, over all sites (1 to 500).
+        description: Most pages to read, across all sites (1 to 500).
         value: '60'
       - name: notify_threshold
         description: Notify the owner when a price has changed by more than this percentage since the last published run.
         value: '0'
       - name: use_model
-        description: Let the model read pages that gave no price and match product names. People then decide at the gate.
+        description: Let the model read pages that gave no price and match product names. The run then needs approval.
         value: 'false'
         enum: ['false', 'true']
       - name: max_captures
-        description: How many pages to take screenshots of at most (0 to 30).
+        description: Most pages to take screenshots of (0 to 30).
         value: '6'
       - name: min_captures
-        description: With fewer screenshots than this the run fails; 0 goes on without any (0 to 30).
+        description: The run fails with fewer screenshots than this (0 to 30).
         value: '1'
       - name: propose_cleanup
-        description: Propose removing gone listings from the published prices (a destructive action).
+        description: Propose removing discontinued listings from the published prices. This can't be undone.
         value: 'false'
         enum: ['false', 'true']
       - name: model

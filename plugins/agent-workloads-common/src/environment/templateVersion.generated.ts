@@ -1,4 +1,4 @@
 // Generated from templates/pipeline-environment/skeleton by `npm run generate`. Do not edit.
 /* eslint-disable */
 /** @public */
-export const TEMPLATE_VERSION = 'db12dc79';
+export const TEMPLATE_VERSION = 'ae932a05';

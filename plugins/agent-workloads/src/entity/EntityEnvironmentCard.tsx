@@ -44,7 +44,7 @@ export const EntityEnvironmentCard = () => {
       title={t('entity.environment')}
       footerActions={
         query.data && (
-          <Box display="flex" flexWrap="wrap" gridGap="8px 24px">
+          <Box display="flex" flexWrap="wrap" gridGap="8px 16px">
             {renderTemplateLink('new-pipeline', t('entity.addPipeline'))}
             {query.data.form && (
               <Link to={links.change(place)}>

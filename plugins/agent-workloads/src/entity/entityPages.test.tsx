@@ -195,7 +195,9 @@ describe('the card on an entity page', () => {
       workloads: [run('long-gone', 9_999, { archived: true, gates: [] })],
       pages: on(PIPELINE, <EntityRunsCard />),
     });
-    expect(await screen.findByText('long-gone')).toBeVisible();
+    expect(
+      await screen.findByRole('link', { name: 'long-gone' }),
+    ).toBeVisible();
   });
 
   it('says that nothing has run', async () => {
@@ -225,7 +227,7 @@ describe('the tab on an entity page', () => {
       pages: on(PIPELINE, <EntityRunsContent />),
     });
     const table = await screen.findByRole('table', { name: 'Workloads' });
-    await within(table).findByText('waits-for-me');
+    await within(table).findByRole('link', { name: 'waits-for-me' });
     expect(within(table).getAllByRole('row')).toHaveLength(9);
   });
 

@@ -17,7 +17,9 @@ it('a name says at once that its pipeline exists, and offers its values', async 
   const field = await screen.findByRole('textbox', { name: /^Name/ });
   await userEvent.type(field, 'refunds');
   expect(await screen.findByText(/This pipeline exists\./)).toBeVisible();
-  expect(screen.getByRole('link', { name: /^Start with/ })).toHaveAttribute(
+  expect(
+    screen.getByRole('link', { name: /^Load its current/ }),
+  ).toHaveAttribute(
     'href',
     expect.stringContaining('/change?cluster=embedded&namespace=team-a&'),
   );

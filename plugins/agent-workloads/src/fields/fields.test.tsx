@@ -127,7 +127,7 @@ it('the pages to look at become rows, and only valid ones pass', async () => {
   await userEvent.type(second, '%2e%2e');
   expect(second).toBeInvalid();
   await press('Review');
-  await press('Remove page 2');
+  await press('Remove URL 2');
   await press('Review');
   await press('Create');
   expect(created).toHaveBeenCalledWith({ targetUrls: ['https://a.test/'] });

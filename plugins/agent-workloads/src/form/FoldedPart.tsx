@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useId } from 'react';
 import Accordion from '@material-ui/core/Accordion';
 import AccordionDetails from '@material-ui/core/AccordionDetails';
 import AccordionSummary from '@material-ui/core/AccordionSummary';
@@ -12,7 +12,8 @@ const useStyles = makeStyles(theme => ({
     border: `1px solid ${theme.palette.divider}`,
     boxShadow: 'none',
     '&::before': { display: 'none' },
-    '& + &': { marginTop: -1 },
+    '&&': { margin: 0 },
+    '& + &': { borderTop: 0 },
   },
   fields: {
     display: 'grid',
@@ -37,7 +38,7 @@ export const FoldedPart = (props: {
       expanded={props.open}
       onChange={(_, open) => props.onToggle(open)}
     >
-      <AccordionSummary expandIcon={<ExpandMoreIcon />}>
+      <AccordionSummary id={useId()} expandIcon={<ExpandMoreIcon />}>
         <Typography style={{ fontWeight: 600 }}>{props.title}</Typography>
       </AccordionSummary>
       <AccordionDetails style={{ display: 'block' }}>

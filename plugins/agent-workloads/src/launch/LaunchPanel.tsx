@@ -45,7 +45,13 @@ const useStyles = makeStyles(theme => ({
     padding: theme.spacing(2),
     overflowWrap: 'anywhere',
   },
-  buttons: { display: 'flex', justifyContent: 'space-between' },
+  buttons: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    alignItems: 'center',
+    gap: theme.spacing(1, 2),
+    '& > :first-child': { marginRight: 'auto' },
+  },
 }));
 
 /** The launch form. The URL holds the pipeline, and can prefill the fields. */
@@ -156,9 +162,6 @@ export const LaunchPanel = (props: {
           setParams(query, { replace: true });
         }}
       />
-      {pipeline?.kind === 'WorkflowTemplate' && !schedule && (
-        <ChangeLink {...pipeline} pipeline={pipeline.name} />
-      )}
       {pipeline ? (
         <LaunchFields
           {...fields}
@@ -212,6 +215,9 @@ export const LaunchPanel = (props: {
         >
           {formatAction(launch.isPending ? 'pending' : 'button')}
         </Button>
+        {pipeline?.kind === 'WorkflowTemplate' && !schedule && (
+          <ChangeLink {...pipeline} pipeline={pipeline.name} />
+        )}
         {JSON.stringify({ typed, repeat }) !== JSON.stringify(start) && (
           <Button
             onClick={() => {

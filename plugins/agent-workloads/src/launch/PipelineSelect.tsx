@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useId, useMemo } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import Typography from '@material-ui/core/Typography';
@@ -25,6 +25,7 @@ export const PipelineSelect = (props: {
   const { pipelines, value, problem, onChange } = props;
   const t = useText();
   const classes = useStyles();
+  const id = useId();
   const environments = useEnvironments().data?.items;
   const formatPlace = useMemo(
     () => placesOf(t, pipelines, environments),
@@ -38,6 +39,8 @@ export const PipelineSelect = (props: {
       // The input keeps its first label, although the environment's title can load later.
       key={value && !environments ? 'loading' : 'loaded'}
       classes={{ clearIndicator: classes.clear }}
+      id={id}
+      aria-controls={`${id}-popup`}
       autoHighlight
       value={value ?? null}
       options={pipelines}

@@ -1,7 +1,6 @@
 export const workloadMessages = {
   back: 'Workloads',
   showAll: 'Show all',
-  showLess: 'Show less',
   failed: 'Couldn’t load this workload',
   gone: 'There is no workload “{{name}}” here',
   goneRun: 'This run of “{{name}}” no longer exists',

@@ -38,7 +38,7 @@ describe('SchedulePage', () => {
     await within(dialog).findByText('The answer was lost.');
     await userEvent.click(confirm);
     const run = 'weekly-prices-29923560';
-    expect(await screen.findByRole('heading', { name: run })).toBeVisible();
+    expect(await screen.findByRole('tab', { name: 'Overview' })).toBeVisible();
     const [first, second] = launch.mock.calls;
     expect(first?.[2].idempotencyKey).toMatch(/.{8,}/);
     expect(second).toEqual(first);
@@ -66,7 +66,7 @@ describe('SchedulePage', () => {
     await userEvent.type(objective, 'Compare tents.');
     await press('Save schedule');
     expect(
-      await screen.findByRole('heading', { name: 'weekly-prices' }),
+      await screen.findByRole('heading', { name: 'Compare tents.' }),
     ).toBeVisible();
     expect(api.sent('/weekly-prices')).toMatchObject([
       {
@@ -126,7 +126,7 @@ describe('SchedulePage', () => {
     await renderPages(pathOf('weekly-prices'));
     await press('Delete');
     const dialog = screen.getByRole('dialog');
-    expect(dialog).toHaveTextContent('Its runs stay');
+    expect(dialog).toHaveTextContent('Past runs are kept');
     await userEvent.click(
       within(dialog).getByRole('button', { name: 'Delete' }),
     );

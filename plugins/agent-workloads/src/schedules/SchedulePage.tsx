@@ -10,7 +10,6 @@ import { Await } from '../shared/components/Await';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
 import { NextTimes } from './NextTimes';
-import { Objective } from '../shared/components/Objective';
 import { PageContent } from '../shared/components/PageContent';
 import { RunSkeleton } from '../shared/components/RunSkeleton';
 import { sayWhen } from './sayWhen';
@@ -36,7 +35,16 @@ const useStyles = makeStyles(theme => ({
     gap: theme.spacing(1, 2),
     marginTop: theme.spacing(0.5),
   },
-  title: { margin: 0, overflowWrap: 'anywhere' },
+  // An objective can be a page of instructions. The YAML below has all of it.
+  title: {
+    display: '-webkit-box',
+    '-webkit-box-orient': 'vertical',
+    '-webkit-line-clamp': 2,
+    overflow: 'hidden',
+    margin: 0,
+    fontSize: '1.5rem',
+    overflowWrap: 'anywhere',
+  },
   actions: { marginLeft: 'auto' },
   manifest: {
     maxHeight: '50vh',
@@ -76,7 +84,7 @@ function Loaded({ schedule, onChanged }: Props & { onChanged(): void }) {
   const t = useText();
   const classes = useStyles();
   const links = useLinks();
-  const { problem, requester } = schedule;
+  const { problem, requester, objective } = schedule;
   return (
     <>
       <TabTitle>{schedule.name}</TabTitle>
@@ -89,14 +97,16 @@ function Loaded({ schedule, onChanged }: Props & { onChanged(): void }) {
           component="h1"
           className={classes.title}
         >
-          {schedule.name}
+          {objective || schedule.name}
         </Typography>
         <ScheduleStateLabel schedule={schedule} />
         <div className={classes.actions}>
           <ScheduleControls schedule={schedule} onChanged={onChanged} />
         </div>
       </div>
-      <Objective text={schedule.objective} />
+      <Typography color="textSecondary" paragraph>
+        {schedule.name}
+      </Typography>
       {problem && (
         <Alert severity="error" className={classes.notice}>
           <AlertTitle>{t('schedule.one.problem')}</AlertTitle>

@@ -15,7 +15,7 @@ import { ScheduleStateLabel } from './ScheduleStateLabel';
 import { Moment } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 
-/** Column and width. The name gets the remaining width. */
+/** Column and width. The title gets the remaining width. */
 const COLUMNS = [
   ['schedule', undefined],
   ['state', 176],
@@ -107,13 +107,13 @@ function Name({ schedule }: Props) {
   const links = useLinks();
   return (
     <div>
-      <Clipped text={schedule.name}>
+      <Clipped text={schedule.objective}>
         <Link to={links.schedule(schedule)} className={classes.name}>
-          {schedule.name}
+          {schedule.objective || schedule.name}
         </Link>
       </Clipped>
       <span className={classes.quiet}>
-        <Clipped text={schedule.objective} />
+        <Clipped text={schedule.name} />
       </span>
     </div>
   );

@@ -17,14 +17,14 @@ describe('SchedulesPage', () => {
       ],
     });
     const row = async (name: RegExp) => screen.findByRole('row', { name });
-    expect(await row(/^weekly-prices/)).toHaveTextContent(
+    expect(await row(/weekly-prices/)).toHaveTextContent(
       /Active.*Every Monday at 6:00/,
     );
-    expect(await row(/^often/)).toHaveTextContent(
+    expect(await row(/often/)).toHaveTextContent(
       /Every 30 minutes, between 06:00.* Monday through Friday/,
     );
-    expect(await row(/^off/)).toHaveTextContent('Suspended');
-    expect(await row(/^broken/)).toHaveTextContent(/Problem.*was not found/);
+    expect(await row(/ off /)).toHaveTextContent('Suspended');
+    expect(await row(/broken/)).toHaveTextContent(/Problem.*was not found/);
     await expectNoA11yProblems(container);
   });
 
@@ -45,9 +45,7 @@ describe('SchedulesPage', () => {
     await renderPages('/schedules?q=prices', { schedules });
     expect(await screen.findByText('1000 schedules')).toBeInTheDocument();
     await userEvent.click(screen.getByRole('button', { name: 'Next page' }));
-    expect(
-      await screen.findByRole('link', { name: 'prices-25' }),
-    ).toBeInTheDocument();
-    expect(screen.queryByRole('link', { name: 'prices-24' })).toBeNull();
+    expect(await screen.findByText('prices-25')).toBeInTheDocument();
+    expect(screen.queryByText('prices-24')).toBeNull();
   });
 });

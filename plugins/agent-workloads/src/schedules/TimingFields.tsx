@@ -113,7 +113,7 @@ export const TimingFields = (props: {
         }
       />
       <div className={classes.next}>
-        <Typography component="h3" style={{ fontWeight: 600 }}>
+        <Typography component="h2" style={{ fontWeight: 600 }}>
           {t('schedule.one.next')}
         </Typography>
         {times.length > 0 ? (
