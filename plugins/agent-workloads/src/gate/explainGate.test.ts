@@ -43,7 +43,7 @@ it.each<[string, string[], JudgedAction[]]>([
   ['sentBack', ['sent-back'], [ALLOWED]],
   ['objected', ['objected'], [ALLOWED, action('review', 'objected')]],
   ['limit', ['team-limit'], [action('review', 'team-limit')]],
-  ['some', ['large'], [ALLOWED, action('review', 'large')]],
+  ['some', ['large', 'question'], [ALLOWED, action('review', 'large')]],
   ['all', ['large'], [action('review', 'large')]],
   ['needed', ['confidence-low'], [action('review')]],
 ])('says “%s” for the reasons %j', (sentence, codes, actions) => {

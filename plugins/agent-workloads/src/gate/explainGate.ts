@@ -60,28 +60,35 @@ export function explainGate(
     );
   if (!policy) return explain(t('gate.reason.pending'));
 
-  for (const [code, text] of Object.entries(WAITS_FOR)) {
-    const rest = reasons.filter(reason => reason.code !== code);
-    if (rest.length < reasons.length)
-      return explain(t(`gate.reason.${text}`), rest);
-  }
-  const open = actions.filter(action => !isEarly(action));
-  const flagged = open.filter(({ verdict }) => verdict === 'review');
+  const flagged = actions.filter(
+    action => action.verdict === 'review' && !isEarly(action),
+  );
   const count = flagged.length;
+  const allowed = actions.filter(({ verdict }) => verdict === 'allow').length;
+  // The page shows a question, feedback and permissions where they belong.
+  const rest = reasons.filter(({ code }) => !Object.hasOwn(WAITS_FOR, code));
+  if (reasons.some(({ code }) => code === 'engine-unavailable'))
+    return explain(t('gate.reason.unavailable'), rest);
   for (const [code, text] of Object.entries(FLAGGED_FOR)) {
     if (count > 0 && flagged.every(({ reason }) => reason?.code === code))
-      return explain(t(`gate.reason.${text}`, { count }));
+      return explain(t(`gate.reason.${text}`, { count }), rest);
   }
-  if (count > 0 && count < actions.length)
+  if (count > 0 && allowed > 0)
     return explain(
       t('gate.reason.some', {
+        allowed: String(allowed),
         flagged: String(count),
         all: String(actions.length),
       }),
+      rest,
     );
-  const [first, ...rest] = reasons;
+  for (const [code, text] of Object.entries(WAITS_FOR)) {
+    if (reasons.some(reason => reason.code === code))
+      return explain(t(`gate.reason.${text}`), rest);
+  }
+  const [first, ...others] = rest;
   if (first)
-    return explain(t('gate.reason.needed', { why: first.message }), rest);
+    return explain(t('gate.reason.needed', { why: first.message }), others);
   return explain(
     count > 0 ? t('gate.reason.all', { count }) : t('gate.reason.other'),
   );

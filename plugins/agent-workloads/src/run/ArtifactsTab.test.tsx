@@ -68,7 +68,7 @@ describe('ArtifactsTab', () => {
     [
       'larger than 2 MiB',
       'Some words. '.repeat(200_000),
-      /too large for this page/,
+      /too large to preview/,
     ],
     ['too complex', '['.repeat(5_000), /too complex to format/],
   ])('does not lay out a report that is %s', async (_, text, words) => {
@@ -169,7 +169,7 @@ describe('ArtifactsTab', () => {
     const report = await screen.findByRole('region', { name: 'Report' });
     const reason = await within(report).findByText('The object store is away.');
     expect(reason.parentElement).toHaveTextContent(
-      /^Screenshot of .*: The page/,
+      /^Screenshot of .*: Can’t show this image/,
     );
   });
 

@@ -50,10 +50,12 @@ const useStyles = makeStyles(theme => ({
     flexWrap: 'wrap',
     alignItems: 'center',
     gap: theme.spacing(0.5, 1),
-    marginTop: theme.spacing(0.5),
+    marginTop: theme.spacing(0.75),
     color: theme.palette.text.secondary,
   },
-  fact: { '& + &::before': { content: '"·"', marginRight: theme.spacing(1) } },
+  fact: {
+    '&:has(+ &)::after': { content: '"·"', marginLeft: theme.spacing(1) },
+  },
   objective: { margin: 0, whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' },
 }));
 

@@ -36,7 +36,7 @@ const useStyles = makeStyles(theme => ({
   item: {
     display: 'flex',
     flexWrap: 'wrap',
-    alignItems: 'baseline',
+    alignItems: 'center',
     gap: theme.spacing(0.5, 1.5),
     padding: theme.spacing(0.75, 0),
     overflowWrap: 'anywhere',

@@ -13,7 +13,7 @@ async function open(state: GateView['state']) {
   const gate = aGate(NOW, { state, viewer: { mayDecide: false } });
   const workloads = [aWorkload(NOW, { gateHistory: [gate] })];
   const { api } = await renderPages(`${RUN}/gate`, { workloads });
-  await screen.findByText('Decisions so far');
+  await screen.findByRole('region', { name: 'Decision' });
   await screen.findByRole('region', { name: 'Evidence' });
   return { api, gate };
 }

@@ -2,11 +2,11 @@ import Checkbox, { type CheckboxProps } from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles } from '@material-ui/core/styles';
 
-/** What a row says below its title is indented by this. */
+/** The checkbox hangs into an indentation of this width. */
 export const CHECKBOX_WIDTH = 28;
 
 const useStyles = makeStyles({
-  root: { margin: '0 0 0 -4px', alignItems: 'flex-start' },
+  root: { margin: `0 0 0 ${-CHECKBOX_WIDTH - 4}px`, alignItems: 'flex-start' },
   box: { padding: 4, marginRight: 4 },
   label: {
     paddingTop: 3,

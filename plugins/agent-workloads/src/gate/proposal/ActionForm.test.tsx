@@ -135,7 +135,7 @@ it('says which parameters stay as they are, and why', async () => {
   const iban = { type: 'string', pattern: '^DE' };
   await open({ iban: 'DE1', amount: 1 }, { iban, amount: { type: 'number' } });
   expect(
-    screen.getByText(/“iban” stays as it is, because .* “pattern”/),
+    screen.getByText(/“iban” can’t be edited, because .* “pattern”/),
   ).toBeVisible();
   fireEvent.change(screen.getByLabelText(/amount/), { target: { value: '2' } });
   fireEvent.click(screen.getByRole('button', { name: 'Apply' }));
@@ -144,6 +144,6 @@ it('says which parameters stay as they are, and why', async () => {
 
 it('has nothing to apply if all parameters stay as they are', async () => {
   await open({ iban: 'DE1' }, { iban: { $ref: '#/$defs/Iban' } });
-  expect(screen.getByText(/“iban” stays as it is/)).toBeVisible();
+  expect(screen.getByText(/“iban” can’t be edited/)).toBeVisible();
   expect(screen.queryByRole('button', { name: 'Apply' })).toBeNull();
 });

@@ -7,7 +7,7 @@ import {
 } from './proposal';
 import type { Draft } from '../decision/selection';
 import type { RequestedChanges } from '../decision/sendBack';
-import { ActionCheckbox } from './ActionCheckbox';
+import { ActionCheckbox, CHECKBOX_WIDTH } from './ActionCheckbox';
 import { ActionItem, type RowContext } from './ActionItem';
 import { useText } from '../../shared/hooks/useText';
 
@@ -70,7 +70,10 @@ function Heading({ name, actions, draft, context }: Props & { name: string }) {
   const ids = actions.filter(isSelectable).map(({ id }) => id);
   const left = ids.filter(id => draft.excluded.has(id)).length;
   return (
-    <h3 className={classes.heading}>
+    <h3
+      className={classes.heading}
+      style={{ paddingLeft: select && CHECKBOX_WIDTH }}
+    >
       {select ? (
         <ActionCheckbox
           label={title}

@@ -43,10 +43,20 @@ const useStyles = makeStyles(theme => ({
     gap: theme.spacing(0.25, 1),
     minHeight: 28,
   },
+  // On a phone, the title needs the width, so Edit goes below the amount.
+  end: {
+    [theme.breakpoints.down('xs')]: {
+      gridRow: 'span 2',
+      flexDirection: 'column-reverse',
+      alignItems: 'flex-end',
+      paddingTop: 3,
+      '& + $below': { gridColumn: 1 },
+    },
+  },
   name: { fontSize: '0.9375rem', fontWeight: 600 },
   edit: { minWidth: 0, padding: theme.spacing(0, 0.5) },
   amount: {
-    minWidth: 84,
+    [theme.breakpoints.up('sm')]: { minWidth: 92 },
     fontSize: '0.9375rem',
     fontVariantNumeric: 'tabular-nums',
     textAlign: 'end',
@@ -119,13 +129,14 @@ export const ActionItem = memo((props: Props) => {
       ? objection?.kind === 'excluded'
       : objection?.parameters !== undefined;
   const checkbox = context.hasCheckboxes ? select : undefined;
+  const indent = checkbox ? classes.indented : '';
   return (
     <li
       className={`${classes.item} ${
         props.isOneOfMany ? classes.oneOfMany : ''
       }`}
     >
-      <div className={classes.line}>
+      <div className={`${classes.line} ${indent}`}>
         {checkbox ? (
           <ActionCheckbox
             label={title}
@@ -145,7 +156,7 @@ export const ActionItem = memo((props: Props) => {
           </StatusLabel>
         ))}
       </div>
-      <div className={classes.line}>
+      <div className={`${classes.line} ${classes.end}`}>
         {select && action.schema && !isExcluded && isSelectable(action) && (
           <>
             {edited && (
@@ -176,7 +187,7 @@ export const ActionItem = memo((props: Props) => {
           </span>
         )}
       </div>
-      <div className={`${classes.below} ${checkbox ? classes.indented : ''}`}>
+      <div className={`${classes.below} ${indent}`}>
         {portal && <div dir="auto">{formatPortalAction(t, props)}</div>}
         <div className={classes.facts}>
           {action.description && (
@@ -226,6 +237,7 @@ function listChips(t: Text, props: Props): Array<readonly [Tone, string]> {
     verdict === 'deny' && ['failed', t('gate.verdict.deny')],
     isPending &&
       context.marksReview &&
+      !needsPermissions(action) &&
       verdict === 'review' && ['waiting', t('gate.verdict.review')],
     isPending &&
       needsPermissions(action) && [

@@ -29,7 +29,7 @@ const useStyles = makeStyles(theme => ({
   item: {
     display: 'flex',
     flexWrap: 'wrap',
-    alignItems: 'baseline',
+    alignItems: 'center',
     gap: theme.spacing(0.5, 1.5),
     paddingTop: theme.spacing(0.75),
     overflowWrap: 'anywhere',

@@ -50,6 +50,8 @@ const useStyles = makeStyles(theme => ({
     alignItems: 'center',
     gap: theme.spacing(1),
     margin: theme.spacing(2, 0, 1.5),
+    // Both fields share a line, also on a phone.
+    '& > div': { flex: '1 1 140px', maxWidth: 260 },
   },
   fold: { borderTop: `1px solid ${theme.palette.divider}` },
   total: {

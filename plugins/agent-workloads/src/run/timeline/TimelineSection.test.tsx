@@ -47,9 +47,7 @@ it('compares two attempts, and loads the other one only then', async () => {
     expect.arrayContaining([
       expect.stringMatching(/^Whole runCompleted/),
       expect.stringMatching(/^Last message.*The site answered 404/),
-      expect.stringMatching(
-        /^Input Pages to look athttp.*http:..shop.example.old/,
-      ),
+      expect.stringMatching(/^Input URLshttp.*http:..shop.example.old/),
       expect.stringMatching(/^dom Succeeded 1 min–Only in attempt 2/),
     ]),
   );
