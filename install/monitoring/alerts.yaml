@@ -60,4 +60,4 @@ spec:
           labels: { severity: warning }
           annotations:
             summary: The database lost records of {{ $labels.cluster }}
-            description: It was lost or restored from a backup. Follow "Restore the database" in the production guide. This alert clears after 24 hours.
+            description: It was lost or restored from a backup. Follow docs/how-to/back-up-and-restore.md. This alert clears after 24 hours.

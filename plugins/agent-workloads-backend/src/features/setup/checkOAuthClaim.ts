@@ -19,7 +19,7 @@ export function checkOAuthClaim({
       what,
       healthy: false,
       reason:
-        'OAuth sign-in is on, so an approver’s MCP client can decide at gates with its token. Add a claim in your sign-in resolver, and set agentWorkloads.approvals.requiredClaim to its name. See the guide “Connect an AI tool”',
+        'OAuth sign-in is on, so an approver’s MCP client can decide at gates with its token. Add a claim in your sign-in resolver, and set agentWorkloads.approvals.requiredClaim to its name. See docs/how-to/connect-an-ai-tool.md',
     },
   ];
 }

@@ -187,7 +187,7 @@ export class RestoreGuard {
     });
     if (unknownActions !== undefined)
       logger.error(
-        'The database was lost or restored from a backup. Actions that may have started since then will not run, and team rules approve nothing more today. See "Restore the database" in the production guide',
+        'The database was lost or restored from a backup. Actions that may have started since then will not run, and team rules approve nothing more today. See docs/how-to/back-up-and-restore.md',
         { cluster: name, unknownActions },
       );
   }
