@@ -40,7 +40,7 @@ test('the requester reminds the approvers, and one decides on a phone with three
   const adam = await signIn(browser, USERS.approver, PHONE);
   await adam.getByLabel('Notifications', { exact: true }).click();
   const link = adam.getByRole('link', {
-    name: new RegExp(`reminded you.*${objective}`),
+    name: new RegExp(`Reminder from.*${objective}`),
   });
   expect((await link.boundingBox())?.width).toBeGreaterThan(300);
   await link.click();

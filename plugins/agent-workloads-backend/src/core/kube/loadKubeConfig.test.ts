@@ -116,7 +116,7 @@ describe('a kubeconfig', () => {
 
   it('that is missing, or lacks the context, is named', () => {
     expect(() => load({ kind: 'kubeconfig', path: '/none' })).toThrow(
-      /can't read the kubeconfig \/none of cluster prod/,
+      /Can't read the kubeconfig \/none of cluster prod/,
     );
     const path = writeKubeconfig({ token: 't' });
     expect(() => load({ kind: 'kubeconfig', path, context: 'x' })).toThrow(

@@ -104,7 +104,7 @@ describe('OpaPolicyEvaluator', () => {
         res.writeHead(200, { 'content-length': '1000' });
         res.write('{"result":', () => res.destroy());
       },
-      /can't read OPA's answer/,
+      /Can't read OPA's answer/,
     ],
     ['a hang-up', (_req, res) => res.destroy(), /Can't reach OPA/],
   ])('rejects %s', async (_what, answer, why) => {

@@ -46,7 +46,9 @@ it('leaves a pipeline to people that came after a pipeline whose policy is left'
     reasons: [
       {
         code: 'policy-left-over',
-        message: expect.stringContaining('the policy pay.rego is gone'),
+        message: expect.stringContaining(
+          'the policy pay.rego no longer exists',
+        ),
       },
     ],
   });

@@ -143,7 +143,7 @@ describe('RegoPolicyEvaluator', () => {
     );
     expect(answers.map(({ reasons }) => reasons[0]?.message)).toEqual(
       answers.map((_, index) =>
-        expect.stringContaining(`confidence is ${10 + index} %.`),
+        expect.stringContaining(`Confidence is ${10 + index}%,`),
       ),
     );
   });
@@ -254,7 +254,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`);
   it('says which file is missing', async () => {
     const evaluator = open({ file: '/no/such.rego' });
     await expect(evaluator.probe({ signal })).rejects.toThrow(
-      "can't read the policy /no/such.rego. Check agentWorkloads.policy.file",
+      "Can't read the policy /no/such.rego. Check agentWorkloads.policy.file",
     );
   });
 

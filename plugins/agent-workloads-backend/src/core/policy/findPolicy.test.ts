@@ -19,7 +19,7 @@ it('names a policy without a certain text, instead of ignoring it', () => {
   const binaryData = { 'pay.rego': bytes(limit, 'latin1') };
   expect(findPolicy(decodePolicyFiles({ binaryData }), 'pay')).toEqual({
     problem:
-      "The portal can't read pay.rego: it is not UTF-8: it looks like windows-1252. Save it as UTF-8",
+      "Can't read pay.rego: it is not UTF-8: it looks like windows-1252. Save it as UTF-8",
   });
 });
 

@@ -121,7 +121,7 @@ it('gives no verdict while the portal can not read the policy', async () => {
     policies.evaluate({ namespace: 'demo', pipeline: 'refunds' }, input, {
       signal,
     }),
-  ).rejects.toThrow("The portal can't read refunds.rego: it is not UTF-8");
+  ).rejects.toThrow("Can't read refunds.rego: it is not UTF-8");
 });
 
 describe('replay', () => {

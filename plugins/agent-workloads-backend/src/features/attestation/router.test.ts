@@ -268,9 +268,9 @@ describe('the signed record of a gate', () => {
     [
       'a changed record',
       { openedAt: '2026-11-23T12:04:00Z' },
-      /changed the record/,
+      /record was changed/,
     ],
-    ['a removed decision', { decisions: [] }, /changed the record/],
+    ['a removed decision', { decisions: [] }, /record was changed/],
     ['a removed outcome', { resolution: undefined }, /neither people nor/],
     ['a gate that was bypassed', { state: 'Bypassed' }, /neither people nor/],
   ])('is refused for %s', async (_what, change, message) => {

@@ -65,7 +65,7 @@ it('closes the environment, ends its workloads, and deletes it when their runs a
   put('argoproj.io/v1alpha1', 'Workflow', 'unrelated');
   expect(await remove()).toMatchObject({
     state: 'Removing',
-    message: expect.stringContaining('archives'),
+    message: expect.stringContaining('archiving'),
     remaining: [
       { kind: 'AgentWorkload', name: 'run' },
       { kind: 'Workflow', name: 'run-1' },

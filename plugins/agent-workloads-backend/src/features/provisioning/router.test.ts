@@ -270,7 +270,7 @@ it('says plainly that a cluster has no account to provision with', async () => {
   await without.stop();
   expect(response.status).toBe(501);
   expect(response.body.error.message).toMatch(
-    /can't create environments in cluster "embedded".*clusters\[\]\.provisioner/,
+    /Can't create environments in cluster "embedded".*clusters\[\]\.provisioner/,
   );
 });
 

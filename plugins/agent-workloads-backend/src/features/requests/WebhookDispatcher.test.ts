@@ -228,7 +228,7 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
     for (let hour = 0; hour < 30; hour += 1) await request.wait(HOUR);
     expect(request.calls).toHaveLength(26);
     expect(await request.problem()).toMatch(
-      /no redirect. Delivery was abandoned after a day$/,
+      /aren't followed. Delivery was abandoned after a day$/,
     );
   });
 });

@@ -150,7 +150,9 @@ describe('a cluster', () => {
   it('with unknown credentials is asked nothing else', async () => {
     const cluster = aCluster([/selfsubjectreviews/, { status: 401 }]);
     const { problems } = await check(cluster);
-    expect(problems[0]?.what).toMatch(/does not accept the credentials/);
+    expect(problems[0]?.what).toMatch(
+      /does not accept the backend's credentials/,
+    );
     expect(cluster.asked.length).toBe(1);
   });
 });

@@ -410,7 +410,7 @@ describe('GET …/nodes/{nodeId}/artifacts/{artifact}', () => {
       );
     const { body } = await get('/artifacts');
     expect(body.items).toHaveLength(1001);
-    expect(body.items[1000].problem).toContain('only 1000 files');
+    expect(body.items[1000].problem).toContain('limited to 1000 files');
   });
 
   it('finds the files of a step that wrote no file list', async () => {

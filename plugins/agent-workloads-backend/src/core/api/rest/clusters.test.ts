@@ -253,7 +253,7 @@ describe('GET /pipelines, where a template is none', () => {
       }),
       expect.objectContaining({
         name: 'broken',
-        problems: [expect.stringContaining("can't read this pipeline")],
+        problems: [expect.stringContaining("Can't read this pipeline")],
       }),
     ]);
   });

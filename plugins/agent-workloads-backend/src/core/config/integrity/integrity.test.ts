@@ -124,7 +124,7 @@ describe('the key', () => {
   it('is not made where that was not asked for', () => {
     const keyFile = join(folder, 'missing');
     expect(() => loadKey({ keyFile, generate: false })).toThrow(
-      /can't read the integrity key.*generate/,
+      /Can't read the integrity key.*generate/,
     );
   });
 
