@@ -14,7 +14,7 @@ import { ListRow, useListStyles } from '../list/ListRow';
 import { draftName, readDraft } from '../gate/decision/keptDrafts';
 import { valueText } from '../gate/proposal/parameters';
 import { formatActions } from './formatActions';
-import { getPolicyReason } from './getPolicyReason';
+import { formatReasons } from './formatReasons';
 import { keptText } from '../shared/keptTexts';
 import { useMe } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
@@ -72,7 +72,7 @@ export const ApprovalRow = (props: {
     ? formatActions(t, actions)
     : waiting.actions !== undefined &&
       t('approvals.actions', { count: waiting.actions });
-  const why = dossier && getPolicyReason(dossier);
+  const why = dossier && formatReasons(t, dossier);
   // Titles aren't unique, and a run can wait at several gates.
   const id =
     workload.gates.length > 1
@@ -147,7 +147,7 @@ export const ApprovalRow = (props: {
           </>
         )}
         {workload.pipeline.title ?? workload.pipeline.name} · {id}
-        {why && <Clipped text={why} />}
+        {why && <Clipped text={why} lines={2} />}
       </div>
     </ListRow>
   );

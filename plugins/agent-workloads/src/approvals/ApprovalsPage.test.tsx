@@ -82,6 +82,27 @@ describe('ApprovalsPage', () => {
     expect(api.sent('/gates/europe/decisions')).toHaveLength(1);
   });
 
+  it('never says that a waiting gate needs no approval', async () => {
+    const workload = aWorkload(Date.now());
+    const gateHistory = workload.gateHistory.map(gate => ({
+      ...gate,
+      terms: { ...gate.terms, mode: 'Manual' as const },
+      policy: gate.policy && {
+        ...gate.policy,
+        verdict: 'allow' as const,
+        reasons: [{ code: 'confidence', message: 'Can be auto-approved.' }],
+      },
+    }));
+    await renderPages(PATH, {
+      workloads: [{ ...workload, gateHistory }],
+      ...SIMPLE,
+    });
+    expect(
+      await screen.findByText('Approval is always required here.'),
+    ).toBeVisible();
+    expect(screen.queryByText(/auto-approved/)).toBeNull();
+  });
+
   it('sends people to the gate if the agent asks a question', async () => {
     await renderPages(PATH, {
       proposal: {

@@ -13,7 +13,7 @@ const useStyles = makeStyles({
   // A long name must not push the time out of the column.
   name: {
     display: 'inline-block',
-    maxWidth: 170,
+    maxWidth: 152,
     overflow: 'hidden',
     textOverflow: 'ellipsis',
     verticalAlign: 'bottom',
@@ -21,7 +21,7 @@ const useStyles = makeStyles({
 });
 
 const DisplayName = ({ entityRef }: { entityRef: string }) => (
-  <>{useEntityPresentation(entityRef).primaryTitle}</>
+  <>{useEntityPresentation(entityRef, { defaultKind: 'group' }).primaryTitle}</>
 );
 
 function WaitingFor({ gate }: { gate: WaitingGate }) {
@@ -46,7 +46,7 @@ export const GateChip = (props: {
 }) => {
   const { gate, isNamed, to } = props;
   return (
-    <Link to={to} title={isNamed ? gate.name : undefined}>
+    <Link to={to} title={isNamed ? gate.name : gate.approvers?.join(', ')}>
       <StatusLabel tone={gate.waitingForMe ? 'waiting' : 'idle'}>
         <span className={useStyles().name}>
           {isNamed ? gate.name : <WaitingFor gate={gate} />}

@@ -41,7 +41,7 @@ export const WorkloadRow = memo(
           />
         )}
         <TableCell>
-          <Clipped text={objective}>
+          <Clipped text={objective} lines={2}>
             <Link to={links.workload(workload)} className={classes.name}>
               {objective}
             </Link>

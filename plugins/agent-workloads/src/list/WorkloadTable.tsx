@@ -17,9 +17,9 @@ import { WorkloadRow } from './WorkloadRow';
 const COLUMNS = [
   ['workload', 'name', undefined],
   ['state', 'state', 312],
-  ['pipeline', 'pipeline', 160],
-  ['owner', 'owner', 144],
-  ['launched', 'created', 152],
+  ['pipeline', 'pipeline', '14%'],
+  ['owner', 'owner', '12%'],
+  ['launched', 'created', 144],
 ] as const;
 
 /** The chosen workloads, by uid. */

@@ -29,7 +29,7 @@ export type WorkloadSearchResultProps = {
 };
 
 const useStyles = makeStyles(theme => ({
-  item: { display: 'flex', width: '100%' },
+  item: { display: 'flex', width: '100%', padding: theme.spacing(1, 0) },
   words: { flex: 1, minWidth: 0 },
   title: {
     ...theme.typography.h6,

@@ -41,9 +41,10 @@ describe('WorkloadsPage', () => {
       waitingForMe: false,
     }));
     await renderPages('', { workloads: [{ ...waiting, gates }] });
-    expect(
-      await screen.findByRole('link', { name: /^Waiting for risk \+1 · / }),
-    ).toBeVisible();
+    const row = await screen.findByRole('row', { name: /competitor-analysis/ });
+    expect(row).toHaveTextContent(
+      /Waiting for group:default\/risk \+1 · 2\d minutes left/,
+    );
   });
 
   it('filters by a tile, and the server does the filtering', async () => {
@@ -201,10 +202,10 @@ describe('WorkloadsPage', () => {
     const ended = aWorkload(NOW, { name: 'old', uid: 'old', phase: 'Failed' });
     const { api } = await renderPages('', { workloads: [...runs, ended] });
     await userEvent.click(
-      await screen.findByRole('checkbox', { name: 'Choose all' }),
+      await screen.findByRole('checkbox', { name: 'Select all' }),
     );
     await userEvent.click(screen.getByRole('checkbox', { name: /\(two\)$/ }));
-    expect(screen.getByText('2 chosen')).toBeInTheDocument();
+    expect(screen.getByText('2 selected')).toBeInTheDocument();
     await userEvent.click(screen.getByRole('button', { name: 'Stop' }));
     const dialog = await screen.findByRole('dialog', {
       name: 'Stop: 2 workloads',
