@@ -106,7 +106,7 @@ async function findEnvironments({
   namespaces,
 }: Options): Promise<Pick<ClusterCheck, 'environment' | 'notes'>> {
   const selector = `fieldSelector=metadata.name%3D${ENVIRONMENT_CONFIGMAP}`;
-  const parameters: Array<Record<string, string> | undefined> = [];
+  const parameters: Array<Record<string, string>> = [];
   const notes: SetupProblem[] = [];
   for (const namespace of namespaces.length > 0 ? namespaces : ['']) {
     const namespacePath = namespace && `/namespaces/${namespace}`;
@@ -115,7 +115,7 @@ async function findEnvironments({
       `/api/v1${namespacePath}/configmaps?${selector}`,
     );
     const items = body?.items ?? [];
-    parameters.push(...items.map(({ data }) => data));
+    parameters.push(...items.map(({ data = {} }) => data));
     if (items.length === 0)
       notes.push({
         what: namespace
