@@ -77,7 +77,6 @@ async function measure(count: number) {
           new Notifier(cluster, {
             ...options,
             log: new NotificationStore(db),
-            timeZone: 'UTC',
             artifactStores: { forNamespace: () => undefined },
             members: {
               expandToUsers: async refs =>
