@@ -103,8 +103,8 @@ describe('LaunchPage', () => {
     const { api } = await renderPages(`${VISUAL}&${LIKE}`);
     await waitFor(() => expect(api.sent('/workloads')).not.toEqual([]));
     const previewLaunch = api.previewLaunch.bind(api);
-    jest.spyOn(api, 'previewLaunch').mockImplementation(async request => ({
-      ...(await previewLaunch(request)),
+    jest.spyOn(api, 'previewLaunch').mockImplementation(async (...call) => ({
+      ...(await previewLaunch(...call)),
       warnings: ['The Secret crm-login does not exist'],
     }));
     const launch = jest.spyOn(api, 'launch');

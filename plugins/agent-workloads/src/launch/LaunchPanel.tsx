@@ -24,7 +24,11 @@ import { formatApproval } from './formatApproval';
 import { LaunchFields, TaskFields } from './LaunchFields';
 import { toLaunchRequest } from './launchForm';
 import { LaunchNotices } from './LaunchNotices';
-import { launchProblems, placeDryRunProblems } from './launchProblems';
+import {
+  launchProblems,
+  type LaunchProblems,
+  placeDryRunProblems,
+} from './launchProblems';
 import {
   formParams,
   hiddenTerms,
@@ -94,7 +98,7 @@ export const LaunchPanel = (props: {
   const owner = owners.includes(typed.owner) ? typed.owner : owners[0] ?? me;
   const form = { ...typed, owner };
   const source = schedule ?? earlier ?? {};
-  const problems = {
+  const problems: LaunchProblems = {
     ...(pipeline && launchProblems(pipeline, form, start.typed.parameters)),
     ...repeatProblems(repeat, form.name),
   };

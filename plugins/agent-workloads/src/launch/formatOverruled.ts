@@ -27,7 +27,7 @@ export function formatOverruled(
         : [],
     ),
     ...choices.flatMap(([field, given, applied]) =>
-      given !== undefined && given !== applied
+      given && applied && given !== applied
         ? {
             field,
             given: t(`launch.choice.${given}`),

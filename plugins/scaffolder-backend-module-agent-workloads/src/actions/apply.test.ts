@@ -393,7 +393,7 @@ describe('kubernetes:apply', () => {
     [
       'a cluster ref that is none',
       { manifests: [map('a')], clusterRef: 'a:b/' },
-      'is no entity ref',
+      'is not an entity ref',
     ],
     ['nothing', { cluster: 'embedded' }, 'none is set'],
     [

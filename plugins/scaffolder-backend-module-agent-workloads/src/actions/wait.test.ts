@@ -191,7 +191,7 @@ describe('agent-workload:wait', () => {
       'demo/run-1 is Suspended; see',
     ],
     ['a workload that is not there', {}, 404, 'It is 404'],
-    ['a sign-in that has run out', {}, 401, 'has run out'],
+    ['a sign-in that has run out', {}, 401, 'have expired'],
   ])('fails with %s', async (_, input, look, message) => {
     backend(look);
     const { error, outputs } = await run(input);

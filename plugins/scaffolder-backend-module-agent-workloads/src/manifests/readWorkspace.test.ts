@@ -187,6 +187,6 @@ describe('labels', () => {
       'a.io/type': 'ns',
       b: 'c',
     });
-    expect(() => readLabels('a=b; c')).toThrow('"c" is no label');
+    expect(() => readLabels('a=b; c')).toThrow('"c" is not a label');
   });
 });
