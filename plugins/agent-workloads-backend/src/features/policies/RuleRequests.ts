@@ -89,7 +89,7 @@ export class RuleRequests {
     const { approved, people, days, spared, gates } = first.offer;
     return requests.submit(
       {
-        title: `Auto-approval rule for ${ref.name}: ${rule.title}`,
+        title: `New rule for ${ref.name}: ${rule.title}`,
         description: `${people} people approved all ${approved} similar actions in ${
           days === 1 ? 'one day' : `${days} days`
         }. The rule would have auto-approved ${spared} of ${gates} gates. It never applies to runs requested by anyone who proposed or approved it.`,
