@@ -46,12 +46,21 @@ it.each([
 });
 
 it.each([
-  ['![Sales](gone.png)', /^Sales \(the page shows only pictures that the run/],
-  ['![](gone.png)', /^gone.png \(the page shows only pictures that the run/],
+  ['![Sales](gone.png)', /^Sales \(only images that the run stored/],
+  ['![](gone.png)', /^gone.png \(only images that the run stored/],
   ['![Sales](chart.svg)', /^Sales \(only PNG, JPEG and WebP/],
-  ['<img src="https://x.test/a.png" alt="Sales">', /^Sales \(the page shows/],
-  ['<img src="data:image/png;base64,AA" alt="Sales">', /^Sales \(the page/],
-  ['<img srcset="//x.test/a.png" alt="Sales">', /^Sales \(the page shows/],
+  [
+    '<img src="https://x.test/a.png" alt="Sales">',
+    /^Sales \(only images that the run stored/,
+  ],
+  [
+    '<img src="data:image/png;base64,AA" alt="Sales">',
+    /^Sales \(only images that the run stored/,
+  ],
+  [
+    '<img srcset="//x.test/a.png" alt="Sales">',
+    /^Sales \(only images that the run stored/,
+  ],
 ])('says why it does not show %s', async (markdown, words) => {
   await show(markdown);
   expect(await screen.findByText(words)).toBeInTheDocument();

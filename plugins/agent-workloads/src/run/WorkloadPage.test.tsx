@@ -49,9 +49,10 @@ describe('WorkloadPage', () => {
 
   it('leads back to the list with its search and page', async () => {
     const { api } = await renderPages('?q=shoes&cursor=1');
-    await userEvent.click(
-      await screen.findByRole('link', { name: /^Compare the prices/ }),
-    );
+    const [run] = await screen.findAllByRole('link', {
+      name: /^Compare the prices/,
+    });
+    await userEvent.click(run as HTMLElement);
     await userEvent.click(await screen.findByRole('tab', { name: 'Details' }));
     await userEvent.click(screen.getByRole('link', { name: 'Workloads' }));
     expect(await screen.findByDisplayValue('shoes')).toBeVisible();
