@@ -110,9 +110,7 @@ test('an environment is set up, a person launches there, another approves, both 
   await expect(step(rita, 'synthesis Not started')).toBeVisible();
 
   await openTab(rita, 'Gate');
-  await expect(
-    rita.getByText(/^Data is \d+% complete|required 100%/).first(),
-  ).toBeVisible();
+  await expect(rita.getByText(/below the required/).first()).toBeVisible();
   await expect(
     rita.getByText('You can’t approve your own request.'),
   ).toBeVisible();
