@@ -49,6 +49,7 @@ const useStyles = makeStyles(theme => ({
       gridRow: 'span 2',
       flexDirection: 'column-reverse',
       alignItems: 'flex-end',
+      justifyContent: 'flex-end',
       paddingTop: 3,
       '& + $below': { gridColumn: 1 },
     },
