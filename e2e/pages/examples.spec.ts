@@ -1,9 +1,9 @@
 import { test } from '@playwright/test';
-import { createSchedules, installPriceWatch, launchAll } from './examples';
+import { createSchedules, installPipelines, launchAll } from './examples';
 
 test('there are schedules, and runs in each state', async ({ baseURL }) => {
   const portal = baseURL ?? '';
-  await installPriceWatch();
+  await installPipelines();
   await createSchedules(portal);
   await launchAll(portal);
 });

@@ -16,6 +16,7 @@ export const RUNS = {
   /** It has two attempts. */
   failed: 'new-prices-for-summer',
   blocked: 'new-prices-for-autumn',
+  refunds: 'weekly-refunds',
   wide: 'prices-of-thirty-shops',
   longNames: 'quarterly-comparison-of-outdoor-equipment-in-norway',
 };
@@ -50,13 +51,20 @@ const priceWatch = (
   parameters,
 });
 
-/** Installs a small pipeline. */
-export async function installPriceWatch(): Promise<void> {
+const PIPELINE_FILES = {
+  'price-watch': 'price-watch.yaml',
+  refunds: '../../examples/refund-agent/pipeline.yaml',
+};
+
+/** Installs the pipelines of the example runs. */
+export async function installPipelines(): Promise<void> {
   const api = new EmbeddedApi();
   const path = `/apis/argoproj.io/v1alpha1/namespaces/${PLACE.namespace}/workflowtemplates`;
-  if (await api.get(`${path}/price-watch`)) return;
-  const file = join(__dirname, 'price-watch.yaml');
-  await api.create(path, parse(readFileSync(file, 'utf8'), { merge: true }));
+  for (const [name, file] of Object.entries(PIPELINE_FILES)) {
+    if (await api.get(`${path}/${name}`)) continue;
+    const text = readFileSync(join(__dirname, file), 'utf8');
+    await api.create(path, parse(text, { merge: true }));
+  }
 }
 
 /** Creates a schedule in each state: by a person, suspended, and by somebody outside the portal. */
@@ -129,6 +137,12 @@ export async function launchAll(portal: string): Promise<void> {
     }),
     name: RUNS.blocked,
   });
+  await launch({
+    ...PLACE,
+    name: RUNS.refunds,
+    objective: 'Refund the open complaints of this week',
+    pipeline: { name: 'refunds' },
+  });
   for (let i = 1; i <= 20; i += 1) {
     await launch({
       ...priceWatch(`Check the prices of aisle ${i}.`, {
@@ -153,7 +167,7 @@ export async function launchAll(portal: string): Promise<void> {
     decision: 'approve',
     comment: 'Looks complete.',
   });
-  for (const name of [RUNS.waiting, RUNS.longNames, RUNS.wide]) {
+  for (const name of [RUNS.waiting, RUNS.longNames, RUNS.wide, RUNS.refunds]) {
     await rita.until(name, run => isWaiting(run) || hasEnded(run));
   }
   for (const name of [RUNS.rejected, RUNS.completed]) {

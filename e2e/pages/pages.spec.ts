@@ -26,6 +26,7 @@ const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 /** Parts that load, and the pixel in the place of a picture that loads. */
 const LOADING =
   '[aria-busy=true], .MuiSkeleton-root, img[src^="data:image/gif"]';
+const WARNINGS = 'main .MuiAlert-root:is([class*=Warning], [class*=Error])';
 const LISTS = /\/api\/agent-workloads\/(workloads|schedules)\?/;
 
 /** Chooses a theme as the settings do. */
@@ -117,7 +118,10 @@ async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
     expect.soft(problems, `${theme}, ${screen}`).toEqual([]);
   }
   if (DOCS_IMAGES && shown.inDocs && theme === 'light') {
-    await page.setViewportSize({ width: 1440, height: 1180 });
+    // Readers would take a warning in a screenshot for a fault of the product.
+    await expect(page.locator(WARNINGS)).toHaveCount(0);
+    await page.setViewportSize({ width: 1440, height: 960 });
+    await settle(page);
     await page.screenshot({
       path: join(DOCS_IMAGES, shown.inDocs),
       animations: 'disabled',

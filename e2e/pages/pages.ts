@@ -211,6 +211,12 @@ export const PAGES: Shown[] = [
     ...asAdam,
     path: own(`${pathOf(RUNS.waiting)}/gate`),
     says: 'Data completeness',
+  },
+  {
+    name: 'gate-refunds',
+    ...asAdam,
+    path: own(pathOf(RUNS.refunds)),
+    says: 'T-5',
     inDocs: 'gate.png',
   },
   {

@@ -4,7 +4,7 @@ metadata:
   name: refunds
   namespace: agent-workloads-demo
 spec:
-  objective: Refund the open complaints of this week.
+  objective: Refund the open complaints of this week
   owner: group:default/market-research
   # The gate waits three days, and longer if nobody decides.
   timeouts: { suspendGate: 259200 }
