@@ -5,7 +5,7 @@ import { findSelectionProblem } from '../domain/gate/selection';
 import { findEditProblem } from '../domain/actions/checkInput';
 import {
   applyActionDescriptors,
-  listUserWarnings,
+  listReadsUserWarnings,
   addRegistryAttributes,
   type ActionDescriptors,
 } from '../domain/actions/actionDescriptors';
@@ -372,7 +372,7 @@ describe('the steps of a template', () => {
     expect({
       forPolicy:
         addRegistryAttributes(proposal, descriptors)[0]?.readsUser ?? false,
-      warns: listUserWarnings(descriptors).some(text =>
+      warns: listReadsUserWarnings(descriptors).some(text =>
         text.includes('will be the approver'),
       ),
       runsAsService: await templates.mayRun(

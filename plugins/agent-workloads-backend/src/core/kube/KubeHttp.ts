@@ -72,16 +72,16 @@ export class KubeHttp {
     return Readable.from(response.body.stream() ?? [], { objectMode: false });
   }
 
-  /** Passes on each line of a watch. Resolves when the server ends it. Rejects after `silenceMs` without a line. */
+  /** Passes on each line of a watch. Resolves when the server ends it. Rejects after `idleTimeoutMs` without a line. */
   async stream(
-    request: KubeRequest & { signal: AbortSignal; silenceMs: number },
+    request: KubeRequest & { signal: AbortSignal; idleTimeoutMs: number },
     onLine: (line: string) => void,
   ): Promise<void> {
-    const { silenceMs } = request;
+    const { idleTimeoutMs } = request;
     const silence = new AbortController();
     const abort = () =>
       silence.abort(new Error('the watch received no data for too long'));
-    let timer = setTimeout(abort, silenceMs);
+    let timer = setTimeout(abort, idleTimeoutMs);
     let body: Readable | undefined;
     try {
       const signal = AbortSignal.any([request.signal, silence.signal]);
@@ -98,7 +98,7 @@ export class KubeHttp {
       const lines = async () => {
         for await (const line of createInterface({ input })) {
           clearTimeout(timer);
-          timer = setTimeout(abort, silenceMs);
+          timer = setTimeout(abort, idleTimeoutMs);
           if (line !== '') onLine(line);
         }
       };

@@ -16,10 +16,10 @@ it('takes a watch for dead within two minutes, and a healthy one never', async (
   };
   const { signal } = new AbortController();
   await listWatch(http, KINDS.workflows, 'a').watch('7', () => {}, signal);
-  const [{ query, silenceMs } = { silenceMs: 0 }] = asked;
+  const [{ query, idleTimeoutMs } = { idleTimeoutMs: 0 }] = asked;
   // The server ends a watch after this time and may send nothing before.
-  expect(silenceMs).toBeGreaterThan(Number(query?.timeoutSeconds) * 1000);
-  expect(silenceMs).toBeLessThanOrEqual(120_000);
+  expect(idleTimeoutMs).toBeGreaterThan(Number(query?.timeoutSeconds) * 1000);
+  expect(idleTimeoutMs).toBeLessThanOrEqual(120_000);
 });
 
 it('keeps one copy of the templates of many runs, and not who wrote which field', async () => {
@@ -62,7 +62,7 @@ it('says that a watch fell silent', async () => {
   );
   const lines: string[] = [];
   const watch = new KubeHttp(() => config).stream(
-    { path: '/', signal: new AbortController().signal, silenceMs: 200 },
+    { path: '/', signal: new AbortController().signal, idleTimeoutMs: 200 },
     line => lines.push(line),
   );
   await expect(watch).rejects.toThrow(

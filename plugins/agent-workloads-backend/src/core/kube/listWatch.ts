@@ -68,7 +68,7 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
         resourceVersion,
       };
       return http.stream(
-        { path, query, signal, silenceMs: IDLE_TIMEOUT_MS },
+        { path, query, signal, idleTimeoutMs: IDLE_TIMEOUT_MS },
         line => {
           const event: WatchLine<T> = JSON.parse(line);
           if (event.type === 'ERROR')

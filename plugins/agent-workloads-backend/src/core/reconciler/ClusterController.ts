@@ -11,11 +11,7 @@ import type {
 } from './ControllerManagerOptions';
 import { failOrphanedAttempts } from './failOrphanedAttempts';
 import { PendingPodInspector } from './PendingPodInspector';
-import {
-  toWorkloadQueueKey,
-  parseQueueKey,
-  getOwningWorkloadRef,
-} from './queueKeys';
+import { toQueueKey, parseQueueKey, getOwningWorkloadRef } from './queueKeys';
 import type { ReconcilerPorts } from './ports';
 import { reconcile } from './reconcile';
 
@@ -148,11 +144,11 @@ export class ClusterController {
         void featureController.start();
       const { workloads, workflows } = this.#store;
       for (const { metadata } of workloads.list())
-        controller.enqueue(toWorkloadQueueKey(metadata));
+        controller.enqueue(toQueueKey(metadata));
       // A Workflow may have outlived its workload while there was no leader. Its finalizer still blocks its deletion.
       for (const { metadata } of workflows.list()) {
         const ref = getOwningWorkloadRef(metadata);
-        if (ref) controller.enqueue(toWorkloadQueueKey(ref));
+        if (ref) controller.enqueue(toQueueKey(ref));
       }
       void this.#enqueueUnfinished(controller);
     });
@@ -168,7 +164,7 @@ export class ClusterController {
     try {
       for (const record of await history.listUnfinishedNames(cluster))
         if (namespace === undefined || namespace === record.namespace)
-          controller.enqueue(toWorkloadQueueKey(record));
+          controller.enqueue(toQueueKey(record));
     } catch (error) {
       logger.warn('Failed to list unfinished attempts in the archive', {
         cluster,
@@ -212,7 +208,7 @@ export class ClusterController {
             await this.#reconcileUnwatched(key);
             return {};
           case 'syncing':
-            return { recheckAt: new Date(clock.now().getTime() + 1000) };
+            return { requeueAt: new Date(clock.now().getTime() + 1000) };
           default:
             break;
         }
@@ -250,14 +246,14 @@ export class ClusterController {
   }
 
   #enqueueWorkload(ref: ObjectRef): void {
-    this.#controller?.enqueue(toWorkloadQueueKey(ref));
+    this.#controller?.enqueue(toQueueKey(ref));
   }
 
   /** A changed template or environment may fix what keeps workloads from starting. */
   #enqueueNotStarted(namespace: string | undefined): void {
     for (const { metadata, status } of this.#store.workloads.list(namespace))
       if (!status?.argoWorkflow)
-        this.#controller?.enqueue(toWorkloadQueueKey(metadata));
+        this.#controller?.enqueue(toQueueKey(metadata));
   }
 
   #listCaches() {

@@ -70,8 +70,8 @@ describe('if Argo gives no reason', () => {
     const { store, clock } = cluster;
     store.reports.set(POD, [NO_SECRET]);
     const dueIn = async () => {
-      const { recheckAt } = await cluster.pass();
-      return Number(recheckAt) - clock.now().getTime();
+      const { requeueAt } = await cluster.pass();
+      return Number(requeueAt) - clock.now().getTime();
     };
     expect(await dueIn()).toBe(10_000);
     expect(store.reportsRead).toEqual([]);

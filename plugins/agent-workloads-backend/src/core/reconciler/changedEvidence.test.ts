@@ -179,8 +179,8 @@ describe('a gate whose evidence was changed after it opened', () => {
     rewrite(cluster, 'publish-report', 'wire-money');
     await cluster.decide();
     await cluster.settle();
-    const { recheckAt } = await cluster.pass();
-    expect(recheckAt).toBeDefined();
+    const { requeueAt } = await cluster.pass();
+    expect(requeueAt).toBeDefined();
     rewrite(cluster, 'wire-money', 'publish-report');
     await cluster.settle();
     expect(cluster.gate()?.state).toBe('Approved');
@@ -214,7 +214,7 @@ describe('a gate whose evidence can’t be read', () => {
     expect(cluster.node()?.phase).toBe('Running');
     expect(cluster.status()?.message).toContain('store is down');
     expect(cluster.condition('EvidenceChanged')).toBeUndefined();
-    expect((await cluster.pass()).recheckAt).toBeDefined();
+    expect((await cluster.pass()).requeueAt).toBeDefined();
     cluster.artifacts.store = fileLists('aa');
     await cluster.settle();
     expect(cluster.gate()?.state).toBe('Approved');

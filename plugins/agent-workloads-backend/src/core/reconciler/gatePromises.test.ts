@@ -354,8 +354,8 @@ describe('a record that somebody else wrote', () => {
 it('asks the policy again, since its answer may depend on the time', async () => {
   const cluster = await waitingCluster();
   const { asked } = cluster.answers;
-  const { recheckAt } = await cluster.pass();
-  expect(recheckAt?.getTime()).toBeLessThanOrEqual(
+  const { requeueAt } = await cluster.pass();
+  expect(requeueAt?.getTime()).toBeLessThanOrEqual(
     cluster.clock.now().getTime() + 5 * 60_000,
   );
   expect(cluster.answers.asked).toBeGreaterThan(asked);

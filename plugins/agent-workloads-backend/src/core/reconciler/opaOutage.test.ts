@@ -44,7 +44,7 @@ describe('a gate whose OPA server', () => {
     expect(cluster.status()?.message).toContain(
       'waits for an answer from the policy engine opa and 1 approval',
     );
-    expect((await cluster.pass()).recheckAt?.getTime()).toBe(
+    expect((await cluster.pass()).requeueAt?.getTime()).toBe(
       cluster.clock.now().getTime() + SOON_MS,
     );
     opa.behaviour.answer = ALLOW;

@@ -5,7 +5,7 @@ import {
 import type { ObjectRef } from '../kube/ClusterStore';
 
 /** The key of an object in a queue. */
-export function toWorkloadQueueKey({ namespace, name }: ObjectRef): string {
+export function toQueueKey({ namespace, name }: ObjectRef): string {
   return `${namespace}/${name}`;
 }
 

@@ -53,9 +53,9 @@ it('says after some minutes that no controller takes the run', async () => {
   cluster.store.put(launched());
   await cluster.settle();
   expect(cluster.status()?.message).toBe('Argo has not started the run');
-  const { recheckAt } = await cluster.pass();
+  const { requeueAt } = await cluster.pass();
   await cluster.clock.advance(
-    (recheckAt?.getTime() ?? 0) - cluster.clock.now().getTime(),
+    (requeueAt?.getTime() ?? 0) - cluster.clock.now().getTime(),
   );
   await cluster.settle();
   expect(cluster.status()?.message).toContain('instanceID');

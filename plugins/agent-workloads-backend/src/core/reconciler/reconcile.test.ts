@@ -460,7 +460,7 @@ describe('the reconciler', () => {
       state: 'Waiting',
       policy: { verdict: 'review', reasons: [{ code: 'engine-unavailable' }] },
     });
-    expect((await cluster.pass()).recheckAt).toBeDefined();
+    expect((await cluster.pass()).requeueAt).toBeDefined();
   });
 
   it('asks for two approvals where nobody is known to have launched', async () => {

@@ -19,7 +19,7 @@ import type { ReconcilerPorts } from './ports';
 
 export interface ReconcileResult {
   /** When to reconcile again if no object changes before then. */
-  recheckAt?: Date;
+  requeueAt?: Date;
 }
 
 /** Retry interval for problems that a person must fix. */
@@ -42,7 +42,7 @@ export async function reconcile(
   if (!observed?.workload.status?.phase) await failOrphanedAttempts(ports, key);
   if (!observed) return {};
   const next = buildWorkloadStatus(observed);
-  const { actions: effects, recheckAt } = planReconcile(observed, next);
+  const { actions: effects, requeueAt } = planReconcile(observed, next);
   let problem: Problem | undefined;
   for (const effect of effects) {
     problem = await applyEffect(ports, effect, { observed, next, signal });
@@ -62,8 +62,8 @@ export async function reconcile(
     actions: effects.map(effect => effect.type).join(' '),
   });
   return problem
-    ? { recheckAt: new Date(observed.now.getTime() + RETRY_INTERVAL_MS) }
-    : { recheckAt };
+    ? { requeueAt: new Date(observed.now.getTime() + RETRY_INTERVAL_MS) }
+    : { requeueAt };
 }
 
 function triggersNextReconcile({ type }: Effect): boolean {

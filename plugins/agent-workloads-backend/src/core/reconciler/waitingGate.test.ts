@@ -27,8 +27,8 @@ async function waiting(
 describe('a waiting gate is looked at again', () => {
   it('at its deadline, when only people can decide', async () => {
     const cluster = await waiting('Manual', { minute: 9 });
-    const { recheckAt } = await cluster.pass();
-    expect(recheckAt?.toISOString()).toBe(DEADLINE);
+    const { requeueAt } = await cluster.pass();
+    expect(requeueAt?.toISOString()).toBe(DEADLINE);
   });
 
   it.each([
@@ -38,22 +38,22 @@ describe('a waiting gate is looked at again', () => {
     ['at its deadline if that comes first', 33, DEADLINE],
   ])('%s, when the policy may still decide', async (_when, minute, want) => {
     const cluster = await waiting('PolicyThenManual', { minute });
-    const { recheckAt } = await cluster.pass();
-    expect(recheckAt?.toISOString()).toBe(want);
+    const { requeueAt } = await cluster.pass();
+    expect(requeueAt?.toISOString()).toBe(want);
   });
 
   it('at its deadline, once a person has voted', async () => {
     const cluster = await waiting('PolicyThenManual', { minute: 9 });
     await cluster.decide();
     await cluster.settle();
-    const { recheckAt } = await cluster.pass();
-    expect(recheckAt?.toISOString()).toBe(DEADLINE);
+    const { requeueAt } = await cluster.pass();
+    expect(requeueAt?.toISOString()).toBe(DEADLINE);
   });
 
   it('sooner, when the policy that should advise people is away', async () => {
     const cluster = await waiting('Manual', { minute: 9 });
     cluster.answers.verdict = new Error('away');
-    const { recheckAt } = await cluster.pass();
-    expect(recheckAt?.toISOString()).toBe('2026-11-23T12:11:00.000Z');
+    const { requeueAt } = await cluster.pass();
+    expect(requeueAt?.toISOString()).toBe('2026-11-23T12:11:00.000Z');
   });
 });

@@ -70,7 +70,7 @@ it('looks again at the time that a pass names', async () => {
   let passes = 0;
   const { controller, clock } = aController(async () => {
     passes += 1;
-    return passes === 1 ? { recheckAt: new Date('2026-11-23T12:30:00Z') } : {};
+    return passes === 1 ? { requeueAt: new Date('2026-11-23T12:30:00Z') } : {};
   });
   controller.enqueue('a');
   await clock.advance(29 * 60_000);

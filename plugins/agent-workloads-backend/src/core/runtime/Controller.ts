@@ -6,7 +6,7 @@ import { WorkQueue } from './WorkQueue';
 export type Reconcile = (
   key: string,
   signal: AbortSignal,
-) => Promise<{ recheckAt?: Date }>;
+) => Promise<{ requeueAt?: Date }>;
 
 export interface ControllerOptions {
   reconcile: Reconcile;
@@ -74,9 +74,9 @@ export class Controller {
     }, timeoutMs);
     const signal = AbortSignal.any([this.#abort.signal, timeout.signal]);
     try {
-      const { recheckAt } = await reconcile(key, signal);
+      const { requeueAt } = await reconcile(key, signal);
       this.#queue.forget(key);
-      if (recheckAt) this.#queue.addAt(key, recheckAt);
+      if (requeueAt) this.#queue.addAt(key, requeueAt);
     } catch (error) {
       const retryInMs = this.#queue.addRateLimited(key);
       if (!isConflict(error) && !this.#abort.signal.aborted)

@@ -24,10 +24,7 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { ExecutionServices } from '../../core/execution/ExecutionServices';
 import { buildContinueNotification } from './buildContinueNotification';
 import type { GateActions } from '../../core/domain/actions/actionRecords';
-import {
-  toWorkloadQueueKey,
-  parseQueueKey,
-} from '../../core/reconciler/queueKeys';
+import { toQueueKey, parseQueueKey } from '../../core/reconciler/queueKeys';
 import { RunFiles, type StoredRun } from '../../core/storage/runFiles/RunFiles';
 import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
 import {
@@ -110,13 +107,13 @@ export class Notifier {
     });
     this.#controller = controller;
     this.#unsubscribe = workloads.onChange(({ metadata }) =>
-      controller.enqueue(toWorkloadQueueKey(metadata)),
+      controller.enqueue(toQueueKey(metadata)),
     );
     for (const workload of workloads.list())
       if (
         listAttemptsToNotify(workload, [], this.#options.clock.now()).length > 0
       )
-        controller.enqueue(toWorkloadQueueKey(workload.metadata));
+        controller.enqueue(toQueueKey(workload.metadata));
     controller.start();
     void this.#resync(controller);
   }
@@ -132,7 +129,7 @@ export class Notifier {
     const { clusterUid } = this.#store;
     try {
       for (const ref of await log.listOpenWorkloads(clusterUid))
-        controller.enqueue(toWorkloadQueueKey(ref));
+        controller.enqueue(toQueueKey(ref));
       // Keeps them twice as long as needed, to allow for clock skew.
       await log.prune(
         clusterUid,
@@ -158,7 +155,7 @@ export class Notifier {
   async #reconcile(
     key: string,
     signal: AbortSignal,
-  ): Promise<{ recheckAt?: Date }> {
+  ): Promise<{ requeueAt?: Date }> {
     const { log, history, clock } = this.#options;
     const { clusterUid, workloads } = this.#store;
     const ref = parseQueueKey(key);
@@ -169,7 +166,7 @@ export class Notifier {
       const run = await history.get({ clusterUid, ...attempt });
       if (run) times.push(...(await this.#notifyForAttempt(run, sent, signal)));
     }
-    return times.length > 0 ? { recheckAt: new Date(Math.min(...times)) } : {};
+    return times.length > 0 ? { requeueAt: new Date(Math.min(...times)) } : {};
   }
 
   /** Returns the times at which to reconcile again. */

@@ -90,7 +90,7 @@ export class Reminders {
         changed: false,
         message: 'No approver is available to remind',
       };
-    const nameOf = await members.loadDisplayNames([by]);
+    const getName = await members.loadDisplayNames([by]);
     await notifications.send({
       recipients: { type: 'entity', entityRef },
       payload: {
@@ -102,7 +102,7 @@ export class Reminders {
         link: buildGateLink({ ...resource, workloadUid, attempt }, gate),
         title: neutralizeMarkup(
           formatNotificationTitle(
-            `Reminder from ${nameOf(by)}`,
+            `Reminder from ${getName(by)}`,
             { spec, status },
             gate,
           ),

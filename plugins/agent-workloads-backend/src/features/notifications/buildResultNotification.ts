@@ -102,11 +102,11 @@ export function buildResultNotification(
       ? {
           scope,
           content: 'ended',
-          payload: nameOf =>
+          payload: getName =>
             buildRunResultPayload(
               run,
-              nameOf,
-              gate && describeGateResult(gate, nameOf),
+              getName,
+              gate && describeGateResult(gate, getName),
             ),
         }
       : undefined;
@@ -124,7 +124,7 @@ export function buildResultNotification(
   return {
     scope,
     content: computeDigest([gate.nodeId, gate.state]).slice(-16),
-    payload: nameOf => ({
+    payload: getName => ({
       link: task ? taskPath(task) : buildGateLink(run, gate),
       topic: TOPICS.gateResult,
       severity: gate.state === 'Approved' ? 'normal' : 'high',
@@ -132,7 +132,7 @@ export function buildResultNotification(
       description: joinSentences([
         task && 'Select Retry to continue your task',
         gate.state !== 'Approved' && describeEarlyActions(items),
-        describeGateResult(gate, nameOf),
+        describeGateResult(gate, getName),
       ]),
     }),
   };
@@ -172,7 +172,7 @@ function shouldNotifyRequester(
 /** Replaces the notification about the approval, so it repeats the approval. */
 function buildRunResultPayload(
   run: AttemptRecord,
-  nameOf: DisplayNameLookup,
+  getName: DisplayNameLookup,
   approval: string | undefined,
 ): Payload {
   const shown = getDisplayState(run);
@@ -183,7 +183,7 @@ function buildRunResultPayload(
     severity: RESULT_SEVERITIES[shown] ?? 'high',
     title: formatNotificationTitle(RESULT_TITLES[shown] ?? shown, run),
     description: joinSentences([
-      stopper ? `Stopped by ${nameOf(stopper)}` : describeRunResult(run),
+      stopper ? `Stopped by ${getName(stopper)}` : describeRunResult(run),
       approval,
     ]),
   };
@@ -204,7 +204,7 @@ function formatGateState({ state, resolution }: WorkloadGate): string {
 
 function describeGateResult(
   gate: WorkloadGate,
-  nameOf: DisplayNameLookup,
+  getName: DisplayNameLookup,
 ): string {
   const { approvals } = getEffectiveVotes({
     ...gate,
@@ -216,7 +216,7 @@ function describeGateResult(
       outcome: gate.resolution,
       given: approvals.map(({ by }) => by),
     },
-    { person: nameOf, time: () => 'the deadline' },
+    { person: getName, time: () => 'the deadline' },
   );
   const { excluded = [], edited = {} } = readSelection(gate.resolution ?? {});
   const formatCount = (count: number, what: string) =>

@@ -17,11 +17,11 @@ export function findStepsAfterApproval(
   gates: readonly WorkloadGate[],
 ): Set<string> {
   const children = new Map(nodes.map(node => [node.id, node.children]));
-  const childrenOf = (id: string) => children.get(id) ?? [];
+  const getChildren = (id: string) => children.get(id) ?? [];
   const approved = gates.filter(({ state }) => state === 'Approved');
   return findReachable(
-    approved.flatMap(({ nodeId }) => childrenOf(nodeId)),
-    childrenOf,
+    approved.flatMap(({ nodeId }) => getChildren(nodeId)),
+    getChildren,
   );
 }
 

@@ -26,10 +26,10 @@ const GATE = aGate({ policy: POLICY });
 const RUN = anArchivedAttempt(new InMemoryClusterStore());
 const at = (time: string) => new Date(`2026-11-23T${time}:00Z`);
 
-const nameOf = (ref: string) => `Name of ${ref}`;
+const getName = (ref: string) => `Name of ${ref}`;
 
 const inFull = (notice: NotificationDraft | undefined) =>
-  notice && { ...notice, payload: notice.payload(nameOf) };
+  notice && { ...notice, payload: notice.payload(getName) };
 
 const resultOf = (
   run: typeof RUN,

@@ -23,7 +23,7 @@ export interface NotificationDraft {
   /** A key for deduplication: nobody gets the same content twice. */
   content: string;
   /** Only a notification that is sent needs the names. */
-  payload(nameOf: DisplayNameLookup): Payload;
+  payload(getName: DisplayNameLookup): Payload;
 }
 
 type RunLinkRef = Pick<
@@ -84,21 +84,21 @@ export function buildApproverNotification(
   if (!waits || content === second || content === next) return undefined;
   const isReminder = content === first;
   const { requester } = gate.terms;
-  const formatPrefix = (nameOf: DisplayNameLookup) => {
+  const formatPrefix = (getName: DisplayNameLookup) => {
     if (isReminder) return 'Reminder';
-    return requester ? `${nameOf(requester)} asks` : 'Approval requested';
+    return requester ? `${getName(requester)} asks` : 'Approval requested';
   };
   return dossier => ({
     scope: getGateNotificationScope(gate),
     content: next,
-    payload: nameOf => ({
+    payload: getName => ({
       link: buildGateLink(run, gate),
       topic: isReminder ? TOPICS.reminder : TOPICS.waiting,
       severity: isReminder ? 'high' : 'normal',
       // Backstage would show a green tick for the severity `normal`.
       icon: 'help',
       // The title stays accurate after someone has decided.
-      title: formatNotificationTitle(formatPrefix(nameOf), run, gate),
+      title: formatNotificationTitle(formatPrefix(getName), run, gate),
       description: [summarizeActions(run, dossier), formatTimeLeft(gate, now)]
         .filter(Boolean)
         .join(' · '),
@@ -120,13 +120,13 @@ export function buildAssigneeNotification(
     at: claim.at,
     scope: buildNotificationScope('person', gate.workflowUid, gate.nodeId),
     content: claim.id,
-    payload: nameOf => ({
+    payload: getName => ({
       link: buildGateLink(run, gate),
       topic: TOPICS.waiting,
       severity: 'high',
       icon: 'help',
       title: formatNotificationTitle(
-        `${nameOf(claim.by)} assigned you`,
+        `${getName(claim.by)} assigned you`,
         run,
         gate,
       ),

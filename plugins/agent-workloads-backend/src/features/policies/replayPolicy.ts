@@ -119,21 +119,22 @@ function listWaitingCauses({
   const has = (reasons: readonly PolicyReason[], { code }: PolicyReason) =>
     reasons.some(reason => reason.code === code);
   const { forPeople = [] } = evaluation;
-  const [ofPipeline, ofPlatform] = [
+  const [pipelineReasons, platformReasons] = [
     listObjections(pipelineVerdict),
     listObjections(evaluation.platform),
   ];
-  const sourceOf = (reason: PolicyReason): WaitingCause['source'] => {
-    if (has(ofPipeline, reason)) return 'pipeline';
-    const isPlatforms = has(ofPlatform, reason) && !has(forPeople, reason);
-    return isPlatforms ? 'platform' : 'portal';
+  const getSource = (reason: PolicyReason): WaitingCause['source'] => {
+    if (has(pipelineReasons, reason)) return 'pipeline';
+    const isPlatformReason =
+      has(platformReasons, reason) && !has(forPeople, reason);
+    return isPlatformReason ? 'platform' : 'portal';
   };
   const reasons = listVerdictReasons({
     reasons: [...listObjections(finalVerdict), ...forPeople],
   }).filter(({ code }) => !code.startsWith(RULE_REASON_PREFIX));
   const causes = reasons.map(reason => {
     const { code, message } = reason;
-    return { source: sourceOf(reason), code, message };
+    return { source: getSource(reason), code, message };
   });
   const message = 'The policy requires approval, without giving a reason.';
   const isOwn = [pipelineVerdict, ...(pipelineVerdict.actions ?? [])].some(

@@ -17,11 +17,11 @@ const POLICY_PATH = '/pipelines/:cluster/:namespace/:name/policy';
 /** The routes for pipeline policies and team rules. */
 export function addPolicyRoutes(
   router: Router,
-  { mutate, offers, policies, read, readAsPerson, rules }: Options,
+  { mutate, offers, policies, read, readAsUser, rules }: Options,
 ): void {
   router.get(
     POLICY_PATH,
-    readAsPerson((req, caller) =>
+    readAsUser((req, caller) =>
       policies.read(parseObjectRefParams(req), caller),
     ),
   );
@@ -51,7 +51,7 @@ export function addPolicyRoutes(
 
   router.get(
     `${RULES_PATH}/offer`,
-    readAsPerson((req, caller) => {
+    readAsUser((req, caller) => {
       const { workflowUid, nodeId } = req.query;
       const gate = { workflowUid: String(workflowUid), nodeId: String(nodeId) };
       return offers.getOffer(parseObjectRefParams(req), gate, caller);

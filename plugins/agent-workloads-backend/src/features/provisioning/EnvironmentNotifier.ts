@@ -70,7 +70,7 @@ export class EnvironmentNotifier {
     const { members, notifications } = this.#options;
     const { cluster, namespace, title, owner, previousOwner } = environment;
     await this.#sendOrWarn({ cluster, namespace }, async () => {
-      const nameOf = await members.loadDisplayNames([by, owner]);
+      const getName = await members.loadDisplayNames([by, owner]);
       const query = new URLSearchParams({ cluster, namespace });
       await notifications.send({
         recipients: {
@@ -83,7 +83,7 @@ export class EnvironmentNotifier {
           topic: TOPICS.environment,
           link: `/agent-workloads?${query}`,
           title: neutralizeMarkup(
-            `${nameOf(by)} gave ${nameOf(owner)} the environment ${title}`,
+            `${getName(by)} gave ${getName(owner)} the environment ${title}`,
           ),
           description: neutralizeMarkup(
             `Its workloads run in the namespace ${namespace} of the cluster ${cluster}.`,
@@ -131,10 +131,10 @@ export class EnvironmentNotifier {
       ? toEnvironmentView(store, configMap)
       : {};
     const affected = this.#listAffectedResources(store, namespace);
-    const refsOf = ({ owner, requester }: Partial<WorkloadResource>) =>
+    const getRefs = ({ owner, requester }: Partial<WorkloadResource>) =>
       [owner, requester].flatMap(ref => ref ?? []);
     const usersByRef = await members.expandToUsers(
-      [{ owner: team }, ...affected].flatMap(refsOf),
+      [{ owner: team }, ...affected].flatMap(getRefs),
     );
     const people = new Set(
       [...usersByRef.values()].flatMap(all => [...(all ?? [])]),
@@ -144,7 +144,7 @@ export class EnvironmentNotifier {
     for (const person of people) {
       const text = describeImpact(
         affected.filter(resource =>
-          refsOf(resource).some(ref => usersByRef.get(ref)?.has(person)),
+          getRefs(resource).some(ref => usersByRef.get(ref)?.has(person)),
         ),
       );
       recipientsByText.set(text, [
@@ -152,7 +152,7 @@ export class EnvironmentNotifier {
         person,
       ]);
     }
-    const nameOf = await members.loadDisplayNames([by]);
+    const getName = await members.loadDisplayNames([by]);
     const query = new URLSearchParams({ archived: 'true', cluster, namespace });
     for (const [description, entityRef] of recipientsByText)
       await notifications.send({
@@ -171,7 +171,7 @@ export class EnvironmentNotifier {
           severity: 'high',
           link: `/agent-workloads?${query}`,
           title: neutralizeMarkup(
-            `${nameOf(by)} removed the environment ${title}`,
+            `${getName(by)} removed the environment ${title}`,
           ),
           description: neutralizeMarkup(description),
         },

@@ -320,16 +320,16 @@ it("gives nobody a value of config that is for another team's namespace", async 
 
 describe('Secrets', () => {
   beforeEach(() => objects.put(aNamespace));
-  const dataOf = () => objects.get('Secret', 'secret', namespace)?.data ?? {};
+  const getData = () => objects.get('Secret', 'secret', namespace)?.data ?? {};
 
   it('get what they lack, and keep what they have', async () => {
     await apply(aSecret('a'));
-    const first = dataOf();
+    const first = getData();
     await apply(aSecret('a,b'));
-    expect(dataOf()).toEqual({ ...first, b: expect.any(String) });
-    const filled = dataOf();
+    expect(getData()).toEqual({ ...first, b: expect.any(String) });
+    const filled = getData();
     await apply(aSecret('a,b'));
-    expect(dataOf()).toEqual(filled);
+    expect(getData()).toEqual(filled);
   });
 
   it('keep what somebody else has made at the same time', async () => {
@@ -344,7 +344,7 @@ describe('Secrets', () => {
       throw refusal(409, 'already exists');
     });
     await apply(aSecret('a'));
-    expect(dataOf()).toEqual(theirs.data);
+    expect(getData()).toEqual(theirs.data);
   });
 
   it('are told as failed when others never stop changing them', async () => {

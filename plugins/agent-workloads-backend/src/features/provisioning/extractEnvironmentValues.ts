@@ -61,20 +61,20 @@ export function extractEnvironmentValues(
     objects.find(
       object => object.kind === kind && object.metadata.name === name,
     );
-  const specOf = (kind: string, name: string) =>
+  const getSpec = (kind: string, name: string) =>
     find(kind, name)?.spec as Spec | undefined;
-  const dataOf = (name: string) =>
+  const getData = (name: string) =>
     (find('ConfigMap', name)?.data ?? {}) as Record<string, string>;
 
-  const sourceOf = (name: string) =>
+  const getSource = (name: string) =>
     find('Secret', name)?.metadata.annotations?.[ANNOTATIONS.secretSource] ??
     'existing';
 
   const { annotations = {} } =
     find('ConfigMap', 'agent-workloads-environment')?.metadata ?? {};
-  const data = dataOf('agent-workloads-environment');
+  const data = getData('agent-workloads-environment');
   const argoKeys = listArgoSecretKeys(find('ConfigMap', ARGO_CONFIGMAP));
-  const hard = specOf('ResourceQuota', 'agent-workloads')?.hard ?? {};
+  const hard = getSpec('ResourceQuota', 'agent-workloads')?.hard ?? {};
   // A service that the environment used before can still be there, because it has data.
   const isUsed = (kind: string, name: string, address = '') =>
     find(kind, name) !== undefined && address.includes(`//${name}.`);
@@ -82,7 +82,7 @@ export function extractEnvironmentValues(
     isUsed('StatefulSet', name, data.s3_endpoint),
   );
   const volumes = (name: string) =>
-    specOf('StatefulSet', name)?.volumeClaimTemplates?.[0]?.spec;
+    getSpec('StatefulSet', name)?.volumeClaimTemplates?.[0]?.spec;
   const volumeOfS3 = s3Server ? volumes(s3Server) : undefined;
   const installPostgres = isUsed('Deployment', 'pgbouncer', data.postgres_dsn);
   const volumeOfPostgres = installPostgres ? volumes('postgres') : undefined;
@@ -119,13 +119,13 @@ export function extractEnvironmentValues(
     ),
     installLitellm: isUsed('Deployment', 'litellm', data.litellm_url),
     installOpa: find('Deployment', 'opa') !== undefined,
-    litellmModels: parseLitellmModels(dataOf('litellm')['config.yaml']),
+    litellmModels: parseLitellmModels(getData('litellm')['config.yaml']),
     secrets: {
-      s3: sourceOf('agent-workloads-s3'),
-      postgres: sourceOf('agent-workloads-postgres'),
-      browserless: sourceOf('agent-workloads-browserless'),
-      litellm: sourceOf('agent-workloads-litellm'),
-      litellmUpstream: sourceOf('agent-workloads-litellm-upstream'),
+      s3: getSource('agent-workloads-s3'),
+      postgres: getSource('agent-workloads-postgres'),
+      browserless: getSource('agent-workloads-browserless'),
+      litellm: getSource('agent-workloads-litellm'),
+      litellmUpstream: getSource('agent-workloads-litellm-upstream'),
     },
     ...readEgressTargets(
       objects.filter(({ kind }) => kind === 'NetworkPolicy'),
@@ -153,7 +153,8 @@ export function extractEnvironmentValues(
     storageClass: (volumeOfPostgres ?? volumeOfS3)?.storageClassName,
     images: Object.fromEntries(
       IMAGES.flatMap(name => {
-        const spec = specOf('StatefulSet', name) ?? specOf('Deployment', name);
+        const spec =
+          getSpec('StatefulSet', name) ?? getSpec('Deployment', name);
         const image = spec?.template?.spec?.containers?.[0]?.image;
         return image ? [[name, image]] : [];
       }),
@@ -184,17 +185,17 @@ function parseLitellmModels(config: string | undefined) {
 }
 
 function readEgressTargets(policies: readonly Manifest[]) {
-  const peersOf = ({ spec }: Manifest) =>
+  const getPeers = ({ spec }: Manifest) =>
     ((spec as Spec).egress ?? []).flatMap(({ to = [] }) => to);
   const cidrs = (some: readonly Manifest[]) =>
     some
-      .flatMap(peersOf)
+      .flatMap(getPeers)
       .flatMap(({ ipBlock }) => ipBlock?.cidr ?? [])
       .filter(cidr => !DEFAULT_EGRESS_CIDRS.includes(cidr));
   const isForApi = ({ metadata }: Manifest) =>
     metadata.name === 'runs-to-api-server';
   const namespaces = policies
-    .flatMap(peersOf)
+    .flatMap(getPeers)
     .flatMap(
       ({ namespaceSelector }) =>
         namespaceSelector?.matchLabels?.['kubernetes.io/metadata.name'] ?? [],

@@ -21,11 +21,11 @@ interface Options extends RouteHelpers {
 /** Serves pipelines as form values for the template that creates them, to callers who may change them. */
 export function addPipelineFormRoutes(
   router: Router,
-  { clusters, namespacePermissions, readAsPerson }: Options,
+  { clusters, namespacePermissions, readAsUser }: Options,
 ): void {
   router.get(
     '/pipelines/:cluster/:namespace/:name/form',
-    readAsPerson(async (req, { credentials }) => {
+    readAsUser(async (req, { credentials }) => {
       const ref = parseObjectRefParams(req);
       const store = getClusterOrThrow(clusters, ref.cluster);
       const applying = agentWorkloadPipelineApplyPermission;

@@ -33,7 +33,7 @@ import { areSpecsEquivalent } from '../../core/domain/workload/spec';
 import type { Sealer } from '../../core/domain/seals/Sealer';
 import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ExecutionServices } from '../../core/execution/ExecutionServices';
-import { listUserWarnings } from '../../core/domain/actions/actionDescriptors';
+import { listReadsUserWarnings } from '../../core/domain/actions/actionDescriptors';
 import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
 import type {
   CallerResolver,
@@ -302,7 +302,7 @@ export class ApprovalRequests {
     const warnings = [
       ...launch.warnings,
       ...(descriptorResult.warnings ?? []),
-      ...listUserWarnings(descriptorResult.uses),
+      ...listReadsUserWarnings(descriptorResult.uses),
     ];
     return { ...launch, problems, warnings, content };
   }

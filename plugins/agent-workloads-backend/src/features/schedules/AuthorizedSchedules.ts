@@ -147,7 +147,7 @@ export class AuthorizedSchedules {
       readable,
       visible,
       now,
-      titleOf: ref => liveWorkloads.getPipelineTitle(ref),
+      getTitle: ref => liveWorkloads.getPipelineTitle(ref),
       getRuns: indexRunsBySchedule(
         liveWorkloads.list.read(now).newestFirst,
         readable,

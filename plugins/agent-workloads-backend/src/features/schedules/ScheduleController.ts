@@ -6,10 +6,7 @@ import { ConflictError, stringifyError } from '@backstage/errors';
 import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
 import type { ObjectRef } from '../../core/kube/ClusterStore';
 import { getNamespaceState } from '../../core/kube/getNamespaceState';
-import {
-  toWorkloadQueueKey,
-  parseQueueKey,
-} from '../../core/reconciler/queueKeys';
+import { toQueueKey, parseQueueKey } from '../../core/reconciler/queueKeys';
 import { Controller } from '../../core/runtime/Controller';
 import type { Service } from '../../core/runtime/Service';
 import { reconcileSchedule } from './reconcileSchedule';
@@ -34,16 +31,16 @@ export class ScheduleController implements Service {
     this.#controller = controller;
     this.#unsubscribe = [
       schedules.cache.onChange(({ metadata }, deleted) => {
-        if (!deleted) controller.enqueue(toWorkloadQueueKey(metadata));
+        if (!deleted) controller.enqueue(toQueueKey(metadata));
       }),
       workloads.onChange(workload => {
         const schedule = findSchedule(workload);
-        if (schedule) controller.enqueue(toWorkloadQueueKey(schedule));
+        if (schedule) controller.enqueue(toQueueKey(schedule));
       }),
     ];
     controller.start();
     for (const { metadata } of schedules.cache.list())
-      controller.enqueue(toWorkloadQueueKey(metadata));
+      controller.enqueue(toQueueKey(metadata));
   }
 
   async stop(): Promise<void> {
@@ -70,7 +67,7 @@ export class ScheduleController implements Service {
         const state = getNamespaceState(store, ref.namespace);
         if (state === 'unwatched') return {};
         if (state === 'syncing')
-          return { recheckAt: new Date(clock.now().getTime() + 1000) };
+          return { requeueAt: new Date(clock.now().getTime() + 1000) };
         return reconcileSchedule(
           { ...this.#ports, logger: loggerFor(key) },
           ref,

@@ -74,7 +74,7 @@ const TODAY = 'nightly-29923560';
 
 it('launches the workload in the name of the person who made the schedule', async () => {
   const { pass, store, launched, now, condition } = aCluster();
-  expect(await pass()).toEqual({ recheckAt: new Date('2026-11-24T06:00:00Z') });
+  expect(await pass()).toEqual({ requeueAt: new Date('2026-11-24T06:00:00Z') });
   expect(launched()).toEqual([TODAY]);
   const [workload] = store.workloads.list();
   expect(workload && requesterOf(workload, 1)).toEqual({
@@ -184,7 +184,7 @@ it('says why a workload can not start, and launches it when it can', async () =>
   const { pass, store, launched, condition, clock } = aCluster({
     spec: { workloadTemplate: spec },
   });
-  expect(await pass()).toEqual({ recheckAt: new Date('2026-11-23T06:01:01Z') });
+  expect(await pass()).toEqual({ requeueAt: new Date('2026-11-23T06:01:01Z') });
   expect(launched()).toEqual([]);
   expect(condition()).toMatchObject({
     status: 'False',

@@ -26,12 +26,12 @@ const RETRY_INTERVAL_MS = 60_000;
 export async function reconcileSchedule(
   ports: ScheduleDependencies,
   ref: ObjectRef,
-): Promise<{ recheckAt?: Date }> {
+): Promise<{ requeueAt?: Date }> {
   const { store, clock } = ports;
   const retryAt = new Date(clock.now().getTime() + RETRY_INTERVAL_MS);
   const cached = store.schedules.cache.get(ref);
   if (!cached) return {};
-  if (store.writeProblem) return { recheckAt: retryAt };
+  if (store.writeProblem) return { requeueAt: retryAt };
   const isDue = planFromCache(ports, cached).due.kind !== 'nothing';
   // The cache may be stale: the schedule may have been suspended, or the last reconcile may have launched this run.
   const schedule = isDue ? await store.schedules.read(ref) : cached;
@@ -48,7 +48,7 @@ export async function reconcileSchedule(
   for (const { metadata } of plan.remove)
     await store.deleteWorkload(metadata, metadata.uid);
   const isBlocked = plan.due.kind === 'launch' && !outcome?.handled;
-  return { recheckAt: isBlocked ? retryAt : plan.next };
+  return { requeueAt: isBlocked ? retryAt : plan.next };
 }
 
 function planFromCache(

@@ -20,7 +20,7 @@ const NEXT_RUNS_COUNT = 5;
 /** The inputs of a view, besides the schedule. */
 export interface ScheduleContext {
   now: Date;
-  titleOf: PipelineTitleLookup;
+  getTitle: PipelineTitleLookup;
   /** The workloads of a schedule that the caller may read, newest first. */
   getRuns(schedule: LiveSchedule): readonly LiveWorkload[];
   getRefusals(schedule: LiveSchedule): ScheduleView['refusals'];
@@ -35,7 +35,7 @@ export function toScheduleSummary(
   const { metadata, spec } = schedule;
   const { objective, pipeline, isClusterWide } =
     summarizeWorkloadTemplate(schedule);
-  const title = context.titleOf({ ...resource, pipeline });
+  const title = context.getTitle({ ...resource, pipeline });
   const runs = context.getRuns(live);
   const [last] = runs;
   const timingProblem = findTimingProblem(spec);

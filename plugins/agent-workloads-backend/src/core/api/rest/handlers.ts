@@ -71,7 +71,7 @@ export function createHandlers({
         res.json(await handler(req, await authenticate(req, res), res));
       },
     /** Handles a read by a user, or by a service on a user's behalf. */
-    readAsPerson:
+    readAsUser:
       (handler: (req: Request, caller: HttpUserCaller) => unknown): Handler =>
       async (req, res) => {
         res.json(await handler(req, await authenticateUser(req, res)));

@@ -13,7 +13,7 @@ import {
 
 export function addWorkloadRoutes(
   router: Router,
-  { mutate, launcher, read, readAsPerson, workloads }: CoreRouteOptions,
+  { mutate, launcher, read, readAsUser, workloads }: CoreRouteOptions,
 ): void {
   router.get(
     '/workloads',
@@ -30,7 +30,7 @@ export function addWorkloadRoutes(
     ),
   );
 
-  const preview = readAsPerson((req, { credentials }) =>
+  const preview = readAsUser((req, { credentials }) =>
     launcher.preview(req.body, credentials, req.get('Idempotency-Key')),
   );
   const launch = mutate(req => {

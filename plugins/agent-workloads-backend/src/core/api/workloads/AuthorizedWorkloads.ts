@@ -121,7 +121,7 @@ export class AuthorizedWorkloads {
     const scopes = archived
       ? await history.listRunScopes({ filter, limit: MAX_FILTER_SCOPES })
       : listLiveScopes(liveWorkloads.list.read(context.now), context.caller);
-    return collectFilterValues(scopes, context.titleOf);
+    return collectFilterValues(scopes, context.getTitle);
   }
 
   /** Returns the current attempt unless `attempt` is set. */
@@ -274,7 +274,7 @@ export class AuthorizedWorkloads {
     return {
       caller,
       now: clock.now(),
-      titleOf: scope => liveWorkloads.getPipelineTitle(scope),
+      getTitle: scope => liveWorkloads.getPipelineTitle(scope),
     };
   }
 }

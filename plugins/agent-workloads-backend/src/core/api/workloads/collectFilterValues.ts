@@ -18,7 +18,7 @@ export type PipelineTitleLookup = (
 /** The filter values for the runs in these scopes. */
 export function collectFilterValues(
   scopes: readonly ArchivedRunScope[],
-  titleOf: PipelineTitleLookup,
+  getTitle: PipelineTitleLookup,
 ): WorkloadFilters {
   const distinct = (values: Iterable<string | undefined>) =>
     [...new Set(values)]
@@ -32,7 +32,7 @@ export function collectFilterValues(
     owners: distinct(scopes.map(({ owner }) => owner?.toLowerCase())),
     pipelines: distinct(byPipeline.keys()).map(name => {
       const scope = byPipeline.get(name);
-      const title = scope && titleOf(scope);
+      const title = scope && getTitle(scope);
       return { name, ...(title && { title }) };
     }),
   };

@@ -48,7 +48,7 @@ function aViewer(now = NOW) {
     ownershipEntityRefs: ['group:default/risk'],
   };
   const caller = { person, readable: all, decidable: all };
-  return { caller, now, titleOf: () => undefined };
+  return { caller, now, getTitle: () => undefined };
 }
 
 it('looks only at what changed, and asks once about workloads that are alike', () => {

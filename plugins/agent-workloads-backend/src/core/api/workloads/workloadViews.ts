@@ -26,7 +26,7 @@ const MAX_OBJECTIVE_LENGTH = 200;
 export interface ViewContext {
   caller: Caller;
   now: Date;
-  titleOf: PipelineTitleLookup;
+  getTitle: PipelineTitleLookup;
 }
 
 /** A workload as a row of a list. */
@@ -44,7 +44,7 @@ export function toWorkloadSummary(
     pipeline: withoutUndefined({
       name,
       kind,
-      title: context.titleOf({
+      title: context.getTitle({
         ...resource,
         pipeline: name,
         ...(snapshot.archived && { createdAt: snapshot.createdAt }),

@@ -3,7 +3,7 @@ import type { Proposal, ProposedAction } from '../contract/proposal';
 import { isRecord } from '../run/nodeShape';
 import {
   toPageDefinitions,
-  mergeBranches,
+  mergeConditionals,
   asRecord,
   type Schema,
 } from './formFields';
@@ -131,7 +131,7 @@ function buildFormSchema({
 }: ActionDescriptor): Schema {
   if (!form) return simplifySchema(input);
   const { properties = {}, required = [] } = stored
-    ? mergeBranches(toPageDefinitions(form))
+    ? mergeConditionals(toPageDefinitions(form))
     : joinLegacyPages(form);
   const values = {
     title: 'Values',
@@ -141,14 +141,14 @@ function buildFormSchema({
 }
 
 /** The form for approvers offers no field with such a keyword. The API validates edits against the full schema instead. */
-const DEFERRED_KEYWORDS =
+const STRIPPED_KEYWORDS =
   /^(ui:.*|enumNames|errorMessage|pattern|format|uniqueItems)$/;
 
 function simplifySchema({ properties, items, ...keywords }: Schema): Schema {
   return {
     ...Object.fromEntries(
       Object.entries(keywords).filter(
-        ([name]) => !DEFERRED_KEYWORDS.test(name),
+        ([name]) => !STRIPPED_KEYWORDS.test(name),
       ),
     ),
     ...(items !== undefined && {
@@ -166,7 +166,9 @@ function simplifySchema({ properties, items, ...keywords }: Schema): Schema {
 }
 
 /** Warnings for the requester. Approvers see the same warning next to each action. */
-export function listUserWarnings(descriptors: ActionDescriptors): string[] {
+export function listReadsUserWarnings(
+  descriptors: ActionDescriptors,
+): string[] {
   return Object.values(descriptors)
     .filter(({ readsUser }) => readsUser)
     .map(

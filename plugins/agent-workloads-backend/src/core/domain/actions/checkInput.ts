@@ -155,15 +155,15 @@ function findSchemaProblem(
   parameters: Schema,
   formErrors: readonly string[] = [],
 ): string | undefined {
-  const errorsOf = (value: unknown, schema: Schema, name: string) =>
+  const getErrors = (value: unknown, schema: Schema, name: string) =>
     validate(value, schema).errors.map(error => ({
       isComposite: COMPOSITE_KEYWORDS.includes(error.name),
       text: `${error.property.replace(/^instance/, name)} ${error.message}`,
     }));
   const errors = [
-    ...errorsOf(parameters, input, 'parameters'),
+    ...getErrors(parameters, input, 'parameters'),
     ...form.flatMap(page =>
-      errorsOf(parameters.values ?? {}, page, 'parameters.values'),
+      getErrors(parameters.values ?? {}, page, 'parameters.values'),
     ),
   ];
   const clearestFirst = [

@@ -70,7 +70,7 @@ export function toChildDefinitions(
  * One schema with the fields of all pages and branches, so that an approver who switches a branch can set its fields. Where
  * branches disagree it is permissive, because every edit is also validated against the real form.
  */
-export function mergeBranches(
+export function mergeConditionals(
   given: readonly FieldDefinition[],
   ancestors: readonly Schema[] = [],
 ): Schema {
@@ -79,7 +79,7 @@ export function mergeBranches(
   // A recursive schema has no finite form.
   if (all.some(schema => ancestors.includes(schema))) return {};
   const merge = (parts: FieldDefinition[]) =>
-    mergeBranches(parts, [...ancestors, ...all]);
+    mergeConditionals(parts, [...ancestors, ...all]);
   const always = definitions
     .filter(({ isConditional }) => !isConditional)
     .map(({ schema }) => schema);

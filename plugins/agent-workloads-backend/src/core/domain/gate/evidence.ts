@@ -121,8 +121,8 @@ export function listUpstreamNodes(
   for (const node of Object.values(run.nodes))
     for (const child of node.children ?? [])
       parents.set(child, [...(parents.get(child) ?? []), node.id]);
-  const parentsOf = (id: string) => parents.get(id) ?? [];
-  return findReachable(parentsOf(nodeId), parentsOf);
+  const getParents = (id: string) => parents.get(id) ?? [];
+  return findReachable(getParents(nodeId), getParents);
 }
 
 /** Artifacts of the steps before a gate, sorted by key. */

@@ -64,7 +64,7 @@ export interface CancelActionsEffect {
 /** The effects for a waiting gate, and when to requeue it. */
 export interface GatePlan {
   actions: Array<ResolveGateEffect | StartActionsEffect | CancelActionsEffect>;
-  recheckAt?: Date;
+  requeueAt?: Date;
 }
 
 /** Bounds of the interval at which the controller rechecks the evidence or the verdict. */
@@ -100,7 +100,7 @@ export function planGateActions(
   if (!record)
     return {
       actions: [],
-      recheckAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
+      requeueAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
     };
   if (!gate.trusted) return planForgedGate(observed, run, gate);
   const isSame = check?.kind === 'same';
@@ -115,14 +115,14 @@ export function planGateActions(
   if (outcome?.kind !== 'waiting' || resolution)
     return {
       actions: [],
-      recheckAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
+      requeueAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
     };
   const deadline = getCurrentDeadline(record);
   const late = observed.now >= deadline;
   // The policy input includes the time, so the verdict may change when nothing else does.
   const asksPolicy =
     record.terms.mode !== 'Manual' && outcome.given.length === 0;
-  const recheckTimes =
+  const requeueTimes =
     asksPolicy || verdict?.kind === 'failed' || !isSame
       ? [
           addMilliseconds(
@@ -133,7 +133,7 @@ export function planGateActions(
       : [];
   return {
     actions: planEarlyActions(gate),
-    recheckAt: findEarliestTime([...(late ? [] : [deadline]), ...recheckTimes]),
+    requeueAt: findEarliestTime([...(late ? [] : [deadline]), ...requeueTimes]),
   };
 }
 
@@ -189,7 +189,7 @@ function planEarlyCancellation(
   );
   return {
     actions: hasUnstarted ? [{ type: 'cancelActions', gate: record }] : [],
-    recheckAt: addMilliseconds(observed.now, ACTION_POLL_MS),
+    requeueAt: addMilliseconds(observed.now, ACTION_POLL_MS),
   };
 }
 
@@ -203,7 +203,7 @@ function planApprovedActions(
   const current = findCurrentAction(actionRecords);
   const requeueAfter = (ms: number) => ({
     actions: [],
-    recheckAt: addMilliseconds(observed.now, ms),
+    requeueAt: addMilliseconds(observed.now, ms),
   });
   const pollPlan =
     current &&
@@ -258,7 +258,7 @@ function planApprovedActions(
         approvedAt,
       },
     ],
-    recheckAt: addMilliseconds(observed.now, ACTION_POLL_MS / 4),
+    requeueAt: addMilliseconds(observed.now, ACTION_POLL_MS / 4),
   };
 }
 
@@ -271,7 +271,7 @@ function planForgedGate(
   if (!gate.node) return { actions: [] };
   const { suspendGate } = observed.spec.timeouts;
   const deadline = new Date(computeGateDeadline(gate.node, suspendGate));
-  if (observed.now < deadline) return { actions: [], recheckAt: deadline };
+  if (observed.now < deadline) return { actions: [], requeueAt: deadline };
   const comment =
     'No decision could be believed: the record of the gate was changed';
   const timedOut = { state: 'TimedOut' as const, by: [], comment };

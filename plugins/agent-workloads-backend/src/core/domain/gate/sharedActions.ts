@@ -18,16 +18,16 @@ export function mapSharedActionIndexes(
   own: Proposal,
   other: Proposal,
 ): Map<number, number> {
-  const identityOf = ({ id, use, parameters = {} }: ProposedAction) =>
+  const getIdentity = ({ id, use, parameters = {} }: ProposedAction) =>
     computeDigest([id, use, parameters]);
   const otherIndexes = new Map(
     other.actions.flatMap((action, index) =>
-      action.use === undefined ? [] : [[identityOf(action), index]],
+      action.use === undefined ? [] : [[getIdentity(action), index]],
     ),
   );
   return new Map(
     own.actions.flatMap((action, index) => {
-      const found = action.use && otherIndexes.get(identityOf(action));
+      const found = action.use && otherIndexes.get(getIdentity(action));
       return typeof found === 'number' ? [[index, found]] : [];
     }),
   );

@@ -40,11 +40,11 @@ export function computeGateStatistics(
 /** Statistics grouped by name, the largest group first. */
 export function groupGateStatistics<G extends EndedGate>(
   gates: readonly G[],
-  nameOf: (gate: G) => string,
+  getName: (gate: G) => string,
 ): GateStatistics[] {
   const groups = new Map<string, G[]>();
   for (const gate of gates) {
-    const name = nameOf(gate);
+    const name = getName(gate);
     groups.set(name, [...(groups.get(name) ?? []), gate]);
   }
   return [...groups]

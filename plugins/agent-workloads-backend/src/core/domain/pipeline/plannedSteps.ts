@@ -126,13 +126,13 @@ class Planner {
         this.expand(task, { ...inside, path: `${inside.path}.${task.name}` }),
       ]),
     );
-    const exitsOf = (name: string) => parts.get(name)?.exits ?? [];
+    const getExits = (name: string) => parts.get(name)?.exits ?? [];
     const waitedFor = new Set<string>();
     const entries: string[] = [];
     for (const [{ name }, before] of waits) {
       const part = parts.get(name) ?? EMPTY_EXPANSION;
       before.forEach(other => waitedFor.add(other));
-      connect(before.flatMap(exitsOf), part);
+      connect(before.flatMap(getExits), part);
       if (before.length === 0) entries.push(...part.entries);
     }
     return {
@@ -140,7 +140,7 @@ class Planner {
       entries,
       exits: [...parts.keys()]
         .filter(name => !waitedFor.has(name))
-        .flatMap(exitsOf),
+        .flatMap(getExits),
     };
   }
 

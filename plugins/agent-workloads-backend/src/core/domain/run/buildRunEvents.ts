@@ -30,13 +30,13 @@ export function buildRunEvents(
   run: Run,
   mask: (text: string) => string,
 ): RunEvent[] {
-  const stepOf = createStepFinder(run);
+  const getStep = createStepFinder(run);
   const found = new Map<string, RunEvent>();
   const newestFirst = events
     .map(event => ({
       event,
       at: getLastEventTime(event).toISOString(),
-      step: stepOf(event),
+      step: getStep(event),
     }))
     // Argo also emits events for step groups, which the UI does not show.
     .filter(({ event, step }) => step.nodeId || !getEventNodeId(event))

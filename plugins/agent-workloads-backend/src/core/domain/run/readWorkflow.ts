@@ -152,13 +152,13 @@ function planWorkflowSteps(
   const pipeline = status?.storedWorkflowTemplateSpec ?? own ?? template;
   const local = createLocalResolver(pipeline);
   const stored = status?.storedTemplates ?? {};
-  const templateOf: TaskTemplateResolver = (task: ArgoTask) => {
+  const getTemplate: TaskTemplateResolver = (task: ArgoTask) => {
     const ref = task.templateRef;
     if (!ref) return local(task);
     const scope = ref.clusterScope ? 'cluster' : 'namespaced';
     return stored[`${scope}/${ref.name}/${ref.template}`];
   };
-  return planSteps(pipeline, templateOf);
+  return planSteps(pipeline, getTemplate);
 }
 
 function listLeafNodes(

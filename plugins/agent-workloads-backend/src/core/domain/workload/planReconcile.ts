@@ -58,7 +58,7 @@ export type Effect =
 export interface ReconcilePlan {
   actions: Effect[];
   /** When to requeue if no object changes first. */
-  recheckAt?: Date;
+  requeueAt?: Date;
 }
 
 /** Derives the next effects from the observed state and the new status. Pure: no clock, no I/O. */
@@ -78,7 +78,7 @@ export function planReconcile(
         ...planFinalizerRemoval(observed),
       ],
       ...(observed.retried && {
-        recheckAt: new Date(observed.now.getTime() + 1000),
+        requeueAt: new Date(observed.now.getTime() + 1000),
       }),
     };
   const archive: Effect[] =
@@ -86,8 +86,8 @@ export function planReconcile(
       ? [{ type: 'archive' }]
       : [];
   if (observed.run && observed.stage === 'running') {
-    const { actions, recheckAt } = planActiveRun(observed, observed.run);
-    return { actions: [...archive, ...actions], recheckAt };
+    const { actions, requeueAt } = planActiveRun(observed, observed.run);
+    return { actions: [...archive, ...actions], requeueAt };
   }
   return { actions: observed.stage === 'new' ? planStart(observed) : archive };
 }
@@ -209,7 +209,7 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
   const gatePlans = gates.map(gate => planGateActions(observed, run, gate));
   const remaining = seconds * 1000 - computeExecutionMs(run, observed.now);
   const times = [
-    ...gatePlans.flatMap(({ recheckAt }) => (recheckAt ? [recheckAt] : [])),
+    ...gatePlans.flatMap(({ requeueAt }) => (requeueAt ? [requeueAt] : [])),
     ...(gates.length === 0 && run.startedAt
       ? [new Date(observed.now.getTime() + remaining)]
       : []),
@@ -220,7 +220,7 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
   ];
   return {
     actions: gatePlans.flatMap(({ actions }) => actions),
-    recheckAt: findEarliestTime(times),
+    requeueAt: findEarliestTime(times),
   };
 }
 

@@ -21,15 +21,15 @@ export async function readDatabaseMetrics(
   now: Date,
 ): Promise<DatabaseMetrics[]> {
   const since = new Date(now.getTime() - RECENT_MS).toISOString();
-  const actionsAt = (gates: Knex.QueryBuilder) =>
+  const joinActions = (gates: Knex.QueryBuilder) =>
     gates.join('portal_actions', 'portal_actions.gate', 'portal_gates.gate');
   const [webhooks, waiting, unknown, restores] = await Promise.all(
     [
       db('requests')
         .where('webhook_due', '>', '')
         .whereNotNull('webhook_problem'),
-      actionsAt(selectActiveGates(db)).where({ state: 'waiting' }),
-      actionsAt(db('portal_gates')).where('unknown_since', '>', since),
+      joinActions(selectActiveGates(db)).where({ state: 'waiting' }),
+      joinActions(db('portal_gates')).where('unknown_since', '>', since),
       db('restore_markers').where('restored_at', '>', since),
     ].map(countByCluster),
   );

@@ -14,7 +14,7 @@ import {
 const MAX_WARNINGS = 20;
 const MAX_NAME_LENGTH = 64;
 
-const LITERAL_PARTS = new RegExp(
+const OBJECT_TOKEN = new RegExp(
   `(${COMMENT_OR_STRING_PATTERN.source})(\\s*:(?!=))?|[{}]`,
   'g',
 );
@@ -57,7 +57,7 @@ function findUnknownLiteralFields(rules: readonly RegoRule[]): UnknownField[] {
   const literals: string[][] = [];
   // A field that the policy itself reads belongs to one of its own objects.
   const read = new Set(code.match(/(?<=\.|\[")\w+/g));
-  for (const [token, text, colon] of code.matchAll(LITERAL_PARTS)) {
+  for (const [token, text, colon] of code.matchAll(OBJECT_TOKEN)) {
     if (token === '{') open.push([]);
     else if (token === '}') literals.push(open.pop() ?? []);
     else if (text && colon) open.at(-1)?.push(text.slice(1, -1));

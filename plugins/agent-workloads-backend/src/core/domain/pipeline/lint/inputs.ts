@@ -38,7 +38,7 @@ const hasSource = (artifact: Artifact) =>
   ARTIFACT_SOURCE_FIELDS.some(key => artifact[key] !== undefined);
 
 /** Limit for the inputs of one template that messages name. */
-const MAX_NAMES = 50;
+const MAX_REPORTED_NAMES = 50;
 
 /** Finds inputs without a value, and arguments that no template takes. */
 export function checkInputs(
@@ -179,7 +179,7 @@ function listMissingInputs<T extends { name: string }>(
   const known = new Set(given.map(({ name }) => name));
   const names: string[] = [];
   for (const input of inputs) {
-    if (names.length >= MAX_NAMES) break;
+    if (names.length >= MAX_REPORTED_NAMES) break;
     if (!hasValue(input) && !known.has(input.name)) names.push(input.name);
   }
   return names;
@@ -194,7 +194,7 @@ function checkUnknownArguments(
   if (!target) return [];
   return (['parameters', 'artifacts'] as const).flatMap(kind => {
     const taken = target.inputs?.[kind] ?? [];
-    const names = taken.slice(0, MAX_NAMES).map(({ name }) => name);
+    const names = taken.slice(0, MAX_REPORTED_NAMES).map(({ name }) => name);
     return (call.arguments?.[kind] ?? []).flatMap(({ name }, index) =>
       taken.some(input => input.name === name)
         ? []
