@@ -38,8 +38,8 @@ function start(command = 'false') {
   });
   running.add(child);
   let output = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', text => (output += text));
+  child.stdout.setEncoding('utf8').on('data', text => (output += text));
+  child.stderr.setEncoding('utf8').on('data', text => (output += text));
   const closed = once(child, 'close').then(([code]) => {
     running.delete(child);
     return { code, output };

@@ -3,15 +3,10 @@ import { makeStyles } from '@material-ui/core/styles';
 import Tab from '@material-ui/core/Tab';
 import Tabs from '@material-ui/core/Tabs';
 import { Link } from 'react-router-dom';
-import {
-  isFinalPhase,
-  type WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listArtifacts } from '../files/artifacts';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
-import { useAttempt } from '../shared/hooks/useWorkload';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useText } from '../shared/hooks/useText';
-import { listTabs, type RunTab } from './tabs';
+import type { RunTab } from './tabs';
+import { useTabs } from './useTabs';
 
 const useStyles = makeStyles(theme => ({
   tabs: {
@@ -44,17 +39,9 @@ export const WorkloadTabs = (props: {
   linkOf(tab: RunTab): string;
 }) => {
   const { workload, value, linkOf } = props;
-  const { uid, attempt, phase } = workload;
   const t = useText();
   const classes = useStyles();
-  const nodes = useAttempt(workload, attempt).data?.nodes;
-  const hasArtifacts = useServerQuery(
-    ['has artifacts', uid, attempt],
-    async (api, options) =>
-      (await listArtifacts(api, workload, attempt, options)).length > 0,
-    // A listing costs requests to the S3 bucket, so it waits until it can't change.
-    { enabled: isFinalPhase(phase) },
-  ).data;
+  const tabs = useTabs(workload, value);
   return (
     <Tabs
       value={value}
@@ -66,7 +53,7 @@ export const WorkloadTabs = (props: {
       textColor="inherit"
       aria-label={t('workload.tab.label')}
     >
-      {listTabs(value, workload, { nodes, hasArtifacts }).map(tab => (
+      {tabs.map(tab => (
         <Tab
           key={tab}
           id={tabIds(tab).tab}
