@@ -147,3 +147,12 @@ it('has nothing to apply if all parameters stay as they are', async () => {
   expect(screen.getByText(/“iban” can’t be edited/)).toBeVisible();
   expect(screen.queryByRole('button', { name: 'Apply' })).toBeNull();
 });
+
+it('keeps the line endings of an edited text, also mixed ones', async () => {
+  await open({ script: 'a\r\nb\nc\r\n' }, { script: { type: 'string' } });
+  fireEvent.change(screen.getByLabelText(/script/), {
+    target: { value: 'a\nb\nc\nd\n' },
+  });
+  fireEvent.click(screen.getByRole('button', { name: 'Apply' }));
+  expect(onSave).toHaveBeenCalledWith({ script: 'a\r\nb\nc\r\nd\r\n' });
+});

@@ -13,6 +13,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import validator from '@rjsf/validator-ajv8';
 import { FormField } from '../../form/FormField';
+import { keepLineEndings } from '../../form/keepLineEndings';
 import { NumberField } from './NumberField';
 import { type Parameters, valueText } from './parameters';
 import type { JudgedAction } from './proposal';
@@ -54,16 +55,32 @@ const FIELDS = { NumberField };
 
 const WIDGETS: ComponentProps<typeof Form>['widgets'] = {
   // A field with a single line would join the lines of a text. This one grows.
-  TextareaWidget: ({ label, value, required, options, onChange }) => (
-    <FormField
-      label={label}
-      value={value ?? ''}
-      required={required}
-      multiline
-      minRows={1}
-      onChange={text => onChange(text === '' ? options.emptyValue : text)}
-    />
-  ),
+  TextareaWidget: function Textarea({
+    label,
+    value,
+    required,
+    options,
+    onChange,
+  }) {
+    const before: string = value ?? '';
+    const [ending] = useState(before.includes('\r\n') ? '\r\n' : '\n');
+    return (
+      <FormField
+        label={label}
+        value={before.replace(/\r\n?/g, '\n')}
+        required={required}
+        multiline
+        minRows={1}
+        onChange={text =>
+          onChange(
+            text === ''
+              ? options.emptyValue
+              : keepLineEndings(before, text, ending),
+          )
+        }
+      />
+    );
+  },
 };
 
 const useStyles = makeStyles(theme => ({
