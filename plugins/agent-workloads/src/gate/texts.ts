@@ -215,6 +215,11 @@ export const gateMessages = {
     stuck: 'Enough people approved, but the run can’t continue',
     selection: 'approved with changes: {{selection}}.',
     all: 'approved all actions.',
+    replaces: 'This replaces the approval from {{person}}.',
+    includes_one:
+      'This replaces the approval from {{person}} and includes {{count}} action that they excluded.',
+    includes_other:
+      'This replaces the approval from {{person}} and includes {{count}} actions that they excluded.',
     same: 'Approve to confirm. If you change anything, everyone must approve again.',
     different:
       'Your selection is different. If you approve it, everyone must approve again.',
@@ -371,6 +376,7 @@ export const gateMessages = {
     approve: 'approved',
     reject: 'rejected',
     sendBack: 'sent it back',
+    replaced: 'Replaced',
     withdraw: 'withdrew their approval',
     claim: 'self-assigned this',
     delegate: 'assigned {{assignee}}',

@@ -6,6 +6,8 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EntityLink } from '../../shared/components/EntityLink';
 import { RefText } from '../../shared/components/RefText';
+import { StatusLabel } from '../../shared/components/StatusLabel';
+import { getReplacedApprovals } from './selection';
 import { SelectionDetails } from './SelectionDetails';
 import { Moment } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
@@ -42,6 +44,7 @@ export const DecisionList = (props: {
       </Typography>
     );
   }
+  const replaced = getReplacedApprovals(decisions).map(({ id }) => id);
   return (
     <ul className={classes.list}>
       {decisions.map(
@@ -55,7 +58,12 @@ export const DecisionList = (props: {
             )}{' '}
             <span className={classes.quiet}>
               <Moment at={at} />
-            </span>
+            </span>{' '}
+            {replaced.includes(id) && (
+              <StatusLabel tone="skipped" sentence>
+                {t('gate.decisions.replaced')}
+              </StatusLabel>
+            )}
             {comment && <p className={classes.comment}>{comment}</p>}
             {selection && (
               <SelectionDetails

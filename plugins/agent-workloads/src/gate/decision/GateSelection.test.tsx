@@ -4,7 +4,7 @@ import type {
   GateView,
   Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ADAM, aDossier, aGate, aWorkload } from '../../../dev/examples';
+import { ADAM, aDossier, aGate, aWorkload, RITA } from '../../../dev/examples';
 import { renderPages } from '../../__testUtils__';
 
 const GATE = '/embedded/agent-workloads-demo/competitor-analysis/gate';
@@ -187,6 +187,20 @@ describe('after somebody approved', () => {
     );
     expect(screen.getByText(/everyone must approve again/)).toHaveTextContent(
       'Your selection is different.',
+    );
+  });
+
+  it('marks a replaced approval, and says that what it excluded is included again', async () => {
+    const at = new Date(NOW).toISOString();
+    const later = { id: 'd2', by: RITA, decision: 'approve', at } as const;
+    const decisions = [...(first.decisions ?? []), later];
+    await renderGate({ ...first, given: [RITA], decisions });
+    const banner = await screen.findByText(/approved all actions/);
+    expect(banner).toHaveTextContent(
+      /replaces the approval from .*adam.* and includes 1 action that they excluded/i,
+    );
+    expect(screen.getByText('Replaced').closest('li')).toHaveTextContent(
+      /adam/i,
     );
   });
 

@@ -4,7 +4,9 @@ import type {
   GateView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EntityLink } from '../../shared/components/EntityLink';
+import { RefText } from '../../shared/components/RefText';
 import { formatSelection } from './formatSelection';
+import { getReplacedApprovals } from './selection';
 import { useText } from '../../shared/hooks/useText';
 
 /** What the next approver must know about the approvals so far. Renders nothing if there are none. */
@@ -16,14 +18,30 @@ export const LastApproval = (props: {
 }) => {
   const { gate, last, isDifferent } = props;
   const t = useText();
-  if (!last || gate.given.length === 0) {
+  // The last approver may have withdrawn. Those who still count approved the same selection.
+  const approver = gate.given.at(-1);
+  if (!last || !approver) {
     return null;
   }
   const selection = formatSelection(t, last.selection);
+  const replaced = new Map(
+    getReplacedApprovals(gate.decisions)
+      .filter(({ by }) => !gate.given.includes(by))
+      .map(one => [one.by, one.selection?.excluded ?? []]),
+  );
+  const notes = [...replaced].map(([person, excluded]) => {
+    const count = excluded.filter(
+      id => !last.selection?.excluded?.includes(id),
+    ).length;
+    return count > 0
+      ? t('gate.last.includes', { person, count })
+      : t('gate.last.replaces', { person });
+  });
   return (
     <Alert severity="info">
-      <EntityLink entityRef={last.by} />{' '}
+      <EntityLink entityRef={approver} />{' '}
       {selection ? t('gate.last.selection', { selection }) : t('gate.last.all')}{' '}
+      {notes.length > 0 && <RefText text={`${notes.join(' ')} `} />}
       {t(isDifferent ? 'gate.last.different' : 'gate.last.same')}
     </Alert>
   );

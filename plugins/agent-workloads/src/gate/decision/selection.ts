@@ -13,6 +13,7 @@ import { isEarly, isLeftOut, type JudgedAction } from '../proposal/proposal';
 import { parameterProblem } from '../../form/parameterProblem';
 import type { FieldProblem } from '../../form/fieldProblem';
 import { numberProblem, typedNumber } from '../../form/typedNumber';
+import { isEqual } from '../../shared/isEqual';
 
 /** A decision as the page edits it. */
 export type Draft = {
@@ -32,6 +33,18 @@ export function lastApproval(
   decisions: readonly DecisionView[],
 ): DecisionView | undefined {
   return decisions.filter(({ decision }) => decision === 'approve').at(-1);
+}
+
+/** The approvals that no longer count, because somebody approved another selection after them. */
+export function getReplacedApprovals(
+  decisions: readonly DecisionView[],
+): readonly DecisionView[] {
+  const approvals = decisions.filter(({ decision }) => decision === 'approve');
+  return approvals.filter(({ selection = {} }, index) =>
+    approvals
+      .slice(index)
+      .some(later => !isEqual(later.selection ?? {}, selection)),
+  );
 }
 
 /** True if the approval of this person still stands. */

@@ -461,7 +461,8 @@ it('waits for the policy alone in Policy mode', () => {
 });
 
 it('says what is missing, and who gave', () => {
-  const gate = aGate({ terms: { requiredApprovals: 3 } });
+  const approvers = [GRACE, 'group:default/risk'];
+  const gate = aGate({ terms: { requiredApprovals: 3, approvers } });
   const decisions = [aDecision(gate, { by: GRACE })];
   expect(judgeGate({ ...gate, decisions }, SILENT, IN_TIME)).toEqual({
     kind: 'waiting',

@@ -322,9 +322,12 @@ function listUnmetRequirements(
   if (terms.mode === 'Policy') return [...unanswered, 'the policy’s approval'];
   const count = terms.requiredApprovals - approvals.length;
   const approvers = getCurrentApprovers({ terms, escalation });
-  const who = approvers.length
-    ? ` from ${approvers.join(', ')}`
-    : ' (nobody is named as approver)';
+  const pending = approvers.filter(
+    ref => !approvals.some(({ by }) => by.toLowerCase() === ref.toLowerCase()),
+  );
+  const who = pending.length
+    ? ` from ${pending.join(', ')}`
+    : ` (nobody ${approvers.length ? 'else ' : ''}is named as approver)`;
   return [
     ...unanswered,
     ...(count > 0
