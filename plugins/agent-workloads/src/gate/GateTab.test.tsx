@@ -104,6 +104,15 @@ describe('GateTab', () => {
     ).toHaveLength(2);
   });
 
+  it('lists the launch parameters, without those of a request', async () => {
+    const parameters = { dry_run: 'false', portal_task: 't', request_01: '{}' };
+    const spec = { ...aWorkload(NOW).spec, orchestration: { parameters } };
+    await renderPages(GATE, { workloads: [aWorkload(NOW, { spec })] });
+    await userEvent.click(await screen.findByText('Rules and details'));
+    const heading = await screen.findByText('Launch parameters');
+    expect(heading.nextElementSibling).toHaveTextContent(/^dry_runfalse$/);
+  });
+
   it('calls the confidence completeness if the proposal says so', async () => {
     const { getGate } = RecordedPortal.prototype;
     jest

@@ -1,5 +1,6 @@
 import {
   REQUEST_PARAMETERS,
+  requestInParts,
   type AgentWorkloadSpec,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -13,4 +14,17 @@ export function parametersOf({
 /** True if a client has asked, and no agent has run. */
 export function isRequest(workload: Pick<WorkloadDetail, 'spec'>): boolean {
   return Boolean(parametersOf(workload)?.[REQUEST_PARAMETERS.digest]);
+}
+
+/** The parameters that the run was launched with, without those that only carry a request. */
+export function getLaunchParameters(
+  workload: Pick<WorkloadDetail, 'spec'>,
+): Array<[name: string, value: string]> {
+  const parameters = parametersOf(workload) ?? {};
+  const internal: string[] = Object.values(REQUEST_PARAMETERS);
+  const hasParts = requestInParts(parameters) !== undefined;
+  return Object.entries(parameters).filter(
+    ([name]) =>
+      !internal.includes(name) && !(hasParts && /^request_\d\d$/.test(name)),
+  );
 }

@@ -11,6 +11,7 @@ export const gateMessages = {
   deadline: 'Deadline',
   escalated: 'The first deadline has passed, so more people can decide now.',
   details: 'Rules and details',
+  launchParameters: 'Launch parameters',
   waitingFor: 'Waiting for {{missing}}.',
   and: ' and ',
   reason: {

@@ -16,6 +16,7 @@ import { useTimeWords } from '../../shared/hooks/useTimeWords';
 import { TermsList } from '../decision/TermsList';
 import type { JudgedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
+import { getLaunchParameters } from '../request';
 import { formatStopped } from './formatStopped';
 import { pipelineOf } from './pipelineOf';
 
@@ -59,6 +60,7 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
   const rules = useRules(pipeline);
   const { policy, terms } = gate;
   const { confidence, confidenceBasis = 'confidence' } = dossier ?? {};
+  const parameters = getLaunchParameters(workload);
   return (
     <div className={classes.parts}>
       <TermsList
@@ -78,6 +80,19 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
           {t('gate.evidence.more')}
         </Link>
       </div>
+      {parameters.length > 0 && (
+        <>
+          <h3>{t('gate.launchParameters')}</h3>
+          <Definitions
+            items={parameters.map(([name, value]) => [
+              name,
+              <span style={{ whiteSpace: 'pre-wrap' }}>
+                {value || <i>{t('gate.proposal.empty')}</i>}
+              </span>,
+            ])}
+          />
+        </>
+      )}
       {policy && (
         <>
           <h3>{t('gate.verdict.title')}</h3>
