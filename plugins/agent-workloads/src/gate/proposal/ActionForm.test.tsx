@@ -156,3 +156,10 @@ it('keeps the line endings of an edited text, also mixed ones', async () => {
   fireEvent.click(screen.getByRole('button', { name: 'Apply' }));
   expect(onSave).toHaveBeenCalledWith({ script: 'a\r\nb\nc\r\nd\r\n' });
 });
+
+it('wraps a long proposed value', async () => {
+  await open({ path: '/var/tmp' }, { path: { type: 'string' } });
+  expect(screen.getByText('Proposed: /var/tmp').closest('div')).toHaveStyle({
+    overflowWrap: 'anywhere',
+  });
+});

@@ -45,7 +45,11 @@ const PLAIN: Templates = {
           )}
           {errors}
         </FormControl>
-        {help && <div style={{ whiteSpace: 'pre-wrap' }}>{help}</div>}
+        {help && (
+          <div style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+            {help}
+          </div>
+        )}
       </WrapIfAdditionalTemplate>
     );
   },
