@@ -62,6 +62,8 @@ export const LaunchFields = (
   props: Props & {
     pipeline: PipelineView;
     hasName: boolean;
+    /** The pipeline changed while the form was open, so its defaults are unfolded. */
+    isChanged: boolean;
     /** From the dry run. */
     manifest?: string;
   },
@@ -92,14 +94,16 @@ export const LaunchFields = (
       <div>
         {preset.length + fixed.length > 0 && (
           <Fold
+            key={JSON.stringify(preset)}
             title={t('launch.field.parameters.title')}
             help={
               fixed.length > 0 &&
               t('launch.pipeline.fixed', { names: fixed.join(', ') })
             }
-            isFilled={preset.some(({ name }) =>
-              Object.hasOwn(form.parameters, name),
-            )}
+            isFilled={
+              props.isChanged ||
+              preset.some(({ name }) => Object.hasOwn(form.parameters, name))
+            }
             hasProblem={preset.some(({ name }) => say(`parameters.${name}`))}
           >
             <ParameterFields

@@ -115,6 +115,28 @@ describe('LaunchPage', () => {
     await waitFor(() => expect(launch).toHaveBeenCalled());
   });
 
+  it('holds the launch and shows the new form if the pipeline has changed', async () => {
+    const withLimit = (limit: string) => [
+      aPipeline({
+        parameters: [{ name: 'limit', default: limit, required: false }],
+      }),
+    ];
+    const { api } = await renderPages(VISUAL, { pipelines: withLimit('5') });
+    await userEvent.type(await field(/^Objective/), 'Look');
+    const page = await api.listPipelines();
+    jest
+      .spyOn(api, 'listPipelines')
+      .mockResolvedValue({ ...page, items: withLimit('50') });
+    const launch = jest.spyOn(api, 'launch');
+    await press('Launch');
+    expect(await screen.findByText(/^The pipeline has changed/)).toBeVisible();
+    expect(screen.getByText(/Default: 50/)).toBeVisible();
+    expect(await field(/^Objective/)).toHaveValue('Look');
+    expect(launch).not.toHaveBeenCalled();
+    await press('Launch');
+    await waitFor(() => expect(launch).toHaveBeenCalled());
+  });
+
   it('shows a problem of the dry run at its field, and does not launch', async () => {
     const { api } = await renderPages(
       `${VISUAL}&${LIKE}&name=competitor-analysis`,

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { BackstageUserIdentity } from '@backstage/core-plugin-api';
 import Button from '@material-ui/core/Button';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
@@ -80,7 +81,11 @@ export const LaunchPanel = (props: {
         (each.cluster === schedule.cluster &&
           each.namespace === schedule.namespace)),
   );
-  const pipeline = pipelines.find(each => pipelineKey(each) === chosen);
+  const [changed, setChanged] = useState<PipelineView>();
+  const isChanged = changed !== undefined && pipelineKey(changed) === chosen;
+  const pipeline = isChanged
+    ? changed
+    : pipelines.find(each => pipelineKey(each) === chosen);
   const { userEntityRef: me, ownershipEntityRefs: refs } = user;
   const owners = [...refs.filter(ref => ref !== me), me];
   const start = {
@@ -110,7 +115,8 @@ export const LaunchPanel = (props: {
     ...draft,
     request,
     schedule,
-    hasGates: Boolean(pipeline?.gates.length),
+    pipeline,
+    onPipelineChanged: setChanged,
     onHeld: tries.refuse,
     onLaunched: draft.forget,
   });
@@ -172,6 +178,7 @@ export const LaunchPanel = (props: {
           key={chosen}
           pipeline={{ ...pipeline, terms }}
           hasName={!schedule}
+          isChanged={isChanged}
           manifest={dryRun?.manifest}
         />
       ) : (
@@ -196,6 +203,9 @@ export const LaunchPanel = (props: {
           form={repeat}
           onChange={next => draft.change({ repeat: next })}
         />
+      )}
+      {isChanged && launch.data === 'changed' && (
+        <Alert severity="warning">{t('launch.pipeline.changed')}</Alert>
       )}
       <LaunchNotices
         problems={dryRun ? placed.others : pipeline?.problems ?? []}

@@ -21,6 +21,8 @@ export const launchMessages = {
     choose: 'Choose a pipeline.',
     failed: 'Couldn’t load pipelines',
     gone: 'The pipeline “{{name}}” no longer exists. Choose another one. Your input is kept.',
+    changed:
+      'The pipeline has changed since you opened this form. Check the parameters, then try again. Your input is kept.',
     empty: 'No pipelines available',
     emptyText:
       'Create one with the “New pipeline” template, or label a WorkflowTemplate agent-workloads.io/pipeline="true". If pipelines exist, check on the Setup page that you have the agentworkload.environment.read permission.',

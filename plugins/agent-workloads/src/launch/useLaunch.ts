@@ -4,6 +4,7 @@ import type {
   AgentWorkloadsApi,
   LaunchPreview,
   LaunchRequest,
+  PipelineView,
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type TimingForm, timingOf } from '../schedules/timingForm';
@@ -15,6 +16,7 @@ import {
 } from '../shared/hooks/useServerQuery';
 import { useSettled } from '../shared/hooks/useSettled';
 import { useText } from '../shared/hooks/useText';
+import { isEqual } from '../shared/isEqual';
 import { formatOverruled } from './formatOverruled';
 
 const getPipelineKey = (request: LaunchRequest): string =>
@@ -22,12 +24,14 @@ const getPipelineKey = (request: LaunchRequest): string =>
 
 /**
  * Dry-runs a valid form whenever typing pauses. `launch` runs it once more, and holds the launch if that finds a problem,
- * or a warning that was not on the page yet. Otherwise it launches the workload, or saves its schedule, and opens that.
+ * or a warning that was not on the page yet. It also holds it if the pipeline's parameters have changed. Otherwise it
+ * launches the workload, or saves its schedule, and opens that.
  */
 export function useLaunch(options: {
   /** Undefined while the form is invalid. */
   request?: LaunchRequest;
-  hasGates: boolean;
+  /** As the form shows it. */
+  pipeline?: PipelineView;
   /** Undefined if the workload is launched once. */
   repeat?: TimingForm;
   /** The schedule whose workload is edited. */
@@ -35,12 +39,13 @@ export function useLaunch(options: {
   /** Changes with every input. */
   idempotencyKey: string;
   onHeld(): void;
+  onPipelineChanged(pipeline: PipelineView): void;
   onLaunched(): void;
 }): {
   dryRun?: LaunchPreview;
-  launch: ServerMutation<'launched' | 'held', LaunchRequest>;
+  launch: ServerMutation<'launched' | 'held' | 'changed', LaunchRequest>;
 } {
-  const { request, hasGates, repeat, schedule, idempotencyKey } = options;
+  const { request, pipeline, repeat, schedule, idempotencyKey } = options;
   const t = useText();
   const links = useLinks();
   const navigate = useNavigate();
@@ -58,7 +63,7 @@ export function useLaunch(options: {
       repeat ? { ...checked, name: undefined } : checked,
       { signal, idempotencyKey },
     );
-    const overruled = hasGates
+    const overruled = pipeline?.gates.length
       ? formatOverruled(t, checked, preview.terms)
       : [];
     const result = {
@@ -71,7 +76,7 @@ export function useLaunch(options: {
   const isSettled = useSettled(idempotencyKey) === idempotencyKey;
   // A failure needs no message here: the launch repeats the dry run, and reports it.
   useServerQuery(
-    ['preview', request, idempotencyKey],
+    ['preview', request, pipeline?.parameters, idempotencyKey],
     async (api, { signal }) => request && check(api, request, signal),
     { enabled: request !== undefined && isSettled },
   );
@@ -87,6 +92,16 @@ export function useLaunch(options: {
     return links.schedule(await api.createSchedule({ launch, timing }, once));
   };
   const launch = useServerMutation(async (api, input: LaunchRequest) => {
+    const { items } = await api.listPipelines();
+    // If the pipeline is gone, the dry run says so.
+    const latest = items.find(
+      each => pipelineKey(each) === getPipelineKey(input),
+    );
+    if (latest && !isEqual(latest.parameters, pipeline?.parameters)) {
+      options.onPipelineChanged(latest);
+      options.onHeld();
+      return 'changed' as const;
+    }
     const seen = dryRun?.warnings ?? [];
     const { problems, warnings } = await check(api, input);
     if (problems.length > 0 || warnings.some(text => !seen.includes(text))) {
