@@ -54,12 +54,14 @@ const PAGES = {
 export const AgentWorkloadsRouter = () => {
   const { pathname, search } = useLocation();
   useTidyInbox(runPathOf(pathname));
-  const isList = useParams()['*'] === '';
+  const path = useParams()['*'];
+  const name = path === '' ? 'workloads' : path;
+  const isList = name === 'workloads' || name === 'approvals';
   // The page of a run leads back to the list with its filters.
-  const listSearch = useLastValue(isList ? search : undefined);
+  const list = useLastValue(isList ? { name, search } : undefined);
   return (
     <Routes>
-      <Route element={<Outlet context={listSearch} />}>
+      <Route element={<Outlet context={list} />}>
         <Route path="/" element={<WorkloadsPage />} />
         {Object.entries(PAGES).map(([path, element]) => (
           <Route key={path} path={path} element={element} />

@@ -65,7 +65,7 @@ type Props = {
   record: WorkloadDetail | undefined;
   /** The attempt that the page shows. */
   attempt: AttemptSummary;
-  back: string;
+  back: { to: string; words: string };
   onAttempt(attempt: number): void;
   onChanged(): void;
 };
@@ -81,10 +81,10 @@ export const WorkloadHeader = (props: Props) => {
     <header>
       <div className={classes.top}>
         <Link
-          to={back}
+          to={back.to}
           className={classes.back}
-          aria-label={t('workload.back')}
-          title={t('workload.back')}
+          aria-label={back.words}
+          title={back.words}
         >
           <ChevronLeftIcon />
         </Link>

@@ -54,15 +54,28 @@ describe('WorkloadPage', () => {
     });
     await userEvent.click(run as HTMLElement);
     await userEvent.click(await screen.findByRole('tab', { name: 'Details' }));
-    await userEvent.click(screen.getByRole('link', { name: 'Workloads' }));
+    await userEvent.click(
+      screen.getByRole('link', { name: 'Back to workloads' }),
+    );
     expect(await screen.findByDisplayValue('shoes')).toBeVisible();
     expect(api.queries.at(-1)).toMatchObject({ q: 'shoes', cursor: '1' });
+  });
+
+  it('leads back to the approvals with their filters', async () => {
+    await renderPages('/approvals?q=prices');
+    const [run] = await screen.findAllByRole('link', {
+      name: /^Compare the prices/,
+    });
+    await userEvent.click(run as HTMLElement);
+    expect(
+      await screen.findByRole('link', { name: 'Back to approvals' }),
+    ).toHaveAttribute('href', '/agent-workloads/approvals?q=prices');
   });
 
   it('leads to the whole list if the user came from elsewhere', async () => {
     await renderPages(`${RUN}/competitor-analysis?attempt=1`);
     expect(
-      await screen.findByRole('link', { name: 'Workloads' }),
+      await screen.findByRole('link', { name: 'Back to workloads' }),
     ).toHaveAttribute('href', '/agent-workloads');
   });
 

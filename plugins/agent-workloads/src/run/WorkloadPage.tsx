@@ -31,15 +31,22 @@ import { toHeadline } from './headline';
 import { getDefaultTab, parseTab, type RunTab } from './tabs';
 import { shownState } from '../shared/theme/tone';
 
+/** A list as the user left it. */
+type LastList = { name: 'workloads' | 'approvals'; search: string };
+
 /** The page of one workload. */
 export const WorkloadPage = () => {
   const t = useText();
   const links = useLinks();
   const ref = useWorkloadRef();
   const query = useWorkload(ref);
-  // Undefined if the user has not come from the list.
-  const listSearch = useOutletContext<string | undefined>() ?? '';
-  const list = `${links.workloads()}${listSearch}`;
+  // Undefined if the user has not come from a list.
+  const last = useOutletContext<LastList | undefined>();
+  const { name = 'workloads', search = '' } = last ?? {};
+  const list = {
+    to: `${links[name]()}${search}`,
+    words: t(`workload.back.${name}`),
+  };
   return (
     <PageContent>
       <Await
@@ -51,7 +58,7 @@ export const WorkloadPage = () => {
           title: t(ref.uid ? 'workload.goneRun' : 'workload.gone', {
             name: ref.name,
           }),
-          list: { to: list, words: t('launch.back') },
+          list,
         }}
       >
         {workload => (
@@ -64,8 +71,8 @@ export const WorkloadPage = () => {
 
 function Loaded(props: {
   workload: WorkloadDetail;
-  /** The URL of the list as the user left it. */
-  list: string;
+  /** The link to the list as the user left it. */
+  list: { to: string; words: string };
   onChanged(): void;
 }) {
   const { workload, list, onChanged } = props;

@@ -1,5 +1,5 @@
 export const workloadMessages = {
-  back: 'Workloads',
+  back: { workloads: 'Back to workloads', approvals: 'Back to approvals' },
   showAll: 'Show all',
   failed: 'Couldn’t load this workload',
   gone: 'There is no workload “{{name}}” here',
