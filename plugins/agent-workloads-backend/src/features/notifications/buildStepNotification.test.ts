@@ -90,7 +90,7 @@ it('sends the notification of a step to the owner, as plain text', async () => {
   await receives('linus');
   const [message] = await messagesOf('linus');
   expect(message?.payload).toMatchObject({
-    title: 'competitors: 2 prices ‹b›changed‹/b›',
+    title: 'Compare the prices of two shops: 2 prices ‹b›changed‹/b›',
     description: expect.stringMatching(
       /^Lamp: 49 EUR · Desk: see https:\u2060\/\/shop\u2060\.test · Sent by the workload competitors in demo,/,
     ),

@@ -2,6 +2,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import { RESULT_ARTIFACT } from '../../core/domain/contract/result';
 import { findReachable } from '../../core/domain/findReachable';
 import type { RunArtifact } from '../../core/domain/run/RunArtifact';
+import { truncate } from '../../core/domain/text';
 import type { StepReport } from '../../core/domain/workload/findResultProblems';
 import type { AttemptRecord } from '../../core/storage/history/History';
 import {
@@ -10,6 +11,9 @@ import {
   TOPICS,
   type NotificationDraft,
 } from './gateNotifications';
+
+/** Leaves room for the step's own title, which can have 200 of Backstage's 255 characters. */
+const MAX_WORKLOAD_TITLE_LENGTH = 50;
 
 /** Ids of the steps that wait for an approved gate. `gates` must have valid seals. */
 export function findStepsAfterApproval(
@@ -39,7 +43,7 @@ export function listNotifiableResults(
   );
 }
 
-/** The notification in a step's `result.json`. The workload's name comes first, so that it can't pose as another sender. */
+/** The notification in a step's `result.json`. The workload's title comes first, so that a step can't pose as another sender. */
 export function buildStepNotification(
   run: AttemptRecord,
   { nodeId, result: { notification } }: StepReport,
@@ -58,7 +62,10 @@ export function buildStepNotification(
     payload: () => ({
       link: buildWorkloadLink(run, '', { attempt: `${run.attempt}` }),
       topic: TOPICS.runMessage,
-      title: `${run.name}: ${title}`,
+      title: `${truncate(
+        run.spec.objective,
+        MAX_WORKLOAD_TITLE_LENGTH,
+      )}: ${title}`,
       // Backstage's page and e-mails drop line breaks, so a list needs a visible separator.
       description: [...text.split(/[\r\n]/), source]
         .filter(line => line.trim() !== '')
