@@ -12,9 +12,9 @@ import { EntityLink } from '../shared/components/EntityLink';
 import { GateChip, type WaitingGate } from '../list/GateChip';
 import { ListRow, useListStyles } from '../list/ListRow';
 import { draftName, readDraft } from '../gate/decision/keptDrafts';
-import { valueText } from '../gate/proposal/parameters';
 import { formatActions } from './formatActions';
 import { formatReasons } from './formatReasons';
+import { formatValue } from './formatValue';
 import { keptText } from '../shared/keptTexts';
 import { useMe } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
@@ -135,7 +135,7 @@ export const ApprovalRow = (props: {
               <Fragment key={name}>
                 {' · '}
                 <span className={quiet}>{name}</span>{' '}
-                <bdi>{valueText(value)}</bdi>
+                <bdi>{formatValue(value)}</bdi>
               </Fragment>
             ))}
           </div>
