@@ -54,8 +54,8 @@ const PAGES = {
 export const AgentWorkloadsRouter = () => {
   const { pathname, search } = useLocation();
   useTidyInbox(runPathOf(pathname));
-  const path = useParams()['*'];
-  const name = path === '' ? 'workloads' : path;
+  const segment = useParams()['*'];
+  const name = segment === '' ? 'workloads' : segment;
   const isList = name === 'workloads' || name === 'approvals';
   // The page of a run leads back to the list with its filters.
   const list = useLastValue(isList ? { name, search } : undefined);
