@@ -124,10 +124,10 @@ function describeLimits(
   ).length;
   return [
     notFollowed > 0 &&
-      `The crawl stopped at max_pages (${maxPages}) with ${count(
+      `The crawl stopped at Max pages (${maxPages}) with ${count(
         notFollowed,
         'link',
-      )} left. Raise the limit, or switch follow_links off to read only the target URLs.`,
+      )} left. Raise the limit, or set Follow links to No to read only the target URLs.`,
     cut > 0 &&
       `Only the start of ${count(
         cut,

@@ -12,7 +12,7 @@ it('names each reason once, and the parameters that kept it from seeing more', (
   expect(text.split('\n')).toEqual([
     'The page shows no price: 2 pages of a.example/ (start page, all/boots).',
     'The site answered 404: 1 page of a.example/ (gone).',
-    expect.stringContaining('stopped at max_pages (12) with 48 links left'),
+    expect.stringContaining('stopped at Max pages (12) with 48 links left'),
     'No screenshots were wanted, because max_captures is 0.',
   ]);
 });
