@@ -98,6 +98,19 @@ const lasting = (answer: unknown) =>
     return value === 'StepRetried' ? 'Running' : value;
   });
 
+/** Why a user can't decide: the wording of released versions, and today's. */
+const REWORDED_REASONS: Array<[string, string]> = [
+  [' may decide.', ' can approve.'],
+  [
+    'You have already decided at this gate.',
+    "You've already submitted your decision.",
+  ],
+  [
+    'You requested this run. Another person must decide.',
+    "You can't approve your own request.",
+  ],
+];
+
 /** What an update changes on purpose: its new policy approves no gate that waits, and the embedded cluster installs the new example pipeline. */
 const updated = (answer: unknown) =>
   JSON.parse(JSON.stringify(answer ?? null), (_, value) => {
@@ -107,6 +120,12 @@ const updated = (answer: unknown) =>
         ...value,
         policy: { ...value.policy, verdict: 'review', reasons },
       };
+    }
+    if (value?.mayDecide === false) {
+      const [before, now] =
+        REWORDED_REASONS.find(([old]) => value.reason?.includes(old)) ?? [];
+      if (before)
+        return { ...value, reason: value.reason.replace(before, now) };
     }
     return value?.name === 'visual-analysis-template' && value.gates
       ? { name: value.name, namespace: value.namespace, gates: value.gates }
