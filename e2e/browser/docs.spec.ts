@@ -6,10 +6,10 @@ test('the portal shows its documents and its API', async ({ rita }) => {
   await rita.getByRole('link', { name: 'Docs', exact: true }).click();
   await rita
     .getByRole('article')
-    .getByRole('link', { name: 'Life of a workload' })
+    .getByRole('link', { name: 'Workload lifecycle' })
     .click();
   await expect(
-    rita.getByRole('heading', { name: 'Life of a workload' }),
+    rita.getByRole('heading', { name: 'Workload lifecycle' }),
   ).toBeVisible();
   await expect(
     rita.locator('figure').getByText('Suspended').first(),
