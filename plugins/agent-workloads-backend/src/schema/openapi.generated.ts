@@ -4378,7 +4378,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The users and groups who can decide now. Absent if only the policy decides."
+            "description": "The users and groups whose decision is still needed. Absent if only the policy decides."
           },
           "actions": {
             "type": "integer",

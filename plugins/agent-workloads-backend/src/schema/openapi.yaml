@@ -942,7 +942,7 @@ components:
         name: { type: string }
         deadline: { type: string, format: date-time }
         waitingForMe: { type: boolean }
-        approvers: { type: array, items: { type: string }, description: 'The users and groups who can decide now. Absent if only the policy decides.' }
+        approvers: { type: array, items: { type: string }, description: 'The users and groups whose decision is still needed. Absent if only the policy decides.' }
         actions: { type: integer, description: How many actions it asks for. Absent until the policy has judged them. }
     WorkloadPage:
       type: object

@@ -1275,7 +1275,7 @@ export interface components {
             /** Format: date-time */
             deadline: string;
             waitingForMe: boolean;
-            /** @description The users and groups who can decide now. Absent if only the policy decides. */
+            /** @description The users and groups whose decision is still needed. Absent if only the policy decides. */
             approvers?: string[];
             /** @description How many actions it asks for. Absent until the policy has judged them. */
             actions?: number;

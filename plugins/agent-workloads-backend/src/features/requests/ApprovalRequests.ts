@@ -283,9 +283,9 @@ export class ApprovalRequests {
         }),
         approval: {
           mode: request.mode ?? 'Manual',
-          approvers: request.approvers?.map(normalizeEntityRef),
+          approvers: toUniqueRefs(request.approvers),
           requiredApprovals: request.requiredApprovals ?? undefined,
-          mustInclude: request.mustInclude?.map(normalizeEntityRef),
+          mustInclude: toUniqueRefs(request.mustInclude),
         },
         timeouts: {
           suspendGate:
@@ -397,4 +397,9 @@ function normalizeEntityRef(ref: string): string {
       )} names no user or group. Write e.g. user:default/adam or group:default/platform`,
     );
   }
+}
+
+/** Clients often join several lists of approvers, and the CRD refuses duplicates. */
+function toUniqueRefs(refs?: readonly string[] | null): string[] | undefined {
+  return refs ? [...new Set(refs.map(normalizeEntityRef))] : undefined;
 }

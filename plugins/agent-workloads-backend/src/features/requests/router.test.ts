@@ -412,6 +412,12 @@ it('returns metadata, and keeps it out of the workload', async () => {
   );
 });
 
+it('takes an approver who is named twice as one', async () => {
+  const approvers = ['user:default/grace', 'user:default/grace'];
+  const { spec } = await workloadOf((await ask({ approvers })).body.id);
+  expect(spec.approval?.approvers).toEqual(['user:default/grace']);
+});
+
 it('gives the warnings of the dry run', async () => {
   const given = { approvers: ['user:default/grace', 'user:default/lnus'] };
   const { warnings } = (await ask(given).query({ dryRun: true })).body;

@@ -6,11 +6,9 @@ import {
   type WorkloadGate,
   type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getCurrentApprovers,
-  getCurrentDeadline,
-} from '../../domain/gate/deadlines';
+import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { isDoneBefore } from '../../domain/gate/doneBefore';
+import { listPendingApprovers } from '../../domain/gate/evaluateGate';
 import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/run/blockedStep';
 import { computeStanding } from '../../domain/workload/standing';
@@ -137,7 +135,7 @@ function summarizeWaitingGates(
     waitingForMe: isDecidable(open),
     ...(open.trusted &&
       open.trusted.terms.mode !== 'Policy' && {
-        approvers: getCurrentApprovers(open.trusted),
+        approvers: listPendingApprovers(open.trusted),
       }),
     ...countProposedActions(open.gate),
   }));

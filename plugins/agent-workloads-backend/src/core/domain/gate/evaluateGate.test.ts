@@ -3,6 +3,7 @@ import { aDecision, aGate } from '../../../testUtils';
 import {
   acceptsDecisions,
   evaluateGate as judge,
+  listPendingApprovers,
   type GateWithEvidence,
   type PolicyEvaluationResult,
 } from './evaluateGate';
@@ -464,6 +465,9 @@ it('says what is missing, and who gave', () => {
   const approvers = [GRACE, 'group:default/risk'];
   const gate = aGate({ terms: { requiredApprovals: 3, approvers } });
   const decisions = [aDecision(gate, { by: GRACE })];
+  expect(listPendingApprovers({ ...gate, decisions })).toEqual([
+    'group:default/risk',
+  ]);
   expect(judgeGate({ ...gate, decisions }, SILENT, IN_TIME)).toEqual({
     kind: 'waiting',
     given: [GRACE],

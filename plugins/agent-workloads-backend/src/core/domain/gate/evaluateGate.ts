@@ -228,6 +228,21 @@ export function getEffectiveVotes(gate: GateWithDecisions): EffectiveVotes {
   return { veto, approvals: [...byPerson.values()].reverse() };
 }
 
+/** The current approvers, without the users whose approval already counts. */
+export function listPendingApprovers(gate: WorkloadGate): string[] {
+  const votes = getEffectiveVotes({ ...gate, decisions: gate.decisions ?? [] });
+  return withoutVoters(getCurrentApprovers(gate), votes.approvals);
+}
+
+function withoutVoters(
+  refs: readonly string[],
+  votes: readonly GateDecision[],
+): string[] {
+  return refs.filter(
+    ref => !votes.some(({ by }) => by.toLowerCase() === ref.toLowerCase()),
+  );
+}
+
 function isWithdrawn(all: readonly GateDecision[], vote: GateDecision) {
   return all
     .slice(all.indexOf(vote))
@@ -322,9 +337,7 @@ function listUnmetRequirements(
   if (terms.mode === 'Policy') return [...unanswered, 'the policy’s approval'];
   const count = terms.requiredApprovals - approvals.length;
   const approvers = getCurrentApprovers({ terms, escalation });
-  const pending = approvers.filter(
-    ref => !approvals.some(({ by }) => by.toLowerCase() === ref.toLowerCase()),
-  );
+  const pending = withoutVoters(approvers, approvals);
   const who = pending.length
     ? ` from ${pending.join(', ')}`
     : ` (nobody ${approvers.length ? 'else ' : ''}is named as approver)`;
