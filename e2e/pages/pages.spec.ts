@@ -121,6 +121,7 @@ async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
     // Readers would take a warning in a screenshot for a fault of the product.
     await expect(page.locator(WARNINGS)).toHaveCount(0);
     await page.setViewportSize({ width: 1440, height: 960 });
+    await page.evaluate(() => window.scrollTo(0, 0));
     await settle(page);
     await page.screenshot({
       path: join(DOCS_IMAGES, shown.inDocs),

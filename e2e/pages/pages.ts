@@ -73,7 +73,7 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: '/catalog/default/component/visual-analysis/agent-workloads',
     empty: true,
-    says: /No agent workload/,
+    says: /No workloads have run/,
   },
   {
     name: 'approvals-empty',

@@ -16,7 +16,8 @@ export const useListStyles = makeStyles(theme => ({
     '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
   },
   text: { flex: '1 1 240px', minWidth: 0, overflowWrap: 'anywhere' },
-  title: { fontWeight: 600 },
+  // Touch targets need 24 pixels, and the line below can have a link too.
+  title: { display: 'block', lineHeight: '24px', fontWeight: 600 },
   quiet: { color: theme.palette.text.secondary },
 }));
 
