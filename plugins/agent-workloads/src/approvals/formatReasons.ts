@@ -9,8 +9,13 @@ export function formatReasons(t: Text, dossier: GateDossier): string {
   const actions = judgedActions(dossier);
   const { sentence, objections } = explainGate(t, gate, actions);
   const context = { state: gate.state, mode: gate.terms.mode };
-  const ofActions = actions.flatMap(
-    action => getActionReason(t, context, action)?.message ?? [],
+  // The gate's own sentence already says that the confidence is low.
+  const isLow = gate.policy?.reasons.some(
+    ({ code }) => code === 'confidence-low',
   );
+  const ofActions = actions
+    .flatMap(action => getActionReason(t, context, action) ?? [])
+    .filter(({ code }) => !(isLow && code === 'action-confidence-low'))
+    .map(({ message }) => message);
   return [...new Set([sentence, ...objections, ...ofActions])].join(' ');
 }
