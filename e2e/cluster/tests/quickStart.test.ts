@@ -30,6 +30,8 @@ function start(command = 'false') {
     detached: true,
     env: {
       ...process.env,
+      // Vitest sets it, and the frontend can't be built with that value.
+      NODE_ENV: undefined,
       KUBECONFIG: adminKubeconfig(),
       AGENT_WORKLOADS_DATA_DIR: dataDir,
       AGENT_WORKLOADS_PORT_BASE: String(PORT_BASE),
