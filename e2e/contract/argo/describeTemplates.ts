@@ -158,9 +158,9 @@ export function describeTemplates(argo: () => ArgoCluster): void {
       return argo().untilEnded(workflowName);
     };
     const first = await run(name);
-    // Argo validates only Workflows without a phase. One that its throttler briefly held as Pending ends with Error instead.
-    const done =
-      first.status?.phase === 'Error' ? await run(`${name}-again`) : first;
+    // Argo validates only Workflows without a phase. One that its throttler briefly held as Pending fails later instead.
+    const wasValidated = first.status?.message?.startsWith('invalid spec');
+    const done = wasValidated ? first : await run(`${name}-again`);
     expect(done.status?.phase).toBe('Failed');
     expect(done.status?.message).toBe(message);
     expect(treeOf(done)).toEqual([]);
