@@ -239,7 +239,7 @@ describe('the whole pipeline on the sample shops', () => {
     const proposal = JSON.parse(await read('few-dom', 'proposal.json'));
     expect(proposal.actions).toEqual([]);
     expect(proposal.summary).toMatch(
-      /^The page shows no price: 1 page of .*, 1 page of .*\n.* max_pages \(2\).*\n.* because max_captures is 0\.$/,
+      /^The page shows no price: 1 page of .*, 1 page of .*\n.* Max pages \(2\).*\n.* because max_captures is 0\.$/,
     );
     const report = await read('few-synthesis', 'report.md');
     expect(report).toMatch(/^# Nothing found: few\n/);
