@@ -44,6 +44,8 @@ export const ANNOTATIONS = {
   endsAtGate: `${GROUP}/ends-at-gate`,
   /** On a WorkflowTemplate: comma-separated names of more parameters that people may set. */
   userParameters: `${GROUP}/user-parameters`,
+  /** On a WorkflowTemplate: the parameter that holds the ref of the component that a run works on. Its owner must approve. */
+  targetParameter: `${GROUP}/target-parameter`,
   /** On a WorkflowTemplate, JSON: types of parameters, e.g. `{"max_pages":"integer"}`. See `PipelineParameter.type`. */
   parameterTypes: `${GROUP}/parameter-types`,
   /** On a WorkflowTemplate or an environment's ConfigMap: a title for people. */
@@ -90,6 +92,8 @@ export const LABELS = {
   environment: `${GROUP}/environment`,
   /** On an AgentWorkload: name of the schedule that launched it. */
   schedule: `${GROUP}/schedule`,
+  /** On an AgentWorkload: ID of the batch that launched it. */
+  batch: `${GROUP}/batch`,
   /** On a Workflow: uid of its AgentWorkload. */
   workloadUid: `${GROUP}/workload-uid`,
   /** On a Workflow: name of its AgentWorkload. */

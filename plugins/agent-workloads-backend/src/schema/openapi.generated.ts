@@ -1261,6 +1261,16 @@ export const spec = {
             }
           },
           {
+            "name": "target",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Only runs that work on the catalog entity with this ref.",
+            "schema": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          {
             "name": "createdSince",
             "in": "query",
             "allowReserved": true,
@@ -3229,6 +3239,166 @@ export const spec = {
           }
         }
       }
+    },
+    "/batches": {
+      "get": {
+        "operationId": "listBatches",
+        "description": "The batches that the caller created, newest first.",
+        "parameters": [
+          {
+            "name": "cursor",
+            "in": "query",
+            "allowReserved": true,
+            "schema": {
+              "type": "string",
+              "maxLength": 1024
+            }
+          },
+          {
+            "name": "limit",
+            "in": "query",
+            "allowReserved": true,
+            "schema": {
+              "type": "integer",
+              "minimum": 1,
+              "maximum": 100,
+              "default": 25
+            }
+          }
+        ],
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/BatchPage"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      },
+      "post": {
+        "operationId": "createBatch",
+        "description": "Launches one workload for each target. The same user and Idempotency-Key is the same batch.",
+        "parameters": [
+          {
+            "name": "Idempotency-Key",
+            "in": "header",
+            "schema": {
+              "type": "string",
+              "minLength": 8,
+              "maxLength": 128
+            }
+          }
+        ],
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "$ref": "#/components/schemas/BatchRequest"
+              }
+            }
+          }
+        },
+        "responses": {
+          "201": {
+            "description": "The batch",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Batch"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/batches/{id}": {
+      "parameters": [
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        }
+      ],
+      "get": {
+        "operationId": "getBatch",
+        "description": "The batch's creator sees every target. Others see the targets whose workloads they may read.",
+        "responses": {
+          "200": {
+            "description": "The batch",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Batch"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/batches/{id}/{action}": {
+      "parameters": [
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "action",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "enum": [
+              "launch",
+              "retry",
+              "stop"
+            ]
+          }
+        }
+      ],
+      "post": {
+        "operationId": "controlBatch",
+        "description": "launch: launches the targets that are NotLaunched. retry: runs Failed targets again, and launches Refused ones. stop: stops the targets that are Queued, Running or Waiting. Repeating a call is safe. If it fails for one target, that target's message says why.",
+        "responses": {
+          "200": {
+            "description": "The batch",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Batch"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
     }
   },
   "components": {
@@ -4058,6 +4228,10 @@ export const spec = {
             },
             "description": "Refs of the components it works for."
           },
+          "targetParameter": {
+            "type": "string",
+            "description": "The parameter that holds the ref of a component, if the pipeline works on one. The owner of that component must approve."
+          },
           "launchable": {
             "type": "boolean",
             "description": "True when the catalog shows it as a software template."
@@ -4218,6 +4392,14 @@ export const spec = {
           "requester": {
             "type": "string",
             "description": "Absent when unknown or when its seal does not hold."
+          },
+          "target": {
+            "type": "string",
+            "description": "Ref of the catalog entity that the run works on."
+          },
+          "batch": {
+            "type": "string",
+            "description": "ID of the batch that launched it."
           },
           "pipeline": {
             "type": "object",
@@ -5818,6 +6000,10 @@ export const spec = {
                 "ok": {
                   "type": "boolean"
                 },
+                "url": {
+                  "type": "string",
+                  "description": "An http or https link to what the action created, such as a pull request."
+                },
                 "recorded": {
                   "type": "boolean",
                   "description": "The step has only written the action down, and changed nothing."
@@ -7010,6 +7196,168 @@ export const spec = {
                 "maximum": 604800
               }
             }
+          }
+        }
+      },
+      "BatchRequest": {
+        "type": "object",
+        "additionalProperties": false,
+        "required": [
+          "launch",
+          "targets"
+        ],
+        "properties": {
+          "launch": {
+            "allOf": [
+              {
+                "$ref": "#/components/schemas/LaunchRequest"
+              }
+            ],
+            "description": "What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline."
+          },
+          "targets": {
+            "type": "array",
+            "minItems": 1,
+            "maxItems": 200,
+            "description": "Entity refs.",
+            "items": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          "tryFirst": {
+            "type": "boolean",
+            "description": "Launches only the first target. The action `launch` launches the rest."
+          }
+        }
+      },
+      "BatchSummary": {
+        "type": "object",
+        "required": [
+          "id",
+          "objective",
+          "createdBy",
+          "createdAt",
+          "targetCount"
+        ],
+        "properties": {
+          "id": {
+            "type": "string"
+          },
+          "objective": {
+            "type": "string",
+            "description": "Its first 200 characters at most."
+          },
+          "createdBy": {
+            "type": "string"
+          },
+          "createdAt": {
+            "type": "string",
+            "format": "date-time"
+          },
+          "targetCount": {
+            "type": "integer"
+          }
+        }
+      },
+      "BatchPage": {
+        "type": "object",
+        "required": [
+          "items"
+        ],
+        "properties": {
+          "items": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/BatchSummary"
+            }
+          },
+          "nextCursor": {
+            "type": "string",
+            "description": "Absent on the last page."
+          }
+        }
+      },
+      "Batch": {
+        "allOf": [
+          {
+            "$ref": "#/components/schemas/BatchSummary"
+          },
+          {
+            "type": "object",
+            "required": [
+              "launch",
+              "targets",
+              "canControl"
+            ],
+            "properties": {
+              "launch": {
+                "$ref": "#/components/schemas/LaunchRequest"
+              },
+              "targets": {
+                "type": "array",
+                "items": {
+                  "$ref": "#/components/schemas/BatchTarget"
+                }
+              },
+              "canControl": {
+                "type": "boolean",
+                "description": "True if the caller can launch, retry and stop its targets."
+              }
+            }
+          }
+        ]
+      },
+      "BatchTarget": {
+        "type": "object",
+        "required": [
+          "entityRef",
+          "state"
+        ],
+        "properties": {
+          "entityRef": {
+            "type": "string"
+          },
+          "state": {
+            "type": "string",
+            "description": "Refused: the launch was refused. Unknown: its workload can't be read now.",
+            "enum": [
+              "NotLaunched",
+              "Refused",
+              "Queued",
+              "Running",
+              "Waiting",
+              "NothingToChange",
+              "Rejected",
+              "Expired",
+              "Stopped",
+              "Failed",
+              "Done",
+              "Unknown"
+            ]
+          },
+          "message": {
+            "type": "string",
+            "description": "Why it is in this state, or what its last step reported."
+          },
+          "workload": {
+            "type": "string",
+            "description": "Name of its workload, in the cluster and namespace of `launch`."
+          },
+          "waitingFor": {
+            "type": "array",
+            "description": "Refs of the approvers.",
+            "items": {
+              "type": "string"
+            }
+          },
+          "canDecide": {
+            "type": "boolean",
+            "description": "True if it waits for the caller."
+          },
+          "url": {
+            "type": "string",
+            "description": "The link that its last step reported, such as a pull request."
           }
         }
       },

@@ -253,6 +253,7 @@ paths:
         - { name: requester, in: query, allowReserved: true, schema: { type: string, maxLength: 253 } }
         - { name: pipeline, in: query, allowReserved: true, schema: { type: string, maxLength: 253 } }
         - { name: schedule, in: query, allowReserved: true, description: 'Only runs of the schedule with this name. Use it with cluster and namespace.', schema: { type: string, maxLength: 63 } }
+        - { name: target, in: query, allowReserved: true, description: Only runs that work on the catalog entity with this ref., schema: { type: string, maxLength: 253 } }
         - { name: createdSince, in: query, allowReserved: true, schema: { type: string, format: date-time } }
         - { name: createdUntil, in: query, allowReserved: true, schema: { type: string, format: date-time } }
         - { name: finishedSince, in: query, allowReserved: true, description: Only runs that have ended since then., schema: { type: string, format: date-time } }
@@ -663,6 +664,50 @@ paths:
           description: Created
           content: { application/json: { schema: { $ref: '#/components/schemas/WorkloadDetail' } } }
         default: { $ref: '#/components/responses/Error' }
+  /batches:
+    get:
+      operationId: listBatches
+      description: The batches that the caller created, newest first.
+      parameters:
+        - { name: cursor, in: query, allowReserved: true, schema: { type: string, maxLength: 1024 } }
+        - { name: limit, in: query, allowReserved: true, schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/BatchPage' } } }
+        default: { $ref: '#/components/responses/Error' }
+    post:
+      operationId: createBatch
+      description: Launches one workload for each target. The same user and Idempotency-Key is the same batch.
+      parameters:
+        - { name: Idempotency-Key, in: header, schema: { type: string, minLength: 8, maxLength: 128 } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/BatchRequest' } } } }
+      responses:
+        '201': &batchResponse
+          description: The batch
+          content: { application/json: { schema: { $ref: '#/components/schemas/Batch' } } }
+        default: { $ref: '#/components/responses/Error' }
+  /batches/{id}:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string, maxLength: 63 } }
+    get:
+      operationId: getBatch
+      description: The batch's creator sees every target. Others see the targets whose workloads they may read.
+      responses:
+        '200': *batchResponse
+        default: { $ref: '#/components/responses/Error' }
+  /batches/{id}/{action}:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string, maxLength: 63 } }
+      - { name: action, in: path, required: true, schema: { type: string, enum: [launch, retry, stop] } }
+    post:
+      operationId: controlBatch
+      description: >-
+        launch: launches the targets that are NotLaunched. retry: runs Failed targets again, and launches Refused ones. stop: stops the targets that
+        are Queued, Running or Waiting. Repeating a call is safe. If it fails for one target, that target's message says why.
+      responses:
+        '200': *batchResponse
+        default: { $ref: '#/components/responses/Error' }
 components:
   responses:
     Requested:
@@ -873,6 +918,7 @@ components:
         owner: { type: string, description: Entity ref. }
         system: { type: string, description: Entity ref. }
         dependencyOf: { type: array, items: { type: string }, description: Refs of the components it works for. }
+        targetParameter: { type: string, description: 'The parameter that holds the ref of a component, if the pipeline works on one. The owner of that component must approve.' }
         launchable: { type: boolean, description: True when the catalog shows it as a software template. }
         forPrograms: { type: boolean, description: True when people don't start it themselves. }
         external: { type: boolean, description: True when a repository registers its entity. }
@@ -911,6 +957,8 @@ components:
         objective: { type: string, description: 'Whole in the detail of one workload; lists have its first 200 characters at most, with "…" at the end of a cut one.' }
         owner: { type: string }
         requester: { type: string, description: Absent when unknown or when its seal does not hold. }
+        target: { type: string, description: Ref of the catalog entity that the run works on. }
+        batch: { type: string, description: ID of the batch that launched it. }
         pipeline: { type: object, required: [name, kind], properties: { name: { type: string }, kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate] }, title: { type: string, description: For people; absent when the pipeline has none or is gone. } } }
         phase: { $ref: '#/components/schemas/Phase' }
         state: { $ref: '#/components/schemas/WorkloadState' }
@@ -1314,7 +1362,7 @@ components:
       properties:
         nodeId: { type: string }
         step: { type: string, description: Display name of the step. }
-        done: { type: array, items: { type: object, required: [id, ok], properties: { id: { type: string, description: Of the proposed action. }, ok: { type: boolean }, recorded: { type: boolean, description: 'The step has only written the action down, and changed nothing.' }, message: { type: string } } } }
+        done: { type: array, items: { type: object, required: [id, ok], properties: { id: { type: string, description: Of the proposed action. }, ok: { type: boolean }, url: { type: string, description: 'An http or https link to what the action created, such as a pull request.' }, recorded: { type: boolean, description: 'The step has only written the action down, and changed nothing.' }, message: { type: string } } } }
         problem: { type: string, description: Why the file is not readable. }
         notification: { type: object, description: 'For the owner of the workload. It is only sent from a step after an approved gate.', required: [title], properties: { title: { type: string }, text: { type: string } } }
         notificationProblem: { type: string, description: Why the notification in the file is invalid and is not sent. }
@@ -1542,6 +1590,51 @@ components:
           type: object
           additionalProperties: false
           properties: { execution: { type: integer, minimum: 30, maximum: 86400 }, suspendGate: { type: integer, minimum: 30, maximum: 604800 } }
+    BatchRequest:
+      type: object
+      additionalProperties: false
+      required: [launch, targets]
+      properties:
+        launch:
+          allOf: [{ $ref: '#/components/schemas/LaunchRequest' }]
+          description: 'What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline.'
+        targets: { type: array, minItems: 1, maxItems: 200, description: Entity refs., items: { type: string, maxLength: 253 } }
+        tryFirst: { type: boolean, description: 'Launches only the first target. The action `launch` launches the rest.' }
+    BatchSummary:
+      type: object
+      required: [id, objective, createdBy, createdAt, targetCount]
+      properties:
+        id: { type: string }
+        objective: { type: string, description: Its first 200 characters at most. }
+        createdBy: { type: string }
+        createdAt: { type: string, format: date-time }
+        targetCount: { type: integer }
+    BatchPage:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/BatchSummary' } }
+        nextCursor: { type: string, description: Absent on the last page. }
+    Batch:
+      allOf:
+        - $ref: '#/components/schemas/BatchSummary'
+        - type: object
+          required: [launch, targets, canControl]
+          properties:
+            launch: { $ref: '#/components/schemas/LaunchRequest' }
+            targets: { type: array, items: { $ref: '#/components/schemas/BatchTarget' } }
+            canControl: { type: boolean, description: 'True if the caller can launch, retry and stop its targets.' }
+    BatchTarget:
+      type: object
+      required: [entityRef, state]
+      properties:
+        entityRef: { type: string }
+        state: { type: string, description: 'Refused: the launch was refused. Unknown: its workload can''t be read now.', enum: [NotLaunched, Refused, Queued, Running, Waiting, NothingToChange, Rejected, Expired, Stopped, Failed, Done, Unknown] }
+        message: { type: string, description: 'Why it is in this state, or what its last step reported.' }
+        workload: { type: string, description: 'Name of its workload, in the cluster and namespace of `launch`.' }
+        waitingFor: { type: array, description: Refs of the approvers., items: { type: string } }
+        canDecide: { type: boolean, description: True if it waits for the caller. }
+        url: { type: string, description: 'The link that its last step reported, such as a pull request.' }
     ScheduleTiming:
       type: object
       additionalProperties: false

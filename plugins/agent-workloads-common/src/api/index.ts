@@ -26,6 +26,16 @@ export type WorkloadState = Schemas['WorkloadState'];
 export type Standing = Schemas['Standing'];
 /** Filters of the workload list. @public */
 export type WorkloadFilters = Schemas['WorkloadFilters'];
+/** What to launch, and for which catalog entities. @public */
+export type BatchRequest = Schemas['BatchRequest'];
+/** Workloads that apply one change to many catalog entities. @public */
+export type Batch = Schemas['Batch'];
+/** A batch as a row of a list. @public */
+export type BatchSummary = Schemas['BatchSummary'];
+/** One page of the batch list. @public */
+export type BatchPage = Schemas['BatchPage'];
+/** The state of one entity in a batch. @public */
+export type BatchTarget = Schemas['BatchTarget'];
 /** One page of the workload list. @public */
 export type WorkloadPage = Schemas['WorkloadPage'];
 /** Everything about one workload except the steps of its run. @public */

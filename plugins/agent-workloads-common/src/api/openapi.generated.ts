@@ -926,6 +926,63 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/batches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description The batches that the caller created, newest first. */
+        get: operations["listBatches"];
+        put?: never;
+        /** @description Launches one workload for each target. The same user and Idempotency-Key is the same batch. */
+        post: operations["createBatch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/batches/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        /** @description The batch's creator sees every target. Others see the targets whose workloads they may read. */
+        get: operations["getBatch"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/batches/{id}/{action}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                action: "launch" | "retry" | "stop";
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description launch: launches the targets that are NotLaunched. retry: runs Failed targets again, and launches Refused ones. stop: stops the targets that are Queued, Running or Waiting. Repeating a call is safe. If it fails for one target, that target's message says why. */
+        post: operations["controlBatch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -1185,6 +1242,8 @@ export interface components {
             system?: string;
             /** @description Refs of the components it works for. */
             dependencyOf?: string[];
+            /** @description The parameter that holds the ref of a component, if the pipeline works on one. The owner of that component must approve. */
+            targetParameter?: string;
             /** @description True when the catalog shows it as a software template. */
             launchable?: boolean;
             /** @description True when people don't start it themselves. */
@@ -1229,6 +1288,10 @@ export interface components {
             owner?: string;
             /** @description Absent when unknown or when its seal does not hold. */
             requester?: string;
+            /** @description Ref of the catalog entity that the run works on. */
+            target?: string;
+            /** @description ID of the batch that launched it. */
+            batch?: string;
             pipeline: {
                 name: string;
                 /** @enum {string} */
@@ -1738,6 +1801,8 @@ export interface components {
                 /** @description Of the proposed action. */
                 id: string;
                 ok: boolean;
+                /** @description An http or https link to what the action created, such as a pull request. */
+                url?: string;
                 /** @description The step has only written the action down, and changed nothing. */
                 recorded?: boolean;
                 message?: string;
@@ -2092,6 +2157,52 @@ export interface components {
                 execution?: number;
                 suspendGate?: number;
             };
+        };
+        BatchRequest: {
+            /** @description What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline. */
+            launch: components["schemas"]["LaunchRequest"];
+            /** @description Entity refs. */
+            targets: string[];
+            /** @description Launches only the first target. The action `launch` launches the rest. */
+            tryFirst?: boolean;
+        };
+        BatchSummary: {
+            id: string;
+            /** @description Its first 200 characters at most. */
+            objective: string;
+            createdBy: string;
+            /** Format: date-time */
+            createdAt: string;
+            targetCount: number;
+        };
+        BatchPage: {
+            items: components["schemas"]["BatchSummary"][];
+            /** @description Absent on the last page. */
+            nextCursor?: string;
+        };
+        Batch: components["schemas"]["BatchSummary"] & {
+            launch: components["schemas"]["LaunchRequest"];
+            targets: components["schemas"]["BatchTarget"][];
+            /** @description True if the caller can launch, retry and stop its targets. */
+            canControl: boolean;
+        };
+        BatchTarget: {
+            entityRef: string;
+            /**
+             * @description Refused: the launch was refused. Unknown: its workload can't be read now.
+             * @enum {string}
+             */
+            state: "NotLaunched" | "Refused" | "Queued" | "Running" | "Waiting" | "NothingToChange" | "Rejected" | "Expired" | "Stopped" | "Failed" | "Done" | "Unknown";
+            /** @description Why it is in this state, or what its last step reported. */
+            message?: string;
+            /** @description Name of its workload, in the cluster and namespace of `launch`. */
+            workload?: string;
+            /** @description Refs of the approvers. */
+            waitingFor?: string[];
+            /** @description True if it waits for the caller. */
+            canDecide?: boolean;
+            /** @description The link that its last step reported, such as a pull request. */
+            url?: string;
         };
         /** @description When a schedule launches workloads. The fields are those of the resource AgentWorkloadSchedule. */
         ScheduleTiming: {
@@ -2959,6 +3070,8 @@ export interface operations {
                 pipeline?: string;
                 /** @description Only runs of the schedule with this name. Use it with cluster and namespace. */
                 schedule?: string;
+                /** @description Only runs that work on the catalog entity with this ref. */
+                target?: string;
                 createdSince?: string;
                 createdUntil?: string;
                 /** @description Only runs that have ended since then. */
@@ -3823,6 +3936,104 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WorkloadDetail"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listBatches: {
+        parameters: {
+            query?: {
+                cursor?: string;
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BatchPage"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    createBatch: {
+        parameters: {
+            query?: never;
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BatchRequest"];
+            };
+        };
+        responses: {
+            /** @description The batch */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Batch"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getBatch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The batch */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Batch"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    controlBatch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                action: "launch" | "retry" | "stop";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The batch */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Batch"];
                 };
             };
             default: components["responses"]["Error"];
