@@ -5,6 +5,9 @@ import type {
   AskedApproval,
   ArtifactView,
   AttemptView,
+  Batch,
+  BatchPage,
+  BatchRequest,
   ClusterView,
   DecidedGate,
   DecisionRequest,
@@ -648,6 +651,33 @@ export class AgentWorkloadsClient {
   ): Promise<RequestResult> {
     const route = '/schedules/{cluster}/{namespace}/{name}';
     return this.#json('delete', route, { path, query: { uid } }, options);
+  }
+
+  /** The batches that the caller created, newest first. */
+  listBatches(
+    query: { cursor?: string; limit?: number },
+    options?: RequestOptions,
+  ): Promise<BatchPage> {
+    return this.#json('get', '/batches', { query }, options);
+  }
+
+  /** Launches one workload for each target. */
+  createBatch(body: BatchRequest, options: OnceOptions): Promise<Batch> {
+    return this.#json('post', '/batches', { body }, options);
+  }
+
+  getBatch(id: string, options?: RequestOptions): Promise<Batch> {
+    return this.#json('get', '/batches/{id}', { path: { id } }, options);
+  }
+
+  /** Launches the remaining targets, retries the failed ones, or stops the unfinished ones. */
+  controlBatch(
+    id: string,
+    action: 'launch' | 'retry' | 'stop',
+    options?: RequestOptions,
+  ): Promise<Batch> {
+    const path = { id, action };
+    return this.#json('post', '/batches/{id}/{action}', { path }, options);
   }
 
   #openLog(
