@@ -9,6 +9,7 @@ export * from './cron';
 export * from './environment';
 export * from './crd.generated';
 export * from './failedTries';
+export * from './isRepositoryAllowed';
 export * from './keys';
 export * from './launch';
 export * from './manifest';
