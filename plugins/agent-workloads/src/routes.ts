@@ -1,10 +1,18 @@
 import {
   createExternalRouteRef,
   createRouteRef,
+  createSubRouteRef,
 } from '@backstage/core-plugin-api';
 
 /** Root of the plugin's pages. @public */
 export const rootRouteRef = createRouteRef({ id: 'agent-workloads' });
+
+/** The page of a batch. */
+export const batchRouteRef = createSubRouteRef({
+  id: 'agent-workloads/batch',
+  parent: rootRouteRef,
+  path: '/batches/:id',
+});
 
 /** The form of a software template. */
 export const templateRouteRef = createExternalRouteRef({
