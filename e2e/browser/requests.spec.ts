@@ -203,13 +203,13 @@ test('after a failure or without a right, the rest waits for Continue', async ({
   });
   await openGate(adam, url);
   await approve(adam);
-  await expect(
-    adam.getByText('“New database db” failed before it.'),
-  ).toBeVisible();
-  await adam.getByRole('button', { name: 'Continue' }).click();
-  await expect(
-    adam.getByText(/Adam Osei doesn't have permission to run it/),
-  ).toBeVisible();
+  const paused = adam.getByRole('alert').filter({ hasText: 'paused' });
+  await expect(adam.getByText(/^Can.t start$/)).toBeVisible();
+  await expect(paused).toHaveText([/“New database db” failed before it/]);
+  await paused.getByRole('button', { name: 'Continue' }).click();
+  await expect(paused).toHaveText([
+    /Adam Osei doesn't have permission to run it/,
+  ]);
   const gate = (await rita.client.getWorkload(refOf(id))).gateHistory[0];
   await expect(
     rita.client.continueActions(refOf(id), gate?.nodeId ?? ''),

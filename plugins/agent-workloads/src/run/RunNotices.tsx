@@ -1,9 +1,13 @@
-import { Fragment } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import Alert from '@material-ui/lab/Alert';
-import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  GateView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { GateBanner } from '../gate/GateBanner';
 import { formatGateEnd } from '../gate/gates';
 import { RetryNotice } from '../gate/outcome/RetryNotice';
+import { useDossier } from '../gate/useDossier';
 import { QuotingText } from '../shared/components/RefText';
 import { shownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
@@ -20,6 +24,10 @@ export const RunNotices = (props: {
   const isAboutGate =
     workload.gates.length > 0 ||
     ['Rejected', 'Expired'].includes(shownState(workload));
+  const onlyGate = workload.gateHistory.length === 1 && workload.gateHistory[0];
+  const blocked = workload.blocked && (
+    <BlockedNotice workload={workload} reason={workload.blocked} />
+  );
   return (
     <>
       {!(showsGate && isAboutGate) && <Notice workload={workload} />}
@@ -31,12 +39,29 @@ export const RunNotices = (props: {
           <Message key={type} severity="error" text={message} />
         ))}
       <RetryNotice workload={workload} />
-      {workload.blocked && (
-        <BlockedNotice workload={workload} reason={workload.blocked} />
+      {showsGate && blocked && onlyGate ? (
+        <UnlessPaused workload={workload} gate={onlyGate}>
+          {blocked}
+        </UnlessPaused>
+      ) : (
+        blocked
       )}
     </>
   );
 };
+
+/** The gate explains a paused action itself, next to its Continue button. */
+function UnlessPaused(props: {
+  workload: WorkloadDetail;
+  gate: GateView;
+  children: ReactNode;
+}) {
+  const { data, error } = useDossier(props.workload, props.gate);
+  const isPaused = data?.actions.some(
+    ({ portal }) => portal?.result?.state === 'waiting',
+  );
+  return error || isPaused === false ? <>{props.children}</> : null;
+}
 
 /** The most important message about the run. */
 function Notice({ workload }: { workload: WorkloadDetail }) {
