@@ -7,6 +7,7 @@ export default defineConfig({
     maxWorkers: 2,
     projects: [
       'packages/agent-steps',
+      'packages/change-steps',
       'packages/dev-cluster',
       'e2e/contract',
       'e2e/install',

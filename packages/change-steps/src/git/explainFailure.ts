@@ -1,0 +1,41 @@
+const CAUSES: [RegExp, string][] = [
+  [
+    /error: 429|HTTP 429|rate limit|too many requests/i,
+    'its rate limit was reached. Run the workload again later',
+  ],
+  [
+    /Authentication failed|could not read (Username|Password)|error: 401/i,
+    'the token is missing, wrong or expired. Update the Secret agent-workloads-git-read, or agent-workloads-git-write for the pull request',
+  ],
+  [
+    /error: 403|HTTP 403/,
+    'the token lacks permission for it. Give the token access to this repository',
+  ],
+  [
+    /repository .*not found|does not appear to be a git repository/i,
+    "it doesn't exist, or the token can't see it. Check the component's source location in the catalog",
+  ],
+  [
+    /error: 30\d/,
+    "the server redirects to another URL. If the repository has moved, update the component's source location in the catalog",
+  ],
+  [
+    /certificate/i,
+    "the server's certificate is not trusted. Put its certificate authority into ca.crt of the ConfigMap agent-workloads-ca",
+  ],
+  [
+    /Could not resolve|Failed to connect|timed out|too slow|error: 5\d\d/i,
+    "the server is unavailable. Check the environment's proxy and network policy, or run the workload again later",
+  ],
+];
+
+/** Turns what Git printed into a message that names the cause. */
+export function explainFailure(stderr: string, repository?: string): string {
+  const output = stderr.trim().slice(-500);
+  // A repository may be named "certificates" or "rate limit".
+  const text = stderr.replace(/'\w+:\/\/[^']*'/g, '');
+  const cause = repository && CAUSES.find(([sign]) => sign.test(text))?.[1];
+  return cause
+    ? `Can't access ${repository}: ${cause}. Git reported: ${output}`
+    : `Git failed: ${output}`;
+}

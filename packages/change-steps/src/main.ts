@@ -1,0 +1,40 @@
+import { writeFileSync } from 'node:fs';
+import type { Environment } from './environment';
+import { openPullRequest } from './pullRequest/openPullRequest';
+import { StepError } from './StepError';
+import { change } from './steps/change';
+import { checkout } from './steps/checkout';
+import { propose } from './steps/propose';
+import { trustCertificates } from './trustCertificates';
+
+const STEPS = new Map<string, (environment: Environment) => Promise<void>>([
+  ['checkout', checkout],
+  ['change', change],
+  ['propose', propose],
+  ['pull-request', openPullRequest],
+]);
+
+async function main(): Promise<void> {
+  const step = STEPS.get(process.argv[2] ?? '');
+  if (!step) {
+    throw new StepError(`Usage: main.js <${[...STEPS.keys()].join('|')}>`);
+  }
+  await step({ ...process.env, ...trustCertificates(process.env) });
+}
+
+function fail(error: unknown, exitCode = 1): never {
+  const message = error instanceof Error ? error.message : String(error);
+  console.error(error instanceof StepError ? message : error);
+  try {
+    // Argo copies this file to the step's message, where people look first.
+    const file = process.env.TERMINATION_LOG;
+    if (file) writeFileSync(file, message.slice(0, 1000));
+  } catch {
+    // The log also has the message.
+  }
+  process.exit(exitCode);
+}
+
+// Node is process 1 of the container. Without a handler it would ignore SIGTERM.
+process.once('SIGTERM', () => fail('The step was stopped.', 143));
+main().then(() => process.exit(0), fail);

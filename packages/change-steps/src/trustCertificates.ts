@@ -1,0 +1,21 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { getCACertificates, setDefaultCACertificates } from 'node:tls';
+import { createFolder, type Environment } from './environment';
+
+/** Trusts a company's certificate authorities in this process. Returns the variables that do so for Git and agents. */
+export function trustCertificates(environment: Environment): Environment {
+  const pem = environment.CA_CERTIFICATES?.trim();
+  if (!pem) return {};
+  const own = pem.split(/(?=-----BEGIN CERTIFICATE-----)/);
+  const certificates = [...getCACertificates('default'), ...own];
+  setDefaultCACertificates(certificates);
+  const file = join(createFolder(environment, 'ca'), 'ca.crt');
+  writeFileSync(file, `${certificates.join('\n')}\n`);
+  return {
+    GIT_SSL_CAINFO: file,
+    NODE_EXTRA_CA_CERTS: file,
+    REQUESTS_CA_BUNDLE: file,
+    SSL_CERT_FILE: file,
+  };
+}
