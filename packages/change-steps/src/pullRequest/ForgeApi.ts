@@ -1,0 +1,146 @@
+import { once } from 'node:events';
+import * as http from 'node:http';
+import * as https from 'node:https';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { z } from 'zod';
+import { type Environment, reportProgress } from '../environment';
+import { StepError } from '../StepError';
+
+const TIMEOUT_MS = 60_000;
+const MAX_WAIT_SECONDS = 60;
+const MAX_WAITS = 3;
+
+/** Somebody else did the same at the same moment, so another look may find the work done. */
+export class Conflict extends StepError {}
+
+interface Reply {
+  status: number;
+  headers: http.IncomingHttpHeaders;
+  body: string;
+}
+
+/** Undefined if the reply is not about a rate limit. GitHub uses 403 for it too. */
+function getSecondsToWait({
+  status,
+  headers,
+  body,
+}: Reply): number | undefined {
+  if (status !== 429 && !(status === 403 && /rate limit/i.test(body))) {
+    return undefined;
+  }
+  const after = headers['retry-after'] ?? '';
+  if (/^\d+$/.test(after)) return Number(after);
+  const reset =
+    headers['x-ratelimit-remaining'] === '0'
+      ? headers['x-ratelimit-reset']
+      : headers['ratelimit-reset'];
+  const time = Date.parse(after) || Number(reset) * 1000;
+  return time ? Math.max(1, Math.ceil((time - Date.now()) / 1000)) : 60;
+}
+
+function explainStatus(status: number): string {
+  if (status < 400) {
+    return "the server redirects to another URL. If the repository was renamed or moved, update the component's source location in the catalog";
+  }
+  const causes: Record<number, string> = {
+    401: 'the token is wrong or expired. Update the Secret agent-workloads-git-write',
+    403: 'the token lacks permission. Let it write to the repository and its pull requests',
+    404: "the repository doesn't exist, has pull requests turned off, or is hidden from the token. Also check the environment's Git provider and API URL",
+  };
+  return status >= 500
+    ? 'the server is unavailable. Run the workload again later'
+    : causes[status] ?? 'the server refused the request';
+}
+
+/** The REST API of one repository. It follows neither redirects nor links, so the token goes only to `url`. */
+export class ForgeApi {
+  constructor(
+    private readonly url: string,
+    private readonly environment: Environment,
+  ) {}
+
+  async call<T>(
+    method: string,
+    path: string,
+    schema: z.ZodType<T>,
+    body?: object,
+  ): Promise<{ value: T; hasNextPage: boolean }> {
+    const reply = await this.sendPatiently(method, path, body);
+    const { status, headers } = reply;
+    if (status >= 300) {
+      const exists = status === 409 || /already exists/.test(reply.body);
+      const details = `It answered ${status}: ${reply.body}`;
+      const message = this.describe(`${explainStatus(status)}. ${details}`);
+      throw exists ? new Conflict(message) : new StepError(message);
+    }
+    try {
+      const hasNextPage = String(headers.link).includes('rel="next"');
+      return { value: schema.parse(JSON.parse(reply.body)), hasNextPage };
+    } catch {
+      const cause = "its answer doesn't fit the environment's Git provider";
+      throw new StepError(
+        this.describe(`${cause}. Check the provider and the API URL.`),
+      );
+    }
+  }
+
+  private async sendPatiently(
+    method: string,
+    path: string,
+    body?: object,
+  ): Promise<Reply> {
+    for (let waits = 0; ; waits++) {
+      const reply = await this.send(method, path, body).catch(error => {
+        const advice = /certificate/i.test(error.message)
+          ? 'Put its certificate authority into ca.crt of the ConfigMap agent-workloads-ca.'
+          : "Check the environment's proxy and network policy, or run the workload again later.";
+        throw new StepError(
+          this.describe(`${error.message || error.code}. ${advice}`),
+        );
+      });
+      const seconds = getSecondsToWait(reply);
+      if (seconds === undefined) return reply;
+      if (seconds > MAX_WAIT_SECONDS || waits === MAX_WAITS) {
+        const time = new Date(Date.now() + seconds * 1000).toUTCString();
+        const advice = `Run the workload again after ${time}.`;
+        throw new StepError(
+          this.describe(`its rate limit was reached. ${advice}`),
+        );
+      }
+      reportProgress(`Waiting ${seconds} s for the rate limit`);
+      await sleep(seconds * 1000);
+    }
+  }
+
+  private async send(
+    method: string,
+    path: string,
+    body?: object,
+  ): Promise<Reply> {
+    const client = this.url.startsWith('https:') ? https : http;
+    const request = client.request(`${this.url}${path}`, {
+      method,
+      agent: new client.Agent({ proxyEnv: { ...this.environment } }),
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+      headers: {
+        accept: 'application/json',
+        authorization: `Bearer ${this.environment.GIT_TOKEN?.trim()}`,
+        'content-type': 'application/json',
+        'user-agent': 'agent-workloads',
+      },
+    });
+    request.end(body && JSON.stringify(body));
+    const [response] = await once(request, 'response');
+    const { statusCode: status, headers } = response;
+    return { status, headers, body: await text(response) };
+  }
+
+  /** A proxy's error page may repeat the request's headers, and an error about a proxy may repeat its password. */
+  private describe(problem: string): string {
+    const safe = problem
+      .replaceAll(this.environment.GIT_TOKEN?.trim() || '***', '***')
+      .replace(/\/\/[^/\s]*@/g, '//***@');
+    return `Can't use ${this.url}: ${safe.slice(0, 500)}`;
+  }
+}

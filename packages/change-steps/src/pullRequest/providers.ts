@@ -1,0 +1,117 @@
+import { z } from 'zod';
+
+export interface PullRequest {
+  number: number;
+  url: string;
+  state: 'open' | 'closed' | 'merged';
+  branch: string;
+  description: string;
+  fromFork: boolean;
+}
+
+/** How one provider's API differs from the others. */
+export interface Provider {
+  /** The repository's URL in the API. */
+  locate(repository: URL, apiUrl?: string): string;
+  path: string;
+  openQuery: string;
+  /** Pull requests in any state, the last updated first. */
+  recentQuery: string;
+  updateMethod: string;
+  schema: z.ZodType<PullRequest>;
+  formatText(title: string, description: string): object;
+  formatBranches(branch: string, baseBranch: string): object;
+}
+
+const side = z.object({
+  ref: z.string(),
+  // Null after a fork was deleted.
+  repo: z.object({ id: z.number() }).nullish(),
+});
+
+const github: Provider = {
+  locate: ({ host, origin, pathname }, apiUrl) => {
+    const isCloud = /^github\.com$|\.ghe\.com$/.test(host);
+    const root = isCloud ? `https://api.${host}` : `${origin}/api/v3`;
+    return `${apiUrl ?? root}/repos${pathname}`;
+  },
+  path: '/pulls',
+  openQuery: 'state=open&per_page=100',
+  recentQuery: 'state=all&sort=updated&direction=desc&per_page=100',
+  updateMethod: 'PATCH',
+  schema: z
+    .object({
+      number: z.number(),
+      html_url: z.string(),
+      state: z.enum(['open', 'closed']),
+      merged_at: z.string().nullish(),
+      body: z.string().nullish(),
+      head: side,
+      base: side,
+    })
+    .transform(pull => ({
+      number: pull.number,
+      url: pull.html_url,
+      state: pull.merged_at ? 'merged' : pull.state,
+      branch: pull.head.ref,
+      description: pull.body ?? '',
+      fromFork: pull.head.repo?.id !== pull.base.repo?.id,
+    })),
+  formatText: (title, body) => ({ title, body }),
+  formatBranches: (head, base) => ({ head, base }),
+};
+
+const gitea: Provider = {
+  ...github,
+  locate: ({ origin, pathname }, apiUrl) => {
+    const name = pathname.split('/').slice(-2).join('/');
+    const root = `${origin}${pathname.slice(0, -name.length)}api/v1`;
+    return `${apiUrl ?? root}/repos/${name}`;
+  },
+  openQuery: 'state=open&limit=50',
+  recentQuery: 'state=all&sort=recentupdate&limit=50',
+};
+
+const gitlab: Provider = {
+  locate: ({ origin, pathname }, apiUrl = `${origin}/api/v4`) => {
+    // Only the API's URL tells a GitLab below /gitlab/ from a group with that name.
+    const root = new URL(apiUrl).pathname.replace(/api\/v4$/, '');
+    const project = pathname.slice(pathname.startsWith(root) ? root.length : 1);
+    return `${apiUrl}/projects/${project.replaceAll('/', '%2F')}`;
+  },
+  path: '/merge_requests',
+  openQuery: 'state=opened&per_page=100',
+  recentQuery: 'state=all&order_by=updated_at&sort=desc&per_page=100',
+  updateMethod: 'PUT',
+  schema: z
+    .object({
+      iid: z.number(),
+      web_url: z.string(),
+      state: z.enum(['opened', 'locked', 'closed', 'merged']),
+      description: z.string().nullish(),
+      source_branch: z.string(),
+      source_project_id: z.number().nullish(),
+      target_project_id: z.number(),
+    })
+    .transform(({ state, ...request }) => ({
+      number: request.iid,
+      url: request.web_url,
+      state: state === 'closed' || state === 'merged' ? state : 'open',
+      branch: request.source_branch,
+      description: request.description ?? '',
+      fromFork: request.source_project_id !== request.target_project_id,
+    })),
+  formatText: (title, description) => ({
+    title,
+    // GitLab would run a line such as "/merge" with the token's permissions. It ignores carriage returns.
+    description: description
+      .replaceAll('\r', '')
+      .replace(/^([ \t]*)(\/\w+)(?=\s|$)/gm, '$1\\$2'),
+  }),
+  formatBranches: (branch, baseBranch) => ({
+    source_branch: branch,
+    target_branch: baseBranch,
+  }),
+};
+
+export const PROVIDERS = new Map(Object.entries({ github, gitlab, gitea }));
