@@ -11,7 +11,6 @@ const INHERITED = /^(PATH|GIT_SSL_CAINFO|(https?|no)_proxy)$/i;
 const CONFIG = {
   'core.hooksPath': '/dev/null',
   'core.fsmonitor': 'false',
-  'core.quotePath': 'false',
   'core.protectHFS': 'true',
   'gc.auto': '0',
   'maintenance.auto': 'false',

@@ -1,0 +1,52 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { constants } from 'node:os';
+import { setTimeout } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
+import type { Environment } from '../environment';
+
+const KEPT_CHARACTERS = 32_000;
+
+export interface Outcome {
+  exitCode: number;
+  /** The end of what the command printed. The step's log has all of it. */
+  output: string;
+}
+
+/** Runs a command, and ends what it left running, so that nothing edits files afterwards. */
+export async function runShell(
+  command: string,
+  options: { cwd: string; env: Environment },
+): Promise<Outcome> {
+  const child = spawn('sh', ['-c', command.replaceAll('\r\n', '\n')], {
+    ...options,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding('utf8').on('data', (text: string) => {
+      process.stdout.write(text);
+      output = (output + text).slice(-KEPT_CHARACTERS);
+    });
+  }
+  const killGroup = () => {
+    try {
+      if (child.pid) process.kill(-child.pid, 'SIGKILL');
+    } catch {
+      // Nothing was left running.
+    }
+  };
+  process.once('exit', killGroup);
+  const closed = new Promise(resolve => child.once('close', resolve));
+  await once(child, 'exit');
+  process.off('exit', killGroup);
+  killGroup();
+  // A daemon that left the group can keep the pipes open.
+  await Promise.race([closed, setTimeout(2000)]);
+  return {
+    exitCode:
+      child.exitCode ?? 128 + constants.signals[child.signalCode ?? 'SIGKILL'],
+    output: stripVTControlCharacters(output).trim(),
+  };
+}

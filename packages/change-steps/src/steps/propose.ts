@@ -1,0 +1,68 @@
+import { z } from 'zod';
+import { type Environment, workPath } from '../environment';
+import { readJson, readRequest, writeOutput } from '../files';
+import { diffIndex, readPatch } from '../git/diffIndex';
+import type { GitError } from '../git/Git';
+import { readPrevious } from '../previous';
+import { buildProposal } from '../propose/buildProposal';
+import { refuseUnsupported } from '../propose/refuseUnsupported';
+import { openSource, readSource } from '../source/source';
+import { StepError } from '../StepError';
+
+const checkSchema = z.object({
+  exitCode: z.int(),
+  output: z.string().max(64_000),
+});
+
+/** Computes the diff itself, so that approvers see what the patch does, not what the agent wrote into it. */
+export async function propose(environment: Environment): Promise<void> {
+  const request = await readRequest(environment);
+  const source = await readSource(environment);
+  const input = await readPatch(workPath(environment, 'untrusted.patch'));
+  const git = await openSource(environment, source);
+  if (input.length > 0) {
+    await git
+      .run(['apply', '--cached', '--whitespace=nowarn'], { input })
+      .catch(({ stderr }: GitError) => {
+        throw new StepError(
+          `The agent's patch was refused. It must apply to the base commit, and can't touch .git. Git reported: ${stderr.trim()}`,
+        );
+      });
+  }
+  const diff = await diffIndex(git, source.baseCommit);
+  await refuseUnsupported(git, diff.versions, source);
+  await writeOutput(environment, 'change.patch', diff.patch);
+  if (diff.patch.length === 0) {
+    const proposal = { summary: 'Nothing to change', actions: [] };
+    await writeOutput(environment, 'proposal.json', proposal);
+    return;
+  }
+  const checkResult = await reportCheck(environment, request.parameters.check);
+  const previous = await readPrevious(environment);
+  const proposal = buildProposal({
+    request,
+    previous,
+    source,
+    diff,
+    checkResult,
+  });
+  await writeOutput(environment, 'evidence/change.diff', diff.patch);
+  await writeOutput(environment, 'proposal.json', proposal);
+}
+
+/** Writes the check's output as evidence, and returns a sentence for the summary. */
+async function reportCheck(
+  environment: Environment,
+  command: string | undefined,
+): Promise<string> {
+  if (!command?.trim()) return 'No check was run.';
+  const file = workPath(environment, 'check.json');
+  const check = await readJson(file, checkSchema).catch(() => undefined);
+  if (!check) return "The agent's step reported no readable check result.";
+  const { exitCode, output } = check;
+  const outcome = exitCode ? `failed with exit code ${exitCode}` : 'passed';
+  const result = `The check ${outcome}, as reported by the agent's step.`;
+  const evidence = `${result}\n\n$ ${command}\n${output}\n`;
+  await writeOutput(environment, 'evidence/check.txt', evidence);
+  return result;
+}
