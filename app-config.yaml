@@ -95,6 +95,9 @@ catalog:
         - allow: [User, Group]
     - type: file
       target: ../../examples/org/systems.yaml
+    # The embedded cluster writes this file, because it has the paths of the sample repositories.
+    - type: file
+      target: ${AGENT_WORKLOADS_DATA_DIR:-../../.agent-workloads}/repositories/catalog-info.yaml
     - type: file
       target: ../../catalog-info.yaml
     - type: file
@@ -160,6 +163,8 @@ agentWorkloads:
       - cluster: embedded
         values:
           agentImage: agent-workloads/agent-steps:dev
+          changeImage: agent-workloads/change-steps:dev
+          pipelineDescription: Changes a component's repository, after its owner approves the diff. The local cluster doesn't isolate steps, so a command or coding agent runs on this machine, with access to your files and credentials.
           s3Endpoint: ${AGENT_WORKLOADS_S3_ENDPOINT:-http://127.0.0.1:21002}
           postgresDsn: postgresql://127.0.0.1:${AGENT_WORKLOADS_POSTGRES_PORT:-21003}/agent_checkpoints
           browserlessUrl: ${AGENT_WORKLOADS_BROWSER_URL:-http://127.0.0.1:21004}

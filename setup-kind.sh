@@ -74,9 +74,12 @@ if [ -n "$DRY" ] || ! kind get clusters 2>/dev/null | grep -qx "$NAME"; then
 fi
 
 step "2. Images"
-run node "$ROOT/packages/agent-steps/build.js"
-run docker build --tag agent-workloads/agent-steps:dev "$ROOT/packages/agent-steps"
-images=(agent-workloads/agent-steps:dev)
+images=()
+for steps in agent-steps change-steps; do
+  run node "$ROOT/packages/$steps/build.js"
+  run docker build --tag "agent-workloads/$steps:dev" "$ROOT/packages/$steps"
+  images+=("agent-workloads/$steps:dev")
+done
 for image in versitygw:1 opa:1 postgres:15 shop:1 python:3; do
   run docker build --tag "agent-workloads/$image" --target "${image%:*}" --build-arg "LITELLM=$LITELLM" \
     --file "$ROOT/install/kind/Dockerfile" "$ROOT"

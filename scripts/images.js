@@ -12,21 +12,24 @@ const { readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
 const { prepareCluster } = require('./lib/toolchain');
 
-const USAGE = `Usage: npm run images -- --tag TAG [--push REGISTRY] [--node IMAGE]
+const USAGE = `Usage: npm run images -- --tag TAG [--push REGISTRY] [--node IMAGE] [--change-node IMAGE]
        npm run images -- --prepare
 
-Makes the images agent-steps (the steps of the pipelines) and portal (a Backstage with the plugins), and dist/*.cdx.json with
-the packages of each. It needs docker, podman or buildah, and the npm registry.
+Makes the images agent-steps (the steps of the web analysis), change-steps (the steps that change a component, with Git and a
+shell) and portal (a Backstage with the plugins), and dist/*.cdx.json with the packages of each.
+It needs docker, podman or buildah, and the npm registry.
 
   --tag TAG          version of the images
   --push REGISTRY    name them REGISTRY/…, e.g. registry.example.com/agents, and push them. Log in first.
   --node IMAGE       start from this image with Node 24; default: the one that the Dockerfiles name
+  --change-node IMAGE  the same for change-steps, which needs a Debian image
   --prepare          only make the files that the Dockerfiles copy`;
 
 const OPTIONS = {
   tag: { type: 'string' },
   push: { type: 'string' },
   node: { type: 'string' },
+  'change-node': { type: 'string' },
   prepare: { type: 'boolean', default: false },
   help: { type: 'boolean', short: 'h' },
 };
@@ -57,7 +60,8 @@ function readOptions(args) {
 }
 
 async function main() {
-  const { tag, push, node, prepare, help } = readOptions(process.argv.slice(2));
+  const options = readOptions(process.argv.slice(2));
+  const { tag, push, prepare, help } = options;
   if (help) {
     console.log(USAGE);
     return;
@@ -77,6 +81,7 @@ async function main() {
   const made = [];
   for (const name of Object.keys(IMAGES)) {
     const ref = `${push ?? 'agent-workloads'}/${name}:${tag}`;
+    const node = options[name === 'change-steps' ? 'change-node' : 'node'];
     await buildImage(name, ref, { builder, node, push, logsDir, signal });
     made.push(ref, await writeSbom(name, tag, { tools, logsDir, signal }));
   }

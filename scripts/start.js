@@ -13,7 +13,13 @@ const {
 } = require('./lib/ownCluster');
 const { readOwnModel } = require('./lib/ownModel');
 const { killRecorded, removeStarter } = require('./lib/processes');
-const { NO_BROWSER, claimPlace, startProduct } = require('./lib/product');
+const {
+  NO_BROWSER,
+  NO_GIT,
+  claimPlace,
+  hasGit,
+  startProduct,
+} = require('./lib/product');
 const { bold, dim, red, seconds } = require('./lib/progress');
 const { inRoot, readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
@@ -38,6 +44,9 @@ ${bold('Agent Workloads is running')} ${dim(`(${seconds(since)})`)}
     'Refund the open complaints of this week',
   )} (refunds) and approve it.
   Then select "Switch user" in the sidebar: Rita launches workloads, and Petra manages environments.
+  As Rita, open the component ${bold(
+    'Orders API',
+  )} in the catalog and select "Change with an agent".
   You can also apply a workload: kubectl … apply -f ${examples}
 
   For development only: everything listens on loopback. Ctrl-C stops it. Its data is in ${dataDir}; delete the
@@ -54,6 +63,7 @@ async function startEmbedded(context) {
   const print = () => {
     printReady(context.settings, product, since);
     if (!product.cluster.endpoints.chrome) console.log(bold(NO_BROWSER));
+    if (!hasGit()) console.log(bold(NO_GIT));
   };
   return { stop: product.stop, print };
 }

@@ -10,6 +10,7 @@ const { inRoot, root } = require('./settings');
 /** Each image with the folder of its Dockerfile. */
 const IMAGES = {
   'agent-steps': 'packages/agent-steps',
+  'change-steps': 'packages/change-steps',
   portal: 'packages/backend',
 };
 /** These know the same commands `info`, `build` and `push`. */
@@ -33,7 +34,7 @@ function findBuilder() {
       ', ',
     )} answers on this machine. Install or start one of them; \`docker info\` says what is wrong. For another program, run \`npm run images -- --prepare\` and give it the Dockerfiles in ${Object.values(
       IMAGES,
-    ).join(' and ')}.`,
+    ).join(', ')}.`,
   );
 }
 

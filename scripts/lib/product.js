@@ -1,5 +1,6 @@
 'use strict';
 /** Starts the whole product: embedded cluster, portal and example workload. `npm start` and the journeys use it. */
+const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const { join } = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
@@ -30,6 +31,9 @@ const EXAMPLES = [
 const WEB_EXAMPLE = 'examples/workloads/competitor-analysis.yaml';
 const NO_BROWSER =
   'The web analysis is off, because this machine has no Chrome or Chromium. Install one, or set CHROME_PATH, and start again.';
+const NO_GIT =
+  'The sample components and the pipeline "Change a component" need Git, which this machine does not have. Install it, and start again.';
+const hasGit = () => spawnSync('git', ['--version']).status === 0;
 const PLURALS = {
   AgentWorkload: 'agentworkloads',
   WorkflowTemplate: 'workflowtemplates',
@@ -118,6 +122,9 @@ function runPortal(supervisor, { tools, settings, env, configs, signal }) {
   const backend = inRoot('packages/backend');
   const portal = `http://127.0.0.1:${portalPort}`;
   const parts = [`${portal}/.backstage/health/v1/readiness`, `${portal}/`];
+  // The catalog warns about a missing file, and only the embedded cluster writes this one.
+  fs.mkdirSync(join(dataDir, 'repositories'), { recursive: true });
+  fs.appendFileSync(join(dataDir, 'repositories/catalog-info.yaml'), '');
   return step('starting the portal', async () => {
     // `backstage-cli start` keeps running after the backend has ended. Start the backend directly, so that we see its
     // end.
@@ -300,9 +307,11 @@ const startProduct = ({
 
 module.exports = {
   NO_BROWSER,
+  NO_GIT,
   answers,
   claimPlace,
   embeddedEnv,
+  hasGit,
   runPortal,
   startParts,
   startProduct,

@@ -134,11 +134,11 @@ async function ensureBuilt(what, { folder, sources, command }, context) {
 const commonSources = () =>
   filesUnder(inRoot('plugins/agent-workloads-common/src'));
 
-/** Builds the bundle of the steps. */
-async function ensureSteps(context) {
-  const steps = inRoot('packages/agent-steps');
+/** Builds the bundle of a package with steps. */
+async function ensureSteps(name, context) {
+  const steps = inRoot('packages', name);
   await ensureBuilt(
-    'the steps',
+    name,
     {
       folder: steps,
       sources: [
@@ -189,7 +189,8 @@ async function install(settings, signal) {
 /** Prepares what the embedded cluster needs. */
 async function prepareCluster(settings, signal) {
   const tools = await install(settings, signal);
-  await ensureSteps({ tools, logsDir: settings.logsDir, signal });
+  for (const name of ['agent-steps', 'change-steps'])
+    await ensureSteps(name, { tools, logsDir: settings.logsDir, signal });
   return tools;
 }
 

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { createLog } from './log';
 import {
+  bucketOptions,
   domOptions,
   type Environment,
   modelReadingOptions,
@@ -34,6 +35,11 @@ const STEPS: Record<string, Step> = {
     const { prepare } = await import('./steps/prepare');
     const options = readOptions(prepareOptions, environment);
     await prepare(options, { log, stop });
+  },
+  // The same, for an environment without a database.
+  'prepare-bucket': async (environment, _folder, log, stop) => {
+    const { prepareBucket } = await import('./steps/prepare');
+    await prepareBucket(readOptions(bucketOptions, environment), { log, stop });
   },
   // Handles the stop signal itself, because it must release the lease on its crawl.
   scraper: async (environment, folder, log, stop) => {

@@ -199,10 +199,14 @@ export type ScraperOptions = z.infer<typeof scraperOptions>;
 /** New services need time to start, and no person waits for this Job. */
 const patienceOfSetup = wholeNumber(0, 600).default(300);
 
-export const prepareOptions = z.object({
+export const bucketOptions = z.object({
   ...s3,
-  ...postgres,
   S3_PATIENCE_SECONDS: patienceOfSetup,
+});
+export type BucketOptions = z.infer<typeof bucketOptions>;
+
+export const prepareOptions = bucketOptions.extend({
+  ...postgres,
   POSTGRES_PATIENCE_SECONDS: patienceOfSetup,
 });
 export type PrepareOptions = z.infer<typeof prepareOptions>;

@@ -23,5 +23,7 @@ export const EMBEDDED = {
   bucket: 'agent-artifacts',
   region: 'us-east-1',
   image: 'agent-workloads/agent-steps:dev',
+  changeNamespace: 'agent-workloads-sample-changes',
+  changeImage: 'agent-workloads/change-steps:dev',
   checkpointDatabase: 'agent_checkpoints',
 } as const;

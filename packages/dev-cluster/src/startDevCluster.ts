@@ -11,6 +11,10 @@ import { applyEnvironment, type EnvironmentSecrets } from './environment';
 import { createKubernetesServer } from './kubernetes';
 import { lockDataDir } from './lock';
 import { LogFiles } from './logs';
+import {
+  createSampleRepositories,
+  getSampleChangeValues,
+} from './sampleChanges';
 import { LOOPBACK, type Service } from './services/Service';
 import { ALL_SERVICES, startServices, type ServiceName } from './startServices';
 import { openObjectStore, type ObjectStore } from './store';
@@ -48,6 +52,7 @@ const CRD_DIR = 'plugins/agent-workloads-common/crds';
 /** The namespace of the portal. On other clusters, an administrator creates it. */
 const PORTAL_NAMESPACE = 'install/base/namespace.yaml';
 const STEPS_BUNDLE = 'packages/agent-steps/dist';
+const CHANGE_STEPS_BUNDLE = 'packages/change-steps/dist';
 
 /** Stops the parts in the reverse order of their start, also after a failure. */
 class Running {
@@ -162,6 +167,9 @@ async function startParts(
       [EMBEDDED.image]: {
         paths: { '/app': inRoot(STEPS_BUNDLE) },
       },
+      [EMBEDDED.changeImage]: {
+        paths: { '/app': inRoot(CHANGE_STEPS_BUNDLE) },
+      },
     },
     logger: logs.logger('argo'),
   });
@@ -186,6 +194,14 @@ async function startParts(
       },
       secrets,
     });
+    if (await createSampleRepositories(dataDir)) {
+      const values = {
+        ...exampleEnvironment(ports),
+        ...(await getSampleChangeValues(dataDir)),
+        ...(model && { modelName: model.name }),
+      };
+      await applyEnvironment({ server: api.url, values, secrets });
+    }
   }
   const kubeconfigPath = join(dataDir, 'kubeconfig');
   writeFileSync(kubeconfigPath, api.kubeconfig(EMBEDDED.namespace), {

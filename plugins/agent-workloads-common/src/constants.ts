@@ -62,6 +62,8 @@ export const ANNOTATIONS = {
   catalog: `${GROUP}/catalog`,
   /** On an environment's ConfigMap: comma-separated names of Secrets that steps may have before a gate. */
   secretsBeforeGate: `${GROUP}/secrets-before-gate`,
+  /** On an environment's ConfigMap: with `true`, applying pipelines there also requires the permission to govern them. */
+  restrictPipelines: `${GROUP}/restrict-pipelines`,
   /** On an environment's ConfigMap: when its removal began. From then on, nobody can launch there. */
   removing: `${GROUP}/removing`,
   /** Beside it: entity ref of the person who began the removal. */

@@ -28,15 +28,34 @@ metadata:
 {%- endif %}
     # Steps may have these Secrets before anybody approves, because they only lead to the services of this environment.
     agent-workloads.io/secrets-before-gate: ${{ values.secretsBeforeGate | dump }}
+{%- if values.restrictPipelines %}
+    # Pipeline authors can read all Secrets here, so applying a pipeline requires agentworkload.pipeline.govern.
+    agent-workloads.io/restrict-pipelines: 'true'
+{%- endif %}
 data:
   # Image with the steps (packages/agent-steps), by digest where possible.
   agent_image: ${{ values.agentImage | dump }}
+{%- if values.pipeline == "change-component" %}
+  # Image with Git and a shell (packages/change-steps), and the image built from it in which changes are made.
+  change_image: ${{ values.changeImage | dump }}
+  coding_agent_image: ${{ (values.codingAgentImage or values.changeImage) | dump }}
+  # Makes the change if a workload has no command. It gets the variables PROMPT and PROMPT_FILE.
+  coding_agent_command: ${{ values.codingAgentCommand | dump }}
+  model_name: ${{ values.modelName | dump }}
+  # Comma-separated URLs of repositories or organizations. Everybody who can launch here can read them.
+  allowed_repositories: ${{ values.allowedRepositories | dump }}
+  git_provider: ${{ values.gitProvider | dump }}
+  git_api_url: ${{ values.gitApiUrl | dump }}
+{%- else %}
   # CDP endpoint of the browser: ws(s)://… of Browserless, or http(s)://… of a Chrome.
   browserless_url: ${{ values.browserlessUrl | dump }}
+{%- endif %}
   # OpenAI-compatible endpoint, without /v1: steps add it.
   litellm_url: ${{ values.litellmUrl | replace(r/\/(v1\/?)?$/, "") | dump }}
+{%- if values.pipeline != "change-component" %}
   # Without user and password: these come from Secret agent-workloads-postgres.
   postgres_dsn: ${{ values.postgresDsn | dump }}
+{%- endif %}
   bucket: ${{ values.bucket | dump }}
   # Comma-separated host:port pairs that the steps may reach although their addresses are private.
   allowed_hosts: ${{ values.allowedHosts | dump }}

@@ -8,7 +8,7 @@ resources:
   - serviceaccount.yaml
   - rbac.yaml
 {%- set shared = values.secrets %}
-{%- if not (shared.s3 == "existing" and shared.postgres == "existing" and shared.litellm == "existing" and shared.browserless == "existing" and not values.installLitellm) %}
+{%- if not (shared.s3 == "existing" and shared.postgres == "existing" and shared.litellm == "existing" and shared.browserless == "existing" and shared.gitRead == "existing" and shared.gitWrite == "existing" and not values.installLitellm) %}
   - secrets.yaml
 {%- endif %}
   - configmap.yaml

@@ -153,6 +153,36 @@ ${{- installed(values.s3Server, 9000) }}
 {%- else %}
 ${{- brought(values.ports.s3) }}
 {%- endif %}
+{%- if values.pipeline == "change-component" %}
+---
+# A Git server with a private address. Public ones are in steps-to-internet.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: steps-to-git
+  labels:
+    app.kubernetes.io/part-of: agent-workloads
+spec:
+  podSelector:
+    matchExpressions:
+      - key: agent-workloads.io/step
+        operator: In
+        values: [checkout, pull-request]
+  policyTypes: [Egress]
+{%- if values.serviceCidrs.length or values.serviceNamespaces.length %}
+  egress:
+    - to:
+{%- for cidr in values.serviceCidrs %}
+        - ipBlock:
+            cidr: ${{ cidr }}
+{%- endfor %}
+{%- for namespace in values.serviceNamespaces %}
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: ${{ namespace }}
+{%- endfor %}
+{%- endif %}
+{%- else %}
 {%- if values.installPostgres %}
 ${{- installed("pgbouncer", 6432) }}
 {%- else %}
@@ -177,9 +207,14 @@ ${{- installed("pgbouncer", 6432) }}
 {%- else %}
 ${{- brought(values.ports.postgres) }}
 {%- endif %}
+{%- endif %}
 ---
+{%- if values.pipeline == "change-component" %}
+# Public addresses, such as package registries. With allowed_hosts, also all of serviceNamespaces and serviceCidrs.
+{%- else %}
 # Public addresses. The steps of the shipped pipeline reach them only through their own egress proxy, which looks at every address that
 # it connects to; this keeps them from private networks all the same. What allowed_hosts excepts must be in serviceNamespaces or serviceCidrs.
+{%- endif %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -213,6 +248,7 @@ spec:
 {%- if values.proxy %}
 ${{- companyProxy() }}
 {%- endif %}
+{%- if values.pipeline != "change-component" %}
 ---
 # The steps screenshot and dom drive the browser, which fetches its pages through their proxies. Nothing else connects to
 # a pod of a run. A browser that is brought must have an address in serviceNamespaces or serviceCidrs to come back.
@@ -257,6 +293,8 @@ ${{- installed("browserless", 3000) }}
 {%- else %}
 ${{- brought(values.ports.browserless) }}
 {%- endif %}
+{%- endif %}
+{%- if values.litellmUrl %}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -277,4 +315,5 @@ ${{- brought(values.ports.litellm) }}
 {%- endif %}
 {%- if values.proxy.isForModel %}
 ${{- companyProxy() }}
+{%- endif %}
 {%- endif %}

@@ -1,4 +1,4 @@
-# Makes the bucket, with the S3 API, and the tables for checkpoints, once, when both services answer. It may run again at any
+# Makes the bucket, with the S3 API, {% if values.postgresDsn %}and the tables for checkpoints, once, when both services answer{% else %}once{% endif %}. It may run again at any
 # time. A Job's template can't be changed, so the name changes with whatever it depends on.
 apiVersion: batch/v1
 kind: Job
@@ -32,7 +32,7 @@ spec:
           image: ${{ values.agentImage | dump }}
           imagePullPolicy: IfNotPresent
           command: [node]
-          args: [/app/main.js, prepare, --work, /work]
+          args: [/app/main.js, ${{ "prepare" if values.postgresDsn else "prepare-bucket" }}, --work, /work]
           env:
             - name: TERMINATION_LOG
               value: /dev/termination-log
@@ -79,6 +79,7 @@ spec:
                   name: agent-workloads-s3
                   key: cacert
                   optional: true
+{%- if values.postgresDsn %}
             - name: POSTGRES_DSN
               valueFrom:
                 configMapKeyRef:
@@ -94,6 +95,7 @@ spec:
                 secretKeyRef:
                   name: agent-workloads-postgres
                   key: password
+{%- endif %}
           resources:
             requests:
               cpu: 50m

@@ -33,3 +33,9 @@ ${{- shell("agent-workloads-litellm-upstream", values.secrets.litellmUpstream, "
 {%- if values.secrets.browserless != "existing" %}
 ${{- shell("agent-workloads-browserless", values.secrets.browserless, "token") }}
 {%- endif %}
+{%- if values.secrets.gitRead != "existing" %}
+${{- shell("agent-workloads-git-read", values.secrets.gitRead, "token") }}
+{%- endif %}
+{%- if values.secrets.gitWrite != "existing" %}
+${{- shell("agent-workloads-git-write", values.secrets.gitWrite, "token") }}
+{%- endif %}

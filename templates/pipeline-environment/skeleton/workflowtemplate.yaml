@@ -1,3 +1,303 @@
+{% if values.pipeline == "change-component" -%}
+{%- macro setting(name, key) %}
+          - name: ${{ name }}
+            valueFrom:
+              configMapKeyRef:
+                name: agent-workloads-environment
+                key: ${{ key }}
+{%- endmacro %}
+{%- macro secret(name, from, key, optional) %}
+          - name: ${{ name }}
+            valueFrom:
+              secretKeyRef:
+                name: ${{ from }}
+                key: ${{ key }}
+                optional: ${{ "true" if optional else "false" }}
+{%- endmacro %}
+{%- macro output(name, file) %}
+          - name: ${{ name }}
+            path: /agent/out/${{ file }}
+            archive:
+              none: {}
+{%- endmacro %}
+{%- macro retry(policy, limit) %}
+      retryStrategy:
+        limit: '${{ limit }}'
+        retryPolicy: ${{ policy }}
+        backoff:
+          duration: 3s
+          factor: '3'
+{%- endmacro %}
+{#- It ends with the list of variables, so that each step can add its own. #}
+{%- macro container(step, image, cpu, memory, disk) %}
+      container:
+        image: ${{ ("{{workflow.parameters." + image + "}" + "}") | dump }}
+        imagePullPolicy: IfNotPresent
+        command: [node]
+        args: [/app/main.js, ${{ step }}]
+        terminationMessagePolicy: FallbackToLogsOnError
+        resources:
+          requests:
+            cpu: 250m
+            memory: 512Mi
+            ephemeral-storage: 1Gi
+          limits:
+            cpu: ${{ cpu }}
+            memory: ${{ memory }}
+            ephemeral-storage: ${{ disk }}
+        securityContext:
+          runAsNonRoot: true
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop: [ALL]
+          seccompProfile:
+            type: RuntimeDefault
+        volumeMounts:
+          - name: in
+            mountPath: /agent/in
+          - name: out
+            mountPath: /agent/out
+          - name: work
+            mountPath: /work
+          - name: tmp
+            mountPath: /tmp
+        env:
+          - name: AGENT_DIR
+            value: /agent
+          - name: WORK_DIR
+            value: /work
+          # The root file system is read-only, and package managers write their caches here.
+          - name: HOME
+            value: /tmp
+          - name: TERMINATION_LOG
+            value: /dev/termination-log
+          - name: CA_CERTIFICATES
+            valueFrom:
+              configMapKeyRef:
+                name: agent-workloads-ca
+                key: ca.crt
+                optional: true
+{%- endmacro -%}
+# The change-component pipeline: check out, change, compute the diff, wait for the owner, then open a pull request.
+# Steps read what users enter from request.json, never through Argo, so a command or prompt can contain anything.
+apiVersion: argoproj.io/v1alpha1
+kind: WorkflowTemplate
+metadata:
+  name: change-component
+  labels:
+    app.kubernetes.io/part-of: agent-workloads
+    agent-workloads.io/pipeline: 'true'
+  annotations:
+    agent-workloads.io/owner: ${{ values.owner }}
+{%- if values.system %}
+    agent-workloads.io/system: ${{ values.system }}
+{%- endif %}
+{%- if values.external %}
+    # A repository registers the entity: catalog-info.yaml.
+    agent-workloads.io/catalog: external
+{%- endif %}
+    agent-workloads.io/title: Change a component
+    agent-workloads.io/description: ${{ (values.pipelineDescription or "Changes a component's repository with a command or a coding agent. After its owner approves the diff, a pull request is opened.") | dump }}
+    agent-workloads.io/target-parameter: component
+    agent-workloads.io/user-parameters: component,command,check
+    agent-workloads.io/parameter-types: '{"command":"text"}'
+    # It names no approvers, because the component's owner approves.
+    agent-workloads.io/approval-floor: '{"mode":"Manual","allowSelfApproval":false}'
+spec:
+  entrypoint: main
+  serviceAccountName: agent-workloads-workflow
+  # Steps get no token; the executor's comes from Secret agent-workloads-workflow.service-account-token.
+  automountServiceAccountToken: false
+  executor:
+    serviceAccountName: agent-workloads-workflow
+  ttlStrategy:
+    secondsAfterCompletion: 900
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 65532
+    runAsGroup: 65532
+    fsGroup: 65532
+    seccompProfile:
+      type: RuntimeDefault
+  volumes:
+    - name: in
+      projected:
+        sources:
+{%- for name in ["request", "previous", "approved"] %}
+          - configMap:
+              name: '{{workflow.name}}-${{ name }}'
+              optional: true
+{%- endfor %}
+    - name: out
+      emptyDir:
+        sizeLimit: 1Gi
+    - name: work
+      emptyDir:
+        sizeLimit: 8Gi
+    - name: tmp
+      emptyDir:
+        sizeLimit: 4Gi
+  arguments:
+    parameters:
+      - name: component
+        description: The component to change.
+      - name: command
+        description: ${{ "A shell command that makes the change, such as a codemod. It runs in the component's folder." + (" Leave it empty to let the coding agent make the change." if values.codingAgentCommand else "") }}
+{%- if values.defaultCommand or values.codingAgentCommand %}
+        value: ${{ values.defaultCommand | dump }}
+{%- endif %}
+      - name: check
+        description: A shell command that checks the change, such as npm test. The owner sees its result.
+        value: ''
+{%- for name in ["change_image", "coding_agent_image"] %}
+      - name: ${{ name }}
+        valueFrom:
+          configMapKeyRef:
+            name: agent-workloads-environment
+            key: ${{ name }}
+{%- endfor %}
+  templateDefaults:
+    container:
+      # The variables HTTPS_PROXY, NO_PROXY …, if the environment has a proxy.
+      envFrom:
+        - configMapRef:
+            name: agent-workloads-proxy
+            optional: true
+        - secretRef:
+            name: agent-workloads-proxy
+            optional: true
+  templates:
+    - name: main
+      dag:
+        tasks:
+          - name: checkout
+            template: checkout
+          - name: change
+            template: change
+            depends: checkout.Succeeded
+            arguments:
+              artifacts:
+                - name: source
+                  from: '{{tasks.checkout.outputs.artifacts.source}}'
+                - name: source-info
+                  from: '{{tasks.checkout.outputs.artifacts.source-info}}'
+          - name: propose
+            template: propose
+            depends: change.Succeeded
+            arguments:
+              artifacts:
+                - name: source
+                  from: '{{tasks.checkout.outputs.artifacts.source}}'
+                - name: source-info
+                  from: '{{tasks.checkout.outputs.artifacts.source-info}}'
+                - name: untrusted-patch
+                  from: '{{tasks.change.outputs.artifacts.untrusted-patch}}'
+                - name: check
+                  from: '{{tasks.change.outputs.artifacts.check}}'
+          - name: review
+            template: review
+            depends: propose.Succeeded
+          - name: pull-request
+            template: pull-request
+            depends: review.Succeeded
+            arguments:
+              artifacts:
+                - name: patch
+                  from: '{{tasks.propose.outputs.artifacts.patch}}'
+    # Fetches the base commit with the read-only credential.
+    - name: checkout
+      metadata:
+        labels:
+          agent-workloads.io/step: checkout
+          agent-workloads.io/reaches-internet: 'true'
+      outputs:
+        artifacts:
+${{- output("source", "source.pack") }}
+${{- output("source-info", "source.json") }}
+      activeDeadlineSeconds: 600
+${{- retry("Always", 2) }}
+${{- container("checkout", "change_image", "1000m", "1Gi", "4Gi") }}
+${{- setting("ALLOWED_REPOSITORIES", "allowed_repositories") }}
+${{- secret("GIT_TOKEN", "agent-workloads-git-read", "token", true) }}
+${{- secret("GIT_USERNAME", "agent-workloads-git-read", "username", true) }}
+    # Runs the command or the coding agent, and then the check. Nothing that it writes is trusted, and it gets no Git
+    # credential. It is not retried: a command can have side effects, and a model costs money.
+    - name: change
+      metadata:
+        labels:
+          agent-workloads.io/step: change
+          agent-workloads.io/reaches-internet: 'true'
+          agent-workloads.io/reaches-model: 'true'
+      inputs:
+        artifacts:
+          - name: source
+            path: /work/source.pack
+          - name: source-info
+            path: /work/source.json
+      outputs:
+        artifacts:
+${{- output("untrusted-patch", "untrusted.patch") }}
+${{- output("check", "check.json") }}
+      activeDeadlineSeconds: 1800
+${{- container("change", "coding_agent_image", "2000m", "4Gi", "12Gi") }}
+${{- setting("CODING_AGENT_COMMAND", "coding_agent_command") }}
+{%- if values.litellmUrl %}
+${{- setting("LITELLM_URL", "litellm_url") }}
+          - name: OPENAI_BASE_URL
+            value: $(LITELLM_URL)/v1
+${{- setting("MODEL_NAME", "model_name") }}
+${{- secret("OPENAI_API_KEY", "agent-workloads-litellm", "api_key", false) }}
+{%- endif %}
+    # Computes the diff against a clean checkout. It has no credential, and runs nothing from the repository.
+    - name: propose
+      metadata:
+        labels:
+          agent-workloads.io/step: propose
+      inputs:
+        artifacts:
+          - name: source
+            path: /work/source.pack
+          - name: source-info
+            path: /work/source.json
+          - name: untrusted-patch
+            path: /work/untrusted.patch
+          - name: check
+            path: /work/check.json
+      outputs:
+        artifacts:
+${{- output("proposal", "proposal.json") }}
+${{- output("evidence", "evidence") }}
+            optional: true
+${{- output("patch", "change.patch") }}
+      activeDeadlineSeconds: 600
+${{- retry("OnError", 2) }}
+${{- container("propose", "change_image", "1000m", "1Gi", "4Gi") }}
+    # Waits for a decision. No duration: it would approve when it ends.
+    - name: review
+      suspend: {}
+    # The only step with a credential that can write. Retries are safe: it finds the branch and the pull request again.
+    - name: pull-request
+      metadata:
+        labels:
+          agent-workloads.io/step: pull-request
+          agent-workloads.io/reaches-internet: 'true'
+      inputs:
+        artifacts:
+          - name: patch
+            path: /work/change.patch
+      outputs:
+        artifacts:
+${{- output("result", "result.json") }}
+      activeDeadlineSeconds: 600
+${{- retry("Always", 3) }}
+${{- container("pull-request", "change_image", "1000m", "1Gi", "4Gi") }}
+${{- setting("ALLOWED_REPOSITORIES", "allowed_repositories") }}
+${{- setting("GIT_PROVIDER", "git_provider") }}
+${{- setting("GIT_API_URL", "git_api_url") }}
+${{- secret("GIT_TOKEN", "agent-workloads-git-write", "token", values.gitProvider == "git") }}
+${{- secret("GIT_USERNAME", "agent-workloads-git-write", "username", true) }}
+{% else -%}
 # The visual-analysis pipeline: scrape, capture and extract in parallel, let a model help if asked, wait at the gate,
 # then publish and write the report.
 # Parameters of people: job_id, target_urls, objective, revision_feedback, prefix and those in the annotation
@@ -913,3 +1213,4 @@ spec:
             mountPath: /tmp
           - name: approved
             mountPath: /agent/in
+{% endif -%}

@@ -1,7 +1,11 @@
 import { CrawlLedger } from '../adapters/CrawlLedger';
 import { openCheckpoints, openPool } from '../adapters/PostgresCheckpoints';
 import { S3ObjectStore } from '../adapters/S3ObjectStore';
-import { type PrepareOptions, storeAccess } from '../options';
+import {
+  type BucketOptions,
+  type PrepareOptions,
+  storeAccess,
+} from '../options';
 import type { Log } from '../ports';
 import { untilStopped } from '../Stopped';
 
@@ -34,8 +38,8 @@ export async function prepare(
   }
 }
 
-async function prepareBucket(
-  options: PrepareOptions,
+export async function prepareBucket(
+  options: BucketOptions,
   { log, stop }: Context,
 ): Promise<void> {
   const outcome = await new S3ObjectStore({

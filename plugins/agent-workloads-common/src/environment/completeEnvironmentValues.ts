@@ -1,6 +1,13 @@
 import { isRecord } from '../isRecord';
 import { fieldOf } from '../proposal/problemOf';
 import { validateBucket } from '../validation';
+import {
+  CHANGE_FIELDS,
+  CHANGE_PIPELINE,
+  IMAGE,
+  WITHOUT_WEB_SERVICES,
+  type ChangeEnvironmentValues,
+} from './changeValues';
 import { inventoryEntityName, shortDigest } from './digest';
 import { hostOf, isInNoProxy, noProxyOf } from './noProxy';
 import {
@@ -29,7 +36,7 @@ export type EnvironmentService =
  * folder explains each value.
  * @public
  */
-export interface EnvironmentValues {
+export interface EnvironmentValues extends Partial<ChangeEnvironmentValues> {
   cluster: string;
   namespace: string;
   title: string;
@@ -38,6 +45,10 @@ export interface EnvironmentValues {
   system: string;
   external: boolean;
   approvers: string[];
+  /** The environment's first pipeline: `visual-analysis-template` or `change-component`. */
+  pipeline?: string;
+  /** Whether applying a pipeline requires the permission `agentworkload.pipeline.govern`. */
+  restrictPipelines?: boolean;
   agentImage: string;
   modelName: string;
   allowedHosts: string;
@@ -71,6 +82,8 @@ export interface EnvironmentValues {
     browserless: string;
     litellm: string;
     litellmUpstream: string;
+    gitRead?: string;
+    gitWrite?: string;
   };
   serviceNamespaces: string[];
   serviceCidrs: string[];
@@ -101,9 +114,6 @@ export interface EnvironmentValues {
   prepareRevision: string;
 }
 
-/** The pipeline that every environment has. */
-const PIPELINE = 'visual-analysis-template';
-
 /** Public images. The skeleton relies on their entrypoints, variables and paths. @public */
 export const ENVIRONMENT_IMAGES: Required<EnvironmentValues['images']> = {
   postgres: 'docker.io/library/postgres:15.20-bookworm',
@@ -121,8 +131,6 @@ const ENTITY_REF =
 const SECRET =
   /^(generate|existing|config:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$/;
 const QUANTITY = /^[0-9]+(\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$/;
-const IMAGE =
-  /^[a-z0-9][-a-zA-Z0-9_./:]*(:[a-zA-Z0-9_][-a-zA-Z0-9_.]*|@sha256:[0-9a-f]{64})$/;
 const CIDR =
   /^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$/;
 const HTTP = ['http:', 'https:'];
@@ -136,6 +144,8 @@ const DEFAULT_PORTS = new Map([
 ]);
 
 const secret = text(SECRET, '');
+/** A Git server issues its tokens, so the backend can't generate them. */
+const gitSecret = text(new RegExp(`(?!generate)${SECRET.source}`), 'existing');
 const size = (preset: string) => text(QUANTITY, preset);
 const image = (name: keyof typeof ENVIRONMENT_IMAGES) =>
   text(IMAGE, ENVIRONMENT_IMAGES[name]);
@@ -159,7 +169,7 @@ const SERVICES = {
   litellmUrl: url(HTTP),
 };
 
-const SCHEMA = object({
+const FIELDS = {
   cluster: text(LABEL),
   namespace: text(LABEL),
   title: text(),
@@ -168,6 +178,11 @@ const SCHEMA = object({
   system: text(ENTITY_REF, ''),
   external: flag,
   approvers: list(ENTITY_REF, ['group:default/approvers']),
+  pipeline: text(
+    /^(visual-analysis-template|change-component)$/,
+    'visual-analysis-template',
+  ),
+  restrictPipelines: flag,
   agentImage: text(IMAGE),
   modelName: text(/^/, 'agent-vision'),
   allowedHosts: hosts,
@@ -188,6 +203,8 @@ const SCHEMA = object({
     browserless: secret,
     litellm: secret,
     litellmUpstream: secret,
+    gitRead: gitSecret,
+    gitWrite: gitSecret,
   }),
   serviceNamespaces: list(LABEL),
   serviceCidrs: list(CIDR),
@@ -216,6 +233,18 @@ const SCHEMA = object({
     litellm: image('litellm'),
     opa: image('opa'),
   }),
+};
+
+const SCHEMA = object(FIELDS);
+const CHANGE_SCHEMA = object({
+  ...FIELDS,
+  ...CHANGE_FIELDS,
+  ...WITHOUT_WEB_SERVICES,
+  restrictPipelines: flag.transform(() => true),
+  secretsBeforeGate: text(
+    /^[-a-z0-9., ]+$/,
+    'agent-workloads-git-read,agent-workloads-litellm',
+  ),
 });
 
 /** Replaces the addresses of installed services. They also work from other namespaces. */
@@ -240,6 +269,7 @@ function withOwnAddresses(given: unknown): unknown {
 }
 
 function portOf(address: string): number {
+  if (!address) return 0;
   const { port, protocol } = new URL(address);
   return Number(port) || (DEFAULT_PORTS.get(protocol) ?? 0);
 }
@@ -252,7 +282,9 @@ function portOf(address: string): number {
 export function completeEnvironmentValues(
   given: unknown,
 ): { values: EnvironmentValues } | { problems: string[] } {
-  const parsed = SCHEMA.safeParse(withOwnAddresses(given));
+  const isChange = isRecord(given) && given.pipeline === CHANGE_PIPELINE;
+  const schema = isChange ? CHANGE_SCHEMA : SCHEMA;
+  const parsed = schema.safeParse(withOwnAddresses(given));
   if (!parsed.success)
     return {
       problems: parsed.error.issues.map(
@@ -289,7 +321,12 @@ export function completeEnvironmentValues(
         },
       }),
       s3Server: values.s3Server === 'versitygw' ? 'versitygw' : 'minio',
-      secrets,
+      secrets: {
+        ...secrets,
+        ...(isChange && { postgres: 'existing', browserless: 'existing' }),
+        gitRead: isChange ? values.secrets.gitRead : 'existing',
+        gitWrite: isChange ? values.secrets.gitWrite : 'existing',
+      },
       ports: {
         s3: portOf(values.s3Endpoint),
         postgres: portOf(values.postgresDsn),
@@ -305,7 +342,7 @@ export function completeEnvironmentValues(
         apiBase,
       })),
       environmentEntity: inventoryEntityName(cluster, namespace),
-      pipelineEntity: inventoryEntityName(cluster, namespace, PIPELINE),
+      pipelineEntity: inventoryEntityName(cluster, namespace, values.pipeline),
       templateVersion: TEMPLATE_VERSION,
       prepareRevision: shortDigest(
         JSON.stringify([

@@ -1,5 +1,6 @@
 import { TEMPLATE_VERSION } from './templateVersion.generated';
 
+export { CHANGE_PIPELINE, type ChangeEnvironmentValues } from './changeValues';
 export * from './completeEnvironmentValues';
 export * from './templateVersion.generated';
 export * from './digest';

@@ -1,3 +1,5 @@
+import { splitUrls } from './changeValues';
+
 /** Reached without the company's proxy in every environment. */
 const INSIDE = ['localhost', '127.0.0.1', '::1', '.svc', '.cluster.local'];
 
@@ -10,10 +12,12 @@ interface Places {
   browserlessUrl: string;
   litellmUrl: string;
   noProxy: string;
+  allowedRepositories?: string;
+  gitApiUrl?: string;
 }
 
 export const hostOf = (url: string) =>
-  new URL(url).hostname.replace(/^\[|\]$/g, '');
+  url && new URL(url).hostname.replace(/^\[|\]$/g, '');
 
 const listed = (text: string) => text.split(/[\s,]+/).filter(Boolean);
 
@@ -24,19 +28,25 @@ const listed = (text: string) => text.split(/[\s,]+/).filter(Boolean);
 export function noProxyOf(values: Places): string {
   const { namespace, serviceNamespaces, allowedHosts, noProxy } = values;
   const namespaces = [namespace, ...serviceNamespaces];
+  const { allowedRepositories = '', gitApiUrl = '' } = values;
+  const gitUrls = [...splitUrls(allowedRepositories), gitApiUrl];
   const isInside = (host: string) =>
     /^[^.]+$|\d$/.test(host) ||
     namespaces.some(name => host.endsWith(`.${name}`));
   return [
     ...new Set([
       ...INSIDE,
-      ...[values.s3Endpoint, values.litellmUrl].map(hostOf).filter(isInside),
+      ...[values.s3Endpoint, values.litellmUrl, ...gitUrls]
+        .map(hostOf)
+        .filter(isInside),
       // The browser connects to the step, so it is inside too.
       hostOf(values.browserlessUrl),
       ...listed(allowedHosts).map(host => hostOf(`http://${host}`)),
       ...listed(noProxy).map(entry => entry.replace(/^\*/, '')),
     ]),
-  ].join(',');
+  ]
+    .filter(Boolean)
+    .join(',');
 }
 
 /** Whether NO_PROXY names the host or its domain. Address ranges are for callers that know addresses. @public */

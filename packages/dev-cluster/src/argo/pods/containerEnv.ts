@@ -34,7 +34,9 @@ export function containerEnv(
   }
   for (const variable of container.env ?? []) {
     const value = valueOf(variable, pod, read);
-    if (value !== undefined) env[variable.name] = expand(value, env);
+    if (value === undefined) continue;
+    // Kubernetes expands only literal values.
+    env[variable.name] = variable.valueFrom ? value : expand(value, env);
   }
   return env;
 }
