@@ -8,6 +8,7 @@ import {
 } from 'react-router-dom';
 import { runPathOf } from './approvals/tidyInbox';
 import { useTidyInbox } from './approvals/useTidyInbox';
+import { batchRouteRef } from './routes';
 import { PageContent } from './shared/components/PageContent';
 import { RunSkeleton } from './shared/components/RunSkeleton';
 import { useLastValue } from './shared/hooks/useKept';
@@ -39,6 +40,12 @@ const PAGES = {
     import('./tasks/RetryPage').then(m => m.RetryPage),
   ),
   '/setup': page(() => import('./setup/SetupPage').then(m => m.SetupPage)),
+  '/batches': page(() =>
+    import('./batches/BatchesPage').then(m => m.BatchesPage),
+  ),
+  [batchRouteRef.path]: page(() =>
+    import('./batches/BatchPage').then(m => m.BatchPage),
+  ),
   '/schedules': page(() =>
     import('./schedules/SchedulesPage').then(m => m.SchedulesPage),
   ),

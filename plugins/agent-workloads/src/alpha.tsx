@@ -14,7 +14,7 @@ import { agentWorkloadsApiRef } from './api';
 import { entityExtensions } from './entity/extensions';
 import { formFields } from './fields/extensions';
 import { homeExtensions } from './home/extensions';
-import { rootRouteRef, templateRouteRef } from './routes';
+import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
 import { searchExtensions } from './search/extensions';
 
 const page = PageBlueprint.make({
@@ -45,7 +45,7 @@ export default createFrontendPlugin({
   title: 'Agent Workloads',
   icon: <AccountTreeIcon fontSize="inherit" />,
   info: { packageJson: () => import('../package.json') },
-  routes: { root: rootRouteRef },
+  routes: { root: rootRouteRef, batch: batchRouteRef },
   externalRoutes: { template: templateRouteRef },
   extensions: [
     page,

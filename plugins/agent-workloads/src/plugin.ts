@@ -11,12 +11,12 @@ import {
   PLUGIN_ID,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from './api';
-import { rootRouteRef, templateRouteRef } from './routes';
+import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
 
 /** The plugin for apps of the old frontend system. @public */
 export const agentWorkloadsPlugin = createPlugin({
   id: PLUGIN_ID,
-  routes: { root: rootRouteRef },
+  routes: { root: rootRouteRef, batch: batchRouteRef },
   externalRoutes: { template: templateRouteRef },
   apis: [
     createApiFactory({

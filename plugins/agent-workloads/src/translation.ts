@@ -1,5 +1,6 @@
 import { createTranslationRef } from '@backstage/core-plugin-api/alpha';
 import { approvalMessages } from './approvals/texts';
+import { batchMessages } from './batches/texts';
 import { entityMessages } from './entity/texts';
 import { fieldMessages } from './fields/texts';
 import { gateMessages } from './gate/texts';
@@ -18,6 +19,7 @@ export const messages = {
   control: controlMessages,
   list: listMessages,
   launch: launchMessages,
+  batch: batchMessages,
   schedule: scheduleMessages,
   workload: workloadMessages,
   gate: gateMessages,

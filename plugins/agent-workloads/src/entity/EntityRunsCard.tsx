@@ -9,6 +9,7 @@ import {
 import Skeleton from '@material-ui/lab/Skeleton';
 import { makeStyles } from '@material-ui/core/styles';
 import { Await } from '../shared/components/Await';
+import { ButtonLink } from '../shared/components/ButtonLink';
 import { ChangeLink } from '../shared/components/ChangeLink';
 import { RunList } from '../list/RunList';
 import { useText } from '../shared/hooks/useText';
@@ -16,13 +17,19 @@ import { Readable } from '../shared/components/Readable';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { launchQuery, placeOfEntity } from './entityPlace';
+import { useChangeLink } from './useChangeLink';
 import { type EntityRuns, useEntityRuns } from './useEntityRuns';
 
 /** A card has room for this many runs. */
 const SHOWN = 5;
 
 const useStyles = makeStyles(theme => ({
-  links: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(0.5, 2) },
+  links: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    alignItems: 'center',
+    gap: theme.spacing(0.5, 2),
+  },
 }));
 
 /** The latest agent workloads of the page's entity. Waiting ones come first. */
@@ -65,8 +72,14 @@ function CardLinks() {
   const page = useRouteRef(entityRouteRef)(entityRouteParams(entity));
   const place = placeOfEntity(entity);
   const mayLaunch = useMayLaunch(place);
+  const change = useChangeLink(entity);
   return (
     <div className={classes.links}>
+      {change && (
+        <ButtonLink to={change} variant="outlined" color="primary" size="small">
+          {t('entity.change')}
+        </ButtonLink>
+      )}
       {mayLaunch && (
         <Link to={links.launch(launchQuery(place))}>{t('list.launch')}</Link>
       )}

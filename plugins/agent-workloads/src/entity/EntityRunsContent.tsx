@@ -1,6 +1,8 @@
 import { useEntity } from '@backstage/plugin-catalog-react';
+import Box from '@material-ui/core/Box';
 import { makeStyles } from '@material-ui/core/styles';
 import { Await } from '../shared/components/Await';
+import { ButtonLink } from '../shared/components/ButtonLink';
 import { LaunchLink } from '../shared/components/LaunchLink';
 import { Nothing } from '../shared/components/Nothing';
 import { Section } from '../shared/components/Section';
@@ -9,6 +11,7 @@ import { WorkloadTable, WorkloadTableSkeleton } from '../list/WorkloadTable';
 import { Readable } from '../shared/components/Readable';
 import { useLinks } from '../shared/hooks/useLinks';
 import { launchQuery, placeOfEntity } from './entityPlace';
+import { useChangeLink } from './useChangeLink';
 import { useEntityRuns } from './useEntityRuns';
 
 /** The list of all workloads has the rest. */
@@ -30,8 +33,16 @@ export const EntityRunsContent = () => {
   const links = useLinks();
   const query = useEntityRuns(entity, SHOWN);
   const place = placeOfEntity(entity);
+  const change = useChangeLink(entity);
   const launch = (
-    <LaunchLink to={links.launch(launchQuery(place))} place={place} />
+    <Box display="flex" flexWrap="wrap" gridGap={8}>
+      {change && (
+        <ButtonLink to={change} variant="outlined" color="primary">
+          {t('entity.change')}
+        </ButtonLink>
+      )}
+      <LaunchLink to={links.launch(launchQuery(place))} place={place} />
+    </Box>
   );
   return (
     <Readable>

@@ -34,6 +34,9 @@ export function isAgentWorkloadsAvailable(entity: Entity): boolean {
   );
 }
 
+export const isComponent = (entity: Entity): boolean =>
+  entity.kind.toLocaleLowerCase('en-US') === 'component';
+
 /** Whether an entity is a pipeline. Only pipelines have a policy of their own. @public */
 export function isAgentPipeline(entity: Entity): boolean {
   return placeOfEntity(entity)?.pipeline !== undefined;

@@ -4,12 +4,12 @@ import type {
   ListWorkloadsQuery,
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { placeOfEntity, refOf } from './entityPlace';
+import { isComponent, placeOfEntity, refOf } from './entityPlace';
 
 /** A query for some of the entity's runs. */
 export type ScopeQuery = Pick<
   ListWorkloadsQuery,
-  'cluster' | 'namespace' | 'pipeline' | 'owner' | 'requester'
+  'cluster' | 'namespace' | 'pipeline' | 'owner' | 'requester' | 'target'
 >;
 
 /** Limits the number of requests: one per place. */
@@ -30,7 +30,7 @@ export function needsInventory(entity: Entity): boolean {
 
 /**
  * Queries for the runs of an entity. For an environment or pipeline: its own runs. For others: runs that they own or
- * requested, and runs of their environments and pipelines.
+ * requested, changes to them, and runs of their environments and pipelines.
  */
 export function scopeOf(entity: Entity, inventory: Inventory): ScopeQuery[] {
   const place = placeOfEntity(entity);
@@ -64,7 +64,8 @@ export function scopeOf(entity: Entity, inventory: Inventory): ScopeQuery[] {
       pipeline: name,
     })),
   ];
-  return [{ owner: ref }, ...places.slice(0, MAX_PLACES)];
+  const changes = isComponent(entity) ? [{ target: ref }] : [];
+  return [{ owner: ref }, ...changes, ...places.slice(0, MAX_PLACES)];
 }
 
 function sameRef(

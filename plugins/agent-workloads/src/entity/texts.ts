@@ -2,6 +2,7 @@
 export const entityMessages = {
   title: 'Agent workloads',
   empty: 'No workloads have run for this entity yet.',
+  change: 'Change with an agent',
   all: 'All runs',
   environment: 'Environment',
   unread: 'Couldn’t load the environment',

@@ -16,7 +16,7 @@ export type EntityRuns = {
   total: number;
 };
 
-/** The latest runs of an entity, live. Waiting ones come first. Uses the history if the clusters have no runs. */
+/** The latest runs of an entity, live. Waiting ones come first. Uses the history for changes to a component, and if the clusters have no runs. */
 export function useEntityRuns(entity: Entity, limit: number) {
   return useLiveQuery(['runs of', refOf(entity), limit], (api, options) =>
     findRuns(api, entity, { limit, ...options }),
@@ -35,9 +35,9 @@ async function findRuns(
       ])
     : [[], []];
   const scope = scopeOf(entity, { pipelines, environments });
-  const ask = (change: ListWorkloadsQuery) =>
+  const ask = (change: ListWorkloadsQuery, queries = scope) =>
     Promise.all(
-      scope.map(query =>
+      queries.map(query =>
         api.listWorkloads({ ...query, ...change, limit }, { signal }),
       ),
     );
@@ -47,12 +47,17 @@ async function findRuns(
     ask({}),
   ]);
   const current = newest.some(({ items }) => items.length > 0);
-  const pages = current ? newest : await ask({ archived: true });
+  const archived = await ask(
+    { archived: true },
+    current ? scope.filter(({ target }) => target) : scope,
+  );
+  const live = [...waiting, ...newest].flatMap(({ items }) => items);
+  // The history also has the finished attempts of live workloads.
+  const past = archived
+    .flatMap(({ items }) => items)
+    .filter(run => !live.some(({ uid }) => uid === run.uid));
   return {
-    runs: latestRuns(
-      [...waiting, ...pages].flatMap(({ items }) => items),
-      limit,
-    ),
-    total: pages.reduce((sum, { total }) => sum + total, 0),
+    runs: latestRuns([...live, ...past], limit),
+    total: [...newest, ...archived].reduce((sum, { total }) => sum + total, 0),
   };
 }

@@ -20,10 +20,11 @@ import {
 } from './launchForm';
 import { ParameterList } from './ParameterList';
 import { SchemaField } from '../form/SchemaField';
+import { TARGET_OPTIONS } from './targets';
 import { UrlListField } from './UrlListField';
 
 type Props = {
-  pipeline: Pick<PipelineView, 'parameters'>;
+  pipeline: Pick<PipelineView, 'parameters' | 'targetParameter'>;
   form: LaunchForm;
   /** Who can own the run. The first one is the default. */
   owners?: readonly string[];
@@ -73,14 +74,25 @@ export const LaunchFields = (
   const { gates, terms = {}, gateSeconds = 1800 } = pipeline;
   const { fixedParameters: fixed = [] } = pipeline;
   const { task, storage, approval } = launchForm(pipeline);
-  const own = ownParameters(pipeline);
-  const asked = own.filter(each => each.required || each.default === undefined);
+  const { targetParameter } = pipeline;
+  const own = ownParameters(pipeline).filter(
+    each => each.name !== targetParameter,
+  );
+  // With a target, the parameters are the change itself, so none is folded.
+  const asked = own.filter(
+    each => targetParameter || each.required || each.default === undefined,
+  );
   const preset = own.filter(each => !asked.includes(each));
   const rules = fieldsOf(approval, form);
   const advanced = [
     ...fieldsOf(task, form).filter(isAdvanced),
     ...fieldsOf(storage, form),
-  ].filter(({ name }) => hasName || name !== 'name');
+    ...(targetParameter ? rules : []),
+  ].filter(({ name }) =>
+    targetParameter
+      ? TARGET_OPTIONS.includes(name)
+      : hasName || name !== 'name',
+  );
   const getState = (fields: ShownField[]) => ({
     isFilled: fields.some(({ name }) =>
       name === 'owner' ? form.owner !== owners[0] : form[name].length > 0,
@@ -112,23 +124,25 @@ export const LaunchFields = (
             />
           </Fold>
         )}
-        <Fold
-          title={t('launch.field.approval.title')}
-          help={
-            <>
-              {t('launch.field.approval.description')}
-              {gates.length > 0 && (
-                <TermsList
-                  terms={terms}
-                  seconds={secondsOf(form.gateMinutes) || gateSeconds}
-                />
-              )}
-            </>
-          }
-          {...getState(rules)}
-        >
-          <Fields {...props} fields={rules} />
-        </Fold>
+        {!targetParameter && (
+          <Fold
+            title={t('launch.field.approval.title')}
+            help={
+              <>
+                {t('launch.field.approval.description')}
+                {gates.length > 0 && (
+                  <TermsList
+                    terms={terms}
+                    seconds={secondsOf(form.gateMinutes) || gateSeconds}
+                  />
+                )}
+              </>
+            }
+            {...getState(rules)}
+          >
+            <Fields {...props} fields={rules} />
+          </Fold>
+        )}
         <Fold title={t('launch.form.advanced')} {...getState(advanced)}>
           <Fields {...props} fields={advanced} />
           {manifest && (
@@ -176,7 +190,10 @@ function Field(props: Props & { field: ShownField }) {
   const value = form[name];
   const common = {
     label: t(`launch.field.${name}.title`),
-    help: t(`launch.field.${name}.description`),
+    help:
+      name === 'objective' && props.pipeline.targetParameter
+        ? t('launch.targets.objective')
+        : t(`launch.field.${name}.description`),
     problem: say(name),
     required,
     onChange: (next: string | string[]) =>

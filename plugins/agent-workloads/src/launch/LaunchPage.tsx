@@ -47,13 +47,19 @@ export const LaunchPage = () => {
         </Alert>
       )}
       <Await
-        query={useLaunchStart(like, changed)}
+        query={useLaunchStart(like, changed, params.get('batch') ?? undefined)}
         failed={t('launch.pipeline.failed')}
         skeleton={
           <Skeleton variant="rect" height={360} className={classes.notice} />
         }
       >
-        {({ pipelines: { items, incomplete }, user, earlier, schedule }) => (
+        {({
+          pipelines: { items, incomplete },
+          user,
+          earlier,
+          schedule,
+          batch,
+        }) => (
           <>
             <GapNotice
               title={t('fields.gaps')}
@@ -75,6 +81,7 @@ export const LaunchPage = () => {
                 user={user}
                 earlier={earlier instanceof Error ? undefined : earlier}
                 schedule={schedule}
+                batch={batch}
               />
             ) : (
               <Nothing

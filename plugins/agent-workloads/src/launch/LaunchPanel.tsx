@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { BackstageUserIdentity } from '@backstage/core-plugin-api';
+import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import Paper from '@material-ui/core/Paper';
@@ -8,6 +9,7 @@ import Switch from '@material-ui/core/Switch';
 import Alert from '@material-ui/lab/Alert';
 import { useSearchParams } from 'react-router-dom';
 import type {
+  Batch,
   PipelineView,
   ScheduleView,
   WorkloadDetail,
@@ -21,6 +23,7 @@ import { Failure } from '../shared/components/Failure';
 import { RefText } from '../shared/components/RefText';
 import { pipelineKey } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { ComponentPicker } from './ComponentPicker';
 import { formatApproval } from './formatApproval';
 import { LaunchFields, TaskFields } from './LaunchFields';
 import { toLaunchRequest } from './launchForm';
@@ -34,10 +37,12 @@ import {
   formParams,
   hiddenTerms,
   startOf,
+  startOfBatch,
   startOfSchedule,
   withHidden,
 } from './launchStart';
 import { PipelineSelect } from './PipelineSelect';
+import { getTargets, MAX_TARGETS, toTargetForm, withTargets } from './targets';
 import { useLaunch } from './useLaunch';
 import { useLaunchDraft } from './useLaunchDraft';
 
@@ -67,8 +72,10 @@ export const LaunchPanel = (props: {
   earlier?: WorkloadDetail;
   /** The schedule whose workload is edited. */
   schedule?: ScheduleView;
+  /** The batch whose change and components fill in the form. */
+  batch?: Batch;
 }) => {
-  const { user, earlier, schedule } = props;
+  const { user, earlier, schedule, batch } = props;
   const t = useText();
   const classes = useStyles();
   const tries = useTries<HTMLDivElement>();
@@ -88,10 +95,13 @@ export const LaunchPanel = (props: {
     : pipelines.find(each => pipelineKey(each) === chosen);
   const { userEntityRef: me, ownershipEntityRefs: refs } = user;
   const owners = [...refs.filter(ref => ref !== me), me];
+  const getStart = () => {
+    if (schedule) return startOfSchedule(schedule, pipeline);
+    if (batch) return startOfBatch(batch, pipeline);
+    return startOf(params, earlier && { ...pipeline, spec: earlier.spec });
+  };
   const start = {
-    typed: schedule
-      ? startOfSchedule(schedule, pipeline)
-      : startOf(params, earlier && { ...pipeline, spec: earlier.spec }),
+    typed: getStart(),
     repeat: params.get('repeat') === 'true' ? startTiming() : undefined,
   };
   // If somebody else edits the schedule, the form starts again from their version.
@@ -99,21 +109,39 @@ export const LaunchPanel = (props: {
     schedule ? `${me} ${schedule.generation}` : me,
     start,
   );
-  const { typed, repeat } = draft;
+  const { typed } = draft;
+  const hasTarget = Boolean(pipeline?.targetParameter);
+  const targets = getTargets(pipeline, typed);
+  const isBatch = targets.length > 1;
+  const repeat = isBatch ? undefined : draft.repeat;
   const owner = owners.includes(typed.owner) ? typed.owner : owners[0] ?? me;
-  const form = { ...typed, owner };
-  const source = schedule ?? earlier ?? {};
+  const form = {
+    ...(pipeline && hasTarget ? toTargetForm(pipeline, typed) : typed),
+    owner,
+  };
+  const origin = schedule ?? earlier;
+  // The approvers of an earlier run don't apply to another component.
+  const source = hasTarget
+    ? { ...origin, spec: { ...origin?.spec, approval: undefined } }
+    : origin ?? {};
+  const maxTargets = schedule ? 1 : MAX_TARGETS;
+  const hasTooMany = targets.length > maxTargets;
+  const lacksTarget = hasTarget && targets.length === 0;
   const problems: LaunchProblems = {
     ...(pipeline && launchProblems(pipeline, form, start.typed.parameters)),
     ...repeatProblems(repeat, form.name),
   };
   const request =
-    pipeline && Object.keys(problems).length === 0
+    pipeline &&
+    !hasTooMany &&
+    !lacksTarget &&
+    Object.keys(problems).length === 0
       ? withHidden(toLaunchRequest(pipeline, form), source)
       : undefined;
   const { dryRun, launch } = useLaunch({
     ...draft,
     request,
+    repeat,
     schedule,
     pipeline,
     onPipelineChanged: setChanged,
@@ -131,11 +159,26 @@ export const LaunchPanel = (props: {
       placed.byField.get(field) ??
       (tries.isTried ? sayProblem(t, problems[field]) : undefined),
     onChange: (change: Partial<typeof form>) =>
-      draft.change({ typed: { ...typed, ...change } }),
+      draft.change({
+        typed: withTargets(pipeline, { ...typed, ...change }, targets),
+      }),
   };
+  const getTargetProblem = () => {
+    if (hasTooMany)
+      return t('launch.problem.tooMany', { max: String(maxTargets) });
+    return lacksTarget && tries.isTried
+      ? t('launch.targets.choose')
+      : undefined;
+  };
+  const submit = (tryFirst: boolean) =>
+    request ? launch.mutate({ request, targets, tryFirst }) : tries.refuse();
+  // Only a successful dry run of a single component knows the approver.
+  const isOwnerUnknown =
+    hasTarget && (isBatch || dryRun?.problems.length !== 0);
   const terms = dryRun?.terms ?? { ...pipeline?.terms, ...hiddenTerms(source) };
   const formatAction = (key: 'button' | 'pending' | 'failed') => {
     if (schedule) return t(`schedule.change.${key}`);
+    if (isBatch && key === 'button') return t('launch.targets.tryFirst');
     return t(repeat ? `schedule.repeat.${key}` : `launch.submit.${key}`);
   };
   return (
@@ -165,13 +208,30 @@ export const LaunchPanel = (props: {
         }
         onChange={next => {
           // Another pipeline is another launch. It repeats only if a link asks for that.
-          draft.change({ repeat: pipeline ? start.repeat && repeat : repeat });
+          // Its parameters mean something else, even with the same names. The components stay.
+          const switched = {
+            repeat: start.repeat && repeat,
+            typed: withTargets(next, { ...typed, parameters: {} }, targets),
+          };
+          draft.change(
+            pipeline && pipelineKey(next) !== chosen ? switched : {},
+          );
           tries.reset();
           const query = formParams(params);
           query.set('pipeline', pipelineKey(next));
           setParams(query, { replace: true });
         }}
       />
+      {hasTarget && (
+        <ComponentPicker
+          value={targets}
+          isSingle={schedule !== undefined}
+          problem={getTargetProblem()}
+          onChange={refs =>
+            draft.change({ typed: withTargets(pipeline, typed, refs) })
+          }
+        />
+      )}
       {pipeline ? (
         <LaunchFields
           {...fields}
@@ -184,7 +244,7 @@ export const LaunchPanel = (props: {
       ) : (
         <TaskFields {...fields} pipeline={{ parameters: [] }} />
       )}
-      {!schedule && (
+      {!schedule && !isBatch && (
         <FormControlLabel
           label={t('schedule.repeat.switch')}
           control={
@@ -216,19 +276,37 @@ export const LaunchPanel = (props: {
       )}
       {pipeline && (
         <div>
-          <RefText text={formatApproval(t, terms, pipeline.gates.length)} />
+          <RefText
+            text={
+              isOwnerUnknown
+                ? t('launch.targets.approval')
+                : formatApproval(t, terms, pipeline.gates.length)
+            }
+          />
         </div>
       )}
       <div className={classes.buttons}>
-        <Button
-          variant="contained"
-          color="primary"
-          // Enabled while pending, so that it keeps the focus if the launch is held.
-          disabled={launch.data === 'launched'}
-          onClick={() => (request ? launch.mutate(request) : tries.refuse())}
-        >
-          {formatAction(launch.isPending ? 'pending' : 'button')}
-        </Button>
+        <Box display="flex" flexWrap="wrap" gridGap={8}>
+          <Button
+            variant="contained"
+            color="primary"
+            // Enabled while pending, so that it keeps the focus if the launch is held.
+            disabled={launch.data === 'launched'}
+            onClick={() => submit(true)}
+          >
+            {formatAction(launch.isPending ? 'pending' : 'button')}
+          </Button>
+          {isBatch && (
+            <Button
+              variant="outlined"
+              color="primary"
+              disabled={launch.isPending || launch.data === 'launched'}
+              onClick={() => submit(false)}
+            >
+              {t('launch.targets.launchAll', { total: String(targets.length) })}
+            </Button>
+          )}
+        </Box>
         {pipeline?.kind === 'WorkflowTemplate' && !schedule && (
           <ChangeLink {...pipeline} pipeline={pipeline.name} />
         )}

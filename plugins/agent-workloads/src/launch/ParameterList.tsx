@@ -21,7 +21,7 @@ const useStyles = makeStyles(theme => ({
 
 /** The parameters of a pipeline that people set. */
 export const ParameterList = (props: {
-  pipeline: Pick<PipelineView, 'parameters'>;
+  pipeline: Pick<PipelineView, 'parameters' | 'targetParameter'>;
   /** Default: all of them. */
   names?: readonly string[];
   values: Record<string, string>;
@@ -35,21 +35,31 @@ export const ParameterList = (props: {
     <div className={classes.fields}>
       {parameterFields(pipeline)
         .filter(({ parameter }) => !names || names.includes(parameter.name))
-        .map(({ parameter, field }) => (
-          <SchemaField
-            key={parameter.name}
-            schema={field}
-            required={parameter.required}
-            value={parameterValue(values, parameter.name)}
-            staysEmpty={values[parameter.name] === ''}
-            problem={say(parameter.name)}
-            onChange={value => {
-              const { [parameter.name]: _, ...others } = values;
-              // Who clears a field wants the default.
-              onChange(value ? { ...others, [parameter.name]: value } : others);
-            }}
-          />
-        ))}
+        .map(({ parameter, field }) => {
+          // The form of a pipeline with a target has its default texts filled in.
+          const isFilledIn = Boolean(
+            pipeline.targetParameter && field['ui:widget'],
+          );
+          return (
+            <SchemaField
+              key={parameter.name}
+              schema={isFilledIn ? { ...field, default: undefined } : field}
+              required={parameter.required}
+              value={parameterValue(values, parameter.name)}
+              staysEmpty={values[parameter.name] === ''}
+              problem={say(parameter.name)}
+              onChange={value => {
+                const { [parameter.name]: _, ...others } = values;
+                // Who clears a field wants the default.
+                onChange(
+                  value || isFilledIn
+                    ? { ...others, [parameter.name]: value }
+                    : others,
+                );
+              }}
+            />
+          );
+        })}
     </div>
   );
 };

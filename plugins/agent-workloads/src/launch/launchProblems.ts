@@ -50,7 +50,10 @@ export function placeDryRunProblems(
   const shown = pipeline && [
     ...(hasName ? ['name'] : []),
     ...(takesField(pipeline, 'targetUrls') ? ['targetUrls'] : []),
-    ...ownParameters(pipeline).map(({ name }) => `parameters.${name}`),
+    ...ownParameters(pipeline)
+      // A refused target is explained next to the buttons.
+      .filter(({ name }) => name !== pipeline.targetParameter)
+      .map(({ name }) => `parameters.${name}`),
   ];
   const byField = new Map<string, string>();
   const others: string[] = [];

@@ -1,6 +1,7 @@
 import type {
   AgentWorkloadSpec,
   ApprovalRules,
+  Batch,
   LaunchRequest,
   PipelineView,
   ScheduleView,
@@ -8,6 +9,7 @@ import type {
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EMPTY_FORM, type LaunchForm } from './launchForm';
+import { withTargets } from './targets';
 
 const DEFAULT_SECONDS = 30 * 60;
 const PARAMETER = 'parameters.';
@@ -132,6 +134,16 @@ export function startOfSchedule(
   const { jobId = '' } = spec;
   const start = startOf(new URLSearchParams(), { spec, terms, gateSeconds });
   return { ...start, jobId: String(jobId) };
+}
+
+/** The form with the change and the components of an earlier batch. */
+export function startOfBatch(
+  { launch, targets }: Batch,
+  pipeline?: PipelineView,
+): LaunchForm {
+  const spec = { ...launch, orchestration: { parameters: launch.parameters } };
+  const refs = targets.map(({ entityRef }) => entityRef);
+  return withTargets(pipeline, formOf({ ...pipeline, spec }), refs);
 }
 
 /** An earlier run, or a schedule. */

@@ -32,6 +32,28 @@ export const launchMessages = {
       'Fixed by the pipeline: {{names}}. Its owner can make them editable with the agent-workloads.io/user-parameters annotation.',
     problems: 'Can’t be launched. Select it to see why.',
   },
+  targets: {
+    title: 'Components',
+    help: 'Search by name, or add many by owner, system, type or tag.',
+    helpSingle: 'A schedule works on one component. Search by name.',
+    by: { owner: 'Owned by', system: 'System', type: 'Type', tag: 'Tag' },
+    matches_one: '{{count}} component matches.',
+    matches_other: '{{count}} components match.',
+    add_one: 'Add it',
+    add_other: 'Add {{count}}',
+    narrow:
+      'You can select at most {{max}} in total. Add a filter, or remove selected components.',
+    selected_one: '{{count}} component selected',
+    selected_other: '{{count}} components selected',
+    clear: 'Clear',
+    choose: 'Choose at least one component.',
+    first: 'Component to try first',
+    objective:
+      'Describe the change. The first line is its title, and a coding agent gets the whole text as its prompt.',
+    approval: 'Each component’s owner must approve its change.',
+    tryFirst: 'Try one first',
+    launchAll: 'Launch all {{total}}',
+  },
   field: LAUNCH_TEXTS,
   choice: LAUNCH_CHOICES,
   form: {

@@ -19,6 +19,9 @@ import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
 import { formatOverruled } from './formatOverruled';
 
+/** With several targets, `request` is that of the first one, and the launch creates a batch. */
+type Launch = { request: LaunchRequest; targets: string[]; tryFirst: boolean };
+
 const getPipelineKey = (request: LaunchRequest): string =>
   pipelineKey({ ...request, kind: 'WorkflowTemplate', ...request.pipeline });
 
@@ -43,7 +46,7 @@ export function useLaunch(options: {
   onLaunched(): void;
 }): {
   dryRun?: LaunchPreview;
-  launch: ServerMutation<'launched' | 'held' | 'changed', LaunchRequest>;
+  launch: ServerMutation<'launched' | 'held' | 'changed', Launch>;
 } {
   const { request, pipeline, repeat, schedule, idempotencyKey } = options;
   const t = useText();
@@ -80,8 +83,15 @@ export function useLaunch(options: {
     async (api, { signal }) => request && check(api, request, signal),
     { enabled: request !== undefined && isSettled },
   );
-  const create = async (api: AgentWorkloadsApi, launch: LaunchRequest) => {
+  const create = async (api: AgentWorkloadsApi, input: Launch) => {
+    const { request: launch, targets, tryFirst } = input;
     const once = { idempotencyKey };
+    if (targets.length > 1) {
+      const { [pipeline?.targetParameter ?? '']: _, ...parameters } =
+        launch.parameters ?? {};
+      const batch = { launch: { ...launch, parameters }, targets, tryFirst };
+      return links.batch((await api.createBatch(batch, once)).id);
+    }
     if (schedule) {
       const { generation, timing } = schedule;
       const change = { generation, timing, launch };
@@ -91,11 +101,11 @@ export function useLaunch(options: {
     const timing = timingOf(repeat);
     return links.schedule(await api.createSchedule({ launch, timing }, once));
   };
-  const launch = useServerMutation(async (api, input: LaunchRequest) => {
+  const launch = useServerMutation(async (api, input: Launch) => {
     const { items } = await api.listPipelines();
     // If the pipeline is gone, the dry run says so.
     const latest = items.find(
-      each => pipelineKey(each) === getPipelineKey(input),
+      each => pipelineKey(each) === getPipelineKey(input.request),
     );
     if (latest && !isEqual(latest.parameters, pipeline?.parameters)) {
       options.onPipelineChanged(latest);
@@ -103,7 +113,7 @@ export function useLaunch(options: {
       return 'changed' as const;
     }
     const seen = dryRun?.warnings ?? [];
-    const { problems, warnings } = await check(api, input);
+    const { problems, warnings } = await check(api, input.request);
     if (problems.length > 0 || warnings.some(text => !seen.includes(text))) {
       options.onHeld();
       return 'held' as const;

@@ -42,6 +42,8 @@ export type Links = {
     attempt: number,
     nodeId: string,
   ): string;
+  batches(): string;
+  batch(id: string): string;
   schedules(): string;
   setup(): string;
   schedule(ref: ScheduleRef): string;
@@ -128,6 +130,8 @@ export function linksBelow(root: string): Links {
         node: nodeId,
         attempt: attemptIn(workload, attempt),
       }),
+    batches: () => `${base}/batches`,
+    batch: id => `${base}/batches/${encodeURIComponent(id)}`,
     schedules: () => `${base}/schedules`,
     setup: () => `${base}/setup`,
     schedule: ref => `${base}/schedules/${pathOf(ref)}`,

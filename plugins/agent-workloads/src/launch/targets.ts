@@ -1,0 +1,61 @@
+import {
+  ownParameters,
+  parameterField,
+  type PipelineView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parameterValue } from '../form/parameterValue';
+import { EMPTY_FORM, type LaunchForm } from './launchForm';
+
+/** The API's limit for a batch. */
+export const MAX_TARGETS = 200;
+
+/** The optional fields that remain with a target: its owner approves, and the runs of a batch can't share a name. */
+export const TARGET_OPTIONS: ReadonlyArray<keyof LaunchForm> = [
+  'owner',
+  'targetPrefix',
+  'runMinutes',
+  'gateMinutes',
+];
+
+type Pipeline = Pick<PipelineView, 'parameters' | 'targetParameter'>;
+
+/** The chosen components. The form keeps them in the target parameter, separated by commas, with the one to try first in front. */
+export function getTargets(
+  pipeline: Pipeline | undefined,
+  { parameters }: LaunchForm,
+): string[] {
+  if (!pipeline?.targetParameter) return [];
+  const refs = parameterValue(parameters, pipeline.targetParameter).split(',');
+  return [...new Set(refs.map(ref => ref.trim()).filter(Boolean))];
+}
+
+export function withTargets(
+  pipeline: Pipeline | undefined,
+  form: LaunchForm,
+  targets: readonly string[],
+): LaunchForm {
+  const name = pipeline?.targetParameter;
+  if (!name) return form;
+  const parameters = { ...form.parameters, [name]: targets.join() };
+  return { ...form, parameters };
+}
+
+/**
+ * The form for the first target, without values of fields that the page doesn't offer.
+ * Default texts are filled in: the user sees the command that will run, and can clear it.
+ */
+export function toTargetForm(pipeline: Pipeline, form: LaunchForm): LaunchForm {
+  const { objective, targetUrls } = form;
+  const options = Object.fromEntries(
+    TARGET_OPTIONS.map(name => [name, form[name]]),
+  );
+  const defaults = ownParameters(pipeline)
+    .filter(each => each.default && parameterField(each)['ui:widget'])
+    .map(each => [each.name, each.default]);
+  const parameters = { ...Object.fromEntries(defaults), ...form.parameters };
+  return withTargets(
+    pipeline,
+    { ...EMPTY_FORM, ...options, objective, targetUrls, parameters },
+    getTargets(pipeline, form).slice(0, 1),
+  );
+}
