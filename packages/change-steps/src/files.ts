@@ -21,15 +21,6 @@ const requestSchema = z.object({
   ),
 });
 
-const approvedSchema = z.object({
-  actions: z.array(
-    z.object({
-      id: z.string(),
-      parameters: z.record(z.string(), z.unknown()).default({}),
-    }),
-  ),
-});
-
 export type Request = z.infer<typeof requestSchema>;
 
 export async function readJson<T>(
@@ -52,12 +43,6 @@ export const readOptionalJson = async <T>(
 
 export const readRequest = (environment: Environment): Promise<Request> =>
   readJson(agentPath(environment, 'in/request.json'), requestSchema);
-
-/** Undefined if the gate had nothing to approve. */
-export const readApproved = (
-  environment: Environment,
-): Promise<z.infer<typeof approvedSchema> | undefined> =>
-  readOptionalJson(agentPath(environment, 'in/approved.json'), approvedSchema);
 
 /** Writes a whole file below `$AGENT_DIR/out`, or none. Anything but text and bytes becomes JSON. */
 export async function writeOutput(

@@ -12,6 +12,8 @@ const CONFIG = {
   'core.hooksPath': '/dev/null',
   'core.fsmonitor': 'false',
   'core.protectHFS': 'true',
+  // A fetch stays one pack file, however small it is.
+  'fetch.unpackLimit': '1',
   'gc.auto': '0',
   'maintenance.auto': 'false',
   // Git would send the token to wherever the server points.

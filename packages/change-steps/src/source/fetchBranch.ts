@@ -26,7 +26,7 @@ export async function fetchBranch(
   const stop = new AbortController();
   const timer = setInterval(() => isTooLarge() && stop.abort(), 100);
   try {
-    const fetch = ['fetch', '--quiet', '--keep', '--depth=1', '--no-tags'];
+    const fetch = ['fetch', '--quiet', '--depth=1', '--no-tags'];
     await git.run([...fetch, 'origin', `refs/heads/${branch}`], stop);
   } catch (error) {
     throw stop.signal.aborted ? tooLarge : error;
