@@ -11,6 +11,7 @@ import { Clipped } from '../shared/components/Clipped';
 import { EntityLink } from '../shared/components/EntityLink';
 import { GateChip, type WaitingGate } from '../list/GateChip';
 import { ListRow, useListStyles } from '../list/ListRow';
+import { TargetName } from '../list/TargetName';
 import { draftName, readDraft } from '../gate/decision/keptDrafts';
 import { formatActions } from './formatActions';
 import { formatReasons } from './formatReasons';
@@ -117,6 +118,7 @@ export const ApprovalRow = (props: {
       }
     >
       <div className={classes.facts}>
+        <TargetName of={workload} />
         {me && dossier?.gate.claimedBy === me && (
           <strong>{t('approvals.yours')} · </strong>
         )}

@@ -1,4 +1,5 @@
 import { render } from '@testing-library/react';
+import { renderInTestApp } from '@backstage/test-utils';
 import { array, assert, constantFrom, nat, oneof, property } from 'fast-check';
 import { Markdown } from './Markdown';
 
@@ -47,11 +48,13 @@ it.each([
   expect(textOf(markdown)).toBe(text);
 });
 
-it('colours a diff like a file with a diff, and no other code', () => {
+it('colours a diff like a file with a diff, and no other code', async () => {
   const text =
     '```diff\n-old\n+new\n```\n\n```bash\nrm x # deletes backups\n```';
-  const { container } = render(<Markdown text={text} />);
-  const coloured = [...container.querySelectorAll('pre [style*=color]')];
+  const { container } = await renderInTestApp(<Markdown text={text} />);
+  const coloured = [
+    ...container.querySelectorAll('[class*=added], [class*=removed]'),
+  ];
   expect(coloured.map(({ textContent }) => textContent)).toEqual([
     '-old',
     '+new',

@@ -4,7 +4,7 @@ import rehypeSanitize, { defaultSchema } from 'rehype-sanitize';
 import remarkGfm from 'remark-gfm';
 import { makeStyles } from '@material-ui/core/styles';
 import { OWN_DIRECTION } from '../shared/theme/readableTheme';
-import { DiffText } from './DiffText';
+import { DiffView } from './diff/DiffView';
 import { keepLead, type Part, textOf } from './keepLead';
 import { ReportLink } from './ReportLink';
 import { ReportPicture } from './ReportPicture';
@@ -87,7 +87,7 @@ const COMPONENTS: Components = {
       code?.type === 'element' &&
       String(code.properties?.className) === 'language-diff';
     return isDiff ? (
-      <DiffText text={textOf(node).replace(/\n+$/, '')} />
+      <DiffView text={textOf(node).replace(/\n+$/, '')} />
     ) : (
       <pre>{children}</pre>
     );

@@ -6,7 +6,7 @@ import { type Artifact, artifactTitle } from './artifacts';
 import { formatJson } from './formatJson';
 import { ArtifactImage } from './ArtifactImage';
 import { CsvTable } from './CsvTable';
-import { DiffText } from './DiffText';
+import { DiffView } from './diff/DiffView';
 import { DownloadButton } from './DownloadButton';
 import { LongText } from './LongText';
 import { ReportView } from './ReportView';
@@ -74,7 +74,7 @@ function Shown({ view, text }: { view: Artifact['view']; text: string }) {
     case 'csv':
       return <CsvTable text={text} />;
     case 'diff':
-      return <DiffText text={text} />;
+      return <DiffView text={text} />;
     case 'json':
       return <Json text={text} />;
     case 'html':

@@ -16,9 +16,9 @@ export const StoredText = (props: {
 }) => {
   const { artifact, failed, children } = props;
   const t = useText();
-  const { data, error } = useArtifactText(artifact);
+  const { data, error, refetch } = useArtifactText(artifact);
   if (error) {
-    return <Failure title={failed} error={error} />;
+    return <Failure title={failed} error={error} onRetry={refetch} />;
   }
   if (data === undefined) {
     return <Skeleton variant="rect" height={280} />;

@@ -106,6 +106,11 @@ export function textsOf(artifacts: readonly Artifact[]): {
   };
 }
 
+/** The backend doesn't tell the type of a file that it refuses to read. */
+export function isDiff({ view, problem, file = '' }: Artifact): boolean {
+  return problem ? /\.(diff|patch)$/i.test(file) : view === 'diff';
+}
+
 /** Whether the gate's page has files or screenshots to show as evidence. */
 export function hasEvidence(artifacts: readonly Artifact[]): boolean {
   const { evidence, others } = textsOf(artifacts);

@@ -5,6 +5,7 @@ import {
 import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
 import { hasAllFiles } from '../shared/hooks/useWorkload';
 import { type Artifact, artifactKey, listArtifacts } from './artifacts';
+import { decodeBytes } from './diff/characters';
 import { readPicture } from './readPicture';
 
 /** Browsers are slow with larger texts. */
@@ -40,9 +41,12 @@ export function useArtifactText(artifact: Artifact) {
       if (bytes > MAX_TEXT_BYTES) return null;
       const file = await api.readArtifact(artifact, options);
       // The step states the size, so it may be wrong.
-      return file.size > MAX_TEXT_BYTES
-        ? null
-        : readText(new Uint8Array(await file.arrayBuffer()));
+      if (file.size > MAX_TEXT_BYTES) return null;
+      const content = new Uint8Array(await file.arrayBuffer());
+      const reading = readText(content);
+      return reading.guessed && artifact.view === 'diff'
+        ? { text: decodeBytes(content), encoding: 'utf-8', guessed: false }
+        : reading;
     },
     { isFile: true },
   );

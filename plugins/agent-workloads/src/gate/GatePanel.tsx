@@ -19,6 +19,7 @@ import { matchRequestedChanges } from './decision/sendBack';
 import { useDecision } from './decision/useDecision';
 import { useMissing } from './decision/useMissing';
 import { EvidenceSection } from './evidence/EvidenceSection';
+import { useDiffCheck } from './evidence/useDiffCheck';
 import { GateNotices } from './GateNotices';
 import { GateSummary } from './GateSummary';
 import { OutcomeSection } from './outcome/OutcomeSection';
@@ -85,9 +86,12 @@ export const GatePanel = (props: {
     [earlier, facts, actions],
   );
   const isOpen = gate.state === 'Waiting';
-  const isLoading = [attempt, artifacts, dossier].some(
-    ({ data, error }) => data === undefined && !error,
-  );
+  const diffs = useDiffCheck(artifacts.data, workload.target !== undefined);
+  const isLoading =
+    diffs.isLoading ||
+    [attempt, artifacts, dossier].some(
+      ({ data, error }) => data === undefined && !error,
+    );
   const { missing, onMissing } = useMissing();
   const unseen = new Set([
     ...(attempt.data ? [] : [t('gate.evidence.facts')]),
@@ -186,6 +190,7 @@ export const GatePanel = (props: {
                 isRequest={isRequest(workload)}
                 allLink={artifactsLink}
                 onMissing={onMissing}
+                onDiffState={diffs.onState}
               />
             )}
           </Await>
@@ -207,6 +212,7 @@ export const GatePanel = (props: {
           }
           decision={decision}
           unseen={isLoading ? undefined : [...unseen]}
+          diffProblems={isLoading ? [] : diffs.problems}
           headingRef={heading}
           onChanged={onChanged}
         />

@@ -162,7 +162,7 @@ describe('GateTab', () => {
     expect(
       await within(evidence).findByRole('cell', { name: 'Kim, Lee' }),
     ).toBeInTheDocument();
-    for (const name of ['restart.sh', 'model.bin', 'terms.diff'])
+    for (const name of ['restart.sh', 'model.bin'])
       await userEvent.click(within(evidence).getByRole('button', { name }));
     // The content decides, not the name.
     expect(await within(evidence).findByText(/rollout restart/)).toBeVisible();
@@ -170,7 +170,7 @@ describe('GateTab', () => {
       await within(evidence).findAllByText(/kind of file can’t be previewed/),
     ).toHaveLength(1);
     expect(
-      await within(evidence).findByText('+Refunds within 30 days'),
+      await within(evidence).findByText('Refunds within 30 days'),
     ).toBeInTheDocument();
   });
 

@@ -317,6 +317,13 @@ export const gateMessages = {
     commentTooLong: 'Your comment is {{bytes}} bytes long. The limit is 1,024.',
     invalid: 'This proposal can’t be approved',
     unseen: 'Some evidence couldn’t be shown',
+    diff: {
+      title: 'You can’t approve without seeing the whole diff',
+      tooLarge:
+        '{{name}} is larger than 2 MiB. Send it back and ask for a smaller change.',
+      failed: '{{name}} didn’t load. See the error under Evidence.',
+      unlisted: 'Some files couldn’t be listed. See the error under Evidence.',
+    },
     seenElsewhere: 'I have seen this evidence elsewhere',
     approve: 'Approve',
     approveActions_one: 'Approve {{count}} action',

@@ -3,6 +3,7 @@ import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-wo
 import type { Links } from '../shared/hooks/useLinks';
 import { ListRow, useListStyles } from './ListRow';
 import { RunProblem, RunState } from './RunState';
+import { TargetName } from './TargetName';
 import { Moment } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 
@@ -14,6 +15,7 @@ const Run = memo(({ run, links }: { run: WorkloadSummary; links: Links }) => (
     end={<RunState run={run} links={links} />}
   >
     <div className={useListStyles().quiet}>
+      <TargetName of={run} />
       <span>{run.name}</span> · <Moment at={run.createdAt} short />
     </div>
     <RunProblem run={run} />

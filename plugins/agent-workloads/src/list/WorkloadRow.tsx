@@ -10,6 +10,7 @@ import { EntityLink } from '../shared/components/EntityLink';
 import { useRowStyles } from './ListFrame';
 import { ProgressBar } from '../shared/components/ProgressBar';
 import { RunProblem, RunState } from './RunState';
+import { TargetName } from './TargetName';
 import { Elapsed, Moment } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 
@@ -47,7 +48,10 @@ export const WorkloadRow = memo(
             </Link>
           </Clipped>
           <span className={classes.quiet}>
-            <Clipped text={`${tries}${name}`} />
+            <Clipped text={`${tries}${name}`}>
+              <TargetName of={workload} />
+              {`${tries}${name}`}
+            </Clipped>
           </span>
         </TableCell>
         <TableCell title={workload.blocked ? undefined : workload.message}>

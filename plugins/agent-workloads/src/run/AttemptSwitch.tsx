@@ -2,20 +2,21 @@ import MenuItem from '@material-ui/core/MenuItem';
 import TextField from '@material-ui/core/TextField';
 import type { AttemptSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useText } from '../shared/hooks/useText';
-import { shownState } from '../shared/theme/tone';
+import { getStateText } from '../shared/theme/tone';
 
 /** Selects the attempt to show. */
 export const AttemptSwitch = (props: {
   attempts: readonly AttemptSummary[];
+  target?: string;
   value: number;
   onChange(attempt: number): void;
 }) => {
-  const { attempts, value, onChange } = props;
+  const { attempts, target, value, onChange } = props;
   const t = useText();
   const formatAttempt = (one: AttemptSummary) =>
     t('workload.meta.attemptOf', {
       attempt: String(one.attempt),
-      state: t(`common.state.${shownState(one)}`),
+      state: t(getStateText({ ...one, target })),
     });
   const shown = attempts.find(({ attempt }) => attempt === value);
   return (

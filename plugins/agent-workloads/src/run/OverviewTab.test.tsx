@@ -68,6 +68,20 @@ it('shows the message of a successful action, and names an invalid notification'
   expect(outcome).toHaveTextContent(`was not sent: ${notificationProblem}`);
 });
 
+it('links to what an action created, but only with http or https', async () => {
+  const url = 'https://git.example.com/acme/shop/pulls/7';
+  const done = [
+    { id: 'T-1', ok: true, url },
+    { id: 'T-2', ok: true, url: 'data:text/html,hello' },
+  ];
+  await renderPages('/embedded/agent-workloads-demo/harbor-goods-weekly', {
+    results: [{ nodeId: 'pay', step: 'pay', done }],
+  });
+  const outcome = await screen.findByRole('region', { name: 'What was done' });
+  expect(outcome.querySelector(`a[href="${url}"]`)).toBeVisible();
+  expect(outcome).not.toHaveTextContent('data:');
+});
+
 describe('the steps of a run', () => {
   it('are drawn with their state and time, those not started too', async () => {
     await renderPages(RUN);

@@ -1,7 +1,8 @@
 import { useState } from 'react';
-import type {
-  RunAgainRequest,
-  WorkloadDetail,
+import {
+  ownParameters,
+  type RunAgainRequest,
+  type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { usePipelines } from '../launch/usePipelines';
 import { changesOf, nextSpec } from './controls';
@@ -53,6 +54,10 @@ export const RunInputs = (props: {
     launchProblems(pipeline, typed, given.parameters);
   const problems = isTried ? problemsOf(form) : {};
   const hasProblems = (found: LaunchProblems) => Object.keys(found).length > 0;
+  // Another target is another workload, with another owner to approve it.
+  const names = ownParameters(pipeline)
+    .map(({ name }) => name)
+    .filter(name => name !== pipeline.targetParameter);
   const part = {
     pipeline,
     form,
@@ -74,7 +79,7 @@ export const RunInputs = (props: {
       onToggle={setOpen}
     >
       <TaskFields {...part} />
-      <ParameterFields {...part} />
+      <ParameterFields {...part} names={names} />
     </FoldedPart>
   );
 };

@@ -1,4 +1,5 @@
 import { Link } from '@backstage/core-components';
+import { useRouteRef } from '@backstage/core-plugin-api';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import ChevronLeftIcon from '@material-ui/icons/ChevronLeft';
@@ -8,6 +9,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { chooseGate } from '../gate/gates';
 import { isRequest } from '../gate/request';
+import { batchRouteRef } from '../routes';
 import { EntityLink } from '../shared/components/EntityLink';
 import { LazyDetails } from '../shared/components/LazyDetails';
 import { StateLabel } from '../shared/components/PhaseLabel';
@@ -106,7 +108,7 @@ export const WorkloadHeader = (props: Props) => {
         </div>
       </div>
       <div className={classes.facts}>
-        <StateLabel of={attempt} />
+        <StateLabel of={{ ...attempt, target: workload.target }} />
         <Facts {...props} />
         {attempt.phase === 'Running' && !isRequest(workload) && (
           <ProgressBar progress={workload.progress} of={workload} />
@@ -114,6 +116,7 @@ export const WorkloadHeader = (props: Props) => {
         {workload.attempts.length > 1 && (
           <AttemptSwitch
             attempts={workload.attempts}
+            target={workload.target}
             value={attempt.attempt}
             onChange={onAttempt}
           />
@@ -127,6 +130,15 @@ export const WorkloadHeader = (props: Props) => {
     </header>
   );
 };
+
+function BatchLink({ id }: { id: string }) {
+  const t = useText();
+  return (
+    <Link to={useRouteRef(batchRouteRef)({ id })}>
+      {t('workload.meta.batch')}
+    </Link>
+  );
+}
 
 function Facts({ workload, record, attempt }: Props) {
   const t = useText();
@@ -146,7 +158,9 @@ function Facts({ workload, record, attempt }: Props) {
     ? t('workload.meta.startedBy', { ago, person })
     : t('workload.meta.started', { ago });
   const facts = [
+    workload.target && <EntityLink entityRef={workload.target} />,
     !isRequest(workload) && <PipelineLink workload={workload} />,
+    workload.batch && <BatchLink id={workload.batch} />,
     waiting && person && t('workload.meta.asks', { person }),
     waiting ? <TimeLeft deadline={waiting.deadline} /> : startedAt && started,
     finishedAt &&

@@ -418,6 +418,48 @@ describe('WorkloadPage', () => {
     await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
   });
 
+  it('links to the target and the batch, and keeps the target when it runs again', async () => {
+    const target = 'component:default/shop';
+    const parameters = ['component', 'command'].map(name => ({
+      name,
+      type: 'string' as const,
+      required: false,
+    }));
+    const ended = {
+      phase: 'Completed',
+      state: 'Completed',
+      standing: 'NothingFound',
+    } as const;
+    await renderPages(`${RUN}/competitor-analysis`, {
+      pipelines: [aPipeline({ parameters, targetParameter: 'component' })],
+      workloads: [
+        aWorkload(Date.now(), {
+          ...ended,
+          target,
+          batch: 'b1',
+          attempts: [{ attempt: 1, ...ended }],
+          gates: [],
+          controls: { specDigest: 'd', specChanges: {}, refusals: {} },
+        }),
+      ],
+    });
+    expect(await screen.findByText('Nothing to change')).toBeVisible();
+    expect(screen.getByRole('link', { name: target })).toHaveAttribute(
+      'href',
+      '/catalog/default/component/shop',
+    );
+    expect(
+      screen.getByRole('link', { name: 'part of a batch' }),
+    ).toHaveAttribute('href', '/agent-workloads/batches/b1');
+    await userEvent.click(screen.getByRole('button', { name: 'Run again' }));
+    const dialog = within(await screen.findByRole('dialog'));
+    await userEvent.click(
+      await dialog.findByRole('button', { name: 'Change the inputs' }),
+    );
+    expect(dialog.getByLabelText('Command')).toBeInTheDocument();
+    expect(dialog.queryByLabelText('Component')).toBeNull();
+  });
+
   it('says why an action is not possible', async () => {
     const { api } = await renderPages(`${RUN}/competitor-analysis`);
     await userEvent.click(

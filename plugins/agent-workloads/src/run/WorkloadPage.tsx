@@ -29,7 +29,7 @@ import { LogsTab } from './logs/LogsTab';
 import { OverviewTab } from './OverviewTab';
 import { toHeadline } from './headline';
 import { getDefaultTab, parseTab, type RunTab } from './tabs';
-import { shownState } from '../shared/theme/tone';
+import { getStateText } from '../shared/theme/tone';
 
 /** A list as the user left it. */
 type LastList = { name: 'workloads' | 'approvals'; search: string };
@@ -100,7 +100,7 @@ function Loaded(props: {
         {`${
           workload.gates.some(gate => gate.waitingForMe)
             ? t('common.waitingForYou')
-            : t(`common.state.${shownState(workload)}`)
+            : t(getStateText(workload))
         } · ${toHeadline(workload.objective) || name}`}
       </TabTitle>
       <WorkloadHeader

@@ -24,6 +24,7 @@ export const commonMessages = {
     Expired: 'Expired',
     Stopped: 'Stopped',
   },
+  nothingToChange: 'Nothing to change',
   nodePhase: {
     NotStarted: 'Not started',
     Pending: 'Pending',

@@ -44,6 +44,7 @@ export const DecisionCard = (props: {
   decision: Decision;
   /** Names of evidence that the page could not show. Undefined while the evidence loads. */
   unseen?: readonly string[];
+  diffProblems: readonly string[];
   headingRef: Ref<HTMLHeadingElement>;
   onChanged(): void;
 }) => {
@@ -90,6 +91,7 @@ export const DecisionCard = (props: {
             proposal={proposal}
             decision={decision}
             unseen={props.unseen}
+            diffProblems={props.diffProblems}
             isRequest={isRequest(workload)}
           />
         )}

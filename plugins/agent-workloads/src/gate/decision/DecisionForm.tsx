@@ -59,10 +59,13 @@ export const DecisionForm = (props: {
   decision: Decision;
   /** Names of evidence that the page could not show. Undefined while the evidence loads. */
   unseen?: readonly string[];
+  /** Why a diff isn't shown whole. No confirmation makes up for that. */
+  diffProblems: readonly string[];
   /** True if a client has asked, so no agent tries again. */
   isRequest: boolean;
 }) => {
-  const { gate, proposal, unseen } = props;
+  const { gate, proposal, unseen, diffProblems } = props;
+  const isBlocked = gate.problem !== undefined || diffProblems.length > 0;
   const { actions, draft, decide, last, onAnswer, onComment } = props.decision;
   const { comment } = draft;
   const questions = proposal?.questions ?? [];
@@ -148,7 +151,13 @@ export const DecisionForm = (props: {
         disabled={sending}
         onChange={onComment}
       />
-      {unseen && unseen.length > 0 && !sending && (
+      {diffProblems.length > 0 && (
+        <Alert severity="error">
+          <AlertTitle>{t('gate.decide.diff.title')}</AlertTitle>
+          {diffProblems.join(' ')}
+        </Alert>
+      )}
+      {unseen && unseen.length > 0 && !sending && diffProblems.length === 0 && (
         <Unseen
           names={unseen}
           confirmed={confirmed === names}
@@ -166,7 +175,7 @@ export const DecisionForm = (props: {
           variant="contained"
           color="primary"
           className={classes.approve}
-          disabled={sending || !seen || gate.problem !== undefined || tooLarge}
+          disabled={sending || !seen || isBlocked || tooLarge}
           onClick={() => send('approve')}
         >
           {approveText()}

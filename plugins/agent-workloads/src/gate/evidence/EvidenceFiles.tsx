@@ -39,11 +39,14 @@ const useStyles = makeStyles(theme => ({
 export const EvidenceFiles = (props: {
   files: readonly Artifact[];
   artifacts: readonly Artifact[];
+  /** Then plain text starts folded, because a long log would push the diff out of sight. */
+  isAboveDiff: boolean;
 }) => {
   const { files, artifacts } = props;
   const classes = useStyles();
   const [only] = files;
-  if (only && files.length === 1)
+  const isFirstOpen = !(props.isAboveDiff && only?.view === 'text');
+  if (only && files.length === 1 && isFirstOpen)
     return (
       <div className={classes.file}>
         <div className={classes.name}>{artifactTitle(only)}</div>
@@ -59,7 +62,9 @@ export const EvidenceFiles = (props: {
           square
           key={artifactKey(file)}
           className={classes.file}
-          defaultExpanded={index === 0 || file.problem !== undefined}
+          defaultExpanded={
+            (index === 0 && isFirstOpen) || file.problem !== undefined
+          }
           TransitionProps={{ unmountOnExit: true }}
         >
           <AccordionSummary

@@ -8,6 +8,7 @@ import {
   artifactKey,
   artifactTitle,
   imagesOf,
+  isDiff,
   textsOf,
 } from '../../files/artifacts';
 import { ArtifactViewer } from '../../files/ArtifactViewer';
@@ -19,7 +20,9 @@ import type { ServerQuery } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
 import { factsFrom } from '../gates';
 import { formatPercent } from '../proposal/sharedFacts';
+import { EvidenceDiff } from './EvidenceDiff';
 import { EvidenceFiles } from './EvidenceFiles';
+import type { OnDiffState } from './useDiffCheck';
 
 const SHOWN_IMAGES = 8;
 const SHOWN_TEXTS = 8;
@@ -55,6 +58,7 @@ export const EvidenceSection = (props: {
   allLink: string;
   isRequest: boolean;
   onMissing: OnMissing;
+  onDiffState: OnDiffState;
 }) => {
   const { completeness, attempt, artifacts, onMissing } = props;
   const t = useText();
@@ -63,8 +67,10 @@ export const EvidenceSection = (props: {
   const [viewed, setViewed] = useState<Artifact>();
   const images = imagesOf(artifacts);
   const { evidence, others } = textsOf(artifacts);
+  const diffs = evidence.filter(isDiff);
+  const files = evidence.filter(file => !isDiff(file));
   const hidden =
-    evidence.slice(SHOWN_FILES).length +
+    files.slice(SHOWN_FILES).length +
     others.slice(SHOWN_TEXTS).length +
     images.slice(SHOWN_IMAGES).length;
   const { pagesTotal, pagesFailed } = factsFrom(attempt.data?.nodes ?? []);
@@ -96,7 +102,8 @@ export const EvidenceSection = (props: {
       )}
       {hasFacts && <Definitions items={facts} />}
       <EvidenceFiles
-        files={evidence.slice(0, SHOWN_FILES)}
+        files={files.slice(0, SHOWN_FILES)}
+        isAboveDiff={diffs.length > 0}
         artifacts={artifacts}
       />
       {props.isRequest && (
@@ -129,6 +136,13 @@ export const EvidenceSection = (props: {
           {t('gate.evidence.moreFiles', { count: hidden })}
         </Link>
       )}
+      {diffs.map(diff => (
+        <EvidenceDiff
+          key={artifactKey(diff)}
+          diff={diff}
+          onState={props.onDiffState}
+        />
+      ))}
       {viewed && (
         <ArtifactViewer
           artifact={viewed}

@@ -195,6 +195,11 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
           {errorCause(message) ?? message}
         </span>
       )}
+      {outcome.url && (
+        <Link to={outcome.url} underline="always" noTrack>
+          {outcome.url}
+        </Link>
+      )}
       {result?.by && (
         <span className={classes.quiet}>
           <WhenInView text={runsAs}>

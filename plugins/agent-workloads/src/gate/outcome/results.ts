@@ -30,6 +30,8 @@ export interface Outcome {
   title: string;
   state: (typeof ORDER)[number];
   message?: string;
+  /** A link to what the step created. */
+  url?: string;
   /** Of an action that the backend runs. */
   result?: PortalResult;
   /** The action as the agent proposed it, and as it was approved. */
@@ -59,13 +61,17 @@ export function outcomesOf(
   const reports = results.flatMap(({ done }) => done);
   const last = new Map(reports.map(report => [report.id, report]));
   const reported = [...last.values()].map(
-    ({ id, ok, recorded, message }): Outcome => {
+    ({ id, ok, recorded, message, url }): Outcome => {
+      const report = {
+        message,
+        ...(/^https?:\/\//i.test(url ?? '') && { url }),
+      };
       const action = gates ? approved.get(id) : { id, title: id };
-      if (!action) return { id, title: id, state: 'notApproved', message };
+      if (!action) return { id, title: id, state: 'notApproved', ...report };
       const times = reports.filter(other => other.id === id && other.ok).length;
-      if (times > 1) return { ...action, state: 'repeated', message };
+      if (times > 1) return { ...action, state: 'repeated', ...report };
       const success = recorded ? 'recorded' : 'done';
-      return { ...action, state: ok ? success : 'failed', message };
+      return { ...action, state: ok ? success : 'failed', ...report };
     },
   );
   const unreportedState = ({ runs, otherGates }: ApprovedAction) => {

@@ -12,7 +12,7 @@ import { useSearchParam } from '../../shared/hooks/useSearchParam';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useAttempt } from '../../shared/hooks/useWorkload';
 import { useGateStates } from '../steps/useGateStates';
-import { shownState } from '../../shared/theme/tone';
+import { getStateText } from '../../shared/theme/tone';
 
 /** Not empty, because the label would cover an empty value. */
 const NONE = 'none';
@@ -59,7 +59,7 @@ function Steps(props: { workload: WorkloadDetail; view: AttemptView }) {
                 value: String(one.attempt),
                 label: t('workload.meta.attemptOf', {
                   attempt: String(one.attempt),
-                  state: t(`common.state.${shownState(one)}`),
+                  state: t(getStateText({ ...one, target: workload.target })),
                 }),
               })),
             ]}

@@ -3,7 +3,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  shownState,
+  getStateText,
   type Standing,
   stateOfStep,
   toneOfGate,
@@ -16,9 +16,7 @@ import { useText } from '../hooks/useText';
 export const StateLabel = ({ of }: { of: Standing }) => {
   const t = useText();
   return (
-    <StatusLabel tone={toneOfState(of)}>
-      {t(`common.state.${shownState(of)}`)}
-    </StatusLabel>
+    <StatusLabel tone={toneOfState(of)}>{t(getStateText(of))}</StatusLabel>
   );
 };
 

@@ -31,11 +31,18 @@ export type NodePhase = NodeView['phase'];
 export interface Standing {
   state: WorkloadState;
   standing?: string;
+  target?: string;
 }
 
 /** The word for people. */
 export const shownState = ({ state, standing }: Standing): ShownState =>
   SHOWN_STATES.find(each => each === standing) ?? state;
+
+/** The key of the word for people. A run with a target looks for something to change. */
+export const getStateText = (run: Standing) =>
+  run.target && shownState(run) === 'NothingFound'
+    ? 'common.nothingToChange'
+    : (`common.state.${shownState(run)}` as const);
 
 const OF_STATE: Record<ShownState, Tone> = {
   Pending: 'idle',

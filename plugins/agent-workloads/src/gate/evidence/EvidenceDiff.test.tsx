@@ -1,0 +1,94 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import {
+  ApiError,
+  type ArtifactView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { aWorkload } from '../../../dev/examples';
+import { RecordedPortal } from '../../../dev/RecordedPortal';
+import { expectNoA11yProblems, renderPages } from '../../__testUtils__';
+
+const GATE = '/embedded/agent-workloads-demo/competitor-analysis/gate';
+const DIFF = [
+  'diff --git a/.gitlab-ci.yml b/.gitlab-ci.yml\n--- a/.gitlab-ci.yml\n+++ b/.gitlab-ci.yml\n@@ -1 +1 @@\n-a\n+b\u202e\r\n',
+  'diff --git a/menu b/menu\n--- a/menu\n+++ b/menu\n@@ -0,0 +1 @@\n+caf',
+  new Uint8Array([0xe9, 0x0a]),
+];
+
+const aFile = (
+  file: string,
+  change: Partial<ArtifactView> = {},
+): ArtifactView => ({
+  nodeId: 'n',
+  step: 'propose',
+  artifact: 'evidence',
+  contentType: 'text/plain',
+  view: file.endsWith('.diff') ? 'diff' : 'text',
+  file,
+  ...change,
+});
+const approve = () => screen.findByRole('button', { name: /^Approve/ });
+const mockFile = () =>
+  jest
+    .spyOn(RecordedPortal.prototype, 'readArtifact')
+    .mockResolvedValue(new Blob(DIFF));
+
+afterEach(() => jest.restoreAllMocks());
+
+it('shows a diff without a click, even after many other files, and hides nothing in it', async () => {
+  mockFile();
+  const logs = Array.from({ length: 21 }, (_, n) => aFile(`${n}.txt`));
+  const { container } = await renderPages(GATE, {
+    artifacts: [...logs, aFile('change.diff')],
+  });
+  expect(await screen.findByText('2 files changed')).toBeVisible();
+  expect(screen.getByText('<U+202E><CR>')).toBeVisible();
+  expect(screen.getByText('<0xE9>')).toBeVisible();
+  await waitFor(async () => expect(await approve()).toBeEnabled());
+  await expectNoA11yProblems(container);
+
+  await userEvent.click(screen.getByText('Collapse all'));
+  expect(screen.getByText('<U+202E><CR>')).not.toBeVisible();
+  await userEvent.click(
+    screen.getByText('.gitlab-ci.yml', {
+      selector: 'button:nth-child(2):last-child *',
+    }),
+  );
+  expect(screen.getByText('<U+202E><CR>')).toBeVisible();
+});
+
+it.each([
+  [{ bytes: 3_000_000 }, /change.diff is larger than 2 MiB/],
+  [
+    { view: 'download', problem: 'Bad name' } as const,
+    /change.diff didn’t load/,
+  ],
+])('allows no approval of a diff with %j', async (change, reason) => {
+  mockFile();
+  await renderPages(GATE, { artifacts: [aFile('change.diff', change)] });
+  expect(await screen.findByText(reason)).toBeVisible();
+  expect(await approve()).toBeDisabled();
+  expect(screen.getByRole('button', { name: 'Send back' })).toBeEnabled();
+});
+
+it('allows an approval only after the diff has loaded', async () => {
+  mockFile().mockRejectedValueOnce(new ApiError(503, 'S3 is unavailable'));
+  await renderPages(GATE, { artifacts: [aFile('change.diff')] });
+  expect(await screen.findByText(/change.diff didn’t load/)).toBeVisible();
+  expect(await approve()).toBeDisabled();
+  const evidence = within(screen.getByRole('region', { name: 'Evidence' }));
+  await userEvent.click(evidence.getByRole('button', { name: /again|retry/i }));
+  await waitFor(async () => expect(await approve()).toBeEnabled());
+});
+
+it('allows no approval of a change whose files are not listed', async () => {
+  jest
+    .spyOn(RecordedPortal.prototype, 'listArtifacts')
+    .mockRejectedValue(new ApiError(403, 'Not allowed'));
+  await renderPages(GATE, {
+    workloads: [aWorkload(Date.now(), { target: 'component:default/shop' })],
+  });
+  expect(await screen.findByText(/couldn’t be listed/)).toBeVisible();
+  expect(screen.queryByLabelText(/seen this evidence elsewhere/)).toBeNull();
+  expect(await approve()).toBeDisabled();
+});

@@ -1,0 +1,31 @@
+import { useEffect } from 'react';
+import {
+  type Artifact,
+  artifactKey,
+  artifactTitle,
+} from '../../files/artifacts';
+import { DownloadButton } from '../../files/DownloadButton';
+import { StoredFile } from '../../files/StoredFile';
+import { useArtifactText } from '../../files/useStoredFile';
+import type { OnDiffState } from './useDiffCheck';
+
+/** A diff of the evidence. It is always open, and reports whether it is shown whole. */
+export const EvidenceDiff = (props: {
+  diff: Artifact;
+  onState: OnDiffState;
+}) => {
+  const { diff, onState } = props;
+  const { data, error } = useArtifactText(diff);
+  const key = artifactKey(diff);
+  const loaded = data === null ? 'tooLarge' : data && 'shown';
+  const state = error || diff.problem ? 'failed' : loaded;
+  useEffect(() => onState(key, state), [onState, key, state]);
+  return (
+    <div>
+      <div style={{ overflowWrap: 'anywhere' }}>
+        {artifactTitle(diff)} {data && <DownloadButton artifact={diff} />}
+      </div>
+      <StoredFile artifact={diff} artifacts={[]} />
+    </div>
+  );
+};
