@@ -187,7 +187,9 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           policyTimeoutMs: config.policy.timeoutMs,
           objections: new ObjectionStore(db),
           autoApprovalLedger: extensions.autoApprovalLedger,
+          targets: extensions.targets,
           clusterControllers: extensions.clusterControllers,
+          startGuards: extensions.startGuards,
         });
         await schedulePruning({
           ...{ history, clock, logger, scheduler: services.scheduler },

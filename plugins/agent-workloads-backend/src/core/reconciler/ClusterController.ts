@@ -48,7 +48,9 @@ export class ClusterController {
     this.#store = store;
     this.#options = options;
     this.#featureControllers = (options.clusterControllers ?? []).map(create =>
-      create(store),
+      create(store, ref =>
+        ref ? this.#enqueueWorkload(ref) : this.#enqueueNotStarted(undefined),
+      ),
     );
     const logger = options.logger.child({ cluster: store.name });
     this.#lease =

@@ -17,6 +17,8 @@ import type { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { LeaseLock } from '../runtime/LeaderElector';
 import type { Service } from '../runtime/Service';
 import type { AutoApprovalLedger } from './AutoApprovalLedger';
+import type { StartGuard, WakeWorkloads } from './startGuards';
+import type { TargetResolver } from './resolveTarget';
 
 /** What the controller needs of one cluster. */
 export interface ControlledCluster {
@@ -36,7 +38,10 @@ export interface ControllerManagerOptions {
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
   execution?: ExecutionServices;
   /** The features' controllers. They run while this replica leads the cluster. */
-  clusterControllers?: ReadonlyArray<(store: ClusterStore) => Service>;
+  clusterControllers?: ReadonlyArray<
+    (store: ClusterStore, wake: WakeWorkloads) => Service
+  >;
+  startGuards?: readonly StartGuard[];
   history: History;
   sealer: Sealer;
   policy: PolicyEvaluator;
@@ -45,6 +50,7 @@ export interface ControllerManagerOptions {
     'recordOpened' | 'add' | 'hasApproved'
   >;
   autoApprovalLedger?: AutoApprovalLedger;
+  targets?: TargetResolver;
   objections?: ObjectionStore;
   settings: DomainSettings;
   concurrency: number;

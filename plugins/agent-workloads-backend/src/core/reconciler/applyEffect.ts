@@ -18,7 +18,10 @@ import {
 } from '../domain/contract/runFiles';
 import type { Effect } from '../domain/workload/planReconcile';
 import { getWorkflowName } from '../domain/run/attempts';
-import type { ObservedWorkload } from '../domain/workload/observed';
+import type {
+  EffectProblem,
+  ObservedWorkload,
+} from '../domain/workload/observed';
 import type { Problem } from '../domain/pipeline/problem';
 import type { History } from '../storage/history/History';
 import { stopWorkflow } from '../kube/stopWorkflow';
@@ -26,6 +29,7 @@ import { toGateKey } from '../storage/ActionStore';
 import { buildAttemptRecord } from './buildAttemptRecord';
 import { readEarlierReports, type EarlierAttempt } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
+import { checkStartGuards } from './startGuards';
 
 export interface EffectContext {
   observed: ObservedWorkload;
@@ -41,7 +45,7 @@ export async function applyEffect(
   ports: ReconcilerPorts,
   effect: Effect,
   context: EffectContext,
-): Promise<Problem | undefined> {
+): Promise<EffectProblem | undefined> {
   const { observed, next, signal } = context;
   const { store, resolver, history } = ports;
   switch (effect.type) {
@@ -96,8 +100,11 @@ async function createRun(
   ports: ReconcilerPorts,
   { files, manifest, mounted }: Extract<Effect, { type: 'createWorkflow' }>,
   { observed, signal }: EffectContext,
-): Promise<Problem | undefined> {
+): Promise<EffectProblem | undefined> {
   const { workload, attempt } = observed;
+  const start = { store: ports.store, workload, attempt, signal };
+  const hold = await checkStartGuards(ports.startGuards ?? [], start);
+  if (hold) return hold;
   let earlier: EarlierAttempt[] = [];
   try {
     if (mounted.has(RESULTS_MOUNT))

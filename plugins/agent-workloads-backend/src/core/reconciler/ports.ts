@@ -16,6 +16,8 @@ import type { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { ExecutionServices } from '../execution/ExecutionServices';
 import type { PendingPodInspector } from './PendingPodInspector';
 import type { AutoApprovalLedger } from './AutoApprovalLedger';
+import type { StartGuard } from './startGuards';
+import type { TargetResolver } from './resolveTarget';
 
 /** Dependencies of the reconciler of one cluster. */
 export interface ReconcilerPorts {
@@ -37,6 +39,9 @@ export interface ReconcilerPorts {
   artifacts?: ArtifactStore;
   /** If absent, no gate opens for a request, or for actions that the backend runs. */
   execution?: ExecutionServices;
+  startGuards?: readonly StartGuard[];
+  /** If absent, no run of a pipeline with a target starts. */
+  targets?: TargetResolver;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;
   sealer: Sealer;

@@ -6,7 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { planReconcile, type Effect } from '../domain/workload/planReconcile';
 import { canonicalJson } from '../domain/digest';
-import type { Problem } from '../domain/pipeline/problem';
+import type { EffectProblem } from '../domain/workload/observed';
 import { buildWorkloadStatus } from '../domain/workload/buildWorkloadStatus';
 import { listStatusTransitions } from '../domain/workload/transitions';
 import type { ObjectRef } from '../kube/ClusterStore';
@@ -16,6 +16,7 @@ import { applyEffect, ignoreNotFound, withoutFinalizer } from './applyEffect';
 import { observe } from './observe';
 import { recordGateEvaluations } from './recordGateEvaluations';
 import type { ReconcilerPorts } from './ports';
+import { START_GUARD_FAILED } from './startGuards';
 
 export interface ReconcileResult {
   /** When to reconcile again if no object changes before then. */
@@ -24,6 +25,8 @@ export interface ReconcileResult {
 
 /** Retry interval for problems that a person must fix. */
 const RETRY_INTERVAL_MS = 30_000;
+/** Features wake the workloads that they hold. This only makes up for a missed wake. */
+const HOLD_RECHECK_MS = 5 * 60_000;
 
 /**
  * Reconciles one workload, and defines the order of its effects. Rejects on a write conflict, so that the queue
@@ -43,7 +46,7 @@ export async function reconcile(
   if (!observed) return {};
   const next = buildWorkloadStatus(observed);
   const { actions: effects, requeueAt } = planReconcile(observed, next);
-  let problem: Problem | undefined;
+  let problem: EffectProblem | undefined;
   for (const effect of effects) {
     problem = await applyEffect(ports, effect, { observed, next, signal });
     if (problem) break;
@@ -61,9 +64,10 @@ export async function reconcile(
     phase: status.phase ?? '',
     actions: effects.map(effect => effect.type).join(' '),
   });
-  return problem
-    ? { requeueAt: new Date(observed.now.getTime() + RETRY_INTERVAL_MS) }
-    : { requeueAt };
+  if (!problem) return { requeueAt };
+  const willBeWoken = problem.isHold && problem.code !== START_GUARD_FAILED;
+  const delay = willBeWoken ? HOLD_RECHECK_MS : RETRY_INTERVAL_MS;
+  return { requeueAt: new Date(observed.now.getTime() + delay) };
 }
 
 function triggersNextReconcile({ type }: Effect): boolean {

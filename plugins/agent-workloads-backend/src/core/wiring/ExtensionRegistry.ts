@@ -1,6 +1,7 @@
 import type { RequestHandler } from 'express';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import type { AutoApprovalLedger } from '../reconciler/AutoApprovalLedger';
+import type { TargetResolver } from '../reconciler/resolveTarget';
 import type { Service } from '../runtime/Service';
 import type { RequestSource } from '../storage/runFiles/RequestFiles';
 import type { ExtensionPoints } from './createFeature';
@@ -15,9 +16,11 @@ export class ExtensionRegistry {
   readonly bodyParsers: RequestHandler[] = [];
   readonly services: Array<Partial<Service>> = [];
   readonly clusterControllers: Added<'addClusterController'> = [];
+  readonly startGuards: Added<'addStartGuard'> = [];
   readonly pruners: Added<'addPruner'> = [];
   readonly pipelineChecks: PipelineCheck[] = [];
   autoApprovalLedger: AutoApprovalLedger | undefined;
+  #targetResolver: TargetResolver | undefined;
   #requestSource: RequestSource | undefined;
 
   /** Without a source, no request has content, so its gate can't be approved. */
@@ -27,13 +30,28 @@ export class ExtensionRegistry {
       this.#requestSource?.recordDeletion(...args),
   };
 
+  /** Without a resolver, no run of a pipeline with a target starts. */
+  readonly targets: TargetResolver = {
+    resolve: (...args) => this.#getTargetResolver().resolve(...args),
+    checkOwner: (...args) => this.#getTargetResolver().checkOwner(...args),
+  };
+
+  #getTargetResolver(): TargetResolver {
+    if (!this.#targetResolver) throw new Error('no feature resolves targets');
+    return this.#targetResolver;
+  }
+
   readonly points: ExtensionPoints = {
     addRoutes: add => this.routes.push(add),
     addBodyParser: parser => this.bodyParsers.push(parser),
     addService: service => this.services.push(service),
     addClusterController: create => this.clusterControllers.push(create),
+    addStartGuard: guard => this.startGuards.push(guard),
     addPruner: prune => this.pruners.push(prune),
     addPipelineCheck: check => this.pipelineChecks.push(check),
+    setTargetResolver: resolver => {
+      this.#targetResolver = resolver;
+    },
     setRequestSource: source => {
       this.#requestSource = source;
     },

@@ -9,7 +9,6 @@ import { InventoryEvents } from '../api/inventory/InventoryEvents';
 import { addCoreRoutes } from '../api/rest/addCoreRoutes';
 import { createHandlers } from '../api/rest/handlers';
 import { createValidationRouter } from '../api/rest/validation';
-import { WorkloadControl } from '../api/workloads/WorkloadControl';
 import { WorkloadSignals } from '../api/workloads/WorkloadSignals';
 import { ActionRunner } from '../execution/ActionRunner';
 import type { ExecutionServices } from '../execution/ExecutionServices';
@@ -54,7 +53,6 @@ export function createApi({
     ...services,
     ...helpers,
     pipelineChecks: extensions.pipelineChecks,
-    control: new WorkloadControl(services),
     approvals: new AuthorizedApprovals({ ...services, approverCredentials }),
     objections: new AuthorizedObjections({
       ...services,

@@ -10,6 +10,7 @@ import type {
 } from '@backstage/backend-plugin-api';
 import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
 import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { CatalogService } from '@backstage/plugin-catalog-node';
 import type { EventsService } from '@backstage/plugin-events-node';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { SignalsService } from '@backstage/plugin-signals-node';
@@ -27,6 +28,7 @@ import { CallerResolver } from '../api/workloads/CallerResolver';
 import { Launcher } from '../api/workloads/Launcher';
 import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
 import { loadResources } from '../api/workloads/loadResources';
+import { WorkloadControl } from '../api/workloads/WorkloadControl';
 import type { ApprovalsConfig } from '../config/approvalsConfig';
 import type { TermsSettings } from '../domain/gate/terms';
 import type { Sealer } from '../domain/seals/Sealer';
@@ -36,6 +38,7 @@ import type { PolicyHealth } from '../policy';
 import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import type { OrphanedPolicies } from '../policy/OrphanedPolicies';
 import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
+import type { TargetResolver } from '../reconciler/resolveTarget';
 import type { Clock } from '../runtime/Clock';
 import type { ArtifactStores } from '../storage/artifacts/ArtifactStores';
 import type { History } from '../storage/history/History';
@@ -48,6 +51,7 @@ export interface CoreOptions {
   actionsRegistry: ActionsRegistryService;
   auditor: AuditorService;
   auth: AuthService;
+  catalog: CatalogService;
   events: EventsService;
   httpAuth: HttpAuthService;
   logger: LoggerService;
@@ -100,9 +104,11 @@ export function createCoreServices(
   options: CoreOptions,
   {
     requestSource,
+    targets,
     pipelineChecks,
   }: {
     requestSource: RequestSource;
+    targets: TargetResolver;
     pipelineChecks: readonly PipelineCheck[];
   },
 ) {
@@ -125,6 +131,7 @@ export function createCoreServices(
     liveWorkloads,
     permissions,
     namespacePermissions,
+    targets,
     execution: { ...options.execution, requests: requestSource },
     callers: new CallerResolver({ ...options, ...cachedAuth, permissions }),
     attempts: new AttemptReader(options),
@@ -146,6 +153,7 @@ export function createCoreServices(
     ...base,
     workloads,
     artifacts: new AuthorizedArtifacts({ ...base, workloads }),
+    control: new WorkloadControl(base),
     launcher: new Launcher({ ...base, pipelineChecks }),
   };
 }

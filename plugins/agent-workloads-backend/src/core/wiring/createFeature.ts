@@ -3,6 +3,8 @@ import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import type { RouteHelpers } from '../api/rest/handlers';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { AutoApprovalLedger } from '../reconciler/AutoApprovalLedger';
+import type { StartGuard, WakeWorkloads } from '../reconciler/startGuards';
+import type { TargetResolver } from '../reconciler/resolveTarget';
 import type { Service } from '../runtime/Service';
 import type { RequestSource } from '../storage/runFiles/RequestFiles';
 import type { CoreServices } from './createCoreServices';
@@ -16,10 +18,15 @@ export interface ExtensionPoints {
   /** Runs on every replica. */
   addService(service: Partial<Service>): void;
   /** Runs for each cluster while this replica is its leader. It can be started again after it was stopped. */
-  addClusterController(create: (store: ClusterStore) => Service): void;
+  addClusterController(
+    create: (store: ClusterStore, wake: WakeWorkloads) => Service,
+  ): void;
+  /** Can keep an attempt Pending, and does so if it throws. A cluster controller's `wake` has it asked again. */
+  addStartGuard(guard: StartGuard): void;
   /** Deletes what is older than `history.retention`, after the archive was pruned. */
   addPruner(prune: (before: Date) => Promise<void>): void;
   addPipelineCheck(check: PipelineCheck): void;
+  setTargetResolver(resolver: TargetResolver): void;
   setRequestSource(source: RequestSource): void;
   setAutoApprovalLedger(ledger: AutoApprovalLedger): void;
 }

@@ -59,8 +59,10 @@ export class Launcher {
     request: LaunchRequest,
     credentials: BackstageCredentials,
     key?: string,
+    labels?: Record<string, string>,
   ): Promise<LaunchedWorkload> {
     const launch = await this.#prepare(request, credentials, key);
+    if (labels) launch.workload.metadata.labels = labels;
     const workload = await this.#createIdempotently(launch, async () => {
       assertNoProblems(launch.problems, "The workload can't be launched");
       return this.#create(launch, { dryRun: false });

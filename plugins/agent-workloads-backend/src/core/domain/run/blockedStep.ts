@@ -23,6 +23,7 @@ export function describeBlockedStep(
 /** Reasons of conditions that are False before the run starts, although nothing is wrong. */
 const BENIGN_REASONS = [
   'Creating',
+  'Held',
   'NotAccepted',
   'Stopped',
   'ShutdownRequested',

@@ -11,6 +11,7 @@ import type { TemplateLookup } from '../pipeline/walkPipeline';
 import type { Run } from '../run/readWorkflow';
 import type { Requester } from '../seals/launch';
 import type { WorkloadSeals } from '../seals/WorkloadSeals';
+import type { Target } from '../target/target';
 import type { DomainSettings } from './settings';
 import type { DefaultedSpec } from './spec';
 import type { Stage } from './stage';
@@ -57,6 +58,10 @@ export interface ObservedWorkload {
   /** Terms for the gates of this attempt, and where they are stricter than the workload's own. */
   terms: GateTerms;
   tightened: string[];
+  /** The sealed target. Before the run starts: what the catalog says now. */
+  target?: Target;
+  /** When to look up a target again that keeps the run from starting. No watched object changes with the catalog. */
+  recheckTargetAt?: Date;
   stage: Stage;
   /** Why the run can't start. Empty if it can, and after the start. */
   problems: readonly Problem[];
@@ -78,5 +83,10 @@ export interface ObservedWorkload {
   /** Messages about records with an invalid seal. Gates have their own. */
   tampered: string[];
   /** A problem that occurred while applying an effect. The controller writes it to the status. */
-  effectProblem?: Problem;
+  effectProblem?: EffectProblem;
+}
+
+export interface EffectProblem extends Problem {
+  /** True if a start guard keeps the attempt Pending, so nobody has to fix anything. */
+  isHold?: boolean;
 }

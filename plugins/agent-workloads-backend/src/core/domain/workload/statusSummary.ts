@@ -107,7 +107,7 @@ function buildWorkflowCreatedCondition(
     return {
       type,
       status: 'False',
-      reason: problem.code,
+      reason: observed.effectProblem?.isHold ? 'Held' : problem.code,
       message: problem.message,
     };
   return {
@@ -169,7 +169,7 @@ function buildApprovedCondition(
 }
 
 function buildSucceededCondition(
-  { run, gates }: ObservedWorkload,
+  { run, gates, effectProblem }: ObservedWorkload,
   phase: Phase,
   failure: Problem | undefined,
 ): NewCondition {
@@ -183,6 +183,10 @@ function buildSucceededCondition(
       reason: failure?.code ?? 'RunFailed',
       message: failure?.message ?? 'The run failed',
     };
+  if (effectProblem?.isHold) {
+    const { code: reason, message } = effectProblem;
+    return { type, status: 'Unknown', reason, message };
+  }
   if (run?.nodesProblem)
     return {
       type,

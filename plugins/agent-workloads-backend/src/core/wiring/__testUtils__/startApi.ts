@@ -48,6 +48,7 @@ import { provisioningFeature } from '../../../features/provisioning/feature';
 import { requestsFeature } from '../../../features/requests/feature';
 import { schedulesFeature } from '../../../features/schedules/feature';
 import { setupFeature } from '../../../features/setup/feature';
+import { targetsFeature } from '../../../features/targets/feature';
 
 const VALIDATION = createValidationRouter({ responses: true });
 
@@ -218,6 +219,7 @@ export async function startApi(options: {
           const members = new GroupMembership({ ...deps, catalog, clock });
           const api = createApi({
             ...deps,
+            catalog,
             members,
             notifications,
             events,
@@ -236,6 +238,7 @@ export async function startApi(options: {
               requestsFeature(),
               schedulesFeature(),
               setupFeature([]),
+              targetsFeature(),
             ],
             connections: [{ store, provisioner: provisioning?.objects }],
             newNamespaces: provisioning?.namespaces ?? [],
@@ -291,6 +294,7 @@ export async function startApi(options: {
     server: backend.server as unknown as Server,
     stop: () => backend.stop(),
     actionRunner: started.actionRunner,
+    extensions: started.extensions,
     store,
     artifactStore,
     catalog,
