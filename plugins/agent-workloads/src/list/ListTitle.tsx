@@ -2,6 +2,7 @@ import { Link } from '@backstage/core-components';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
+import { useHasBatches } from '../shared/hooks/useBatches';
 import { useLinks } from '../shared/hooks/useLinks';
 import { LaunchLink } from '../shared/components/LaunchLink';
 import { TabTitle } from '../shared/components/TabTitle';
@@ -35,7 +36,7 @@ const useStyles = makeStyles(theme => ({
 
 /** The heading of a list, with links to the other lists. */
 export const ListTitle = (props: {
-  page: 'workloads' | 'approvals' | 'schedules';
+  page: 'workloads' | 'approvals' | 'schedules' | 'batches';
   /** How many gates wait for the user. */
   waiting?: number;
 }) => {
@@ -43,10 +44,12 @@ export const ListTitle = (props: {
   const classes = useStyles();
   const links = useLinks();
   const phone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'));
+  const hasBatches = useHasBatches() || props.page === 'batches';
   const pages = [
     ['workloads', t('list.title')],
     ['approvals', t('approvals.title')],
     ['schedules', t('schedule.title')],
+    ...(hasBatches ? [['batches', t('batch.title')] as const] : []),
   ] as const;
   return (
     <div className={classes.row}>

@@ -1,5 +1,4 @@
 import { Link } from '@backstage/core-components';
-import { useRouteRef } from '@backstage/core-plugin-api';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import ChevronLeftIcon from '@material-ui/icons/ChevronLeft';
@@ -9,13 +8,13 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { chooseGate } from '../gate/gates';
 import { isRequest } from '../gate/request';
-import { batchRouteRef } from '../routes';
 import { EntityLink } from '../shared/components/EntityLink';
 import { LazyDetails } from '../shared/components/LazyDetails';
 import { StateLabel } from '../shared/components/PhaseLabel';
 import { ProgressBar } from '../shared/components/ProgressBar';
 import { Elapsed, Moment, TimeLeft } from '../shared/components/Times';
 import { useArrivalFocus } from '../shared/hooks/useArrivalFocus';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
 import { AttemptSwitch } from './AttemptSwitch';
@@ -131,18 +130,10 @@ export const WorkloadHeader = (props: Props) => {
   );
 };
 
-function BatchLink({ id }: { id: string }) {
-  const t = useText();
-  return (
-    <Link to={useRouteRef(batchRouteRef)({ id })}>
-      {t('workload.meta.batch')}
-    </Link>
-  );
-}
-
 function Facts({ workload, record, attempt }: Props) {
   const t = useText();
   const classes = useStyles();
+  const links = useLinks();
   const [gateInUrl] = useSearchParam('gate');
   const { startedAt, finishedAt } = attempt;
   // Each attempt can have another one.
@@ -160,7 +151,9 @@ function Facts({ workload, record, attempt }: Props) {
   const facts = [
     workload.target && <EntityLink entityRef={workload.target} />,
     !isRequest(workload) && <PipelineLink workload={workload} />,
-    workload.batch && <BatchLink id={workload.batch} />,
+    workload.batch && (
+      <Link to={links.batch(workload.batch)}>{t('workload.meta.batch')}</Link>
+    ),
     waiting && person && t('workload.meta.asks', { person }),
     waiting ? <TimeLeft deadline={waiting.deadline} /> : startedAt && started,
     finishedAt &&
