@@ -83,6 +83,7 @@ export async function startList(count: number, decision: PolicyDecision) {
       unknownRequester: 'twoApprovers',
     },
     approverValidator: unused(),
+    catalog: unused(),
     policy: unused(),
     gateEvaluations: unused(),
     policyChanges: unused(),

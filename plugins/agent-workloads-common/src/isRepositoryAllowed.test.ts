@@ -19,7 +19,10 @@ describe('isRepositoryAllowed', () => {
     [`${ACME}-labs/shop`, ACME],
     [ACME, `${ACME}/shop`],
     ['http://git.example.com/acme/shop', ACME],
-    ['https://git.example.com.example.org/acme/shop', 'https://git.example.com'],
+    [
+      'https://git.example.com.example.org/acme/shop',
+      'https://git.example.com',
+    ],
     ['https://user:token@git.example.com/acme/shop', ACME],
     [`${ACME}/../other/shop`, ACME],
     [`${ACME}/%2E%2e/other/shop`, ACME],

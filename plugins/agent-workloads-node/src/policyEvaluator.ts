@@ -43,6 +43,13 @@ export interface PolicyInput {
     /** True if people have approved a run with exactly these steps before. */
     approvedBefore: boolean;
   };
+  /** The catalog entity that the run works on, if its pipeline has one. */
+  target?: {
+    entityRef: string;
+    owner: string;
+    repository: string;
+    treePath: string;
+  };
   gate: { name: string; attempt: number; terms: GateTerms };
   /** Outputs by the display name of the step. Values are strings, as in Argo. */
   steps: Record<string, { outputs: Record<string, string> }>;

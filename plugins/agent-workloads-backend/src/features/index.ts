@@ -3,6 +3,7 @@ import { RegoEngine } from '../core/policy/RegoEngine';
 import type { Feature } from '../core/wiring/createFeature';
 import { attestationFeature } from './attestation/feature';
 import { loadSigner } from './attestation/Signer';
+import { batchesFeature } from './batches/feature';
 import { logsFeature } from './logs/feature';
 import { mcpFeature } from './mcp/feature';
 import { notificationsFeature } from './notifications/feature';
@@ -11,6 +12,7 @@ import { provisioningFeature } from './provisioning/feature';
 import { requestsFeature } from './requests/feature';
 import { schedulesFeature } from './schedules/feature';
 import { setupFeature } from './setup/feature';
+import { targetsFeature } from './targets/feature';
 
 /** A trial evaluates many gates at once. */
 const TRIAL_TIMEOUT_MS = 30_000;
@@ -23,6 +25,7 @@ export function createFeatures(
   const { settings } = config.policy;
   return [
     attestationFeature(loadSigner(config.signing)),
+    batchesFeature(),
     logsFeature(),
     mcpFeature(),
     notificationsFeature(),
@@ -31,5 +34,6 @@ export function createFeatures(
     requestsFeature(),
     schedulesFeature(),
     setupFeature(unknownKeys),
+    targetsFeature(),
   ];
 }

@@ -213,12 +213,17 @@ export class InMemoryClusterStore implements ClusterStore {
 
   async createFile(
     _owner: AgentWorkload,
-    { configMap, text, legacyText }: RunFile,
+    { configMap, text, legacyText, attachment }: RunFile,
   ): Promise<boolean> {
     const found = this.files.get(configMap);
     if (found !== undefined) return found === text || found === legacyText;
     this.#write('createFile');
     this.files.set(configMap, text);
+    if (attachment)
+      this.files.set(
+        `${configMap}/${attachment.name}`,
+        attachment.bytes.toString('latin1'),
+      );
     return true;
   }
 

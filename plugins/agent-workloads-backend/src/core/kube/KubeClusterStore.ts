@@ -1,4 +1,5 @@
 import { PassThrough, pipeline, type Readable } from 'node:stream';
+import { isUtf8 } from 'node:buffer';
 import { isDeepStrictEqual } from 'node:util';
 import type {
   AgentWorkload,
@@ -264,11 +265,15 @@ export class KubeClusterStore {
    */
   async createFile(
     { metadata }: AgentWorkload,
-    { configMap, name, text, legacyText = text }: RunFile,
+    { configMap, name, text, legacyText = text, attachment }: RunFile,
   ): Promise<boolean> {
     const { namespace, uid } = metadata;
     const ref = { namespace, name: configMap };
-    const data = { [name]: text };
+    const isText = attachment && isUtf8(attachment.bytes);
+    const attached = attachment && {
+      [attachment.name]: attachment.bytes.toString(isText ? 'utf8' : 'base64'),
+    };
+    const data = { [name]: text, ...(isText && attached) };
     const owner = { apiVersion: API_VERSION, kind: KIND, uid };
     try {
       await this.#api.create(KINDS.configMaps, {
@@ -279,6 +284,7 @@ export class KubeClusterStore {
         },
         immutable: true,
         data,
+        ...(attached && !isText && { binaryData: attached }),
       });
       return true;
     } catch (error) {
@@ -286,8 +292,14 @@ export class KubeClusterStore {
       const existing = await this.#api.read<ConfigMap>(KINDS.configMaps, ref);
       // An exceeded quota is a conflict too. The next reconcile retries.
       if (!existing) throw error;
-      return [text, legacyText].some(accepted =>
-        isDeepStrictEqual(existing.data, { [name]: accepted }),
+      const { [name]: found, ...others } = {
+        ...existing.data,
+        ...existing.binaryData,
+      };
+      // An earlier release wrote no attachment.
+      return (
+        (found === text || found === legacyText) &&
+        [{}, attached].some(accepted => isDeepStrictEqual(others, accepted))
       );
     }
   }

@@ -1,5 +1,8 @@
 import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  isFinalPhase,
+  LABELS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { toKubeTimestamp } from '../domain/time';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import { getRunScope } from '../domain/run/scope';
@@ -32,6 +35,8 @@ export function buildAttemptRecord(
     owner: spec.owner,
     requester:
       observed.requester.kind === 'known' ? observed.requester.by : undefined,
+    target: observed.target?.entityRef ?? previous?.target,
+    batch: metadata.labels?.[LABELS.batch],
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },
     phase,
     ended,

@@ -8,7 +8,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readPipelineApproval } from '../domain/gate/floor';
 import { readGates } from '../domain/gate/observedGates';
-import { computeEffectiveTerms } from '../domain/gate/terms';
+import { computeEffectiveTerms, type TermsOptions } from '../domain/gate/terms';
 import { preflight } from '../domain/pipeline/preflight';
 import { getRequestKey } from '../domain/request/requestKey';
 import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
@@ -35,6 +35,9 @@ import { openRunFiles } from './gateEvidence';
 import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
 import { listFailedWorkflowUids, readGateRecords } from './readArchive';
+import { resolveTarget } from './resolveTarget';
+
+const TARGET_RETRY_MS = 30_000;
 
 /** Applies to a run without valid sealed terms. Otherwise someone could break the seal to get different terms. */
 const NO_APPROVER_TERMS: Partial<GateTerms> = {
@@ -77,10 +80,8 @@ export async function observe(
   const run = found.workflow && readRun(found.workflow, started, template);
   const requester = seals.getRequester(started, attempt, sealedRequests);
   const rules = computeEffectiveTerms({
-    spec,
-    pipelineFloor: readPipelineApproval(template).floor,
-    settings,
-    requester: requester.kind === 'known' ? requester.by : undefined,
+    ...toTermsOptions({ spec, template, settings, requester }),
+    target: start?.target,
   });
   const stage = computeStage({ workload, attempt, run });
   const records = await readGateRecords(history, workload, seals, {
@@ -114,7 +115,7 @@ export async function observe(
     }),
     lookup: createTemplateLookup(store, key.namespace),
     ...rules,
-    ...(start && { terms: start.terms }),
+    ...(start && { terms: start.terms, target: start.target }),
     ...(run && !start && { terms: { ...rules.terms, ...NO_APPROVER_TERMS } }),
     stage,
     problems: [],
@@ -141,6 +142,49 @@ export async function observe(
   };
 }
 
+function toTermsOptions({
+  spec,
+  template,
+  settings,
+  requester,
+}: Pick<
+  ObservedWorkload,
+  'spec' | 'template' | 'settings' | 'requester'
+>): TermsOptions {
+  return {
+    spec,
+    pipelineFloor: readPipelineApproval(template).floor,
+    settings,
+    requester: requester.kind === 'known' ? requester.by : undefined,
+  };
+}
+
+/** Finds what keeps a new attempt from starting, and resolves its target if nothing else does. */
+async function checkStart(
+  { targets }: ReconcilerPorts,
+  observed: ObservedWorkload,
+): Promise<Partial<ObservedWorkload>> {
+  const { stop, attempt, spec, template, environment, now } = observed;
+  const workload = { ...observed.workload, spec };
+  const problems = [
+    ...checkStoppedBeforeStart(stop, attempt),
+    ...preflight({ ...observed, workload }),
+  ];
+  if (problems.length > 0 || workload.metadata.deletionTimestamp)
+    return { problems };
+  const resolved = await resolveTarget(targets, {
+    ...toTermsOptions(observed),
+    template,
+    environment,
+  });
+  return resolved?.problems.length
+    ? {
+        ...resolved,
+        recheckTargetAt: new Date(now.getTime() + TARGET_RETRY_MS),
+      }
+    : { ...resolved };
+}
+
 /** Reads the state that is not cached: the archive, step files, policy verdicts and pod events. */
 async function gatherExternalState(
   ports: ReconcilerPorts,
@@ -148,18 +192,14 @@ async function gatherExternalState(
   signal: AbortSignal,
 ): Promise<Partial<ObservedWorkload>> {
   const { store, history } = ports;
-  const { run, stage, seals, attempt, stop, spec } = observed;
-  const workload = { ...observed.workload, spec };
+  const { run, stage, seals, attempt } = observed;
   return {
     ...(stage === 'ended' &&
       run &&
       !run.ended && { retried: await isRunning(store, run) }),
     ...(stage === 'new' && {
       continues: await listFailedWorkflowUids(history, seals, attempt),
-      problems: [
-        ...checkStoppedBeforeStart(stop, attempt),
-        ...preflight({ ...observed, workload }),
-      ],
+      ...(await checkStart(ports, observed)),
     }),
     ...(run?.request &&
       stage !== 'ended' && {

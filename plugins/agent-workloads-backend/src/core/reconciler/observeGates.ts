@@ -1,5 +1,6 @@
 import { stringifyError } from '@backstage/errors';
 import { assessGate } from '../domain/gate/assessGate';
+import { PREVIOUS_MOUNT } from '../domain/contract/runFiles';
 import {
   getVerifiedProposal,
   type EvidenceCheck,
@@ -98,7 +99,20 @@ async function gatherGateState(
   const earlyActions = check.kind === 'same' ? check.actionRecords : undefined;
   const ownActions = approvedActions ?? earlyActions;
   const items = ownActions && mergeSharedActionRecords(ownActions, otherGates);
-  return { ...gate, check, verdict, otherGates, actionRecords: items };
+  const needsDiff =
+    gate.resolution?.sentBack && run.mountedFiles.has(PREVIOUS_MOUNT);
+  const sentBackDiff =
+    needsDiff && check.kind === 'same'
+      ? await openRunFiles(ports, context).readDiff(check.files)
+      : undefined;
+  return {
+    ...gate,
+    check,
+    verdict,
+    otherGates,
+    actionRecords: items,
+    sentBackDiff,
+  };
 }
 
 /** If the other gates are unreadable, so is this one, because the actions that they share are unknown. */

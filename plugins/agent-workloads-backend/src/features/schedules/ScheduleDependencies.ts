@@ -4,6 +4,7 @@ import type { TermsSettings } from '../../core/domain/gate/terms';
 import type { Sealer } from '../../core/domain/seals/Sealer';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { ApproverValidator } from '../../core/api/workloads/ApproverValidator';
+import type { TargetResolver } from '../../core/reconciler/resolveTarget';
 
 /** Dependencies of the schedules of one cluster. */
 export interface ScheduleDependencies {
@@ -11,6 +12,7 @@ export interface ScheduleDependencies {
   sealer: Sealer;
   settings: TermsSettings;
   approverValidator: Pick<ApproverValidator, 'check'>;
+  targets?: TargetResolver;
   clock: Clock;
   logger: LoggerService;
 }

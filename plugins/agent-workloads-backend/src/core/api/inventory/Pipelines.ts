@@ -27,6 +27,7 @@ import {
   computeEffectiveTerms,
   type TermsSettings,
 } from '../../domain/gate/terms';
+import { getTargetParameter } from '../../domain/target/target';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { NamespaceAccess } from '../permissions';
 import { readCatalogMetadata } from './readCatalogMetadata';
@@ -133,6 +134,7 @@ function toPipelineView(
   const { name, annotations } = template.metadata;
   const lookup = createTemplateLookup(store, namespace);
   const description = annotations?.[ANNOTATIONS.description];
+  const targetParameter = getTargetParameter(template);
   const fixed = listFixedParameters(template);
   const launchable = template.metadata.labels?.[LABELS.launchable] === 'true';
   return {
@@ -144,6 +146,7 @@ function toPipelineView(
     ...(description && { description }),
     ...readCatalogMetadata(template.metadata),
     ...(launchable && { launchable }),
+    ...(targetParameter && { targetParameter }),
     ...(annotations?.[ANNOTATIONS.launchedBy] === 'programs' && {
       forPrograms: true,
     }),
@@ -170,6 +173,7 @@ function computeDefaultTerms(
     pipelineFloor: floor,
     settings,
     requester: '',
+    ...(getTargetParameter(template) && { target: {} }),
   });
   const { requester: _, ...publicTerms } = terms;
   return publicTerms;

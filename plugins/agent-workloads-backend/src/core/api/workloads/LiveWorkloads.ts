@@ -2,6 +2,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import {
   ANNOTATIONS,
   isFinalPhase,
+  LABELS,
   type AgentWorkload,
   type AgentWorkloadSpec,
   type RunChanges,
@@ -12,12 +13,14 @@ import {
   type VerifiedRequests,
   type WorkloadSeals,
 } from '../../domain/seals/WorkloadSeals';
+import { getTargetRef } from '../../domain/target/target';
 import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { computeStanding } from '../../domain/workload/standing';
 import type { AttemptRecord, History } from '../../storage/history/History';
 import type { Sealer } from '../../domain/seals/Sealer';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { findWorkloadTemplate } from '../../kube/templates';
 import type { WorkloadRef } from '../permissions/resource';
 import {
   createWorkloadNotFoundError,
@@ -190,6 +193,7 @@ export class LiveWorkloads {
         ...live,
         spec,
         workload: { ...live.workload, spec },
+        target: () => record.target,
         resource: { ...live.resource, owner, requester },
       });
       this.list.invalidate(live.resource);
@@ -251,6 +255,11 @@ export class LiveWorkloads {
         .map(gate => ({ gate, trusted: seals.getTrustedGate(gate) })),
       gates: () => toGateSnapshots(status, seals),
       feedback: request?.feedback,
+      target: () =>
+        start
+          ? start.target?.entityRef
+          : getTargetRef(findWorkloadTemplate(store, workload), spec),
+      batch: metadata.labels?.[LABELS.batch],
       nextAttempt: requests.find(item => item.attempt > attempt)?.attempt,
       archived: false,
       clusterUid,

@@ -1,5 +1,5 @@
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { ConflictError, NotAllowedError } from '@backstage/errors';
+import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import {
   agentWorkloadReadPermission,
   type AgentWorkloadStatus,
@@ -19,10 +19,12 @@ import {
   type AttemptRequestOutcome,
 } from '../../domain/workload/runAgain';
 import { isRequestId } from '../../domain/request/requestKey';
+import { getTargetRef } from '../../domain/target/target';
 import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { findWorkloadTemplate } from '../../kube/templates';
 import { stopWorkflow } from '../../kube/stopWorkflow';
+import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { WorkloadRef } from '../permissions/resource';
 import type { ExecutionServices } from '../../execution/ExecutionServices';
 import type { ApproverValidator } from './ApproverValidator';
@@ -49,6 +51,7 @@ interface Options {
   callers: Pick<CallerResolver, 'resolve'>;
   approverValidator: Pick<ApproverValidator, 'check'>;
   execution?: Pick<ExecutionServices, 'requests'>;
+  targets?: TargetResolver;
   clock: Clock;
   settings: TermsSettings;
 }
@@ -100,6 +103,7 @@ export class WorkloadControl {
       const next = await this.#buildRunRequest(found, request, {
         by: caller.by,
         attempt: answer.attempt,
+        credentials,
       });
       const current = requests.filter(item => item.attempt === status.attempt);
       status.runRequests = [...current, next];
@@ -273,9 +277,9 @@ export class WorkloadControl {
 
   /** Checks the spec of the next attempt, and seals the request for it. */
   async #buildRunRequest(
-    { store, stored, requests, seals }: LiveWorkload,
+    { store, stored, requests, seals, target }: LiveWorkload,
     request: RunAgainRequest,
-    { by, attempt }: { by: string; attempt: number },
+    { by, attempt, credentials }: CallOptions & { by: string; attempt: number },
   ): Promise<RunRequest> {
     const { namespace, name } = stored.metadata;
     assertNotBeingRemoved(store, namespace);
@@ -287,7 +291,12 @@ export class WorkloadControl {
     const spec = applyRunChanges(nextSpec, request.changes);
     const workload = { metadata: { namespace, name }, spec };
     const template = findWorkloadTemplate(store, workload);
-    const run = { store, by, workload, template };
+    const previousTarget = target?.();
+    if (previousTarget && getTargetRef(template, spec) !== previousTarget)
+      throw new InputError(
+        `This workload works on ${previousTarget}, so it can't run again for another component. Launch a new workload`,
+      );
+    const run = { store, by, workload, template, credentials };
     const { problems } = await validateRunStart(run, this.#options);
     assertNoProblems(problems, "The workload can't run again");
     const last = requests.find(item => item.attempt === stored.status?.attempt);

@@ -32,6 +32,9 @@ export interface WorkloadSnapshot {
   openGates: readonly GateSnapshot[];
   /** All gates of the attempt. Lazy, so that lists don't pay for verifying their seals. */
   gates(): GateSnapshot[];
+  /** Ref of the catalog entity that the run works on. Lazy, because it can depend on a pipeline that is read later. */
+  target?(): string | undefined;
+  batch?: string;
   /** What approvers wrote when they sent the workload back. */
   feedback?: string;
   /** The attempt that somebody has asked for. */
@@ -75,6 +78,8 @@ export function toArchivedSnapshot(
     openGates: [],
     gates: () => toGateSnapshots(status, seals),
     feedback: requests.find(request => request.attempt === attempt)?.feedback,
+    target: () => record.target,
+    batch: record.batch,
     archived: true,
     stopping: false,
     clusterUid: record.clusterUid,

@@ -3,6 +3,7 @@ import {
   type ListWorkloadsQuery,
   type WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { normalizeTargetRef } from '../../domain/target/target';
 import { matchesStateFilter } from '../../domain/workload/standing';
 import type {
   HistoryColumn,
@@ -35,6 +36,9 @@ export function buildArchiveQuery(
     ...equals('owner', query.owner?.toLowerCase()),
     ...equals('requester', query.requester?.toLowerCase()),
     ...equals('pipeline', query.pipeline),
+    ...(query.target
+      ? equals('target', normalizeTargetRef(query.target) ?? query.target)
+      : []),
     ...(query.schedule ? [{ schedule: query.schedule }] : []),
     { column: 'state', values: listEndedStates(query) },
     ...(query.shown?.length

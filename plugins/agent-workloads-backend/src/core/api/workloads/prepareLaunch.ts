@@ -23,6 +23,7 @@ import {
 } from '../../kube/Clusters';
 import { findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
+import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { NamespacePermissions } from '../permissions';
 import type { ApproverValidator } from './ApproverValidator';
 import type { CallerResolver, Person } from './CallerResolver';
@@ -35,6 +36,7 @@ export interface LaunchOptions {
   namespacePermissions: Pick<NamespacePermissions, 'assertAllowed'>;
   callers: Pick<CallerResolver, 'assertPerson'>;
   approverValidator: Pick<ApproverValidator, 'check'>;
+  targets?: TargetResolver;
   settings: TermsSettings;
 }
 
@@ -75,7 +77,7 @@ export async function prepareLaunch(
   const { defaults } = readPipelineApproval(template);
   const spec = withPipelineDefaults(requested.spec, defaults);
   const parts = { store, by, workload: { ...requested, spec }, template };
-  const check = await validateRunStart(parts, options);
+  const check = await validateRunStart({ ...parts, credentials }, options);
   return {
     ...parts,
     ...check,

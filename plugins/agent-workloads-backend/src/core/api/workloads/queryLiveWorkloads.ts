@@ -7,6 +7,7 @@ import {
 import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { toKubeTimestamp } from '../../domain/time';
 import { isScheduledRunName } from '../../domain/schedule/scheduledNames';
+import { normalizeTargetRef } from '../../domain/target/target';
 import { matchesStateFilter } from '../../domain/workload/standing';
 import { includesRef } from '../permissions/refs';
 import type {
@@ -143,10 +144,13 @@ type Filter = (seen: WorkloadSnapshot) => boolean;
 function buildRowFilters(query: ListWorkloadsQuery): Filter[] {
   const { pipeline, schedule, createdSince, createdUntil } = query;
   const { finishedSince, q } = query;
+  const target =
+    query.target && (normalizeTargetRef(query.target) ?? query.target);
   const filters: Array<Filter | '' | undefined> = [
     pipeline &&
       (({ spec }) => spec.orchestration.workflowTemplateRef.name === pipeline),
     schedule && (({ resource }) => isScheduledRunName(schedule, resource.name)),
+    target && (snapshot => snapshot.target?.() === target),
     createdSince && (({ createdAt }) => createdAt >= createdSince),
     createdUntil && (({ createdAt }) => createdAt <= createdUntil),
     finishedSince && (snapshot => hasEndedSince(snapshot, finishedSince)),

@@ -1,8 +1,9 @@
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ENVIRONMENT_CONFIGMAP,
   type GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { InputError } from '@backstage/errors';
+import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { readPipelineApproval } from '../../domain/gate/floor';
 import {
   computeEffectiveTerms,
@@ -17,6 +18,11 @@ import type { TemplateLookup } from '../../domain/pipeline/walkPipeline';
 import type { WorkflowTemplate } from '../../domain/run/argo';
 import { createTemplateLookup } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
+import {
+  CATALOG_UNAVAILABLE,
+  resolveTarget,
+  type TargetResolver,
+} from '../../reconciler/resolveTarget';
 import type { ApproverValidator } from './ApproverValidator';
 
 /** The API server sets these fields on creation. */
@@ -42,41 +48,58 @@ export interface NextRun {
   template: WorkflowTemplate | undefined;
   /** The requester, if known. */
   by: string | undefined;
+  /** Of the caller, who must be able to read the run's target. Absent at a scheduled time. */
+  credentials?: BackstageCredentials;
 }
 
 /** Validates a run before the backend requests it. */
 export async function validateRunStart(
-  { store, workload, template, by }: NextRun,
+  { store, workload, template, by, credentials }: NextRun,
   options: {
     settings: TermsSettings;
     approverValidator: Pick<ApproverValidator, 'check'>;
+    targets?: TargetResolver;
   },
 ): Promise<RunStartValidation> {
   const { settings, approverValidator } = options;
   const { metadata, spec } = workload;
   const { namespace } = metadata;
   const lookup = createTemplateLookup(store, namespace);
-  const { terms } = computeEffectiveTerms({
+  const environment = store.environments.get({
+    namespace,
+    name: ENVIRONMENT_CONFIGMAP,
+  })?.data;
+  const termsOptions = {
     spec: applySpecDefaults(spec),
     pipelineFloor: readPipelineApproval(template).floor,
     settings,
     requester: by,
+  };
+  const resolved = await resolveTarget(options.targets, {
+    ...termsOptions,
+    template,
+    environment,
+    credentials,
   });
+  const { terms } = resolved ?? computeEffectiveTerms(termsOptions);
+  const targetProblems = resolved?.problems ?? [];
+  const outage = targetProblems.find(
+    ({ code }) => code === CATALOG_UNAVAILABLE,
+  );
+  // A caller can try again. A scheduled run is created anyway, and the controller makes it wait.
+  if (outage && credentials) throw new ServiceUnavailableError(outage.message);
   const problems = preflight({
     workload: { spec, metadata: { ...metadata, ...PLACEHOLDER_METADATA } },
     template,
-    environment: store.environments.get({
-      namespace,
-      name: ENVIRONMENT_CONFIGMAP,
-    })?.data,
+    environment,
     lookup,
     requester: by === undefined ? { kind: 'unknown' } : { kind: 'known', by },
     settings,
   });
-  const approvers = await checkApprovers(
-    { template, lookup, terms },
-    approverValidator,
-  );
+  const approvers =
+    targetProblems.length > 0
+      ? { problems: outage ? [] : targetProblems, warnings: [] }
+      : await checkApprovers({ template, lookup, terms }, approverValidator);
   const reported = problems.map(({ message }) => message);
   // A pipeline applied with `kubectl` was never linted, so warn the requester about gates that may
   // not work.

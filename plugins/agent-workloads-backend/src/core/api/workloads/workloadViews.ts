@@ -38,6 +38,8 @@ export function toWorkloadSummary(
   return withoutUndefined({
     ...resource,
     uid: snapshot.uid,
+    target: snapshot.target?.(),
+    batch: snapshot.batch,
     objective: truncateObjective(spec.objective),
     pipeline: withoutUndefined({
       name,

@@ -16,6 +16,25 @@ const requestSchema = z
     parameters: z.record(z.string(), z.string()),
     targetUrls: z.array(z.string()).optional(),
     feedback: z.string().optional(),
+    target: z
+      .strictObject({
+        entityRef: z.string(),
+        owner: z
+          .string()
+          .describe('Entity ref of the user or group that must approve.'),
+        repository: z
+          .string()
+          .describe(
+            'Clone URL, without credentials, `.git` or a trailing slash.',
+          ),
+        treePath: z
+          .string()
+          .describe(
+            'The branch and the folder, joined with a slash. `HEAD` or an empty string means the default branch.',
+          ),
+      })
+      .optional()
+      .describe('The catalog entity that the pipeline works on.'),
   })
   .describe('What the workload asks for. The portal writes it.');
 
@@ -91,7 +110,7 @@ const resultsSchema = z
     done: z
       .array(
         resultEntrySchema
-          .omit({ recorded: true })
+          .omit({ recorded: true, url: true })
           .extend({ attempt: z.int().min(1) })
           .strict(),
       )

@@ -13,6 +13,13 @@ const MAX_MESSAGE_LENGTH = 1024;
 const MAX_TITLE_LENGTH = 200;
 const MAX_TEXT_LENGTH = 2000;
 
+const urlSchema = z
+  .string()
+  .max(2048)
+  .regex(/^https?:\/\/[^\s/]\S*$/)
+  .optional()
+  .describe('An http or https link to what the action created.');
+
 /** The result of one action. */
 export const resultEntrySchema = z.object({
   id: z.string().min(1).max(128),
@@ -24,6 +31,12 @@ export const resultEntrySchema = z.object({
       'The step has only written the action down, e.g. in a report or a dry run.',
     ),
   message: z.string().max(MAX_MESSAGE_LENGTH).optional(),
+  url: urlSchema,
+});
+
+/** Leaves out any other link, such as `javascript:`, but keeps what the step did. */
+const lenientEntrySchema = resultEntrySchema.extend({
+  url: urlSchema.catch(undefined),
 });
 
 const notificationSchema = z.strictObject({
@@ -95,7 +108,7 @@ function parseResultEntries(value: unknown): ParsedStepResult {
   const list = isRecord(value) && Array.isArray(value.done) ? value.done : [];
   const entries = list
     .slice(0, 1000)
-    .map(entry => resultEntrySchema.safeParse(truncateEntryMessage(entry)));
+    .map(entry => lenientEntrySchema.safeParse(truncateEntryMessage(entry)));
   const allValid =
     entries.length > 0 &&
     entries.length === list.length &&

@@ -19,22 +19,25 @@ import type {
 } from './agentFiles';
 import type { Proposal } from './proposal';
 
-/** A file for the steps of a run. It is the only one in its ConfigMap, so that no ConfigMap ever has to be updated. */
+/** A file for the steps of a run. It has its own ConfigMap, so that no ConfigMap ever has to be updated. */
 export interface RunFile {
   configMap: string;
   name: string;
   text: string;
   /** What an earlier release wrote. It may have created the ConfigMap just before an upgrade. */
   legacyText?: string;
+  /** A second file in the same ConfigMap. */
+  attachment?: { name: string; bytes: Buffer };
 }
 
 const REQUEST_MOUNT = 'request';
 export const APPROVED_MOUNT = 'approved';
-const PREVIOUS_MOUNT = 'previous';
+export const PREVIOUS_MOUNT = 'previous';
 /** For the ConfigMap with the results of earlier attempts. */
 export const RESULTS_MOUNT = 'results';
 /** A ConfigMap has at most 1 MiB. */
 const MAX_FILE_BYTES = 900 * 1024;
+export const MAX_PREVIOUS_DIFF_BYTES = 512 * 1024;
 const MAX_PREVIOUS_RESULTS = 1000;
 const MAX_RESULT_MESSAGE_LENGTH = 256;
 const MOUNT_PATTERN = /"\{\{ *workflow\.name *\}\}-([-a-z0-9]+)"/g;
@@ -84,6 +87,7 @@ export function buildRequestFile(options: {
   attempt: number;
   series: string;
   feedback?: string;
+  target?: AgentRequest['target'];
 }): RunFile[] {
   const { workflowName, workload, pipeline, attempt, feedback } = options;
   if (!options.mounted.has(REQUEST_MOUNT)) return [];
@@ -107,6 +111,7 @@ export function buildRequestFile(options: {
     },
     ...(spec.targetUrls && { targetUrls: spec.targetUrls }),
     ...(feedback && { feedback }),
+    ...(options.target && { target: options.target }),
   };
   return [
     {
@@ -125,10 +130,12 @@ export function buildPreviousFile(options: {
   resolution: Pick<RecordedResolution, 'by' | 'comment' | 'selection'>;
   proposal: Proposal | undefined;
   actionRecords?: readonly ActionRecord[];
+  /** The diff that approvers saw at the gate, for `previous.diff`. */
+  diff?: Buffer;
   /** At all gates of the attempt. */
   decisions: readonly GateDecision[];
 }): RunFile[] {
-  const { workflowName, mounted, resolution, proposal } = options;
+  const { workflowName, mounted, resolution, proposal, diff } = options;
   if (!mounted.has(PREVIOUS_MOUNT)) return [];
   const { by, comment = '' } = resolution;
   const previous: PreviousFileContent = {
@@ -147,7 +154,20 @@ export function buildPreviousFile(options: {
       ? JSON.stringify({ ...previous, comments })
       : legacyText;
   const configMap = `${workflowName}-${PREVIOUS_MOUNT}`;
-  return [{ configMap, name: 'previous.json', text, legacyText }];
+  const attachment = diff &&
+    diff.length + Buffer.byteLength(text) <= MAX_FILE_BYTES && {
+      name: 'previous.diff',
+      bytes: diff,
+    };
+  return [
+    {
+      configMap,
+      name: 'previous.json',
+      text,
+      legacyText,
+      ...(attachment && { attachment }),
+    },
+  ];
 }
 
 /** `results.json`: what the steps of earlier attempts reported, newest first. Empty if no step reads it. */

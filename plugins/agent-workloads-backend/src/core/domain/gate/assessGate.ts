@@ -1,4 +1,6 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readsApprovals } from '../contract/runFiles';
+import { getEmptyProposalSummary } from '../workload/nothingFound';
 import type { ObservedWorkload } from '../workload/observed';
 import { getClosingTime, findDueEscalation } from './deadlines';
 import {
@@ -32,11 +34,25 @@ export function assessGate(
       decisions: gate.decisions,
       // A gate that opens in this reconcile has the evidence that was just read.
       evidence: gate.check?.kind ?? (opened ? 'same' : 'unreadable'),
+      leavesTargetUnchanged: leavesTargetUnchanged(observed, gate),
     },
     gate.verdict,
     observed.now,
   );
   return { ...gate, opened, escalation, outcome };
+}
+
+/** Steps that don't read approved.json would act anyway, so an agent could skip the owner with an empty proposal. */
+function leavesTargetUnchanged(
+  { target, run }: ObservedWorkload,
+  { check }: ObservedGate,
+): boolean {
+  return Boolean(
+    target &&
+      run &&
+      readsApprovals(run.mountedFiles) &&
+      getEmptyProposalSummary(check),
+  );
 }
 
 /** Creates the record when the evidence is readable. If the gate is already over, uses what is known. */

@@ -23,7 +23,13 @@ import type { Run } from '../run/readWorkflow';
 export function buildPolicyInput(options: {
   observed: Pick<
     ObservedWorkload,
-    'workload' | 'spec' | 'cluster' | 'now' | 'settings' | 'environment'
+    | 'workload'
+    | 'spec'
+    | 'cluster'
+    | 'now'
+    | 'settings'
+    | 'environment'
+    | 'target'
   >;
   run: Run;
   gate: WorkloadGate;
@@ -62,6 +68,7 @@ export function buildPolicyInput(options: {
       name: spec.orchestration.workflowTemplateRef.name,
       approvedBefore: options.approvedBefore,
     },
+    ...(observed.target && { target: observed.target }),
     gate: { name: gate.name, attempt: gate.attempt, terms: gate.terms },
     steps: {
       ...evidence.outputs,

@@ -47,6 +47,8 @@ export type GateWithDecisions = Pick<
 export type GateWithEvidence = GateWithDecisions & {
   /** Whether the evidence is the same as when the gate opened. Otherwise nobody can approve it. */
   evidence: EvidenceCheck['kind'];
+  /** True if the run has a target and proposes nothing for it. Its owner then has nothing to decide. */
+  leavesTargetUnchanged?: boolean;
 };
 
 /** Whether a gate still waits, or how it must end. */
@@ -272,10 +274,14 @@ function listMissingGroups(
 }
 
 function toPolicyOutcome(
-  { terms, evidence }: GateWithEvidence,
+  { terms, evidence, leavesTargetUnchanged }: GateWithEvidence,
   outcome: PolicyEvaluationResult | undefined,
 ): GateOutcome | undefined {
-  if (terms.mode === 'Manual' || evidence !== 'same') return undefined;
+  if (
+    (terms.mode === 'Manual' && !leavesTargetUnchanged) ||
+    evidence !== 'same'
+  )
+    return undefined;
   if (outcome?.kind !== 'verdict') return undefined;
   const { verdict, reasons } = outcome.report;
   const comment = (reasons ?? []).map(reason => reason.message).join('; ');

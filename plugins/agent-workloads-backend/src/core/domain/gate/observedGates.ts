@@ -45,6 +45,8 @@ export interface ObservedGate {
   actionRecords?: readonly ActionRecord[];
   /** Other gates that show some of the same actions. `actionRecords` includes what they recorded for those. */
   otherGates?: readonly OtherGate[];
+  /** The diff among the evidence, once approvers have sent the gate back. */
+  sentBackDiff?: Buffer;
   /** The policy's result in this reconcile. */
   verdict?: PolicyEvaluationResult;
   /** Set if the gate escalates in this reconcile. */

@@ -346,6 +346,7 @@ function buildResolutionFiles(
     if (gate.record?.proposalDigest && !proposal) return [];
     return buildPreviousFile({
       ...files,
+      diff: gate.sentBackDiff,
       actionRecords: gate.actionRecords,
       decisions: decisions.slice(0, first + 1),
       workflowName: getWorkflowName(observed.workload, observed.attempt + 1),

@@ -20,16 +20,20 @@ export type TermsSettings = Pick<
   'approvalFloor' | 'defaultApprovers' | 'unknownRequester'
 >;
 
-/**
- * The terms of an attempt's gates: the strictest of the workload's terms and the floors of app-config and the pipeline.
- */
-export function computeEffectiveTerms(options: {
+export interface TermsOptions {
   spec: DefaultedSpec;
   pipelineFloor: ApprovalFloor;
   settings: TermsSettings;
   requester: string | undefined;
-}): EffectiveTerms {
-  const { spec, pipelineFloor, settings, requester } = options;
+  /** Set if the pipeline works on a catalog entity. The owner is unknown until a launch names the entity. */
+  target?: { owner?: string };
+}
+
+/**
+ * The terms of an attempt's gates: the strictest of the workload's terms and the floors of app-config and the pipeline.
+ */
+export function computeEffectiveTerms(options: TermsOptions): EffectiveTerms {
+  const { spec, pipelineFloor, settings, requester, target } = options;
   const requested: GateTerms = {
     mode: spec.approval.mode,
     approvers: [...(spec.approval.approvers ?? [])],
@@ -41,7 +45,10 @@ export function computeEffectiveTerms(options: {
     threshold: spec.autoApproveThreshold,
     opaPolicy: spec.opaPolicy,
   };
-  const withConfigFloor = applyApprovalFloor(requested, settings.approvalFloor);
+  const withConfigFloor = applyApprovalFloor(
+    target ? requireOwnerApproval(requested, target.owner) : requested,
+    settings.approvalFloor,
+  );
   let terms = applyApprovalFloor(
     withConfigFloor,
     restrictPipelineFloor(settings.approvalFloor, pipelineFloor),
@@ -49,7 +56,7 @@ export function computeEffectiveTerms(options: {
   // The requester may also have written the pipeline, so only app-config can allow self-approval.
   if (!settings.approvalFloor.allowSelfApproval)
     terms = { ...terms, allowSelfApproval: false };
-  if (!terms.approvers?.length)
+  if (!terms.approvers?.length && !target)
     terms = { ...terms, approvers: [...settings.defaultApprovers] };
   // Groups in `mustInclude` must also be allowed to approve.
   const limited = [settings.approvalFloor, pipelineFloor].some(
@@ -74,6 +81,22 @@ export function computeEffectiveTerms(options: {
       ...(requester !== undefined && { requester }),
     },
     tightened,
+  };
+}
+
+/** Applies before the floors, so it can't add an approver whom they exclude. */
+function requireOwnerApproval(
+  terms: GateTerms,
+  owner: string | undefined,
+): GateTerms {
+  const owners = owner === undefined ? [] : [owner];
+  return {
+    ...terms,
+    mode: 'Manual',
+    allowSelfApproval: false,
+    // An empty list stays empty, because the owner alone would narrow a floor's approvers.
+    approvers: terms.approvers?.length ? union(owners, terms.approvers) : [],
+    mustInclude: union(owners, terms.mustInclude),
   };
 }
 

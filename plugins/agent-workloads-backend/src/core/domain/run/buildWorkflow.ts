@@ -15,6 +15,7 @@ import type { ArgoParameter, WorkflowTemplate } from './argo';
 import { REQUEST_FILE_PLACEHOLDER, hasTemplateSyntax } from './templateSyntax';
 import { getWorkflowName } from './attempts';
 import type { WorkloadSeals } from '../seals/WorkloadSeals';
+import type { Target } from '../target/target';
 import type { DomainSettings } from '../workload/settings';
 import { applySpecDefaults, type DefaultedSpec } from '../workload/spec';
 
@@ -29,6 +30,7 @@ export interface BuildWorkflowOptions {
   /** Uids of the Workflows whose stored results this attempt can use. */
   continues?: readonly string[];
   terms: GateTerms;
+  target?: Target;
   seals: WorkloadSeals;
   settings: DomainSettings;
 }
@@ -134,6 +136,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
         [ANNOTATIONS.terms]: options.seals.sealStart(attempt, {
           terms,
           spec: runSpec,
+          target: options.target,
         }),
         [ANNOTATIONS.prefix]: spec.targetPrefix ?? DEFAULT_PREFIX,
       },

@@ -18,6 +18,7 @@ import {
   type RecordedResolution,
 } from '../gate/resolution';
 import type { Workflow } from '../run/argo';
+import type { Target } from '../target/target';
 import type { RunSpec } from '../workload/spec';
 import {
   bindToGate,
@@ -64,6 +65,8 @@ export interface AttemptStart {
   terms: GateTerms;
   /** The workload's spec at the start. Later edits don't change it. */
   spec: RunSpec;
+  /** Absent unless the pipeline works on a catalog entity. */
+  target?: Target;
 }
 
 /**
@@ -172,9 +175,9 @@ export class WorkloadSeals {
     const text = metadata.annotations?.[ANNOTATIONS.terms];
     if (text === undefined) return undefined;
     try {
-      const { terms, spec, mac } = JSON.parse(text);
-      return this.#verify('attempt', { attempt, terms, spec, mac })
-        ? { terms, spec }
+      const { terms, spec, target, mac } = JSON.parse(text);
+      return this.#verify('attempt', { attempt, terms, spec, target, mac })
+        ? { terms, spec, ...(target && { target }) }
         : undefined;
     } catch {
       return undefined;
@@ -242,9 +245,9 @@ export class WorkloadSeals {
   }
 
   /** Builds the annotation with what an attempt starts with. */
-  sealStart(attempt: number, { terms, spec }: AttemptStart): string {
-    const mac = this.#seal('attempt', { attempt, terms, spec });
-    return JSON.stringify({ terms, spec, mac });
+  sealStart(attempt: number, { terms, spec, target }: AttemptStart): string {
+    const mac = this.#seal('attempt', { attempt, terms, spec, target });
+    return JSON.stringify({ terms, spec, target, mac });
   }
 
   /**

@@ -89,7 +89,10 @@ export function planReconcile(
     const { actions, requeueAt } = planActiveRun(observed, observed.run);
     return { actions: [...archive, ...actions], requeueAt };
   }
-  return { actions: observed.stage === 'new' ? planStart(observed) : archive };
+  return {
+    actions: observed.stage === 'new' ? planStart(observed) : archive,
+    ...(observed.recheckTargetAt && { requeueAt: observed.recheckTargetAt }),
+  };
 }
 
 function isRetryRecorded({

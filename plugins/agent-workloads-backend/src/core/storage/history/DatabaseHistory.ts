@@ -32,6 +32,7 @@ export interface AttemptRow {
   name: string;
   owner: string | null;
   requester: string | null;
+  target: string | null;
   pipeline: string;
   /** A `WorkloadState`. */
   phase: string;
@@ -264,6 +265,7 @@ function toAttemptRow(record: AttemptRecord): AttemptRow {
     // Entity refs ignore case. Filters use lower case.
     owner: record.owner?.toLowerCase() ?? null,
     requester: record.requester?.toLowerCase() ?? null,
+    target: record.target ?? null,
     pipeline: record.pipeline.name,
     phase: state,
     standing,

@@ -11,6 +11,7 @@ const SQL_COLUMNS: Record<HistoryColumn, string> = {
   name: 'name',
   owner: 'owner',
   requester: 'requester',
+  target: 'target',
   pipeline: 'pipeline',
   state: 'phase',
   shown: 'coalesce(standing, phase)',

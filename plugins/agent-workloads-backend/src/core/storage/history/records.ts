@@ -24,6 +24,10 @@ export interface AttemptRecord extends AttemptKey {
   owner?: string;
   /** Undefined if unknown. */
   requester?: string;
+  /** Ref of the catalog entity that the attempt worked on. */
+  target?: string;
+  /** ID of the batch that launched the workload. */
+  batch?: string;
   pipeline: {
     name: string;
     kind: 'WorkflowTemplate' | 'ClusterWorkflowTemplate';
@@ -55,6 +59,7 @@ export type HistoryColumn =
   | 'name'
   | 'owner'
   | 'requester'
+  | 'target'
   | 'pipeline'
   | 'state'
   /** The state that the UI shows. */

@@ -10,12 +10,14 @@ import {
   type ProposalReading,
 } from '../../domain/contract/proposal';
 import { parseResult, RESULT_ARTIFACT } from '../../domain/contract/result';
+import { MAX_PREVIOUS_DIFF_BYTES } from '../../domain/contract/runFiles';
 import { computeDigest } from '../../domain/digest';
 import { buildDossier, type Dossier } from '../../domain/gate/dossier';
 import {
   listUpstreamArtifacts,
   DIGEST_VERSION,
   DIGEST_VERSIONS,
+  EVIDENCE_ARTIFACT,
   computeEvidenceDigest,
   buildEvidence,
   listGateProposals,
@@ -50,7 +52,7 @@ import {
 } from './RequestFiles';
 import type { StepReport } from '../../domain/workload/findResultProblems';
 import { mapLimited } from './mapLimited';
-import { readFile, type FileReadFailure } from './readFile';
+import { readBytes, readFile, type FileReadFailure } from './readFile';
 import { readOtherGates } from './readOtherGates';
 import { readStepFiles } from './readStepFiles';
 import type { ActionStore } from '../ActionStore';
@@ -321,6 +323,24 @@ export class RunFiles {
         return { verified, hasProposal };
     }
     return { hasProposal };
+  }
+
+  /** The only `.diff` file among a gate's evidence. Undefined if there is none, more than one, or it is too large. */
+  async readDiff(files: readonly StoredFile[]): Promise<Buffer | undefined> {
+    const { bucket } = this.run;
+    const [diff, second] = files.filter(
+      ({ artifact, key }) =>
+        artifact === EVIDENCE_ARTIFACT && key.endsWith('.diff'),
+    );
+    if (!diff || second || !this.store || bucket === undefined)
+      return undefined;
+    const options = { ...this.#options, maxBytes: MAX_PREVIOUS_DIFF_BYTES };
+    const bytes = await readBytes(
+      this.store,
+      { bucket, key: diff.key },
+      options,
+    );
+    return Buffer.isBuffer(bytes) ? bytes : undefined;
   }
 
   /** Undefined without an object store. */

@@ -16,10 +16,20 @@ const GZIP_MAGIC_BYTES = [0x1f, 0x8b];
 
 /** Reads a small text file of a step. Rejects if the store is unavailable. */
 export async function readFile(
+  ...args: Parameters<typeof readBytes>
+): Promise<string | FileReadFailure> {
+  const bytes = await readBytes(...args);
+  if (!Buffer.isBuffer(bytes)) return bytes;
+  const read = readExactText(bytes);
+  return 'text' in read ? read.text : read;
+}
+
+/** Like `readFile`, without decoding. */
+export async function readBytes(
   store: ArtifactStore,
   location: ArtifactLocation,
   options: { maxBytes: number; timeoutMs?: number; signal: AbortSignal },
-): Promise<string | FileReadFailure> {
+): Promise<Buffer | FileReadFailure> {
   const { maxBytes, timeoutMs } = options;
   const signal =
     timeoutMs === undefined
@@ -42,8 +52,7 @@ export async function readFile(
     const bytes = Buffer.concat(chunks);
     if (GZIP_MAGIC_BYTES.every((byte, index) => bytes[index] === byte))
       return { packed: true };
-    const read = readExactText(bytes);
-    return 'text' in read ? read.text : read;
+    return bytes;
   } catch (error) {
     if (NotFoundError.is(error)) return { missing: true };
     throw error;

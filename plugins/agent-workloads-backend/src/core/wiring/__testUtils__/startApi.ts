@@ -40,6 +40,7 @@ import { provisioningSchema } from '../../config/provisioningConfig';
 import type { RegoEngine } from '../../policy/RegoEngine';
 import type { Signer } from '../../../features/attestation/Signer';
 import { attestationFeature } from '../../../features/attestation/feature';
+import { batchesFeature } from '../../../features/batches/feature';
 import { logsFeature } from '../../../features/logs/feature';
 import { mcpFeature } from '../../../features/mcp/feature';
 import { notificationsFeature } from '../../../features/notifications/feature';
@@ -227,6 +228,7 @@ export async function startApi(options: {
             auditor,
             features: [
               attestationFeature(options.signer),
+              batchesFeature(),
               logsFeature(),
               mcpFeature(),
               notificationsFeature(),

@@ -1,5 +1,6 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readPipelineApproval } from '../../gate/floor';
+import { getTargetParameter } from '../../target/target';
 import { splitCommaList } from '../../text';
 import {
   isBuiltInParameter,
@@ -28,6 +29,7 @@ export function checkAnnotations(pipeline: Pipeline): LintFinding[] {
   return [
     ...checkFloor(pipeline),
     ...checkUserParameters(pipeline),
+    ...checkTargetParameter(pipeline),
     ...checkTypes(pipeline, annotations[ANNOTATIONS.parameterTypes]),
     ...checkRefs(annotations),
   ];
@@ -77,6 +79,24 @@ function checkUserParameters(pipeline: Pipeline): LintFinding[] {
             : 'the controller sets it from the fields of the workload'
         }. Remove the name`,
       ),
+    ),
+  ];
+}
+
+function checkTargetParameter(pipeline: Pipeline): LintFinding[] {
+  const template = asWorkflowTemplate(pipeline);
+  const name = getTargetParameter(template);
+  if (name === undefined) return [];
+  if (
+    listDeclaredParameters(pipeline).includes(name) &&
+    listUserParameters(template).includes(name)
+  )
+    return [];
+  return [
+    error(
+      'target-parameter',
+      toAnnotationPath(ANNOTATIONS.targetParameter),
+      `"${name}" is not a parameter that users can set. Add it to spec.arguments.parameters and to the annotation ${ANNOTATIONS.userParameters}`,
     ),
   ];
 }

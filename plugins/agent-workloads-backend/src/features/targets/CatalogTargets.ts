@@ -1,0 +1,166 @@
+import type {
+  AuthService,
+  BackstageCredentials,
+} from '@backstage/backend-plugin-api';
+import {
+  ENVIRONMENT_CONFIGMAP,
+  isRepositoryAllowed,
+  type GateTerms,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ANNOTATION_SOURCE_LOCATION,
+  getEntitySourceLocation,
+  RELATION_OWNED_BY,
+  type Entity,
+} from '@backstage/catalog-model';
+import type { CatalogService } from '@backstage/plugin-catalog-node';
+import type { GroupMembership } from '../../core/api/gates/GroupMembership';
+import { mayApprove } from '../../core/domain/gate/evaluateGate';
+import type { Target } from '../../core/domain/target/target';
+import type {
+  TargetProblem,
+  TargetResolver,
+} from '../../core/reconciler/resolveTarget';
+import type { Clock } from '../../core/runtime/Clock';
+import { parseSourceLocation } from './parseSourceLocation';
+
+const CATALOG_TIMEOUT_MS = 10_000;
+
+interface Options {
+  auth: Pick<AuthService, 'getOwnServiceCredentials'>;
+  catalog: Pick<CatalogService, 'getEntitiesByRefs'>;
+  clock: Clock;
+  members: Pick<GroupMembership, 'expandToUsers'>;
+}
+
+/** Reads the owner and the repository of a component from the catalog. */
+export class CatalogTargets implements TargetResolver {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async resolve(
+    entityRef: string,
+    { environment, credentials }: Parameters<TargetResolver['resolve']>[1],
+  ): Promise<Target | TargetProblem> {
+    const entity = await this.#readEntity(entityRef, credentials);
+    if (!entity)
+      return {
+        code: 'TargetNotFound',
+        message: `${entityRef} is not in the catalog${
+          credentials ? ", or you don't have permission to read it" : ''
+        }`,
+      };
+    const owner = findOwner(entity);
+    if (!owner)
+      return {
+        code: 'TargetWithoutOwner',
+        message: `${entityRef} has no owner who could approve. Set spec.owner in its catalog entry`,
+      };
+    const source = findSource(entity);
+    if ('problem' in source)
+      return {
+        code: 'TargetWithoutSource',
+        message: `The source location of ${entityRef} ${source.problem}. Set the annotation ${ANNOTATION_SOURCE_LOCATION} to a value such as url:https://github.com/acme/shop/tree/main/`,
+      };
+    if (
+      !isRepositoryAllowed(
+        source.repository,
+        environment?.allowed_repositories ?? '',
+      )
+    )
+      return {
+        code: 'RepositoryNotAllowed',
+        message: `This environment doesn't allow the repository ${source.repository} of ${entityRef}. Ask the environment's owner to add it to allowed_repositories in the ConfigMap ${ENVIRONMENT_CONFIGMAP}`,
+      };
+    return { entityRef, owner, ...source };
+  }
+
+  async checkOwner(
+    target: Target,
+    terms: GateTerms,
+  ): Promise<TargetProblem | undefined> {
+    const check = async (fresh: boolean) =>
+      describeOwnerProblem(
+        target,
+        terms,
+        await this.#options.members.expandToUsers(
+          [target.owner, ...(terms.approvers ?? [])],
+          fresh,
+        ),
+      );
+    // Refusals bypass the cache, because somebody may just have joined the group.
+    const reason = (await check(false)) && (await check(true));
+    return reason
+      ? {
+          code: 'NoApprover',
+          message: `The owner of ${target.entityRef} must approve, but ${reason}`,
+        }
+      : undefined;
+  }
+
+  async #readEntity(
+    entityRef: string,
+    given: BackstageCredentials | undefined,
+  ): Promise<Entity | undefined> {
+    const { auth, catalog, clock } = this.#options;
+    const credentials = given ?? (await auth.getOwnServiceCredentials());
+    let cancelTimeout = () => {};
+    const timeout = new Promise<never>((_, reject) => {
+      cancelTimeout = clock.schedule(
+        () => reject(new Error(`no answer within ${CATALOG_TIMEOUT_MS} ms`)),
+        CATALOG_TIMEOUT_MS,
+      );
+    });
+    const response = catalog.getEntitiesByRefs(
+      { entityRefs: [entityRef] },
+      { credentials },
+    );
+    return (await Promise.race([response, timeout]).finally(cancelTimeout))
+      .items[0];
+  }
+}
+
+/** Processors can add more owners. The one in `spec.owner` comes first, and the choice is the same for each attempt. */
+function findOwner({ relations = [], spec }: Entity): string | undefined {
+  const owners = relations
+    .filter(({ type }) => type === RELATION_OWNED_BY)
+    .map(({ targetRef }) => targetRef.toLowerCase())
+    .sort();
+  const name = `${spec?.owner}`.toLowerCase().split(/[:/]/).at(-1);
+  return owners.find(ref => ref.endsWith(`/${name}`)) ?? owners[0];
+}
+
+function findSource(entity: Entity): ReturnType<typeof parseSourceLocation> {
+  try {
+    const { type, target } = getEntitySourceLocation(entity);
+    return type === 'url'
+      ? parseSourceLocation(target)
+      : { problem: 'does not start with "url:"' };
+  } catch {
+    return { problem: 'is missing or invalid' };
+  }
+}
+
+function describeOwnerProblem(
+  { owner }: Target,
+  terms: GateTerms,
+  users: ReadonlyMap<string, ReadonlySet<string> | undefined>,
+): string | undefined {
+  const { approvers = [], requester } = terms;
+  const members = users.get(owner);
+  if (!members)
+    return `${owner} is not in the catalog. Correct spec.owner in the catalog entry`;
+  if (members.size === 0)
+    return `${owner} has no members. Add them in the catalog`;
+  const others = [...members].filter(user => mayApprove(terms, user));
+  if (others.length === 0)
+    return `${requester} is its only owner, and nobody can approve their own request. Ask someone else to launch it`;
+  return others.some(user => approvers.some(ref => users.get(ref)?.has(user)))
+    ? undefined
+    : `an approval floor allows only ${approvers.join(
+        ', ',
+      )} to approve, which leaves nobody from ${owner}. Ask an administrator or the pipeline's owner to change the floor`;
+}
