@@ -142,6 +142,11 @@ for (const theme of THEMES) {
           await paint(page, theme);
           await dropDrafts(page);
           if (shown.empty) await page.route(LISTS, empty);
+          const { answer } = shown;
+          if (answer)
+            await page.route(`**/api/agent-workloads${answer.path}`, route =>
+              route.fulfill({ json: answer.json }),
+            );
           await open(page, shown.path);
           await untilShown(page, shown);
           await check(page, shown, theme);

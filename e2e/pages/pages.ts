@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
 import { USERS } from '../browser/portal';
+import { pick } from '../browser/templates';
+import { BATCH } from './batch';
 import { pathOf, RUNS, SCHEDULES } from './examples';
 
 /** One page in one state. */
@@ -17,6 +19,8 @@ export interface Shown {
   inDocs?: string;
   /** The lists have no entries, as before the first launch. */
   empty?: true;
+  /** Replaces the backend's answer for a path of its API. */
+  answer?: { path: string; json: object };
   /** Actions of a person before the check. */
   act?(page: Page): Promise<void>;
 }
@@ -33,6 +37,12 @@ const choosePipeline = async (page: Page) => {
 const launchWithoutInput = async (page: Page) => {
   await choosePipeline(page);
   await page.getByRole('button', { name: 'Launch', exact: true }).click();
+};
+
+const addComponents = async (page: Page) => {
+  await page.getByRole('link', { name: 'Change with an agent' }).click();
+  await pick(page, 'System', 'online-shop');
+  await page.getByRole('button', { name: 'Add 2' }).click();
 };
 
 const POLICY = {
@@ -310,6 +320,27 @@ export const PAGES: Shown[] = [
     path: own('/launch'),
     act: choosePipeline,
     says: /^Needs \d approval/,
+  },
+  {
+    name: 'launch-components',
+    ...asRita,
+    path: '/catalog/default/component/orders-api',
+    act: addComponents,
+    says: '3 components selected',
+  },
+  {
+    name: 'batch',
+    ...asRita,
+    path: own(`/batches/${BATCH.id}`),
+    answer: { path: `/batches/${BATCH.id}`, json: BATCH },
+    says: 'View pull request',
+  },
+  {
+    name: 'batches',
+    ...asRita,
+    path: own('/batches'),
+    answer: { path: '/batches', json: { items: [BATCH] } },
+    says: BATCH.objective,
   },
   {
     name: 'artifact-file',

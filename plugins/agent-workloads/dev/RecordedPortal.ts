@@ -60,7 +60,7 @@ export type Changes = {
   setup?: SetupReport;
   /** What the review of a launch warns of. */
   warnings?: string[];
-  /** Other answers by path. */
+  /** Other answers by path, or by `POST PATH` for batches. */
   answers?: ReadonlyMap<string, object>;
   /** Errors by the name of the file that can't be read. */
   unreadable?: ReadonlyMap<string, Error>;
@@ -167,6 +167,7 @@ class Answers {
       };
     if (path === '/signing-keys')
       return { items: [{ keyId: 'id', publicKey: 'PEM', retired: false }] };
+    if (path === '/batches') return { items: [] };
     if (path === '/setup') return this.#changes.setup ?? { sections: [] };
     if (path.endsWith('/policy')) return this.#policy;
     if (path.endsWith('/rules')) return this.#rules;
@@ -201,9 +202,11 @@ class Answers {
     const archived = query.get('archived') === 'true';
     const mine = query.get('waitingForMe');
     const schedule = query.get('schedule');
+    const target = query.get('target');
     const found = this.#workloads.filter(
       each =>
         each.archived === archived &&
+        (target === null || each.target === target) &&
         (schedule === null || each.name.startsWith(`${schedule}-`)) &&
         (mine === null || String(isMine(each)) === mine),
     );
@@ -251,6 +254,8 @@ class Answers {
 
   #change({ path, query, body, idempotencyKey, method }: Asked): unknown {
     const last = path.split('/').at(-1);
+    if (path.startsWith('/batches'))
+      return this.#changes.answers?.get(`POST ${path}`);
     if (last === 'decisions')
       return this.#decide(path, body as DecisionRequest, idempotencyKey ?? '');
     if (last === 'trials')

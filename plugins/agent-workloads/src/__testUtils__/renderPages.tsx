@@ -1,3 +1,4 @@
+import type { Entity } from '@backstage/catalog-model';
 import { identityApiRef } from '@backstage/core-plugin-api';
 import {
   catalogApiRef,
@@ -60,9 +61,17 @@ export type RenderedPages = {
 /** Renders the plugin's pages at a path below `/agent-workloads`, with a backend in memory. */
 export async function renderPages(
   path = '',
-  options: Changes & { pages?: ReactNode; user?: string } = {},
+  options: Changes & {
+    pages?: ReactNode;
+    user?: string;
+    entities?: Entity[];
+  } = {},
 ): Promise<RenderedPages> {
-  const { pages = <AgentWorkloadsRouter />, user = RITA } = options;
+  const {
+    pages = <AgentWorkloadsRouter />,
+    user = RITA,
+    entities = PEOPLE,
+  } = options;
   const api = new RecordedPortal(options);
   const signals = new FakeSignals();
   const rendered = await renderInTestApp(
@@ -72,7 +81,7 @@ export async function renderPages(
         [identityApiRef, identityOf(user)],
         [signalApiRef, signals],
         [entityPresentationApiRef, PRESENTATION],
-        [catalogApiRef, catalogApiMock({ entities: PEOPLE })],
+        [catalogApiRef, catalogApiMock({ entities })],
       ]}
     >
       <Routes>

@@ -190,6 +190,42 @@ describe('the card on an entity page', () => {
     );
   });
 
+  it('leads to a change of a component, and lists its live and archived changes', async () => {
+    const target = 'component:default/shop';
+    await renderPages('', {
+      pipelines: [aPipeline({ name: 'change', targetParameter: 'component' })],
+      workloads: [
+        run('live', 1, { target }),
+        run('earlier-attempt', 2, {
+          target,
+          uid: 'live',
+          attempt: 0,
+          archived: true,
+        }),
+        run('archived', 3, { target, archived: true }),
+        run('unrelated', 4, { archived: true }),
+      ],
+      pages: on(COMPONENT, <EntityRunsCard />),
+    });
+    expect(
+      await screen.findByRole('link', { name: 'Change with an agent' }),
+    ).toHaveAttribute(
+      'href',
+      expect.stringMatching(
+        /%2Fchange&parameters.component=component%3Adefault%2Fshop$/,
+      ),
+    );
+    await screen.findByRole('link', { name: 'archived' });
+    expect(screen.getByRole('link', { name: 'live' })).toBeVisible();
+    expect(screen.getAllByRole('listitem')).toHaveLength(2);
+  });
+
+  it('offers no change without a pipeline that has a target', async () => {
+    await renderPages('', { pages: on(COMPONENT, <EntityRunsCard />) });
+    await screen.findByRole('list', { name: 'Workloads' });
+    expect(screen.queryByText('Change with an agent')).toBeNull();
+  });
+
   it('shows runs that the cluster has removed since', async () => {
     await renderPages('', {
       workloads: [run('long-gone', 9_999, { archived: true, gates: [] })],

@@ -56,6 +56,7 @@ describe('scopeOf', () => {
     ];
     expect(scopeOf(component, { ...NOTHING, pipelines })).toEqual([
       { owner: 'component:default/shop' },
+      { target: 'component:default/shop' },
       expect.objectContaining({ pipeline: 'a' }),
       expect.objectContaining({ pipeline: 'b' }),
     ]);
@@ -86,7 +87,7 @@ describe('scopeOf', () => {
     );
     expect(
       scopeOf(entity('Component', 'shop'), { ...NOTHING, pipelines }),
-    ).toHaveLength(11);
+    ).toHaveLength(12);
   });
 });
 

@@ -79,6 +79,22 @@ describe('LaunchPage', () => {
     expect(await repeat()).not.toBeChecked();
   });
 
+  it('does not carry a value over to a parameter of another pipeline', async () => {
+    const parameters = [{ name: 'customer', required: true }];
+    const refunds = aPipeline({
+      name: 'refunds',
+      title: 'Refunds',
+      parameters,
+    });
+    await renderPages(`${VISUAL}&objective=Look&parameters.customer=acme`, {
+      pipelines: [aPipeline({ parameters }), refunds],
+    });
+    expect(await field(/^Customer/)).toHaveValue('acme');
+    await choosePipeline(/^Refunds/);
+    expect(await field(/^Customer/)).toHaveValue('');
+    expect(await field(/^Objective/)).toHaveValue('Look');
+  });
+
   it.each([
     [{}, 1, /^Needs 1 approval from \S+, unless the policy auto-approves it.$/],
     [{ mode: 'Manual' }, 1, /^Needs 1 approval from \S+\.$/],
