@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Environment } from '../environment';
 import { StepError } from '../StepError';
-import { ForgeApi } from './ForgeApi';
+import { Conflict, ForgeApi } from './ForgeApi';
 import { type Provider, PROVIDERS, type PullRequest } from './providers';
 
 /** The pull requests of one repository on GitHub, GitLab or Gitea. */
@@ -66,7 +66,19 @@ export class Forge {
       ...formatBranches(branch, baseBranch),
       ...formatText(title, description),
     };
-    return (await this.api.call('POST', path, schema, body)).value;
+    const { value: pull } = await this.api.call('POST', path, schema, body);
+    const others = this.provider.allowsDuplicates ? await this.list() : [];
+    const first = others.find(
+      one =>
+        one.state === 'open' &&
+        one.branch === branch &&
+        one.number < pull.number,
+    );
+    if (!first) return pull;
+    await this.api.call('PATCH', `${path}/${pull.number}`, schema, {
+      state: 'closed',
+    });
+    throw new Conflict(`This change already has a pull request: ${first.url}`);
   }
 
   async update(

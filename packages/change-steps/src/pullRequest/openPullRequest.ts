@@ -112,7 +112,7 @@ async function carryOut(
         : pushBranch(change, remote));
     } catch (error) {
       if (!(error instanceof Conflict) || tries === MAX_TRIES) throw error;
-      await sleep(tries * 1000);
+      await sleep(tries * 2000);
     }
   }
 }

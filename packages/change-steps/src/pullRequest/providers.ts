@@ -18,6 +18,8 @@ export interface Provider {
   /** Pull requests in any state, the last updated first. */
   recentQuery: string;
   updateMethod: string;
+  /** Whether two simultaneous requests can both open a pull request from one branch. */
+  allowsDuplicates?: boolean;
   schema: z.ZodType<PullRequest>;
   formatText(title: string, description: string): object;
   formatBranches(branch: string, baseBranch: string): object;
@@ -68,6 +70,7 @@ const gitea: Provider = {
     const root = `${origin}${pathname.slice(0, -name.length)}api/v1`;
     return `${apiUrl ?? root}/repos/${name}`;
   },
+  allowsDuplicates: true,
   openQuery: 'state=open&limit=50',
   recentQuery: 'state=all&sort=recentupdate&limit=50',
 };

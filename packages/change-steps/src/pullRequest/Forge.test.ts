@@ -1,0 +1,250 @@
+import { rest } from 'msw';
+import { setupServer } from 'msw/node';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { Forge } from './Forge';
+import { Conflict } from './ForgeApi';
+import { PROVIDERS } from './providers';
+
+const HOST = 'https://git.example.test';
+const TOKEN = 'secret-token';
+
+const server = setupServer();
+beforeAll(() => server.listen({ onUnhandledRequest: 'error' }));
+afterEach(() => server.resetHandlers());
+afterAll(() => server.close());
+
+interface Reply {
+  status?: number;
+  headers?: Record<string, string>;
+  json?: unknown;
+}
+
+/** Answers the requests in order, and records them. */
+function connect(provider: string, ...replies: Reply[]) {
+  const calls: string[] = [];
+  const bodies: unknown[] = [];
+  server.use(
+    rest.all('*', async (request, respond, context) => {
+      calls.push(`${request.method} ${request.url.href.replace(HOST, '')}`);
+      if (request.method !== 'GET') bodies.push(await request.json());
+      const isSignedIn =
+        request.headers.get('authorization') === `Bearer ${TOKEN}`;
+      const { status = 200, headers = {}, json = {} } = replies.shift() ?? {};
+      return respond(
+        context.status(isSignedIn ? status : 401),
+        context.set(headers),
+        context.json(json),
+      );
+    }),
+  );
+  const environment = { GIT_PROVIDER: provider, GIT_TOKEN: `${TOKEN}\n` };
+  const forge = Forge.create(environment, `${HOST}/acme/shop`);
+  if (!forge) throw new Error(`${provider} has no pull requests`);
+  return { forge, calls, bodies };
+}
+
+const githubPull = (number: number, more = {}) => ({
+  number,
+  html_url: `${HOST}/acme/shop/pull/${number}`,
+  state: 'open',
+  merged_at: null,
+  body: null,
+  head: { ref: 'change', repo: { id: 1 } },
+  base: { ref: 'main', repo: { id: 1 } },
+  ...more,
+});
+
+const gitlabRequest = (iid: number, more = {}) => ({
+  iid,
+  web_url: `${HOST}/acme/shop/-/merge_requests/${iid}`,
+  state: 'opened',
+  description: null,
+  source_branch: 'change',
+  source_project_id: 1,
+  target_project_id: 1,
+  ...more,
+});
+
+const NEXT = { link: '<https://other.example.test/?page=2>; rel="next"' };
+
+describe('Forge', () => {
+  it.each([
+    [
+      'github',
+      'https://github.com/a/b',
+      undefined,
+      'https://api.github.com/repos/a/b',
+    ],
+    [
+      'github',
+      'https://x.ghe.com/a/b',
+      undefined,
+      'https://api.x.ghe.com/repos/a/b',
+    ],
+    ['github', `${HOST}/a/b`, `${HOST}:8443`, `${HOST}:8443/repos/a/b`],
+    ['gitlab', `${HOST}/a/b/c`, undefined, `${HOST}/api/v4/projects/a%2Fb%2Fc`],
+    [
+      'gitlab',
+      `${HOST}/lab/a/b`,
+      `${HOST}/lab/api/v4`,
+      `${HOST}/lab/api/v4/projects/a%2Fb`,
+    ],
+    ['gitea', `${HOST}/tea/a/b`, undefined, `${HOST}/tea/api/v1/repos/a/b`],
+  ])('finds the API of %s for %s', (name, repository, apiUrl, expected) => {
+    expect(PROVIDERS.get(name)?.locate(new URL(repository), apiUrl)).toBe(
+      expected,
+    );
+  });
+
+  it('lists, opens and updates pull requests on GitHub', async () => {
+    const { forge, calls, bodies } = connect(
+      'github',
+      {
+        json: [githubPull(1, { head: { ref: 'change', repo: null } })],
+        headers: NEXT,
+      },
+      { json: [githubPull(2)] },
+      {
+        json: [
+          githubPull(2),
+          githubPull(3, { state: 'closed', merged_at: '2026-01-01T00:00:00Z' }),
+        ],
+      },
+      { json: githubPull(4), status: 201 },
+      { json: githubPull(4) },
+    );
+    expect(await forge.list()).toMatchObject([
+      { number: 2, state: 'open' },
+      { number: 3, state: 'merged' },
+    ]);
+    const pull = await forge.open('change', 'main', 'Title', 'Text');
+    await forge.update(pull, 'New', 'More');
+
+    const path = '/api/v3/repos/acme/shop/pulls';
+    expect(pull.url).toBe(`${HOST}/acme/shop/pull/4`);
+    expect(calls).toEqual([
+      `GET ${path}?state=open&per_page=100&page=1`,
+      `GET ${path}?state=open&per_page=100&page=2`,
+      `GET ${path}?state=all&sort=updated&direction=desc&per_page=100`,
+      `POST ${path}`,
+      `PATCH ${path}/4`,
+    ]);
+    expect(bodies).toEqual([
+      { head: 'change', base: 'main', title: 'Title', body: 'Text' },
+      { title: 'New', body: 'More' },
+    ]);
+  });
+
+  it('lists, opens and updates merge requests on GitLab, without quick actions', async () => {
+    const { forge, calls, bodies } = connect(
+      'gitlab',
+      { json: [gitlabRequest(1, { source_project_id: 2 }), gitlabRequest(2)] },
+      { json: [gitlabRequest(3, { state: 'merged' })] },
+      { json: gitlabRequest(4), status: 201 },
+      { json: gitlabRequest(4) },
+    );
+    expect(await forge.list()).toMatchObject([
+      { number: 2, state: 'open' },
+      { number: 3, state: 'merged' },
+    ]);
+    const request = await forge.open(
+      'change',
+      'main',
+      'Title',
+      '/merge\n/usr/bin\n/tar\rget_branch x',
+    );
+    await forge.update(request, 'New', 'Text\r\n/APPROVE');
+
+    const path = '/api/v4/projects/acme%2Fshop/merge_requests';
+    expect(request.url).toBe(`${HOST}/acme/shop/-/merge_requests/4`);
+    expect(calls).toEqual([
+      `GET ${path}?state=opened&per_page=100&page=1`,
+      `GET ${path}?state=all&order_by=updated_at&sort=desc&per_page=100`,
+      `POST ${path}`,
+      `PUT ${path}/4`,
+    ]);
+    expect(bodies).toEqual([
+      {
+        source_branch: 'change',
+        target_branch: 'main',
+        title: 'Title',
+        description: '\\/merge\n/usr/bin\n\\/target_branch x',
+      },
+      { title: 'New', description: 'Text\n\\/APPROVE' },
+    ]);
+  });
+
+  it('closes its own pull request if Gitea has just accepted another one from the branch', async () => {
+    const both = { json: [githubPull(2), githubPull(1)] };
+    const own = { json: githubPull(2) };
+    const { forge, calls, bodies } = connect('gitea', own, both, both, own);
+    await expect(forge.open('change', 'main', 'Title', '')).rejects.toThrow(
+      Conflict,
+    );
+    expect(calls.at(-1)).toBe('PATCH /api/v1/repos/acme/shop/pulls/2');
+    expect(bodies.at(-1)).toEqual({ state: 'closed' });
+  });
+
+  it('waits for a short rate limit, but not forever', async () => {
+    const limited = { status: 429, headers: { 'retry-after': '0' } };
+    const { forge } = connect(
+      'gitlab',
+      limited,
+      { json: { archived: true } },
+      ...Array(4).fill(limited),
+    );
+    expect(await forge.isArchived()).toBe(true);
+    await expect(forge.isArchived()).rejects.toThrow(/rate limit/);
+  });
+
+  it.each<[Reply, RegExp]>([
+    [
+      {
+        status: 403,
+        headers: {
+          'x-ratelimit-remaining': '0',
+          'x-ratelimit-reset': '4102444800',
+        },
+        json: { message: 'API rate limit exceeded' },
+      },
+      /rate limit.* after Fri, 01 Jan 2100 00:00/,
+    ],
+    [
+      { status: 403, json: { message: 'Resource not accessible' } },
+      /lacks permission.*Resource not accessible/,
+    ],
+    [
+      { status: 301, headers: { location: 'https://other.example.test' } },
+      /renamed or moved/,
+    ],
+    [{ status: 404 }, /doesn't exist/],
+    [{ status: 502, json: `Bearer ${TOKEN}` }, /unavailable.*Bearer \*\*\*/],
+    [{ json: '<html>' }, /doesn't fit the environment's Git provider/],
+  ])(
+    'names the cause of %j, and sends no second request',
+    async (reply, cause) => {
+      const { forge, calls } = connect('github', reply);
+      await expect(forge.isArchived()).rejects.toThrow(cause);
+      expect(calls).toHaveLength(1);
+    },
+  );
+
+  it.each([
+    [
+      'github',
+      422,
+      {
+        errors: [{ message: 'A pull request already exists for acme:change.' }],
+      },
+    ],
+    ['gitlab', 409, {}],
+  ])(
+    'notices that another workload was faster on %s',
+    async (provider, status, json) => {
+      const { forge } = connect(provider, { status, json });
+      await expect(forge.open('change', 'main', 'Title', '')).rejects.toThrow(
+        Conflict,
+      );
+    },
+  );
+});
