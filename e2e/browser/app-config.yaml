@@ -6,3 +6,10 @@ agentWorkloads:
         secret: whsec_b25seS1mb3ItdGVzdHMtb25seS1mb3ItdGVzdHM=
     withoutPeople:
       actions: [catalog:get-catalog-entity]
+# The Gitea that pullRequest.spec.ts starts.
+integrations:
+  gitea:
+    - host: 127.0.0.1:23998
+      baseUrl: http://127.0.0.1:23998
+      username: robot
+      password: only-for-tests
