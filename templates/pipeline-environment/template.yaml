@@ -43,16 +43,31 @@ spec:
           ui:options:
             catalogFilter:
               kind: System
-        approvers:
-          title: Approvers
-          description: The group that approves runs of the first pipeline, unless the policy auto-approves them. A launch can only make the rules stricter.
+        pipeline:
+          title: Pipeline
+          description: You can't change this later. An environment that changes components holds Git credentials, so people who launch there can't add pipelines.
           type: string
-          default: group:default/approvers
-          ui:field: AgentWorkloadEntityPicker
-          ui:options:
-            catalogFilter:
-              kind: Group
+          default: visual-analysis-template
+          enum: [visual-analysis-template, change-component]
+          enumNames: [Visual analysis, Change a component]
+          ui:widget: radio
         draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
+      dependencies:
+        pipeline:
+          oneOf:
+            - properties:
+                pipeline: { enum: [visual-analysis-template] }
+                approvers:
+                  title: Approvers
+                  description: The group that approves runs of the first pipeline, unless the policy auto-approves them. A launch can only make the rules stricter.
+                  type: string
+                  default: group:default/approvers
+                  ui:field: AgentWorkloadEntityPicker
+                  ui:options:
+                    catalogFilter:
+                      kind: Group
+            - properties:
+                pipeline: { enum: [change-component] }
     - title: Namespace and limits
       required: [cluster, namespace]
       properties:
@@ -103,9 +118,18 @@ spec:
         draft: *draft
     - title: Services
       description: Runs need these services. Use the platform's, bring your own, or install them in the namespace. The local cluster of `npm start` can't run installed services.
-      required: [s3, postgres, browserless, litellm]
+      required: [s3, litellm]
       # What a choice asks for stands right below it.
       ui:order:
+        - gitProvider
+        - allowedRepositories
+        - gitApiUrl
+        - gitReadSecret
+        - gitWriteSecret
+        - gitNamespaces
+        - changeImage
+        - codingAgentImage
+        - codingAgentCommand
         - s3
         - s3Endpoint
         - s3Region
@@ -154,34 +178,6 @@ spec:
           maxLength: 63
           pattern: '^([a-z0-9][-a-z0-9.]{1,61}[a-z0-9])?$'
           errorMessage: { pattern: 'Enter 3 to 63 lowercase letters, digits, dots and hyphens, e.g. team-files.' }
-        postgres:
-          title: PostgreSQL for checkpoints
-          type: string
-          default: shared
-          enum: [shared, bring, install]
-          enumNames: [Shared by the platform, Use my own database, Install PostgreSQL with PgBouncer]
-          ui:widget: radio
-        browserless:
-          title: Browser for screenshots
-          type: string
-          default: shared
-          enum: [shared, bring, install]
-          enumNames: [Shared by the platform, Use my own browser, Install Browserless]
-          ui:widget: radio
-        litellm:
-          title: Model for reports
-          type: string
-          default: shared
-          enum: [shared, bring, install]
-          enumNames: [Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
-          ui:widget: radio
-        opa:
-          title: Policy at the gate
-          type: string
-          default: portal
-          enum: [portal, install]
-          enumNames: [Use the built-in policy engine, Install OPA with the same policy (an administrator must add it to app-config.yaml)]
-          ui:widget: radio
         allowedHosts:
           title: Private hosts that steps may reach
           description: Comma-separated, as host:port. Defaults to the value in app-config.yaml.
@@ -203,7 +199,7 @@ spec:
           maxLength: 2000
         serviceCidrs:
           title: Private IP ranges that steps may connect to
-          description: Needed if the proxy or one of your own services has a private IP address outside this cluster.
+          description: Needed if the proxy, the Git server or one of your own services has a private IP address outside this cluster.
           type: array
           maxItems: 20
           items:
@@ -214,7 +210,7 @@ spec:
         draft: *draft
       # Backstage's review finds the titles of only one `oneOf` in a list of dependencies. So each choice has a list of its
       # own, and this one only names the choices.
-      dependencies: { s3: [], postgres: [], browserless: [], litellm: [] }
+      dependencies: { s3: [], postgres: [], browserless: [], litellm: [], pipeline: [] }
       allOf:
         - dependencies:
             s3:
@@ -313,7 +309,7 @@ spec:
                   properties:
                     litellm: { enum: [bring] }
                     litellmUrl: { title: Model endpoint URL, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
-                    modelName: { title: Vision model name, type: string, default: agent-vision, maxLength: 100 }
+                    modelName: { title: Model name, description: Visual analysis needs a vision model., type: string, default: agent-vision, maxLength: 100 }
                     litellmSecret:
                       title: Endpoint API key
                       description: *secretHelp
@@ -339,6 +335,107 @@ spec:
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
+                - properties:
+                    litellm: { enum: [none] }
+        - dependencies:
+            pipeline:
+              oneOf:
+                - required: [postgres, browserless]
+                  properties:
+                    pipeline: { enum: [visual-analysis-template] }
+                    postgres:
+                      title: PostgreSQL for checkpoints
+                      type: string
+                      default: shared
+                      enum: [shared, bring, install]
+                      enumNames: [Shared by the platform, Use my own database, Install PostgreSQL with PgBouncer]
+                      ui:widget: radio
+                    browserless:
+                      title: Browser for screenshots
+                      type: string
+                      default: shared
+                      enum: [shared, bring, install]
+                      enumNames: [Shared by the platform, Use my own browser, Install Browserless]
+                      ui:widget: radio
+                    litellm:
+                      title: Model for reports
+                      type: string
+                      default: shared
+                      enum: [shared, bring, install]
+                      enumNames: [Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
+                      ui:widget: radio
+                    opa:
+                      title: Policy at the gate
+                      type: string
+                      default: portal
+                      enum: [portal, install]
+                      enumNames: [Use the built-in policy engine, Install OPA with the same policy (an administrator must add it to app-config.yaml)]
+                      ui:widget: radio
+                - required: [gitProvider, allowedRepositories]
+                  properties:
+                    pipeline: { enum: [change-component] }
+                    gitProvider:
+                      title: Git provider
+                      type: string
+                      default: github
+                      enum: [github, gitlab, gitea, git]
+                      enumNames: [GitHub, GitLab, Gitea, Other (only pushes a branch)]
+                      ui:widget: radio
+                    allowedRepositories:
+                      title: Allowed repositories
+                      description: Comma-separated URLs of repositories or organizations. Everybody who can launch here can read them.
+                      type: string
+                      maxLength: 2000
+                      pattern: '^[\s,]*((https?|file)://[^\s,@]+([\s,]+|$))+$'
+                      errorMessage: { pattern: 'Enter URLs without credentials, e.g. https://github.com/acme.' }
+                    gitApiUrl:
+                      title: Git API URL
+                      description: Defaults to the provider's usual API URL for the repository's host.
+                      type: string
+                      pattern: '^(https?://\S+)?$'
+                      errorMessage: *urlProblem
+                    gitReadSecret:
+                      title: Read-only Git token
+                      description: *secretHelp
+                      type: string
+                      default: existing
+                      pattern: *secretPattern
+                      errorMessage: *secretProblem
+                    gitWriteSecret:
+                      title: Git token for pull requests
+                      description: *secretHelp
+                      type: string
+                      default: existing
+                      pattern: *secretPattern
+                      errorMessage: *secretProblem
+                    gitNamespaces:
+                      title: Namespaces of the Git server
+                      description: *namespacesHelp
+                      type: array
+                      maxItems: 10
+                      items: *namespaceItem
+                    changeImage:
+                      title: Image of the steps
+                      description: Your build of change-steps, with a tag or digest. Defaults to the value in app-config.yaml.
+                      type: string
+                      maxLength: 500
+                    codingAgentImage:
+                      title: Image for commands and the coding agent
+                      description: Build it from the image of the steps, and add the tools that changes need. Defaults to the image of the steps.
+                      type: string
+                      maxLength: 500
+                    codingAgentCommand:
+                      title: Coding agent command
+                      description: A shell command that gets the variables PROMPT and PROMPT_FILE. Without it, every launch needs a command.
+                      type: string
+                      maxLength: 2000
+                    litellm:
+                      title: Model for the coding agent
+                      type: string
+                      default: none
+                      enum: [none, shared, bring, install]
+                      enumNames: [No model, Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
+                      ui:widget: radio
     - title: Apply or publish
       required: [delivery]
       properties:
@@ -371,7 +468,7 @@ spec:
         draft: *draft
       # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
       patternProperties:
-        '^(s3|postgres|browserless|litellm|upstream|model|repo|remove)[A-Z]': { ui:backstage: { review: { show: false } } }
+        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories)$)': { ui:backstage: { review: { show: false } } }
       dependencies:
         basis:
           oneOf:
@@ -412,9 +509,9 @@ spec:
         basis: ${{ parameters.basis or "" }}
         services:
           s3: ${{ "install" if parameters.s3 == "versitygw" else parameters.s3 }}
-          postgres: ${{ parameters.postgres }}
-          browserless: ${{ parameters.browserless }}
-          litellm: ${{ parameters.litellm }}
+          postgres: ${{ "bring" if parameters.pipeline == "change-component" else parameters.postgres }}
+          browserless: ${{ "bring" if parameters.pipeline == "change-component" else parameters.browserless }}
+          litellm: ${{ "bring" if parameters.litellm == "none" else parameters.litellm }}
         values:
           namespace: ${{ parameters.namespace }}
           title: ${{ parameters.title }}
@@ -422,6 +519,13 @@ spec:
           owner: ${{ parameters.owner }}
           system: ${{ parameters.system }}
           approvers: ['${{ parameters.approvers or "group:default/approvers" }}']
+          pipeline: ${{ parameters.pipeline }}
+          gitProvider: ${{ parameters.gitProvider }}
+          gitApiUrl: ${{ parameters.gitApiUrl }}
+          allowedRepositories: ${{ parameters.allowedRepositories }}
+          changeImage: ${{ parameters.changeImage }}
+          codingAgentImage: ${{ parameters.codingAgentImage }}
+          codingAgentCommand: ${{ parameters.codingAgentCommand }}
           external: ${{ parameters.delivery == "repository" or parameters.delivery == "pullRequest" }}
           bucket: ${{ parameters.bucket or (parameters.namespace + "-artifacts") }}
           s3Endpoint: ${{ parameters.s3Endpoint }}
@@ -431,7 +535,7 @@ spec:
           s3Server: ${{ "versitygw" if parameters.s3 == "versitygw" else "" }}
           postgresDsn: ${{ parameters.postgresDsn }}
           browserlessUrl: ${{ parameters.browserlessUrl }}
-          litellmUrl: ${{ parameters.litellmUrl }}
+          litellmUrl: ${{ parameters.litellmUrl if parameters.litellm != "none" else "" }}
           modelName: ${{ parameters.modelName if parameters.litellm != "shared" else "" }}
           litellmModels:
             - name: ${{ parameters.litellm != "shared" and parameters.modelName or "agent-vision" }}
@@ -442,13 +546,15 @@ spec:
           proxyUrl: ${{ parameters.proxyUrl }}
           noProxy: ${{ parameters.noProxy }}
           serviceCidrs: ${{ parameters.serviceCidrs }}
-          serviceNamespaces: ${{ (parameters.s3 == "bring" and parameters.s3Namespaces or []).concat(parameters.postgres == "bring" and parameters.postgresNamespaces or [], parameters.browserless == "bring" and parameters.browserlessNamespaces or [], parameters.litellm == "bring" and parameters.litellmNamespaces or []) }}
+          serviceNamespaces: ${{ (parameters.s3 == "bring" and parameters.s3Namespaces or []).concat(parameters.postgres == "bring" and parameters.postgresNamespaces or [], parameters.browserless == "bring" and parameters.browserlessNamespaces or [], parameters.litellm == "bring" and parameters.litellmNamespaces or [], parameters.pipeline == "change-component" and parameters.gitNamespaces or []) }}
           secrets:
             s3: ${{ parameters.s3Secret if parameters.s3 == "bring" else "" }}
             postgres: ${{ parameters.postgresSecret if parameters.postgres == "bring" else "" }}
             browserless: ${{ parameters.browserlessSecret if parameters.browserless == "bring" else "" }}
             litellm: ${{ parameters.litellmSecret if parameters.litellm == "bring" else "" }}
             litellmUpstream: ${{ parameters.upstreamSecret }}
+            gitRead: ${{ parameters.gitReadSecret }}
+            gitWrite: ${{ parameters.gitWriteSecret }}
           quota:
             cpu: ${{ parameters.cpu }}
             memory: ${{ parameters.memory }}

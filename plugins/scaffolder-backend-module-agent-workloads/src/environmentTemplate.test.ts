@@ -130,6 +130,27 @@ const BROUGHT: JsonObject = {
   modelName: 'my-model',
   litellmSecret: 'config:market-models',
 };
+const { approvers: _a, postgres: _p, browserless: _b, ...COMMON } = ANSWERS;
+const CHANGE: JsonObject = {
+  ...COMMON,
+  pipeline: 'change-component',
+  gitProvider: 'gitea',
+  allowedRepositories: 'http://gitea.git:3000/acme,https://git.example/shop',
+  gitReadSecret: 'existing',
+  gitWriteSecret: 'config:git-write',
+  gitNamespaces: ['git'],
+  changeImage: 'registry.example/change-steps:1',
+  litellm: 'none',
+};
+const CHANGE_WITH_AGENT: JsonObject = {
+  ...CHANGE,
+  codingAgentImage: 'registry.example/coder:1',
+  codingAgentCommand: 'coder --template "{{x}}" "$(cat $PROMPT_FILE)"',
+  litellm: 'bring',
+  litellmUrl: 'https://models.example',
+  modelName: 'coder',
+  proxyUrl: 'http://proxy.corp:3128',
+};
 
 const renderer = createTemplateRenderer({ allowRegexExecution: true });
 
@@ -225,6 +246,7 @@ describe('templates/pipeline-environment', () => {
     ['nothing but what must be', ANSWERS],
     ['everything installed', INSTALLED],
     ['everything brought', BROUGHT],
+    ['changes', CHANGE],
   ])('takes answers of its form: %s', (_, answers) => {
     const ajv = new Ajv({ strict: false });
     for (const page of template.spec.parameters) {
@@ -314,6 +336,7 @@ describe('templates/pipeline-environment', () => {
     ['shared', ANSWERS],
     ['installed', INSTALLED],
     ['brought', BROUGHT],
+    ['change', CHANGE_WITH_AGENT],
   ])(
     'hands over manifests within the bounds of the portal: %s services',
     async (name, answers) => {
@@ -347,6 +370,34 @@ describe('templates/pipeline-environment', () => {
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
   });
 
+  it('gives each step of a change only its own credential', async () => {
+    const files = filesOf((await rendered('change', CHANGE_WITH_AGENT)).folder);
+    const pipeline = parse(files['workflowtemplate.yaml']);
+    const secrets = pipeline.spec.templates.map((step: JsonObject) => [
+      step.name,
+      [
+        ...new Set(
+          JSON.stringify(step).match(/(?<=secretKeyRef":\{"name":")[^"]+/g),
+        ),
+      ],
+    ]);
+    expect(Object.fromEntries(secrets)).toEqual({
+      main: [],
+      checkout: ['agent-workloads-git-read'],
+      change: ['agent-workloads-litellm'],
+      propose: [],
+      review: [],
+      'pull-request': ['agent-workloads-git-write'],
+    });
+    expect(parse(files['configmap.yaml']).metadata.annotations).toMatchObject({
+      'agent-workloads.io/restrict-pipelines': 'true',
+      'agent-workloads.io/secrets-before-gate':
+        'agent-workloads-git-read,agent-workloads-litellm',
+    });
+    expect(parse(files['proxy.yaml']).data.NO_PROXY).toMatch(/,gitea\.git\b/);
+    expect(Object.values(files).join()).not.toMatch(/postgres|browserless/i);
+  });
+
   it('asks for what a choice needs right below that choice, in words of its own', () => {
     const [services] = template.spec.parameters.filter(
       (page: JsonObject) => page['ui:order'],
@@ -366,10 +417,13 @@ describe('templates/pipeline-environment', () => {
         )
         .filter(([, { title }]) => title),
     ];
-    const names = fields.map(([name]) => name);
+    // Both pipelines ask for a model.
+    const names = [...new Set(fields.map(([name]) => name))];
     expect([...services['ui:order']].sort()).toEqual(['*', ...names].sort());
     const titles = fields.map(([, { title }]) => title);
     expect(titles).toEqual([...new Set(titles)]);
+    // The pipeline is chosen on an earlier page.
+    delete choices.pipeline;
     for (const [choice, { oneOf }] of Object.entries(choices)) {
       const own = oneOf.flatMap(({ properties }) =>
         Object.keys(properties as JsonObject).filter(key => key !== choice),
@@ -436,6 +490,8 @@ describe('an environment that exists', () => {
 
   it.each([
     ['shared', ANSWERS],
+    ['change', CHANGE],
+    ['coding agent', CHANGE_WITH_AGENT],
     ['installed', { ...INSTALLED, bucket: 'mine', delivery: 'apply' }],
     [
       'brought',
@@ -458,6 +514,16 @@ describe('an environment that exists', () => {
       expect(await valuesOf(again as JsonObject)).toEqual(values);
     },
   );
+
+  it.each([
+    ['change-component', CHANGE, ANSWERS],
+    ['visual-analysis-template', ANSWERS, CHANGE],
+  ])('keeps its pipeline %s', async (name, before, after) => {
+    present = await formOf(`keeps-${name}`, before);
+    await expect(
+      valuesOf({ ...after, basis: present.form.basis }),
+    ).rejects.toThrow(`was set up for the pipeline ${name}`);
+  });
 
   it('forgets the answers to a choice that people took back', async () => {
     const { form } = await formOf('taken-back', BROUGHT);

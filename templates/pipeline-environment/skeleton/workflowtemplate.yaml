@@ -98,7 +98,7 @@ metadata:
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/title: Change a component
-    agent-workloads.io/description: ${{ (values.pipelineDescription or "Changes a component's repository with a command or a coding agent. After its owner approves the diff, a pull request is opened.") | dump }}
+    agent-workloads.io/description: ${{ values.pipelineDescription | dump }}
     agent-workloads.io/target-parameter: component
     agent-workloads.io/user-parameters: component,command,check
     agent-workloads.io/parameter-types: '{"command":"text"}'

@@ -51,7 +51,10 @@ export const CHANGE_FIELDS = {
         : undefined,
     '',
   ),
-  pipelineDescription: text(/^/, ''),
+  pipelineDescription: text(
+    /^/,
+    "Changes a component's repository with a command or a coding agent, and opens a pull request after its owner approves the diff.",
+  ),
   // Commands need no model.
   litellmUrl: url(['https:', 'http:'], ''),
 };

@@ -10,6 +10,8 @@ const SECRETS = [
   ['postgres', 'bring', 'postgresSecret', 'postgres', 'username', 'password'],
   ['litellm', 'bring', 'litellmSecret', 'litellm', 'api_key'],
   ['litellm', 'install', 'upstreamSecret', 'litellm-upstream', 'api_key'],
+  ['pipeline', 'change-component', 'gitReadSecret', 'git-read', 'token'],
+  ['pipeline', 'change-component', 'gitWriteSecret', 'git-write', 'token'],
 ] as const;
 
 const moreKeys = (name: string, answers: Readonly<Record<string, unknown>>) => [

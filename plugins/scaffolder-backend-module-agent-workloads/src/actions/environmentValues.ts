@@ -4,6 +4,7 @@ import type { JsonObject } from '@backstage/types';
 import { completeEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { chooseServices, withoutEmpty } from '../environment/chooseServices';
 import {
+  assertSamePipeline,
   assertStays,
   readPresent,
   withPresent,
@@ -79,6 +80,7 @@ export const createEnvironmentValuesAction = (
                 );
                 return undefined;
               });
+        if (present) assertSamePipeline(given, present);
         const completed = completeEnvironmentValues(
           chooseServices({
             cluster,
@@ -98,7 +100,13 @@ export const createEnvironmentValuesAction = (
         if (basis !== undefined)
           ctx.output('basis', basis || (present?.basis ?? NEW));
         ctx.logger.info(
-          `Environment ${values.namespace} in ${cluster}: artifacts in bucket ${values.bucket} at ${values.s3Endpoint}, checkpoints at ${values.postgresDsn}, browser ${values.browserlessUrl}, models ${values.litellmUrl}`,
+          `Environment ${values.namespace} in ${cluster}: artifacts in bucket ${
+            values.bucket
+          } at ${values.s3Endpoint}, checkpoints at ${
+            values.postgresDsn || 'none'
+          }, browser ${values.browserlessUrl || 'none'}, models ${
+            values.litellmUrl || 'none'
+          }`,
         );
         ctx.output('values', { ...values });
       }),

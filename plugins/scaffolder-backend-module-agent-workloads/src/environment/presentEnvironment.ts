@@ -51,7 +51,7 @@ export function assertStays(
   present: TemplateForm,
 ): void {
   const before = { ...present.answers, ...present.values };
-  const moved = PLACES.filter(name => before[name] !== values[name]);
+  const moved = PLACES.filter(name => (before[name] ?? '') !== values[name]);
   if (moved.length > 0)
     throw new InputError(
       `The environment ${values.namespace} exists. This would change ${moved
@@ -59,6 +59,17 @@ export function assertStays(
         .join(
           ' and ',
         )}. Nothing was changed. To do this, select "Change" on its page in the catalog`,
+    );
+}
+
+/** Pipelines of one kind of environment must never get the Secrets of the other. */
+export function assertSamePipeline(
+  { namespace, pipeline = 'visual-analysis-template' }: JsonObject,
+  { answers }: TemplateForm,
+): void {
+  if (answers.pipeline !== undefined && answers.pipeline !== pipeline)
+    throw new InputError(
+      `The environment ${namespace} was set up for the pipeline ${answers.pipeline}, and that can't be changed. Set up another environment for ${pipeline}`,
     );
 }
 

@@ -30,6 +30,7 @@ import type { SharedValues } from './buildEnvironmentForm';
 import type { EnvironmentRemover } from './EnvironmentRemover';
 import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';
 import { toObjectKey, containsOnlyPipelines } from './manifests';
+import { assertPipelinesUnrestricted } from './governancePermissions';
 import { findOwnerChanges } from './findOwnerChanges';
 import { runPrepareJob } from './prepareJob';
 import type { Provisioner } from './Provisioner';
@@ -204,6 +205,12 @@ export class AuthorizedProvisioning {
       },
     );
     assertNamespacesAllowed(namespaces, allowed, permission);
+    for (const ref of namespaces)
+      if (!governed.includes(ref) && !platform.includes(ref))
+        await assertPipelinesUnrestricted(
+          this.#getProvisioning(cluster).objects,
+          ref.namespace,
+        );
     const isPlatform = namespaces.every(namespace =>
       platform.includes(namespace),
     );

@@ -1,4 +1,5 @@
 import {
+  CHANGE_PIPELINE,
   ENVIRONMENT_CONFIGMAP,
   ENVIRONMENT_IMAGES,
   readQuantity,
@@ -191,6 +192,7 @@ function buildFormAnswers(
     description: values.description,
     owner: values.owner,
     system: values.system,
+    pipeline: values.pipeline,
     approvers: approvers?.[0],
     cpu: normalizeQuantity(quota.cpu, /^[\d.]+m?$/),
     memory: normalizeQuantity(quota.memory, LARGE_UNITS),
@@ -224,11 +226,27 @@ function buildFormAnswers(
   let namespaces = getUnsharedValue(values, shared, 'serviceNamespaces') as
     | string[]
     | undefined;
+  const isChange = values.pipeline === CHANGE_PIPELINE;
+  if (isChange) {
+    Object.assign(answers, {
+      gitProvider: values.gitProvider,
+      gitApiUrl: values.gitApiUrl,
+      allowedRepositories: values.allowedRepositories,
+      gitReadSecret: secrets?.gitRead,
+      gitWriteSecret: secrets?.gitWrite,
+      gitNamespaces: namespaces,
+      changeImage: getUnsharedValue(values, shared, 'changeImage'),
+      codingAgentImage: values.codingAgentImage,
+      codingAgentCommand: values.codingAgentCommand,
+      litellm: values.litellmUrl ? answers.litellm : 'none',
+    });
+    namespaces = undefined;
+  }
   for (const { name, install, address, beside } of SERVICES) {
     const isShared =
       shared[address] !== undefined &&
       normalizeAddress(values[address]) === normalizeAddress(shared[address]);
-    if (values[install]) continue;
+    if (values[install] || (isChange && !values[address])) continue;
     answers[name] = isShared ? 'shared' : 'bring';
     if (isShared) continue;
     for (const key of [address, ...beside]) answers[key] = values[key];
@@ -246,12 +264,19 @@ function buildHiddenValues(
   answers: JsonObject,
 ) {
   const { loadBalancers, nodePorts } = values.quota;
-  const showsNamespaces = SERVICES.some(
-    ({ name }) => answers[name] === 'bring',
-  );
+  const isChange = values.pipeline === CHANGE_PIPELINE;
+  const showsNamespaces =
+    isChange || SERVICES.some(({ name }) => answers[name] === 'bring');
   return withoutEmpty({
     approvers: values.approvers,
     external: values.external || undefined,
+    restrictPipelines: values.restrictPipelines,
+    defaultCommand: values.defaultCommand,
+    pipelineDescription: getUnsharedValue(
+      values,
+      shared,
+      'pipelineDescription',
+    ),
     bucket: values.bucket,
     s3Endpoint: values.s3Endpoint,
     postgresDsn: values.postgresDsn,

@@ -1,5 +1,6 @@
 import {
   ANNOTATIONS,
+  CHANGE_PIPELINE,
   type EnvironmentValues,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
@@ -86,9 +87,14 @@ export function extractEnvironmentValues(
   const volumeOfS3 = s3Server ? volumes(s3Server) : undefined;
   const installPostgres = isUsed('Deployment', 'pgbouncer', data.postgres_dsn);
   const volumeOfPostgres = installPostgres ? volumes('postgres') : undefined;
-  const pipeline = find('WorkflowTemplate', 'visual-analysis-template');
+  // The ConfigMap decides, because users can delete a pipeline or create one with this name.
+  const isChange = data.change_image !== undefined;
+  const pipelineName = isChange ? CHANGE_PIPELINE : 'visual-analysis-template';
+  const pipeline = find('WorkflowTemplate', pipelineName);
   const { approvers } = parseFloorAnnotation(pipeline);
-  const model = (pipeline?.spec as Spec | undefined)?.arguments?.parameters;
+  const { parameters } = (pipeline?.spec as Spec | undefined)?.arguments ?? {};
+  const getParameter = (wanted: string) =>
+    parameters?.find(({ name }) => name === wanted)?.value;
   return {
     title: annotations[ANNOTATIONS.title],
     description: annotations[ANNOTATIONS.description],
@@ -96,8 +102,25 @@ export function extractEnvironmentValues(
     system: annotations[ANNOTATIONS.system],
     external: annotations[ANNOTATIONS.catalog] === 'external',
     approvers,
+    pipeline: pipelineName,
+    restrictPipelines:
+      annotations[ANNOTATIONS.restrictPipelines] === 'true' || undefined,
+    ...(isChange && {
+      gitProvider: data.git_provider,
+      gitApiUrl: data.git_api_url,
+      allowedRepositories: data.allowed_repositories,
+      changeImage: data.change_image,
+      codingAgentImage:
+        data.coding_agent_image === data.change_image
+          ? undefined
+          : data.coding_agent_image,
+      codingAgentCommand: data.coding_agent_command,
+      defaultCommand: getParameter('command'),
+      pipelineDescription:
+        pipeline?.metadata.annotations?.[ANNOTATIONS.description],
+    }),
     agentImage: data.agent_image,
-    modelName: model?.find(({ name }) => name === 'model')?.value,
+    modelName: data.model_name ?? getParameter('model'),
     allowedHosts: data.allowed_hosts,
     proxyUrl: data.proxy_url,
     noProxy: data.no_proxy,
@@ -126,6 +149,8 @@ export function extractEnvironmentValues(
       browserless: getSource('agent-workloads-browserless'),
       litellm: getSource('agent-workloads-litellm'),
       litellmUpstream: getSource('agent-workloads-litellm-upstream'),
+      gitRead: getSource('agent-workloads-git-read'),
+      gitWrite: getSource('agent-workloads-git-write'),
     },
     ...readEgressTargets(
       objects.filter(({ kind }) => kind === 'NetworkPolicy'),

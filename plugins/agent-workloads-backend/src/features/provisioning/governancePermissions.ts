@@ -1,6 +1,15 @@
 import { NotAllowedError } from '@backstage/errors';
-import { agentWorkloadPipelineGovernPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
+import {
+  agentWorkloadPipelineGovernPermission,
+  ANNOTATIONS,
+  ENVIRONMENT_CONFIGMAP,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../core/kube/ClusterObjects';
+import { KINDS } from '../../core/kube/kinds';
+import { kubeCallOrThrow } from './kubeFailures';
 import { containsOnlyPipelines, hasSameContent } from './manifests';
 import { listGovernanceChanges } from './pipelineGovernance';
 import type { ManifestAuthor } from './ApplyPlan';
@@ -33,6 +42,21 @@ export function assertRemovable(
   if (containsOnlyPipelines([object]) && !author.mayGovern(namespace))
     throw new NotAllowedError(
       `This removes a pipeline. ${formatGovernPermissionHint(namespace)}`,
+    );
+}
+
+/** Throws if only governors may apply pipelines in the environment. It asks the cluster, because a cache can lack a new one. */
+export async function assertPipelinesUnrestricted(
+  objects: ClusterObjects,
+  namespace: string,
+): Promise<void> {
+  const environment = await kubeCallOrThrow(() =>
+    objects.read(KINDS.configMaps, { namespace, name: ENVIRONMENT_CONFIGMAP }),
+  );
+  const { annotations = {} } = environment?.metadata ?? {};
+  if (annotations[ANNOTATIONS.restrictPipelines] === 'true')
+    throw new NotAllowedError(
+      `Pipelines can read all Secrets of ${namespace}, so creating or changing one there requires the permission ${agentWorkloadPipelineGovernPermission.name}. Choose another environment, or ask its owner`,
     );
 }
 

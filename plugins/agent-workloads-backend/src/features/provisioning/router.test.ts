@@ -121,6 +121,31 @@ describe.each([
     expect(await mayGovern()).toBe(false);
   });
 
+  it('takes pipelines for a restricted environment only from people who govern them', async () => {
+    const read = jest.spyOn(account, 'read').mockResolvedValue({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: {
+        name: 'agent-workloads-environment',
+        annotations: { 'agent-workloads.io/restrict-pipelines': 'true' },
+      },
+    } as never);
+    const send = () => post(path, { manifests: [template()] });
+    deny('agentworkload.manifest.apply');
+    expect((await send()).status).toBe(200);
+
+    calls[path].mockClear();
+    deny('agentworkload.pipeline.govern');
+    const refused = await send();
+    expect(refused.status).toBe(403);
+    expect(refused.body.error.message).toContain(
+      'agentworkload.pipeline.govern',
+    );
+    read.mockRejectedValue(new Error('the API server is unavailable'));
+    expect((await send()).ok).toBe(false);
+    expect(calls[path]).not.toHaveBeenCalled();
+  });
+
   it('leaves an event with names, and nothing of what is in the objects', async () => {
     await post(path, { manifests: [configMap()] });
     const [event] = api.auditor.createEvent.mock.calls[0] ?? [];
