@@ -1,7 +1,8 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import type {
-  AgentWorkload,
-  WorkloadGate,
+import {
+  LABELS,
+  type AgentWorkload,
+  type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
@@ -20,13 +21,16 @@ import type {
   History,
 } from '../../core/storage/history/History';
 import type { Sealer } from '../../core/domain/seals/Sealer';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
 import type { ExecutionServices } from '../../core/execution/ExecutionServices';
 import { buildContinueNotification } from './buildContinueNotification';
 import type { GateActions } from '../../core/domain/actions/actionRecords';
 import { toQueueKey, parseQueueKey } from '../../core/reconciler/queueKeys';
 import { RunFiles, type StoredRun } from '../../core/storage/runFiles/RunFiles';
 import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
+import type { BatchReader, BatchRecord } from '../batches';
+import { BATCH_NAME_PREFIX } from './batchNotifications';
+import { BatchNotifier } from './BatchNotifier';
 import {
   listContinueRecipients,
   listEligibleApprovers,
@@ -66,6 +70,7 @@ export interface NotifierOptions {
   artifactTimeoutMs: number;
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
   execution?: Pick<ExecutionServices, 'requests' | 'actionStore'>;
+  batches?: BatchReader;
 }
 
 /** Pages throughout Backstage wait on its notifications backend, so few are sent at a time. */
@@ -106,14 +111,18 @@ export class Notifier {
       reconcile: (key, signal) => this.#reconcile(key, signal),
     });
     this.#controller = controller;
-    this.#unsubscribe = workloads.onChange(({ metadata }) =>
-      controller.enqueue(toQueueKey(metadata)),
-    );
+    const enqueue = ({ metadata }: AgentWorkload) => {
+      controller.enqueue(toQueueKey(metadata));
+      const batch = metadata.labels?.[LABELS.batch];
+      const name = `${BATCH_NAME_PREFIX}${batch}`;
+      if (batch) controller.enqueue(toQueueKey({ ...metadata, name }));
+    };
+    this.#unsubscribe = workloads.onChange(enqueue);
     for (const workload of workloads.list())
       if (
         listAttemptsToNotify(workload, [], this.#options.clock.now()).length > 0
       )
-        controller.enqueue(toQueueKey(workload.metadata));
+        enqueue(workload);
     controller.start();
     void this.#resync(controller);
   }
@@ -156,22 +165,61 @@ export class Notifier {
     key: string,
     signal: AbortSignal,
   ): Promise<{ requeueAt?: Date }> {
-    const { log, history, clock } = this.#options;
-    const { clusterUid, workloads } = this.#store;
     const ref = parseQueueKey(key);
+    const times = ref.name.startsWith(BATCH_NAME_PREFIX)
+      ? await this.#notifyForBatch(ref, signal)
+      : await this.#notifyForWorkload(ref, signal);
+    return times.length > 0 ? { requeueAt: new Date(Math.min(...times)) } : {};
+  }
+
+  async #notifyForBatch(
+    ref: ObjectRef,
+    signal: AbortSignal,
+  ): Promise<number[]> {
+    const { batches, clock, notifications } = this.#options;
+    const { name: cluster, clusterUid } = this.#store;
+    const id = ref.name.slice(BATCH_NAME_PREFIX.length);
+    const batch = await batches?.store.get(id);
+    // A copied label can name a batch that another key or leader is responsible for.
+    const isHere =
+      batch?.launch.cluster === cluster &&
+      batch.launch.namespace === ref.namespace;
+    if (!batches || !isHere) return [];
+    return new BatchNotifier(batch, {
+      ...this.#options,
+      ...{ batches, clusterUid },
+      endedSince: subtractMs(clock.now(), MAX_EVENT_AGE_MS),
+      send: async (entityRef, payload) => {
+        const recipients = { type: 'entity', entityRef } as const;
+        const sending = notifications.send({ recipients, payload });
+        await Promise.race([sending, rejectOnAbort(signal)]);
+      },
+    }).reconcile();
+  }
+
+  async #notifyForWorkload(
+    ref: ObjectRef,
+    signal: AbortSignal,
+  ): Promise<number[]> {
+    const { batches, log, history, clock } = this.#options;
+    const { clusterUid, workloads } = this.#store;
     const workload = workloads.get(ref);
+    const member = workload && (await batches?.findMembership(workload));
     const sent = await log.listForWorkload(clusterUid, ref);
     const times: number[] = [];
     for (const attempt of listAttemptsToNotify(workload, sent, clock.now())) {
       const run = await history.get({ clusterUid, ...attempt });
-      if (run) times.push(...(await this.#notifyForAttempt(run, sent, signal)));
+      if (!run) continue;
+      const batch = this.#workloadExists(run) ? member?.batch : undefined;
+      times.push(...(await this.#notifyForAttempt(run, batch, sent, signal)));
     }
-    return times.length > 0 ? { requeueAt: new Date(Math.min(...times)) } : {};
+    return times;
   }
 
   /** Returns the times at which to reconcile again. */
   async #notifyForAttempt(
     run: AttemptRecord,
+    batch: BatchRecord | undefined,
     sent: readonly SentNotification[],
     signal: AbortSignal,
   ): Promise<number[]> {
@@ -185,7 +233,9 @@ export class Notifier {
       if (gate.state === 'Waiting' && !this.#workloadExists(run))
         times.push(this.#options.clock.now().getTime() + RETRY_INTERVAL_MS);
       else if (gate.state === 'Waiting')
-        times.push(...(await this.#notifyApprovers(run, gate, last, signal)));
+        times.push(
+          ...(await this.#notifyApprovers(run, gate, { batch, last }, signal)),
+        );
       // No follow-up is needed: the UI marks the approval notification as read.
       else if (last && last.people.length > 0)
         await this.#recordSent(run, { ...last, content: 'over', people: [] });
@@ -209,8 +259,11 @@ export class Notifier {
       await findPreviousScheduledRun(run, history),
     );
     const last = sent.find(({ scope }) => scope === result?.scope);
-    if (result && run.requester && last?.content !== result.content)
-      await this.#send(run, result, [run.requester], [], signal);
+    const { requester } = run;
+    // The creator of a batch gets one notification for all its results.
+    if (requester && requester !== batch?.createdBy)
+      if (result && last?.content !== result.content)
+        await this.#send(run, result, [requester], [], signal);
     times.push(
       ...(await this.#sendStepNotifications(run, gates, sent, signal)),
     );
@@ -290,7 +343,7 @@ export class Notifier {
   async #notifyApprovers(
     run: AttemptRecord,
     gate: WorkloadGate,
-    last: SentNotification | undefined,
+    { batch, last }: { batch?: BatchRecord; last?: SentNotification },
     signal: AbortSignal,
   ): Promise<number[]> {
     const { clock } = this.#options;
@@ -314,6 +367,7 @@ export class Notifier {
           await this.#send(run, unmet, [requester], [requester], signal);
         return [now.getTime() + RETRY_INTERVAL_MS];
       }
+      if (batch) return [];
       const dossier = await this.#loadDossier(run, gate, signal);
       await this.#send(run, buildDraft(dossier), people, people, signal);
     }

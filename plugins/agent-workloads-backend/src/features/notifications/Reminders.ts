@@ -11,6 +11,12 @@ import {
   type CallOptions,
 } from '../../core/api/workloads/CallerResolver';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
+import type { BatchReader } from '../batches';
+import {
+  BATCH_NAME_PREFIX,
+  buildBatchApprovalPayload,
+} from './batchNotifications';
 import { listEligibleApprovers } from './recipients';
 import type { NotificationStore } from './NotificationStore';
 import {
@@ -30,6 +36,7 @@ interface Options {
   notifications: NotificationService;
   log: Pick<NotificationStore, 'listForWorkload' | 'put'>;
   clock: Clock;
+  batches: Pick<BatchReader, 'findMembership'>;
 }
 
 /** People who are reminded more often stop reading. */
@@ -71,12 +78,19 @@ export class Reminders {
     if (!gate) throw new ConflictError('This gate is no longer waiting');
 
     const now = clock.now();
+    const { batch } =
+      (await this.#options.batches.findMembership(workload.stored)) ?? {};
+    // In a batch, one reminder covers all gates with the same approvers.
     const scope = buildNotificationScope(
       'reminder',
-      gate.workflowUid,
-      gate.nodeId,
+      ...(batch
+        ? [batch.id, ...getCurrentApprovers(gate)]
+        : [gate.workflowUid, gate.nodeId]),
     );
-    const last = (await log.listForWorkload(clusterUid, resource)).find(
+    const subject = batch
+      ? { ...resource, name: `${BATCH_NAME_PREFIX}${batch.id}` }
+      : resource;
+    const last = (await log.listForWorkload(clusterUid, subject)).find(
       sent => sent.scope === scope,
     );
     if (last && now.getTime() < Date.parse(last.content) + REMINDER_COOLDOWN_MS)
@@ -91,24 +105,28 @@ export class Reminders {
         message: 'No approver is available to remind',
       };
     const getName = await members.loadDisplayNames([by]);
+    const prefix = `Reminder from ${getName(by)}`;
+    const timeLeft = formatTimeLeft(gate, now);
     await notifications.send({
       recipients: { type: 'entity', entityRef },
-      payload: {
-        // Replaces the original approval notification.
-        scope: getGateNotificationScope(gate),
-        topic: TOPICS.reminder,
-        severity: 'high',
-        icon: 'help',
-        link: buildGateLink({ ...resource, workloadUid, attempt }, gate),
-        title: neutralizeMarkup(
-          formatNotificationTitle(
-            `Reminder from ${getName(by)}`,
-            { spec, status },
-            gate,
-          ),
-        ),
-        description: formatTimeLeft(gate, now),
-      },
+      payload: batch
+        ? buildBatchApprovalPayload(batch, {
+            prefix,
+            timeLeft,
+            isReminder: true,
+          })
+        : {
+            // Replaces the original approval notification.
+            scope: getGateNotificationScope(gate),
+            topic: TOPICS.reminder,
+            severity: 'high',
+            icon: 'help',
+            link: buildGateLink({ ...resource, workloadUid, attempt }, gate),
+            title: neutralizeMarkup(
+              formatNotificationTitle(prefix, { spec, status }, gate),
+            ),
+            description: timeLeft,
+          },
     });
     const sent = {
       scope,
@@ -117,7 +135,7 @@ export class Reminders {
       content: now.toISOString(),
       people: [],
     };
-    await log.put(clusterUid, resource, sent, now);
+    await log.put(clusterUid, subject, sent, now);
     const people = entityRef.length === 1 ? 'person' : 'people';
     return {
       changed: true,

@@ -1,4 +1,5 @@
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
+import { BatchReader } from '../batches';
 import { NotificationStore } from './NotificationStore';
 import { Notifier } from './Notifier';
 import { Reminders } from './Reminders';
@@ -12,6 +13,7 @@ export function notificationsFeature(): Feature {
       'artifactTimeoutMs',
       'callers',
       'clock',
+      'clusters',
       'db',
       'history',
       'liveWorkloads',
@@ -22,7 +24,11 @@ export function notificationsFeature(): Feature {
       'sealer',
     ],
     init(services, extensions) {
-      const options = { ...services, log: new NotificationStore(services.db) };
+      const options = {
+        ...services,
+        log: new NotificationStore(services.db),
+        batches: new BatchReader(services),
+      };
       extensions.addRoutes((router, helpers) =>
         addReminderRoutes(router, {
           ...helpers,

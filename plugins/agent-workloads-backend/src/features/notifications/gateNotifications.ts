@@ -198,10 +198,16 @@ export function formatNotificationTitle(
 ): string {
   const suffix =
     gate && gates.length > 1 ? ` (${truncate(gate.name, 40)})` : '';
-  return `${truncate(
-    `${prefix}: ${spec.objective}`,
-    MAX_TITLE_LENGTH - suffix.length,
-  )}${suffix}`;
+  return formatObjectiveTitle(prefix, spec.objective, suffix);
+}
+
+export function formatObjectiveTitle(
+  prefix: string,
+  objective: string,
+  suffix = '',
+): string {
+  const length = MAX_TITLE_LENGTH - suffix.length;
+  return `${truncate(`${prefix}: ${objective}`, length)}${suffix}`;
 }
 
 /** Every user whom a notification can mention. */

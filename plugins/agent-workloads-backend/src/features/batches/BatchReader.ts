@@ -1,0 +1,165 @@
+import {
+  LABELS,
+  type AgentWorkload,
+  type AgentWorkloadSpec,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import { verifyLaunchRequester } from '../../core/domain/seals/launch';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import { BatchStore, type BatchRecord, type TargetRecord } from './BatchStore';
+import { getRunState, type RunState } from './getRunState';
+
+type Options = Pick<
+  CoreServices,
+  'clock' | 'clusters' | 'db' | 'history' | 'liveWorkloads' | 'sealer'
+>;
+
+export interface TargetStatus extends RunState {
+  target: TargetRecord;
+  run?: WorkloadSnapshot;
+  /** Why the last action on this target failed. */
+  error?: string;
+}
+
+/** A workload that is still missing from a healthy cache after this long was deleted. */
+const MAX_CACHE_LAG_MS = 30_000;
+
+/** Finds the workloads of batches. Anyone who edits workloads can copy the label, so it only says where to look. */
+export class BatchReader {
+  readonly store: BatchStore;
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.store = new BatchStore(options.db);
+    this.#options = options;
+  }
+
+  /** Undefined unless the batch in the workload's label has launched it. */
+  async findMembership({
+    metadata,
+  }: AgentWorkload): Promise<
+    { batch: BatchRecord; target: TargetRecord } | undefined
+  > {
+    const id = metadata.labels?.[LABELS.batch];
+    const batch = id ? await this.store.get(id) : undefined;
+    const target = batch?.targets.find(({ name }) => name === metadata.name);
+    const live = batch && target && this.findLive(batch, target);
+    return batch && target && live?.uid === metadata.uid
+      ? { batch, target }
+      : undefined;
+  }
+
+  findLive(batch: BatchRecord, target: TargetRecord): LiveWorkload | undefined {
+    const { clusters, liveWorkloads } = this.#options;
+    if (!clusters.has(batch.launch.cluster)) return undefined;
+    const live = liveWorkloads.find({ ...batch.launch, name: target.name });
+    if (!live || !worksOnTarget(batch, target, live.spec)) return undefined;
+    // The uid is recorded only after all launches of a request.
+    const isMember = target.uid
+      ? target.uid === live.uid
+      : this.isAsLaunched(batch, live);
+    return isMember ? live : undefined;
+  }
+
+  /** True if the batch's creator launched the workload, and its spec hasn't changed since. */
+  isAsLaunched(batch: BatchRecord, live: LiveWorkload): boolean {
+    const { sealer } = this.#options;
+    const seal = verifyLaunchRequester(sealer, live.clusterUid, live.stored);
+    return seal.kind === 'known' && seal.by === batch.createdBy;
+  }
+
+  /** Reads the caches, and makes at most one request to the archive. */
+  async readTargets(batch: BatchRecord): Promise<TargetStatus[]> {
+    const live = batch.targets.map(target => this.findLive(batch, target));
+    const missing = batch.targets.filter((_, index) => !live[index]);
+    const archived = await this.#listArchived(batch, missing);
+    return batch.targets.map((target, index) => {
+      const run =
+        live[index] ??
+        archived.find(
+          ({ uid, resource, spec }) =>
+            (target.uid
+              ? uid === target.uid
+              : resource.name === target.name &&
+                resource.requester === batch.createdBy) &&
+            worksOnTarget(batch, target, spec),
+        );
+      const status = run
+        ? getRunState(target, run)
+        : this.#getMissingState(batch, target);
+      const { state, attempt, message } = target.error ?? {};
+      const isCurrent = state === status.state && attempt === status.attempt;
+      return { ...status, target, run, ...(isCurrent && { error: message }) };
+    });
+  }
+
+  /** True if a workload of the batch is in the cluster or the archive, or may be. */
+  async hasWorkloads(batch: BatchRecord): Promise<boolean> {
+    const { cluster, namespace } = batch.launch;
+    const isWatched = this.#options.clusters.get(cluster)?.watches(namespace);
+    if (isWatched && this.findCacheProblem(batch)) return true;
+    return (await this.readTargets(batch)).some(({ run }) => run);
+  }
+
+  /** Why the cache may lack workloads of the batch. */
+  findCacheProblem({ launch }: BatchRecord): string | undefined {
+    const store = this.#options.clusters.get(launch.cluster);
+    if (!store) return `the cluster ${launch.cluster} isn't configured`;
+    return store.workloads.hasSynced(launch.namespace)
+      ? store.workloads.getNamespaceProblem(launch.namespace)
+      : `the namespace ${launch.namespace} hasn't been read`;
+  }
+
+  async #listArchived(
+    { launch }: BatchRecord,
+    targets: readonly TargetRecord[],
+  ): Promise<WorkloadSnapshot[]> {
+    if (targets.length === 0) return [];
+    const { history, liveWorkloads } = this.#options;
+    const { items } = await history.list({
+      filter: {
+        allOf: [
+          { column: 'cluster', values: [launch.cluster] },
+          { column: 'namespace', values: [launch.namespace] },
+          { column: 'name', values: targets.map(({ name }) => name) },
+        ],
+      },
+      // Later workloads can reuse a name.
+      sort: 'created',
+      limit: 2 * targets.length,
+    });
+    // The archive doesn't follow a run that is under way.
+    return items
+      .filter(({ ended }) => ended)
+      .map(record => liveWorkloads.getArchivedSnapshot(record));
+  }
+
+  #getMissingState(batch: BatchRecord, target: TargetRecord): RunState {
+    const { requested, error, stoppedAttempt } = target;
+    if (!requested)
+      return error
+        ? { state: 'Refused', attempt: 0, message: error.message }
+        : { state: 'NotLaunched', attempt: 0 };
+    const { attempt, at } = requested;
+    const problem = this.findCacheProblem(batch);
+    if (problem) {
+      const message = `Can't read the workload: ${problem}`;
+      return { state: 'Unknown', attempt, message };
+    }
+    if (stoppedAttempt) return { state: 'Stopped', attempt };
+    const age = this.#options.clock.now().getTime() - Date.parse(at);
+    if (age < MAX_CACHE_LAG_MS) return { state: 'Queued', attempt };
+    const message =
+      'The workload was deleted or changed, and the archive has no result for this target';
+    return { state: 'Unknown', attempt, message };
+  }
+}
+
+function worksOnTarget(
+  { targetParameter }: BatchRecord,
+  { entityRef }: TargetRecord,
+  { orchestration }: AgentWorkloadSpec,
+): boolean {
+  return orchestration.parameters?.[targetParameter] === entityRef;
+}

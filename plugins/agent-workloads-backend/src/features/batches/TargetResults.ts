@@ -1,0 +1,76 @@
+import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import { getErrorMessage } from '../../core/domain/text';
+import { RunFiles } from '../../core/storage/runFiles/RunFiles';
+import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+
+type Options = Pick<
+  CoreServices,
+  'artifactTimeoutMs' | 'clock' | 'execution' | 'getArtifactStore' | 'history'
+>;
+
+export type TargetResult = Pick<BatchTarget, 'message' | 'url'> & {
+  hasFailed?: boolean;
+};
+
+const MAX_CACHE_ENTRIES = 5_000;
+const RETRY_INTERVAL_MS = 30_000;
+
+/** What the steps of ended runs reported. That doesn't change, so each replica reads it once. */
+export class TargetResults {
+  readonly #options: Options;
+  readonly #cache = new Map<
+    string,
+    { until: number; result: Promise<TargetResult> }
+  >();
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  get(run: WorkloadSnapshot, signal: AbortSignal): Promise<TargetResult> {
+    const now = this.#options.clock.now().getTime();
+    const key = `${run.clusterUid} ${run.uid} ${run.attempt}`;
+    const cached = this.#cache.get(key);
+    if (cached && now < cached.until) return cached.result;
+    const entry = {
+      until: Infinity,
+      result: this.#read(run, signal).catch((error): TargetResult => {
+        entry.until = now + RETRY_INTERVAL_MS;
+        return { message: `Can't read the result: ${getErrorMessage(error)}` };
+      }),
+    };
+    this.#cache.set(key, entry);
+    const [oldest = ''] = this.#cache.keys();
+    if (this.#cache.size > MAX_CACHE_ENTRIES) this.#cache.delete(oldest);
+    return entry.result;
+  }
+
+  async #read(
+    { clusterUid, uid: workloadUid, attempt, resource }: WorkloadSnapshot,
+    signal: AbortSignal,
+  ): Promise<TargetResult> {
+    const { history, execution, artifactTimeoutMs: timeoutMs } = this.#options;
+    signal.throwIfAborted();
+    const record = await history.get({ clusterUid, workloadUid, attempt });
+    if (!record?.workflow) throw new Error("the archive doesn't have the run");
+    const reports = await new RunFiles(
+      this.#options.getArtifactStore(resource),
+      toArchivedRun(record, record.workflow.uid),
+      { timeoutMs, signal, execution },
+    ).readResults();
+    const all = reports.flatMap(({ result }) => result.done);
+    // Steps may try an action again after it failed.
+    const failed = all.find(
+      ({ id }) => !all.some(other => other.id === id && other.ok),
+    );
+    if (failed) return { hasFailed: true, message: failed.message };
+    const problem = reports.find(({ result }) => result.problem)?.result;
+    if (problem && record.phase === 'Completed')
+      throw new Error(problem.problem);
+    const done = all.filter(({ ok }) => ok);
+    const { message, url } = done.find(one => one.url) ?? done.at(-1) ?? {};
+    return { message, url };
+  }
+}

@@ -1,0 +1,229 @@
+import {
+  ANNOTATIONS,
+  type Batch,
+  type BatchRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { mockCredentials } from '@backstage/backend-test-utils';
+import { RELATION_OWNED_BY, type Entity } from '@backstage/catalog-model';
+import type { Knex } from 'knex';
+import request from 'supertest';
+import { toKubeTimestamp } from '../../../core/domain/time';
+import { KubeGateResolver } from '../../../core/kube/KubeGateResolver';
+import { createControllerManager } from '../../../core/reconciler';
+import { migrate } from '../../../core/storage/history/migrate';
+import { startApi } from '../../../core/wiring/__testUtils__/startApi';
+import { anEnvironment, aTemplate } from '../../../testUtils';
+import {
+  aDagSpec,
+  advanceWorkflow,
+  type Task,
+} from '../../../testUtils/advanceWorkflow';
+import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
+import { aCluster } from '../../../testUtils/reconcilerHarness';
+
+const TASKS: Task[] = [
+  { name: 'change', isSlow: true },
+  { name: 'propose', after: ['change'], proposes: true },
+  { name: 'gate', after: ['propose'], gate: true },
+  { name: 'publish', after: ['gate'] },
+];
+const ACTION = { id: 'pull-request', title: 'Open a pull request' };
+export const PULL_REQUEST = 'https://git.example.com/acme/shop/pulls/1';
+
+/** How the steps of a target end. Without an outcome, the first step keeps running. */
+type Outcome = 'change' | 'nothing' | 'crash' | 'failed-action';
+
+export const listRefs = (count: number): string[] =>
+  Array.from({ length: count }, (_, index) => `component:default/c${index}`);
+
+function aComponent(ref: string): Entity {
+  const name = ref.replace(/.*\//, '');
+  const location = `url:https://git.example.com/acme/${name}/tree/main/`;
+  return {
+    apiVersion: 'backstage.io/v1alpha1',
+    kind: 'Component',
+    metadata: {
+      name,
+      annotations: { 'backstage.io/source-location': location },
+    },
+    relations: [{ type: RELATION_OWNED_BY, targetRef: 'group:default/risk' }],
+  };
+}
+
+/** The API, the controllers and a simulated Argo. Ada launches, and Grace and Linus own the components. */
+export async function startBatches(db: Knex) {
+  await migrate(db);
+  const history = new InMemoryHistory();
+  const api = await startApi({ history, db });
+  const { store, clock, artifactStore, extensions } = api;
+  const components = new Map(listRefs(200).map(ref => [ref, aComponent(ref)]));
+  const getEntities = api.catalog.getEntitiesByRefs.bind(api.catalog);
+  api.catalog.getEntitiesByRefs = async (query, options) => {
+    const { items } = await getEntities(query, options);
+    const { entityRefs } = query;
+    return {
+      items: entityRefs.map((ref, i) => components.get(ref) ?? items[i]),
+    };
+  };
+  const { parameters = [] } = aTemplate().spec.arguments ?? {};
+  const { spec } = store.put(
+    aTemplate({
+      metadata: {
+        name: 'change',
+        annotations: {
+          [ANNOTATIONS.targetParameter]: 'component',
+          'agent-workloads.io/user-parameters': 'component',
+        },
+      },
+      spec: {
+        ...aDagSpec(TASKS),
+        arguments: {
+          parameters: [
+            ...parameters.filter(({ name }) => name !== 'target_urls'),
+            { name: 'component' },
+          ],
+        },
+      },
+    }),
+  );
+  store.put(
+    anEnvironment({ allowed_repositories: 'https://git.example.com/acme' }),
+  );
+  const createManager = () =>
+    createControllerManager({
+      ...aCluster().ports,
+      ...{ clock, history, concurrency: 8, identity: 'test' },
+      clusters: [{ store, resolver: new KubeGateResolver(store) }],
+      metrics: undefined,
+      objections: undefined,
+      artifactStores: { forNamespace: () => artifactStore },
+      targets: extensions?.targets,
+      startGuards: extensions?.startGuards,
+      clusterControllers: extensions?.clusterControllers,
+    });
+  let manager = createManager();
+  manager.start();
+
+  const outcomes = new Map<string, Outcome>();
+  function advanceArgo(): void {
+    for (const workflow of store.workflows.list()) {
+      const { name: run, uid } = workflow.metadata;
+      const name = run.replace(/-\d+$/, '');
+      const workload = store.workloads.get({ namespace: 'demo', name });
+      if (!workload || workflow.status?.finishedAt) continue;
+      const { component = '' } = workload.spec.orchestration.parameters ?? {};
+      const outcome = outcomes.get(component);
+      const putFile = (path: string, content: object) => {
+        const key = `runs/demo/${workload.metadata.uid}/${name}/${uid}/${path}`;
+        artifactStore.put('artifacts', key, JSON.stringify(content));
+        return key;
+      };
+      const actions = outcome === 'nothing' ? [] : [ACTION];
+      const next = advanceWorkflow(workflow, {
+        ...{ tasks: TASKS, spec, now: toKubeTimestamp(clock.now()) },
+        proposalKey: step => putFile(`${step}/proposal.json`, { actions }),
+        ends: outcome
+          ? { change: outcome === 'crash' ? 'Failed' : 'Succeeded' }
+          : {},
+      });
+      const publish = next.status?.nodes?.[`${run}-publish`];
+      if (publish?.phase === 'Succeeded' && outcome !== 'nothing') {
+        const result =
+          outcome === 'failed-action'
+            ? { ok: false, message: 'The token has expired' }
+            : { ok: true, message: 'Opened #1', url: PULL_REQUEST };
+        const done = [{ id: ACTION.id, ...result }];
+        const key = putFile('publish/result.json', { done });
+        publish.outputs = { artifacts: [{ name: 'result', s3: { key } }] };
+      }
+      if (JSON.stringify(next) !== JSON.stringify(workflow)) store.put(next);
+    }
+  }
+
+  /** Runs Argo and the controllers until nothing changes, and no query is open. */
+  async function settle(): Promise<void> {
+    for (let quiet = 0; quiet < 10; ) {
+      const before = store.writes.length;
+      advanceArgo();
+      await db('batches').count();
+      await clock.advance(5);
+      const isIdle = manager.health().every(({ backlog }) => backlog === 0);
+      quiet = isIdle && store.writes.length === before ? quiet + 1 : 0;
+    }
+  }
+
+  const call = (method: 'get' | 'post', path: string, by = 'ada') =>
+    request(api.server)
+      [method](`/api/agent-workloads${path}`)
+      .set('Authorization', mockCredentials.user.header(`user:default/${by}`));
+  const launch: BatchRequest['launch'] = {
+    cluster: 'embedded',
+    namespace: 'demo',
+    objective: 'Upgrade Node',
+    pipeline: { name: 'change' },
+    timeouts: { suspendGate: 86_400, execution: 86_400 },
+  };
+  const post = (body: Partial<BatchRequest>, key = 'first-batch') =>
+    call('post', '/batches')
+      .set('Idempotency-Key', key)
+      .send({ launch, ...body });
+  const get = async (id: string, by?: string): Promise<Batch> =>
+    (await call('get', `/batches/${id}`, by).expect(200)).body;
+  const findWorkload = (ref: string | undefined) => {
+    const found = store.workloads
+      .list()
+      .find(one => one.spec.orchestration.parameters?.component === ref);
+    if (!found) throw new Error(`${ref} has no workload`);
+    return found;
+  };
+  const getGatePath = (ref: string | undefined) => {
+    const { metadata, status } = findWorkload(ref);
+    return `/workloads/embedded/demo/${metadata.name}/gates/${status?.gates?.[0]?.nodeId}`;
+  };
+
+  return {
+    ...api,
+    ...{ history, launch, call, post, get, settle, findWorkload, getGatePath },
+    async create(body: Partial<BatchRequest>, key?: string): Promise<Batch> {
+      const response = await post(body, key).expect(201);
+      await settle();
+      return response.body;
+    },
+    async act(id: string, action: string): Promise<Batch> {
+      const response = await call('post', `/batches/${id}/${action}`);
+      expect(response.status).toBe(200);
+      await settle();
+      return response.body;
+    },
+    getStates: async (id: string): Promise<string[]> =>
+      (await get(id)).targets.map(({ state }) => state),
+    async finish(refs: readonly string[], outcome: Outcome): Promise<void> {
+      refs.forEach(ref => outcomes.set(ref, outcome));
+      await settle();
+    },
+    outcomes,
+    async decide(ref: string | undefined, decision = 'approve'): Promise<void> {
+      const { metadata, status } = findWorkload(ref);
+      const { evidenceDigest } = status?.gates?.[0] ?? {};
+      const response = await call(
+        'post',
+        `${getGatePath(ref)}/decisions`,
+        'grace',
+      )
+        .set('Idempotency-Key', `decision-${metadata.uid}-${status?.attempt}`)
+        .send({ decision, evidenceDigest, comment: 'Reviewed' });
+      expect(response.body.error).toBeUndefined();
+      await settle();
+    },
+    async restartControllers(): Promise<void> {
+      await manager.stop();
+      manager = createManager();
+      manager.start();
+      await settle();
+    },
+    async stop(): Promise<void> {
+      await manager.stop();
+      await api.stop();
+    },
+  };
+}

@@ -1,0 +1,3 @@
+export { BatchReader, type TargetStatus } from './BatchReader';
+export type { BatchRecord } from './BatchStore';
+export { isUnfinished, type TargetState } from './getRunState';
