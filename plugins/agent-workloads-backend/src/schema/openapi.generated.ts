@@ -6222,6 +6222,10 @@ export const spec = {
           "requester": {
             "type": "string"
           },
+          "target": {
+            "type": "string",
+            "description": "Ref of the catalog entity that the run worked on."
+          },
           "uid": {
             "type": "string",
             "description": "Of the workload. Absent if the portal did not record it yet."

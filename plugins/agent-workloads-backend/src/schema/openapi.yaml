@@ -1408,6 +1408,7 @@ components:
         pipeline: { type: string }
         objective: { type: string }
         requester: { type: string }
+        target: { type: string, description: Ref of the catalog entity that the run worked on. }
         uid: { type: string, description: 'Of the workload. Absent if the portal did not record it yet.' }
         nodeId: { type: string }
         attempt: { type: integer }

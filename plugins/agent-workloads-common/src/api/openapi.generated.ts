@@ -1874,6 +1874,8 @@ export interface components {
             pipeline: string;
             objective: string;
             requester?: string;
+            /** @description Ref of the catalog entity that the run worked on. */
+            target?: string;
             /** @description Of the workload. Absent if the portal did not record it yet. */
             uid?: string;
             nodeId: string;

@@ -378,3 +378,38 @@ it('sends no write of any kind while another portal holds the cluster', async ()
   await api.close();
   expect(api.seen.filter(({ method }) => method !== 'GET')).toEqual([]);
 });
+
+describe("a run's file with an attachment", () => {
+  const aFile = (bytes: Buffer) => ({
+    configMap: 'run-2-previous',
+    name: 'previous.json',
+    text: '{}',
+    attachment: { name: 'previous.diff', bytes },
+  });
+
+  it.each([
+    [Buffer.from('+café\r\n'), { data: { 'previous.diff': '+café\r\n' } }],
+    [Buffer.from([0xe9]), { binaryData: { 'previous.diff': '6Q==' } }],
+  ])(
+    'keeps its bytes, and accepts no other in an existing ConfigMap: %#',
+    async (bytes, expected) => {
+      let stored: object | undefined;
+      const api = await anApi(({ method, body }) => {
+        if (method === 'POST' && stored)
+          return [409, { reason: 'AlreadyExists' }];
+        stored ??= body;
+        return [200, stored];
+      });
+      const create = (content: Buffer) =>
+        api.store.createFile(aWorkload(), aFile(content));
+      const results = [
+        await create(bytes),
+        await create(bytes),
+        await create(Buffer.from('other')),
+      ];
+      await api.close();
+      expect(stored).toMatchObject(expected);
+      expect(results).toEqual([true, true, false]);
+    },
+  );
+});

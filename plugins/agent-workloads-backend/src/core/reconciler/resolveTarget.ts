@@ -52,12 +52,12 @@ export async function resolveTarget(
   if (parameter === undefined) return undefined;
   const field = `spec.orchestration.parameters.${parameter}`;
   const toResolution = (
-    problem?: TargetProblem,
+    problem?: TargetProblem | Problem,
     target?: Target,
   ): TargetResolution => ({
     ...computeEffectiveTerms({ ...options, target: target ?? {} }),
     target,
-    problems: problem ? [{ ...problem, field }] : [],
+    problems: problem ? [{ field, ...problem }] : [],
   });
   const entityRef = getTargetRef(options.template, options.spec);
   if (entityRef === undefined)
@@ -74,6 +74,7 @@ export async function resolveTarget(
   } catch (error) {
     return toResolution({
       code: CATALOG_UNAVAILABLE,
+      field: '',
       message: `Nothing can start until the catalog is available to look up ${entityRef}: ${getErrorMessage(
         error,
       )}`,

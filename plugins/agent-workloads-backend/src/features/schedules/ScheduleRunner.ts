@@ -85,7 +85,7 @@ export class ScheduleRunner {
     const annotations = { [ANNOTATIONS.launchId]: id };
     try {
       const ports = { ...this.#options, store };
-      const run = { name, by, annotations };
+      const run = { name, by, annotations, credentials };
       const workload = await createScheduledWorkload(ports, schedule, run);
       return { store, workload, person };
     } catch (error) {

@@ -1,3 +1,4 @@
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ANNOTATIONS,
   LABELS,
@@ -32,10 +33,15 @@ export interface LaunchOutcome {
 export async function createScheduledWorkload(
   ports: Omit<ScheduleDependencies, 'logger'>,
   schedule: AgentWorkloadSchedule,
-  run: { name: string; by?: string; annotations?: Record<string, string> },
+  run: {
+    name: string;
+    by?: string;
+    annotations?: Record<string, string>;
+    credentials?: BackstageCredentials;
+  },
 ): Promise<AgentWorkload> {
   const { store } = ports;
-  const { name, by, annotations } = run;
+  const { name, by, annotations, credentials } = run;
   const { namespace } = schedule.metadata;
   const labels = { [LABELS.schedule]: schedule.metadata.name };
   const metadata = { namespace, name, labels, annotations };
@@ -62,7 +68,7 @@ export async function createScheduledWorkload(
   };
   const template = findWorkloadTemplate(store, workload);
   const { problems } = await validateRunStart(
-    { store, workload, template, by },
+    { store, workload, template, by, credentials },
     ports,
   );
   assertNoProblems(problems, `The workload ${name} can't be launched`);

@@ -29,9 +29,11 @@ export function parseSourceLocation(url: string): Source | { problem: string } {
     return {
       problem: 'is not the page of a repository on GitHub, GitLab or Gitea',
     };
-  if (segments.length < 2) return { problem: 'names no repository' };
 
   const end = findRepositoryEnd(segments);
+  const name = segments.slice(0, end).join('/');
+  if (!isRepositoryPath(origin, name))
+    return { problem: 'names no repository' };
   const view = decodePath(segments.slice(end).join('/')) ?? '';
   const match = VIEW_PATTERN.exec(view);
   const fullPath = view.slice(match?.[0].length);
@@ -42,10 +44,7 @@ export function parseSourceLocation(url: string): Source | { problem: string } {
     !path.endsWith('/') &&
     (match?.[1] ? match[1] !== 'tree' : /\/[^/]+\.ya?ml$/.test(fullPath));
   return {
-    repository: `${origin.toLowerCase()}/${segments
-      .slice(0, end)
-      .join('/')
-      .replace(/\.git$/, '')}`,
+    repository: `${origin.toLowerCase()}/${name.replace(/\.git$/, '')}`,
     treePath:
       isFile || /\/catalog-info\.ya?ml$/.test(fullPath)
         ? fullPath.replace(/\/[^/]*$/, '')
@@ -64,6 +63,13 @@ function findRepositoryEnd(segments: readonly string[]): number {
     findFrom(/^(tree|blob|raw|edit|src\/(branch|commit|tag))\//),
   ];
   return ends.find(index => index >= 0) ?? segments.length;
+}
+
+/** Hand-written locations often lack the organization, or `tree/BRANCH` before a folder. */
+function isRepositoryPath(origin: string, path: string): boolean {
+  const depth = path.split('/').length;
+  if (origin.toLowerCase() === 'https://github.com') return depth === 2;
+  return depth >= 2 && !/^[^/]+\/(-$|(tree|blob)\/)|\.ya?ml$/.test(path);
 }
 
 function decodePath(path: string): string | undefined {

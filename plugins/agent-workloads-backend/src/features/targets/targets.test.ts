@@ -243,7 +243,7 @@ afterEach(() => app.stop());
 
 describe('a launch', () => {
   it('shows the owner in its preview, instead of the default approvers', async () => {
-    const { body } = await app.launch({}, 'ada', '');
+    const { body } = await app.launch({}, 'ada', '/workloads?dryRun=true');
     expect(body).toMatchObject({
       problems: [],
       terms: { mode: 'Manual', approvers: [RISK], mustInclude: [RISK] },

@@ -98,6 +98,7 @@ export class PastGates {
           pipeline,
           objective: objective.slice(0, 200),
           ...(requester !== undefined && { requester }),
+          ...(input.target && { target: input.target.entityRef }),
           uid: gate.workloadUid,
           nodeId: gate.nodeId,
           attempt: input.gate.attempt,

@@ -75,3 +75,9 @@ describe('notification', () => {
     });
   });
 });
+
+it('keeps only http and https links, without losing the result', () => {
+  const linked = { ...paid, url: 'https://git.example.com/acme/shop/pulls/1' };
+  const done = [linked, { ...paid, url: 'data:text/html,x' }];
+  expect(parse({ done })).toEqual({ done: [linked, paid] });
+});

@@ -1,3 +1,4 @@
+import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { migrate } from './migrate';
 
@@ -17,6 +18,20 @@ it('waits while another replica brings the tables up to date', async () => {
   );
   await migrate(db, { pause });
   expect(pause).toHaveBeenCalledTimes(1);
+});
+
+it('adds the column for targets, and removes it in a rollback', async () => {
+  const db = await databases.init('SQLITE_3');
+  await migrate(db);
+  expect(await db.schema.hasColumn('attempts', 'target')).toBe(true);
+  await db.migrate.down({
+    directory: resolvePackagePath(
+      '@agent-workloads/backstage-plugin-agent-workloads-backend',
+      'migrations',
+    ),
+    name: '20261228_attempt_targets.js',
+  });
+  expect(await db.schema.hasColumn('attempts', 'target')).toBe(false);
 });
 
 it('gives up if the lock stays', async () => {

@@ -1317,6 +1317,11 @@ describe('annotations', () => {
       want: `error user-parameters ${at('user-parameters')}`,
     },
     {
+      why: 'a target parameter that is not declared',
+      manifest: annotated('target-parameter', 'component'),
+      want: `error target-parameter ${at('target-parameter')}`,
+    },
+    {
       why: 'a platform parameter for people',
       manifest: annotated('user-parameters', 'bucket'),
       want: `warning user-parameters ${at('user-parameters')}`,
