@@ -77,6 +77,7 @@ describe('the change of a command', () => {
 
   it.each([
     ['seq 5000; echo Oops; exit 2', /exit code 2: [\d\n]+Oops$/],
+    ['echo Oops; seq -f "  at f%g" 500; exit 1', /exit code 1: Oops/],
     ['', /no coding agent. Launch the change with a command/],
     ['git init -q vendor', /nested repositories can't be changed: "vendor\/"/],
     ['touch $(seq 301)', /301 files, and the limit is 300/],

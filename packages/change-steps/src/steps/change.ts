@@ -44,10 +44,10 @@ export async function change(environment: Environment): Promise<void> {
   reportProgress(`Running the ${name}`);
   const { exitCode, output } = await runShell(program, { cwd, env });
   if (exitCode !== 0) {
+    // A stack trace would push the error itself out of the message.
+    const end = output.replace(/^\s+at .*\n?/gm, '').slice(-800);
     throw new StepError(
-      `The ${name} failed with exit code ${exitCode}: ${
-        output.slice(-800) || 'it printed nothing.'
-      }`,
+      `The ${name} failed with exit code ${exitCode}: ${end || 'no output'}`,
     );
   }
   const patch = await tree.diff();
