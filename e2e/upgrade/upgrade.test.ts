@@ -88,10 +88,14 @@ const MADE_ANEW = new Set([
 ]);
 /** Reasons for people that older versions did not give. */
 const NEW_REASONS = ['earlier-unknown', 'sent-back'];
+const SAMPLE_CHANGES = 'agent-workloads-sample-changes';
 
 const lasting = (answer: unknown) =>
   JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
     if (MADE_ANEW.has(key)) return undefined;
+    // The embedded cluster adds this environment to existing data.
+    if (key === 'items' && Array.isArray(value))
+      return value.filter(item => item?.namespace !== SAMPLE_CHANGES);
     if (key === 'reasons' && Array.isArray(value))
       return value.filter(reason => !NEW_REASONS.includes(reason?.code));
     // Newer versions say more exactly why a run has not ended.

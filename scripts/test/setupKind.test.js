@@ -44,6 +44,7 @@ describe('setup-kind.sh --dry-run', () => {
     const order = [
       'kind create cluster --name demo',
       'docker build --tag agent-workloads/agent-steps:dev',
+      'docker build --tag agent-workloads/change-steps:dev',
       'kind load docker-image --name demo',
       'v4.0.7/install.yaml',
       'condition=Established',

@@ -70,6 +70,9 @@
           # The root file system is read-only, and package managers write their caches here.
           - name: HOME
             value: /tmp
+          # Without it, Node.js ignores HTTPS_PROXY.
+          - name: NODE_USE_ENV_PROXY
+            value: '1'
           - name: TERMINATION_LOG
             value: /dev/termination-log
           - name: CA_CERTIFICATES

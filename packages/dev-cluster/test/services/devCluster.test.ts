@@ -6,10 +6,11 @@ import {
   statSync,
   symlinkSync,
 } from 'node:fs';
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import {
   afterEach,
   beforeEach,
@@ -97,6 +98,35 @@ const recordedPid = (name: string): number =>
   JSON.parse(readFileSync(join(dataDir, `pids/${name}.json`), 'utf8')).pid;
 
 describe('startDevCluster', () => {
+  const changeEnvironment = () =>
+    read(
+      `http://127.0.0.1:${base + 1}/api/v1/namespaces/${
+        EMBEDDED.changeNamespace
+      }/configmaps/agent-workloads-environment`,
+    );
+
+  it('adds the sample repositories once Git is installed, and keeps their branches', async () => {
+    vi.stubEnv('PATH', dataDir);
+    await start().finally(() => vi.unstubAllEnvs());
+    expect((await changeEnvironment()).status).toBe(404);
+    await cluster?.stop();
+
+    await start();
+    const { allowed_repositories: url } = (await changeEnvironment()).json.data;
+    const git = (...args: string[]) =>
+      execFileSync('git', ['-C', fileURLToPath(`${url}/orders-api`), ...args], {
+        encoding: 'utf8',
+      });
+    git('branch', 'pushed');
+    await cluster?.stop();
+
+    await start();
+    expect(git('show', 'pushed:.nvmrc')).toBe('20\n');
+    expect(
+      readFileSync(join(dataDir, 'repositories/catalog-info.yaml'), 'utf8'),
+    ).toContain(`url:${url}/orders-api/tree/HEAD/`);
+  });
+
   it('makes an environment with local endpoints and its Secrets', async () => {
     const { kubeconfigPath } = await start();
     expect(statSync(kubeconfigPath).mode.toString(8)).toMatch(/600$/);
