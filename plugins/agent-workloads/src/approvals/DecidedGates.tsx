@@ -9,6 +9,7 @@ import { Nothing } from '../shared/components/Nothing';
 import { Pager } from '../shared/components/Pager';
 import { GateStateLabel } from '../shared/components/PhaseLabel';
 import { PickedFields } from '../list/PickedFields';
+import { TargetName } from '../list/TargetName';
 import { RefText } from '../shared/components/RefText';
 import { ListRow, ListSkeleton, useListStyles } from '../list/ListRow';
 import { Moment } from '../shared/components/Times';
@@ -29,6 +30,7 @@ function DecidedRow({ gate }: { gate: DecidedGate }) {
       end={<GateStateLabel state={gate.outcome} />}
     >
       <div className={useListStyles().quiet}>
+        <TargetName of={gate} />
         {gate.name} · {gate.by.length > 0 && <RefText text={`${by} · `} />}
         <Moment at={gate.at} />
       </div>

@@ -67,7 +67,7 @@ export const DiffLines = ({ lines }: { lines: readonly DiffLine[] }) => {
     (max, line) => Math.max(max, line.oldNumber ?? 0, line.newNumber ?? 0),
     0,
   );
-  const style = { '--gutter': `${last && String(last).length + 2}ch` };
+  const style = { '--gutter': `${last && String(last).length + 1.5}ch` };
   return (
     <div style={{ direction: 'ltr', ...style }}>
       {Array.from({ length: Math.ceil(lines.length / BLOCK_LINES) }, (_, n) => (
@@ -89,7 +89,7 @@ function Block({ lines }: { lines: readonly DiffLine[] }) {
     <div
       ref={block}
       className={classes.block}
-      style={{ containIntrinsicSize: `auto ${lines.length * LINE_PX}px` }}
+      style={{ containIntrinsicHeight: `auto ${lines.length * LINE_PX}px` }}
     >
       {isNear
         ? lines.map(({ kind, text, oldNumber, newNumber }, index) => (

@@ -10,7 +10,12 @@ import { findFlags, FLAGS, getLines } from './findFlags';
 import { type DiffFile, parseDiff } from './parseDiff';
 
 const useStyles = makeStyles(theme => ({
-  root: { display: 'grid', gap: theme.spacing(1), overflowWrap: 'anywhere' },
+  root: {
+    display: 'grid',
+    gridTemplateColumns: 'minmax(0, 1fr)',
+    gap: theme.spacing(1),
+    overflowWrap: 'anywhere',
+  },
   row: {
     display: 'flex',
     flexWrap: 'wrap',
@@ -27,7 +32,7 @@ const useStyles = makeStyles(theme => ({
     padding: theme.spacing(0.75, 1),
     background: theme.palette.background.default,
     cursor: 'pointer',
-    '& > *': { marginRight: theme.spacing(1) },
+    '& > *': { marginRight: theme.spacing(1), verticalAlign: 'middle' },
   },
   path: { font: '600 0.8125rem/24px monospace', whiteSpace: 'pre-wrap' },
   added: { color: toneColor(theme, 'ok') },

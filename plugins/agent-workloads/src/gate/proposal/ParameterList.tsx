@@ -20,7 +20,14 @@ const useStyles = makeStyles(theme => ({
     margin: 0,
     fontSize: '0.875rem',
   },
-  pair: { display: 'flex', gap: theme.spacing(0.75), minWidth: 0 },
+  pair: {
+    display: 'flex',
+    columnGap: theme.spacing(0.75),
+    minWidth: 0,
+    // On a phone, a long value such as a digest needs the whole width.
+    [theme.breakpoints.down('xs')]: { flexWrap: 'wrap' },
+  },
+  multiline: { flexBasis: '100%' },
   quiet: { color: theme.palette.text.secondary, overflowWrap: 'anywhere' },
   name: { flexShrink: 0, maxWidth: 240 },
   value: {
@@ -64,8 +71,14 @@ export const ParameterList = (props: {
         const { name, before, after } = pair;
         const was = earlier ? earlier[name] : before;
         const isOther = isChanged({ name, before: was, after: before });
+        const isMultiline = typeof after === 'string' && after.includes('\n');
         return (
-          <div key={name} className={classes.pair}>
+          <div
+            key={name}
+            className={`${classes.pair} ${
+              isMultiline ? classes.multiline : ''
+            }`}
+          >
             <dt className={`${classes.quiet} ${classes.name}`} title={name}>
               {labelOf(name)}
             </dt>

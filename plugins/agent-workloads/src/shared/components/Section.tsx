@@ -4,7 +4,8 @@ import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 
 const useStyles = makeStyles(theme => ({
-  paper: { marginBottom: theme.spacing(2), overflow: 'hidden' },
+  // With `hidden`, nothing inside could be sticky.
+  paper: { marginBottom: theme.spacing(2), minWidth: 0, overflow: 'clip' },
   head: {
     display: 'flex',
     flexWrap: 'wrap',
