@@ -62,7 +62,9 @@ function BatchDetails({ batch }: { batch: Batch }) {
           <Definitions
             items={Object.entries(parameters).map(([name, value]) => [
               getLabel(name),
-              value ? <code>{value}</code> : undefined,
+              value ? (
+                <code style={{ fontFamily: 'monospace' }}>{value}</code>
+              ) : undefined,
             ])}
           />
           <Definitions

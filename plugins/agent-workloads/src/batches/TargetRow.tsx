@@ -3,7 +3,7 @@ import { Link } from '@backstage/core-components';
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useListStyles } from '../list/ListRow';
-import { RefText } from '../shared/components/RefText';
+import { QuotingText, RefText } from '../shared/components/RefText';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
@@ -46,7 +46,11 @@ export const TargetRow = memo(({ target, state, ...place }: Props) => {
           )}
         </div>
         {detail && <RefText text={detail} />}
-        {message !== label && <div className={classes.quiet}>{message}</div>}
+        {message && message !== label && (
+          <div className={classes.quiet}>
+            <QuotingText text={message} />
+          </div>
+        )}
       </div>
       {/^https?:\/\//.test(url) && (
         <Link to={url} className={classes.title}>

@@ -227,8 +227,8 @@ export const LaunchPanel = (props: {
           value={targets}
           isSingle={schedule !== undefined}
           problem={getTargetProblem()}
-          onChange={refs =>
-            draft.change({ typed: withTargets(pipeline, typed, refs) })
+          onChange={next =>
+            draft.change({ typed: withTargets(pipeline, typed, next) })
           }
         />
       )}

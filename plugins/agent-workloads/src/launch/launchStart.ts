@@ -141,7 +141,11 @@ export function startOfBatch(
   { launch, targets }: Batch,
   pipeline?: PipelineView,
 ): LaunchForm {
-  const spec = { ...launch, orchestration: { parameters: launch.parameters } };
+  const spec = {
+    ...launch,
+    orchestration: { parameters: launch.parameters },
+    timeouts: { suspendGate: pipeline?.gateSeconds, ...launch.timeouts },
+  };
   const refs = targets.map(({ entityRef }) => entityRef);
   return withTargets(pipeline, formOf({ ...pipeline, spec }), refs);
 }
