@@ -1,5 +1,6 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  TEST_SEALER,
   TEST_SEALS as SEALS,
   aDecision,
   aGate,
@@ -156,6 +157,13 @@ describe('seals', () => {
     const { spec } = aWorkload();
     const good = SEALS.sealStart(1, { terms, spec });
     expect(SEALS.readStart(workflow(good), 1)).toEqual({ terms, spec });
+    // Releases without targets sealed exactly these fields.
+    const mac = TEST_SEALER.seal('attempt', SEALS.scope, {
+      attempt: 1,
+      terms,
+      spec,
+    });
+    expect(good).toBe(JSON.stringify({ terms, spec, mac }));
     expect(SEALS.readStart(workflow(good), 2)).toBeUndefined();
     for (const [text, other] of [
       ['strict', 'permissive'],
