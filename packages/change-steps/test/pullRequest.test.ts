@@ -56,6 +56,7 @@ async function createRepository(
     baseCommit,
     change,
     first,
+    onlyPull: () => gitea.getOnlyPullRequest(name),
     pulls: () => gitea.listPullRequests(name),
     run: (input: Partial<StepInput> = {}) =>
       runPullRequestStep({
@@ -104,7 +105,7 @@ describe('the pull request step', () => {
       approved: { title: 'Größe "$(id)"' },
     });
 
-    const [pull] = await repository.pulls();
+    const pull = await repository.onlyPull();
     expect(result).toMatchObject({ ok: true, url: pull.html_url });
     expect(pull).toMatchObject({
       title: 'Größe "$(id)"',
@@ -119,11 +120,10 @@ describe('the pull request step', () => {
   });
 
   it('keeps one pull request for retries, later attempts and other workloads with the same change', async () => {
-    const { run, pulls, change, inspect, baseCommit } = await createRepository(
-      'again',
-    );
+    const { run, pulls, onlyPull, change, inspect, baseCommit } =
+      await createRepository('again');
     const { url } = await run();
-    const [{ head }] = await pulls();
+    const { head } = await onlyPull();
 
     expect(await run()).toMatchObject({ ok: true, url });
     const samePatch = { ...SECOND_WORKLOAD, objective: 'The same patch' };
@@ -167,7 +167,10 @@ describe('the pull request step', () => {
       );
       const note = `killed after ${killAfterMs} of ${duration} ms: ${result.message}`;
       expect(own, note).toMatchObject([{ html_url: result.url }]);
-      expect(await inspect(own[0].head.ref)).toEqual([first.tree, baseCommit]);
+      expect(await inspect(own[0]?.head.ref ?? '')).toEqual([
+        first.tree,
+        baseCommit,
+      ]);
     }
   });
 
@@ -179,16 +182,15 @@ describe('the pull request step', () => {
     ]);
     const open = (await pulls()).filter(({ state }) => state === 'open');
     expect(open).toHaveLength(1);
-    const result = { ok: true, url: open[0].html_url };
+    const result = { ok: true, url: open[0]?.html_url };
     expect(results).toMatchObject([result, result]);
   });
 
   it("never overwrites a person's commit, or our commit after a person has amended it", async () => {
-    const { run, pulls, git, change, inspect } = await createRepository(
-      'person',
-    );
+    const { run, pulls, onlyPull, git, change, inspect } =
+      await createRepository('person');
     await run();
-    const [{ head }] = await pulls();
+    const { head } = await onlyPull();
     const second = await change('echo three > a.txt');
     await inspect(head.ref);
 

@@ -41,8 +41,8 @@ export async function readApprovedChange(
 ): Promise<ApprovedChange | undefined> {
   const input = (name: string) => agentPath(environment, `in/${name}.json`);
   const approved = await readOptionalJson(input('approved'), approvedSchema);
-  if (!approved?.actions.length) return undefined;
-  const { parameters } = approved.actions[0];
+  const parameters = approved?.actions[0]?.parameters;
+  if (!parameters) return undefined;
   const request = await readRequest(environment);
   if (parameters.repository !== request.target.repository) {
     throw new StepError(

@@ -16,7 +16,7 @@ afterAll(() => server.close());
 interface Reply {
   status?: number;
   headers?: Record<string, string>;
-  json?: unknown;
+  json?: object | string;
 }
 
 /** Answers the requests in order, and records them. */

@@ -89,7 +89,7 @@ export class Remote {
       pattern,
     ]);
     const branches: Branch[] = [];
-    for (const [, branch] of lines.matchAll(/\trefs\/heads\/(.+)/g)) {
+    for (const [, branch = ''] of lines.matchAll(/\trefs\/heads\/(.+)/g)) {
       await this.fetch(1, `refs/heads/${branch}`);
       const commit = await this.git.text(['rev-parse', 'FETCH_HEAD']);
       const description = await this.git.text(['cat-file', 'commit', commit]);

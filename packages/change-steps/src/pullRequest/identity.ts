@@ -47,7 +47,7 @@ export function parseKeys(text: string): string[] {
   const lists = [
     ...text.matchAll(/Agent-Workloads-Keys:((?: [0-9a-f]{12})+)/g),
   ];
-  return lists.at(-1)?.[1].trim().split(' ') ?? [];
+  return lists.at(-1)?.[1]?.trim().split(' ') ?? [];
 }
 
 /** Keeps the keys in `earlierText`, so that the workloads that wrote them still find their pull request. */

@@ -178,6 +178,13 @@ export class Gitea {
     return this.api('GET', `/repos/${USER}/${name}/pulls?state=all`);
   }
 
+  /** Throws unless the repository has exactly one. */
+  async getOnlyPullRequest(name: string): Promise<GiteaPullRequest> {
+    const pulls = await this.listPullRequests(name);
+    if (pulls[0] && pulls.length === 1) return pulls[0];
+    throw new Error(`${name} has ${pulls.length} pull requests.`);
+  }
+
   async stop(): Promise<void> {
     if (this.server.kill('SIGKILL')) await once(this.server, 'exit');
     await fs.rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
