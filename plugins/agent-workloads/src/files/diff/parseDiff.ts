@@ -25,7 +25,8 @@ const BINARY = /^(GIT binary patch|Binary files .* differ)$/;
 const GIT_NAMES = /^diff --git ("?)(?:a\/)?(.+) \1(?:b\/)?\2$/s;
 const KINDS = ['added', 'removed', 'context'] as const;
 
-const HEADERS: Array<[RegExp, (value: string) => Partial<DiffFile>]> = [
+type Header = [RegExp, (value: string) => Partial<DiffFile>];
+const HEADERS: Header[] = [
   [/^old mode (\d+)$/, oldMode => ({ oldMode })],
   [/^new mode (\d+)$/, newMode => ({ newMode })],
   [/^new file mode (\d+)$/, newMode => ({ newMode, status: 'added' })],
@@ -48,7 +49,9 @@ export function parseDiff(diff: string): DiffFile[] {
   let isGitHeader = false;
   for (let at = 0; at < lines.length; at++) {
     const [text = '', next = ''] = lines.slice(at, at + 2);
-    const header = isGitHeader && HEADERS.find(([form]) => form.test(text));
+    const header: Header | undefined = isGitHeader
+      ? HEADERS.find(([form]) => form.test(text))
+      : undefined;
     if (text.startsWith('diff --git ')) {
       const [, quote, name] = GIT_NAMES.exec(text) ?? [];
       const path = name ? unquote(`${quote}${name}`) : text.slice(11);

@@ -26,7 +26,7 @@ export function useDiffCheck(
     [],
   );
   const diffs = textsOf(artifacts ?? []).evidence.filter(isDiff);
-  const problems = diffs.flatMap(diff => {
+  const problems: string[] = diffs.flatMap(diff => {
     const state = states[artifactKey(diff)];
     return state && state !== 'shown'
       ? t(`gate.decide.diff.${state}`, { name: artifactTitle(diff) })
