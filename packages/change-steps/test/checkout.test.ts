@@ -50,6 +50,12 @@ describe('checkout', () => {
     ).rejects.toThrow(/doesn't allow/);
   });
 
+  it('names certificates that it cannot read', async () => {
+    await expect(
+      new Scenario({}).step('checkout', { CA_CERTIFICATES: 'junk' }),
+    ).rejects.toThrow(/Can't read ca.crt/);
+  });
+
   it.each([
     { downloadMib: 1, filesMib: 9 },
     { downloadMib: 9, filesMib: 1 },

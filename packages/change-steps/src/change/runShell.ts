@@ -24,12 +24,12 @@ export async function runShell(
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding('utf8').on('data', (text: string) => {
-      process.stdout.write(text);
-      output = (output + text).slice(-KEPT_CHARACTERS);
-    });
-  }
+  const record = (text: string) => {
+    process.stdout.write(text);
+    output = (output + text).slice(-KEPT_CHARACTERS);
+  };
+  child.stdout.setEncoding('utf8').on('data', record);
+  child.stderr.setEncoding('utf8').on('data', record);
   const killGroup = () => {
     try {
       if (child.pid) process.kill(-child.pid, 'SIGKILL');
