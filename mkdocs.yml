@@ -18,6 +18,7 @@ nav:
       - how-to/template-approval.md
       - how-to/portal-actions.md
   - Run agents:
+      - how-to/change-components.md
       - how-to/use-a-coding-agent.md
       - how-to/agent-recipes.md
       - how-to/write-a-pipeline.md
