@@ -41,7 +41,7 @@ function watchConcurrency() {
 }
 
 describe('create', () => {
-  it('runs 200 targets five at a time, and notifies everyone once', async () => {
+  it('runs 200 targets five at a time, not counting those at a gate', async () => {
     const getMost = watchConcurrency();
     const targets = listRefs(200);
     const { id } = await portal.create({ targets });
@@ -50,8 +50,12 @@ describe('create', () => {
       ...repeat('Running', 5),
     ]);
 
-    await portal.finish(targets, 'change');
-    expect(await portal.getStates(id)).toEqual(repeat('Waiting', 200));
+    await portal.finish(targets.slice(0, 20), 'change');
+    expect(await portal.getStates(id)).toEqual([
+      ...repeat('Waiting', 20),
+      ...repeat('Running', 5),
+      ...repeat('Queued', 175),
+    ]);
     expect(getMost()).toBe(5);
     expect(portal.notifications.send).toHaveBeenCalledTimes(1);
   });

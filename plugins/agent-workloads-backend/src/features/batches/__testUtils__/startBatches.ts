@@ -94,6 +94,11 @@ export async function startBatches(db: Knex) {
       ...aCluster().ports,
       ...{ clock, history, concurrency: 8, identity: 'test' },
       clusters: [{ store, resolver: new KubeGateResolver(store) }],
+      // Owners decide anyway, unless there is nothing to change.
+      policy: {
+        engine: 'test',
+        evaluate: async () => ({ verdict: 'allow', reasons: [] }),
+      },
       metrics: undefined,
       objections: undefined,
       artifactStores: { forNamespace: () => artifactStore },
@@ -140,15 +145,22 @@ export async function startBatches(db: Knex) {
     }
   }
 
-  /** Runs Argo and the controllers until nothing changes, and no query is open. */
+  let queries = 0;
+  db.on('query', () => {
+    queries += 1;
+  });
+  const countActivity = () => store.writes.length + queries;
+
+  /** Runs Argo and the controllers until they neither write nor query. */
   async function settle(): Promise<void> {
     for (let quiet = 0; quiet < 10; ) {
-      const before = store.writes.length;
-      advanceArgo();
+      // Waits for the queries that are already queued.
       await db('batches').count();
+      const before = countActivity();
+      advanceArgo();
       await clock.advance(5);
       const isIdle = manager.health().every(({ backlog }) => backlog === 0);
-      quiet = isIdle && store.writes.length === before ? quiet + 1 : 0;
+      quiet = isIdle && countActivity() === before ? quiet + 1 : 0;
     }
   }
 
