@@ -5,6 +5,7 @@ import {
   type DecisionRequest,
   type DecisionView,
   type WorkloadDetail,
+  type WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 export const refOf = (name: string) => ({
@@ -12,6 +13,10 @@ export const refOf = (name: string) => ({
   namespace: 'agent-workloads-demo',
   name,
 });
+
+/** A plain name means a workload in the example environment. */
+const toRef = (workload: string | WorkloadRef): WorkloadRef =>
+  typeof workload === 'string' ? refOf(workload) : workload;
 
 const PATIENCE_SECONDS = 180;
 
@@ -75,16 +80,19 @@ export class Person {
 
   /** Waits until a workload is as wanted. */
   async until(
-    name: string,
+    which: string | WorkloadRef,
     isSo: (workload: WorkloadDetail) => boolean,
     seconds = PATIENCE_SECONDS,
   ): Promise<WorkloadDetail> {
+    const ref = toRef(which);
     const giveUpAt = Date.now() + seconds * 1000;
     for (;;) {
-      const workload = await this.client.getWorkload(refOf(name));
+      const workload = await this.client.getWorkload(ref);
       if (isSo(workload)) return workload;
       if (Date.now() > giveUpAt)
-        throw new Error(`${name} does not go on: ${JSON.stringify(workload)}`);
+        throw new Error(
+          `${ref.name} does not go on: ${JSON.stringify(workload)}`,
+        );
       await sleep(500);
     }
   }
@@ -114,16 +122,16 @@ export class Person {
 
   /** Decides at the gate that waits, on the evidence that it shows. */
   async decide(
-    name: string,
+    which: string | WorkloadRef,
     decision: Omit<DecisionRequest, 'evidenceDigest'>,
   ): Promise<DecisionView> {
-    const { gateHistory } = await this.until(name, isWaiting);
+    const { name, gateHistory } = await this.until(which, isWaiting);
     const gate = gateHistory.find(({ state }) => state === 'Waiting');
     if (!gate) throw new Error(`${name} has no gate that waits.`);
     const { nodeId, evidenceDigest } = gate;
     const body = { ...decision, evidenceDigest };
     const once = { idempotencyKey: randomUUID() };
-    return this.client.decide(refOf(name), nodeId, body, once);
+    return this.client.decide(toRef(which), nodeId, body, once);
   }
 
   private fetch(
