@@ -50,8 +50,9 @@ ENABLED = false
 LEVEL = Error
 `;
 
-async function findFreePort(host: string): Promise<number> {
-  const server = createServer().listen(0, host);
+/** Throws if `wanted` is taken. Otherwise the tests would talk to somebody else's server. */
+async function findFreePort(host: string, wanted = 0): Promise<number> {
+  const server = createServer().listen(wanted, host);
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   await once(server.close(), 'close');
@@ -76,7 +77,7 @@ export class Gitea {
   ): Promise<Gitea> {
     const source = await findGitea();
     const host = options.host ?? '127.0.0.1';
-    const port = options.port ?? (await findFreePort(host));
+    const port = await findFreePort(host, options.port);
     const folder = await fs.mkdtemp(join(tmpdir(), 'gitea-'));
     const home = join(folder, 'server');
     const [program, config] = [join(home, 'gitea'), join(home, 'app.ini')];
