@@ -3399,6 +3399,142 @@ export const spec = {
           }
         }
       }
+    },
+    "/emergency-stops": {
+      "get": {
+        "operationId": "listEmergencyStops",
+        "description": "The stops that are in force and that concern the caller, and those released in the last 7 days.",
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/EmergencyStopList"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      },
+      "post": {
+        "operationId": "createEmergencyStop",
+        "description": "Stops everything, one environment or one pipeline. When it returns, nothing starts there any more. If that scope is already stopped, it returns that stop.",
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "$ref": "#/components/schemas/EmergencyStopRequest"
+              }
+            }
+          }
+        },
+        "responses": {
+          "201": {
+            "description": "The stop",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/EmergencyStop"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/emergency-stops/{id}/release": {
+      "parameters": [
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        }
+      ],
+      "post": {
+        "operationId": "releaseEmergencyStop",
+        "description": "Restarts nothing, and catches up on no schedule. Repeating it is safe.",
+        "responses": {
+          "200": {
+            "description": "The stop",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/EmergencyStop"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/emergency-stops/{id}/workloads": {
+      "parameters": [
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        }
+      ],
+      "get": {
+        "operationId": "listStoppedWorkloads",
+        "description": "The runs that the stop ended, and that the caller may read.",
+        "parameters": [
+          {
+            "name": "cursor",
+            "in": "query",
+            "allowReserved": true,
+            "schema": {
+              "type": "string",
+              "maxLength": 1024
+            }
+          },
+          {
+            "name": "limit",
+            "in": "query",
+            "allowReserved": true,
+            "schema": {
+              "type": "integer",
+              "minimum": 1,
+              "maximum": 100,
+              "default": 25
+            }
+          }
+        ],
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/WorkloadPage"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
     }
   },
   "components": {
@@ -4702,6 +4838,9 @@ export const spec = {
               "nextAttempt": {
                 "type": "integer",
                 "description": "The attempt that follows this one in a moment, because approvers sent the run back or somebody wants to run it again."
+              },
+              "usage": {
+                "$ref": "#/components/schemas/ModelUsage"
               },
               "workflowArtifacts": {
                 "type": "object",
@@ -7362,6 +7501,179 @@ export const spec = {
           "url": {
             "type": "string",
             "description": "The link that its last step reported, such as a pull request."
+          }
+        }
+      },
+      "EmergencyStopScope": {
+        "type": "object",
+        "additionalProperties": false,
+        "description": "Empty: everything. With `cluster` and `namespace`: one environment. With `pipeline` too: one of its pipelines.",
+        "properties": {
+          "cluster": {
+            "type": "string",
+            "maxLength": 63
+          },
+          "namespace": {
+            "type": "string",
+            "maxLength": 63
+          },
+          "pipeline": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      },
+      "EmergencyStopRequest": {
+        "type": "object",
+        "additionalProperties": false,
+        "required": [
+          "scope",
+          "reason"
+        ],
+        "properties": {
+          "scope": {
+            "$ref": "#/components/schemas/EmergencyStopScope"
+          },
+          "reason": {
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 500
+          }
+        }
+      },
+      "EmergencyStop": {
+        "type": "object",
+        "required": [
+          "id",
+          "scope",
+          "reason",
+          "by",
+          "at",
+          "state",
+          "notStopped",
+          "canRelease"
+        ],
+        "properties": {
+          "id": {
+            "type": "string"
+          },
+          "scope": {
+            "$ref": "#/components/schemas/EmergencyStopScope"
+          },
+          "reason": {
+            "type": "string"
+          },
+          "by": {
+            "type": "string"
+          },
+          "at": {
+            "type": "string",
+            "format": "date-time"
+          },
+          "state": {
+            "type": "string",
+            "description": "Draining: pods or runs in its scope have not ended yet, or that is unknown.",
+            "enum": [
+              "Draining",
+              "Stopped",
+              "Released"
+            ]
+          },
+          "remainingPods": {
+            "type": "integer",
+            "description": "Absent if unknown."
+          },
+          "notStopped": {
+            "type": "array",
+            "description": "What it could not stop, such as a scaffolder task or a cluster that did not answer.",
+            "items": {
+              "type": "object",
+              "required": [
+                "message"
+              ],
+              "properties": {
+                "message": {
+                  "type": "string"
+                },
+                "taskId": {
+                  "type": "string"
+                }
+              }
+            }
+          },
+          "releasedBy": {
+            "type": "string"
+          },
+          "releasedAt": {
+            "type": "string",
+            "format": "date-time"
+          },
+          "canRelease": {
+            "type": "boolean"
+          }
+        }
+      },
+      "EmergencyStopList": {
+        "type": "object",
+        "required": [
+          "items",
+          "problems",
+          "canStop"
+        ],
+        "properties": {
+          "items": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/EmergencyStop"
+            }
+          },
+          "problems": {
+            "type": "array",
+            "description": "Clusters whose stops can't be read. Nothing starts there.",
+            "items": {
+              "type": "string"
+            }
+          },
+          "canStop": {
+            "type": "boolean",
+            "description": "True if the caller may stop something."
+          }
+        }
+      },
+      "ModelUsage": {
+        "type": "object",
+        "description": "What the steps of an attempt reported about their model calls.",
+        "required": [
+          "calls",
+          "inputTokens",
+          "outputTokens",
+          "isLowerBound"
+        ],
+        "properties": {
+          "calls": {
+            "type": "integer"
+          },
+          "inputTokens": {
+            "type": "integer"
+          },
+          "outputTokens": {
+            "type": "integer"
+          },
+          "costUsd": {
+            "type": "number",
+            "description": "Absent if no call has a known price."
+          },
+          "isLowerBound": {
+            "type": "boolean",
+            "description": "True if the real figures may be higher: a step was killed, its file can't be read, or some calls have no price."
+          },
+          "limitReached": {
+            "type": "boolean",
+            "description": "True if a step stopped calling the model because of the run's budget."
+          },
+          "problem": {
+            "type": "string",
+            "description": "Why the figures are a lower bound."
           }
         }
       },

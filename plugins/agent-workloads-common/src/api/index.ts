@@ -36,6 +36,14 @@ export type BatchSummary = Schemas['BatchSummary'];
 export type BatchPage = Schemas['BatchPage'];
 /** The state of one entity in a batch. @public */
 export type BatchTarget = Schemas['BatchTarget'];
+/** A stop of everything, one environment or one pipeline. @public */
+export type EmergencyStop = Schemas['EmergencyStop'];
+/** What to stop, and why. @public */
+export type EmergencyStopRequest = Schemas['EmergencyStopRequest'];
+/** The emergency stops that concern the caller. @public */
+export type EmergencyStopList = Schemas['EmergencyStopList'];
+/** The tokens and cost of an attempt. @public */
+export type ModelUsage = Schemas['ModelUsage'];
 /** One page of the workload list. @public */
 export type WorkloadPage = Schemas['WorkloadPage'];
 /** Everything about one workload except the steps of its run. @public */

@@ -983,6 +983,62 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/emergency-stops": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description The stops that are in force and that concern the caller, and those released in the last 7 days. */
+        get: operations["listEmergencyStops"];
+        put?: never;
+        /** @description Stops everything, one environment or one pipeline. When it returns, nothing starts there any more. If that scope is already stopped, it returns that stop. */
+        post: operations["createEmergencyStop"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/emergency-stops/{id}/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Restarts nothing, and catches up on no schedule. Repeating it is safe. */
+        post: operations["releaseEmergencyStop"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/emergency-stops/{id}/workloads": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        /** @description The runs that the stop ended, and that the caller may read. */
+        get: operations["listStoppedWorkloads"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -1385,6 +1441,7 @@ export interface components {
             feedback?: string;
             /** @description The attempt that follows this one in a moment, because approvers sent the run back or somebody wants to run it again. */
             nextAttempt?: number;
+            usage?: components["schemas"]["ModelUsage"];
             workflowArtifacts: {
                 [key: string]: string;
             };
@@ -2205,6 +2262,61 @@ export interface components {
             canDecide?: boolean;
             /** @description The link that its last step reported, such as a pull request. */
             url?: string;
+        };
+        /** @description Empty: everything. With `cluster` and `namespace`: one environment. With `pipeline` too: one of its pipelines. */
+        EmergencyStopScope: {
+            cluster?: string;
+            namespace?: string;
+            pipeline?: string;
+        };
+        EmergencyStopRequest: {
+            scope: components["schemas"]["EmergencyStopScope"];
+            reason: string;
+        };
+        EmergencyStop: {
+            id: string;
+            scope: components["schemas"]["EmergencyStopScope"];
+            reason: string;
+            by: string;
+            /** Format: date-time */
+            at: string;
+            /**
+             * @description Draining: pods or runs in its scope have not ended yet, or that is unknown.
+             * @enum {string}
+             */
+            state: "Draining" | "Stopped" | "Released";
+            /** @description Absent if unknown. */
+            remainingPods?: number;
+            /** @description What it could not stop, such as a scaffolder task or a cluster that did not answer. */
+            notStopped: {
+                message: string;
+                taskId?: string;
+            }[];
+            releasedBy?: string;
+            /** Format: date-time */
+            releasedAt?: string;
+            canRelease: boolean;
+        };
+        EmergencyStopList: {
+            items: components["schemas"]["EmergencyStop"][];
+            /** @description Clusters whose stops can't be read. Nothing starts there. */
+            problems: string[];
+            /** @description True if the caller may stop something. */
+            canStop: boolean;
+        };
+        /** @description What the steps of an attempt reported about their model calls. */
+        ModelUsage: {
+            calls: number;
+            inputTokens: number;
+            outputTokens: number;
+            /** @description Absent if no call has a known price. */
+            costUsd?: number;
+            /** @description True if the real figures may be higher: a step was killed, its file can't be read, or some calls have no price. */
+            isLowerBound: boolean;
+            /** @description True if a step stopped calling the model because of the run's budget. */
+            limitReached?: boolean;
+            /** @description Why the figures are a lower bound. */
+            problem?: string;
         };
         /** @description When a schedule launches workloads. The fields are those of the resource AgentWorkloadSchedule. */
         ScheduleTiming: {
@@ -4036,6 +4148,101 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Batch"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listEmergencyStops: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmergencyStopList"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    createEmergencyStop: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmergencyStopRequest"];
+            };
+        };
+        responses: {
+            /** @description The stop */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmergencyStop"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    releaseEmergencyStop: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The stop */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmergencyStop"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listStoppedWorkloads: {
+        parameters: {
+            query?: {
+                cursor?: string;
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WorkloadPage"];
                 };
             };
             default: components["responses"]["Error"];
