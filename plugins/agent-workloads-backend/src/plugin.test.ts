@@ -148,6 +148,7 @@ describe('the plugin', () => {
       'agentworkload.manifest.apply',
       'agentworkload.pipeline.apply',
       'agentworkload.pipeline.govern',
+      'agentworkload.emergency-stop',
       'agentworkload.read',
       'agentworkload.rerun',
       'agentworkload.schedule',

@@ -108,6 +108,13 @@ export const agentWorkloadPipelineGovernPermission = createPermission({
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
+/** Start or release an emergency stop in a namespace. Stopping everything needs it without conditions. @public */
+export const agentWorkloadEmergencyStopPermission = createPermission({
+  name: 'agentworkload.emergency-stop',
+  attributes: { action: 'update' },
+  resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
+});
+
 /** Permissions about namespaces. @public */
 export const agentWorkloadNamespacePermissions = [
   agentWorkloadCreatePermission,
@@ -117,6 +124,7 @@ export const agentWorkloadNamespacePermissions = [
   agentWorkloadManifestApplyPermission,
   agentWorkloadPipelineApplyPermission,
   agentWorkloadPipelineGovernPermission,
+  agentWorkloadEmergencyStopPermission,
 ];
 
 /** Permissions about workloads. @public */

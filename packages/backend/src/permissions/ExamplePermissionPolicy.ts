@@ -18,6 +18,7 @@ import {
   agentWorkloadManifestApplyPermission,
   agentWorkloadPipelineApplyPermission,
   agentWorkloadPipelineGovernPermission,
+  agentWorkloadEmergencyStopPermission,
   agentWorkloadSchedulePermission,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
@@ -36,6 +37,7 @@ const RESTRICTED: ReadonlyMap<string, readonly string[]> = new Map([
   [agentWorkloadSchedulePermission.name, [...LAUNCHERS, ...PLATFORM]],
   [agentWorkloadPipelineApplyPermission.name, [...LAUNCHERS, ...PLATFORM]],
   [agentWorkloadPipelineGovernPermission.name, PLATFORM],
+  [agentWorkloadEmergencyStopPermission.name, PLATFORM],
   [agentWorkloadManifestApplyPermission.name, PLATFORM],
   [agentWorkloadEnvironmentDeletePermission.name, PLATFORM],
 ]);

@@ -11,6 +11,9 @@ import type {
   ClusterView,
   DecidedGate,
   DecisionRequest,
+  EmergencyStop,
+  EmergencyStopList,
+  EmergencyStopRequest,
   GateReport,
   DecisionView,
   GateDossier,
@@ -678,6 +681,38 @@ export class AgentWorkloadsClient {
   ): Promise<Batch> {
     const path = { id, action };
     return this.#json('post', '/batches/{id}/{action}', { path }, options);
+  }
+
+  /** The stops in force that concern the caller, and those released in the last 7 days. */
+  listEmergencyStops(options?: RequestOptions): Promise<EmergencyStopList> {
+    return this.#json('get', '/emergency-stops', {}, options);
+  }
+
+  /** When it resolves, nothing starts in the scope any more. */
+  createEmergencyStop(
+    body: EmergencyStopRequest,
+    options?: RequestOptions,
+  ): Promise<EmergencyStop> {
+    return this.#json('post', '/emergency-stops', { body }, options);
+  }
+
+  /** Restarts nothing. */
+  releaseEmergencyStop(
+    id: string,
+    options?: RequestOptions,
+  ): Promise<EmergencyStop> {
+    const route = '/emergency-stops/{id}/release';
+    return this.#json('post', route, { path: { id } }, options);
+  }
+
+  /** The runs that an emergency stop ended. */
+  listStoppedWorkloads(
+    id: string,
+    query: { cursor?: string; limit?: number },
+    options?: RequestOptions,
+  ): Promise<WorkloadPage> {
+    const route = '/emergency-stops/{id}/workloads';
+    return this.#json('get', route, { path: { id }, query }, options);
   }
 
   #openLog(
