@@ -36,6 +36,8 @@ export const ANNOTATIONS = {
   approvalFloor: `${GROUP}/approval-floor`,
   /** On a WorkflowTemplate, JSON: approval terms for launches in the portal that don't set their own. */
   approvalDefaults: `${GROUP}/approval-defaults`,
+  /** On a WorkflowTemplate, JSON: limits for model usage, with the optional keys `runUsd`, `runTokens` and `monthUsd`. */
+  budget: `${GROUP}/budget`,
   /** On a WorkflowTemplate: how long people have at each gate, in seconds, if a launch in the portal names no other time. */
   gateSeconds: `${GROUP}/gate-seconds`,
   /** On a WorkflowTemplate: `programs` if people don't start it themselves, so the launch page leaves it out. */

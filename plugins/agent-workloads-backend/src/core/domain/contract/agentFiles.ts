@@ -35,6 +35,15 @@ const requestSchema = z
       })
       .optional()
       .describe('The catalog entity that the pipeline works on.'),
+    budget: z
+      .strictObject({
+        usd: z.number().positive().optional(),
+        tokens: z.int().positive().optional(),
+      })
+      .optional()
+      .describe(
+        'The limit for model calls, over all steps and retries of this attempt. Input and output tokens both count.',
+      ),
   })
   .describe('What the workload asks for. The portal writes it.');
 

@@ -9,6 +9,7 @@ import {
   buildActionResultsField,
   type ActionRecord,
 } from '../actions/actionRecords';
+import type { Budget } from '../pipeline/budget';
 import type { ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
 import { truncate } from '../text';
 import type { StepReport } from '../workload/findResultProblems';
@@ -88,10 +89,12 @@ export function buildRequestFile(options: {
   series: string;
   feedback?: string;
   target?: AgentRequest['target'];
+  budget?: Budget;
 }): RunFile[] {
   const { workflowName, workload, pipeline, attempt, feedback } = options;
   if (!options.mounted.has(REQUEST_MOUNT)) return [];
   const { spec, metadata } = workload;
+  const { runUsd: usd, runTokens: tokens } = options.budget ?? {};
   const filled = new Set<string>(BUILT_IN_USER_PARAMETERS);
   const declared = (pipeline.arguments?.parameters ?? []).flatMap(
     ({ name, value, default: preset }) => {
@@ -112,6 +115,7 @@ export function buildRequestFile(options: {
     ...(spec.targetUrls && { targetUrls: spec.targetUrls }),
     ...(feedback && { feedback }),
     ...(options.target && { target: options.target }),
+    ...((usd ?? tokens) && { budget: { usd, tokens } }),
   };
   return [
     {

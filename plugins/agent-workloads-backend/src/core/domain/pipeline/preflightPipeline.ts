@@ -4,6 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../run/argo';
 import { readPipelineApproval } from '../gate/floor';
+import { readBudget } from './budget';
 import type { PipelineProblem, Problem } from './problem';
 import { walkPipeline, type TemplateLookup } from './walkPipeline';
 import { truncate } from '../text';
@@ -49,7 +50,7 @@ const UNREADABLE_ANNOTATION_PROBLEMS = {
   },
 };
 
-/** Checks a pipeline's label and its approval annotations. */
+/** Checks a pipeline's label, approval annotations and budget. */
 export function checkPipelineMetadata(
   template: WorkflowTemplate,
 ): PipelineProblem[] {
@@ -66,6 +67,14 @@ export function checkPipelineMetadata(
     problems.push({
       ...UNREADABLE_ANNOTATION_PROBLEMS[what],
       message: `The approval ${what} of ${name} can't be used: ${message}. The owner of the pipeline must correct the annotation`,
+    });
+  const { problem } = readBudget(template);
+  if (problem)
+    problems.push({
+      code: 'BudgetUnreadable',
+      rule: 'budget',
+      path: `metadata.annotations["${ANNOTATIONS.budget}"]`,
+      message: `The budget of ${name} can't be used: ${problem}. The owner of the pipeline must correct the annotation`,
     });
   return problems;
 }

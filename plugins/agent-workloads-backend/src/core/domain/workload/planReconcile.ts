@@ -8,6 +8,7 @@ import {
   buildRequestFile,
   type RunFile,
 } from '../contract/runFiles';
+import { readBudget } from '../pipeline/budget';
 import { getWorkflowName } from '../run/attempts';
 import type { Workflow } from '../run/argo';
 import { buildWorkflow } from '../run/buildWorkflow';
@@ -176,6 +177,7 @@ function planStart(observed: ObservedWorkload): Effect[] {
         workload: effectiveWorkload,
         series: observed.seals.getSeriesId(workload),
         pipeline: template.spec,
+        budget: readBudget(template).budget,
         mounted,
       }),
     },

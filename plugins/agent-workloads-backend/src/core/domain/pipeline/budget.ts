@@ -1,0 +1,36 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { z } from 'zod';
+
+const USD = 'must be a number of US dollars above 0';
+const TOKENS = 'must be an integer above 0';
+const usd = z.number(USD).positive(USD).optional();
+/** Strict, because a misspelt key would set no limit. */
+const budgetSchema = z.strictObject(
+  {
+    runUsd: usd,
+    runTokens: z.int(TOKENS).positive(TOKENS).optional(),
+    monthUsd: usd,
+  },
+  'must be a JSON object with only the keys runUsd, runTokens and monthUsd',
+);
+
+export type Budget = z.infer<typeof budgetSchema>;
+
+/** Reads a pipeline's limits. A `problem` blocks every launch. */
+export function readBudget(pipeline?: {
+  metadata: { annotations?: Record<string, string> };
+}): { budget: Budget; problem?: string } {
+  let value: unknown;
+  try {
+    value = JSON.parse(
+      pipeline?.metadata.annotations?.[ANNOTATIONS.budget] ?? '{}',
+    );
+  } catch {
+    return { budget: {}, problem: 'it is not JSON' };
+  }
+  const { data = {}, error } = budgetSchema.safeParse(value);
+  const problem = error?.issues
+    .map(({ path, message }) => `${path.join('.') || 'it'} ${message}`)
+    .join('; ');
+  return { budget: data, problem };
+}
