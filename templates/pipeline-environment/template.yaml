@@ -395,14 +395,14 @@ spec:
                       pattern: '^(https?://\S+)?$'
                       errorMessage: *urlProblem
                     gitReadSecret:
-                      title: Read-only Git token
+                      title: Source of the read-only Git token
                       description: *secretHelp
                       type: string
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
                     gitWriteSecret:
-                      title: Git token for pull requests
+                      title: Source of the Git token for pull requests
                       description: *secretHelp
                       type: string
                       default: existing
@@ -427,6 +427,7 @@ spec:
                     codingAgentCommand:
                       title: Coding agent command
                       description: A shell command that gets the variables PROMPT and PROMPT_FILE. Without it, every launch needs a command.
+                      ui:widget: textarea
                       type: string
                       maxLength: 2000
                     litellm:

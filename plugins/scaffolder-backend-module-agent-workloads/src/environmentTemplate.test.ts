@@ -145,7 +145,8 @@ const CHANGE: JsonObject = {
 const CHANGE_WITH_AGENT: JsonObject = {
   ...CHANGE,
   codingAgentImage: 'registry.example/coder:1',
-  codingAgentCommand: 'coder --template "{{x}}" "$(cat $PROMPT_FILE)"',
+  codingAgentCommand:
+    'set -e\ncoder --template "{{x}}" "$(cat $PROMPT_FILE)"\n',
   litellm: 'bring',
   litellmUrl: 'https://models.example',
   modelName: 'coder',

@@ -22,6 +22,9 @@ export const IMAGE =
 export const splitUrls = (urls: string): string[] =>
   urls.split(/[\s,]+/).filter(Boolean);
 
+/** Commands can have several lines, because the skeleton writes them as JSON strings. */
+const SCRIPT = /^([^\p{Cc}\p{Zl}\p{Zp}]|[\n\t])*$/u;
+
 const repositoryUrl = url(['https:', 'http:', 'file:']);
 
 /** A change environment has no database and no browser, whatever the platform shares. */
@@ -43,13 +46,14 @@ export const CHANGE_FIELDS = {
   ).transform(value => splitUrls(value).join(',')),
   changeImage: text(IMAGE),
   codingAgentImage: text(IMAGE, ''),
-  codingAgentCommand: text(/^/, ''),
+  codingAgentCommand: checkedText(() => undefined, '', SCRIPT),
   defaultCommand: checkedText(
     value =>
       value.includes('{{')
         ? 'must not contain {{, which Argo reads as a template'
         : undefined,
     '',
+    SCRIPT,
   ),
   pipelineDescription: text(
     /^/,

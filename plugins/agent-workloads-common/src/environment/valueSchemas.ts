@@ -26,6 +26,7 @@ function asText(given: unknown) {
 export function checkedText(
   problemOf: (value: string) => string | undefined,
   preset?: string,
+  characters = PLAIN,
 ) {
   const schema = z
     .string({
@@ -33,7 +34,7 @@ export function checkedText(
     })
     .max(MAX_TEXT, { error: NO_TEXT, abort: true })
     .superRefine((value, context) => {
-      const problem = formProblem(value, PLAIN) ?? problemOf(value);
+      const problem = formProblem(value, characters) ?? problemOf(value);
       if (problem) context.addIssue(problem);
     });
   return z.preprocess(
