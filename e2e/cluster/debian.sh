@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Fetches sets of Debian packages with everything they depend on and unpacks them below CLUSTER_DIR/debian: nothing is
 # installed on the machine, no service starts. apt works on state of its own, from the sources that the machine names.
-# usage: debian.sh [tools|postgres|python|rclone ...]
+# usage: debian.sh [tools|postgres|python|git|rclone ...]
 set -euo pipefail
 HERE=$(cd "$(dirname "$0")" && pwd)
 . "$HERE/env.sh"
@@ -11,6 +11,7 @@ packages_of() {
   tools) echo containerd runc containernetworking-plugins nftables busybox-static jq shellcheck ;;
   postgres) echo postgresql-15 pgbouncer ;;
   python) echo python3 python3-pip libstdc++6 ;;
+  git) echo git libstdc++6 ;; # only for the image change-steps
   rclone) echo rclone ;; # only for the test that moves files out of MinIO
   *) echo "unknown set $1" >&2 && return 2 ;;
   esac

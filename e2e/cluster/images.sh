@@ -88,6 +88,7 @@ inputs_of() {
   busybox) echo "$TOOLS/path/busybox" ;;
   node) echo "$NODE" ;;
   agent-steps) echo "$NODE" "$ROOT"/packages/agent-steps/{dist,Dockerfile} ;;
+  change-steps) echo "$NODE" "$ROOT"/packages/change-steps/dist "$CLUSTER_DIR/debian/git/.packages" "$TOOLS/path/busybox" ;;
   portal) echo "$NODE" && git -C "$ROOT" ls-files --cached --others --exclude-standard yarn.lock packages/app packages/backend plugins | sed "s|^|$ROOT/|" ;;
   shop) echo "$NODE" "$ROOT/examples/shop" "$HERE"/services/*.js ;;
   postgres) echo "$CLUSTER_DIR/debian/postgres/.packages" "$TOOLS/path/busybox" "$HERE/conf/postgres-entrypoint.sh" ;;
@@ -122,6 +123,15 @@ make() {
     pack docker.io/agent-workloads/node:24 "$folder" '{"Entrypoint":["node"],"User":"65532:65532"}'
     ;;
   agent-steps) on_node "$ROOT/packages/agent-steps" "$folder" ;;
+  change-steps) # what its Dockerfile installs with apt comes from unpacked packages, and the shell is busybox
+    base "$folder"
+    unpacked git "$folder" usr/bin/git usr/lib/git-core usr/share/git-core
+    with_node "$folder"
+    install -m 755 "$(readlink -f "$TOOLS/path/busybox")" "$folder/bin/busybox"
+    "$TOOLS/path/busybox" --list | grep -vx busybox | xargs -I{} ln -s busybox "$folder/bin/{}"
+    cp -r "$ROOT/packages/change-steps/dist" "$folder/app"
+    pack docker.io/agent-workloads/change-steps:dev "$folder" '{"Entrypoint":["node","/app/main.js"],"User":"65532:65532"}'
+    ;;
   portal)
     "${AGENT_WORKLOADS_NODE:-node}" "$ROOT/scripts/images.js" --prepare
     on_node "$ROOT/packages/backend" "$folder"

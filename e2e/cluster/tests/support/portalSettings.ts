@@ -26,6 +26,8 @@ export interface PortalChanges {
   };
   /** The address pattern for object stores that were installed with environments. */
   environmentEndpoint?: string;
+  /** A file with entities. With it, the catalog has only these, the sample users and the templates. */
+  entities?: string;
   /** A file that the process loads first. */
   preload?: string;
 }
@@ -100,7 +102,29 @@ async function writeConfig(
   const { ttlSecondsAfterCompletion, provisioning, environmentEndpoint } =
     changes;
   const file = join(portalFolder(), `app-config.${port}.yaml`);
+  const files = [
+    join(ROOT, 'examples/org/org.yaml'),
+    join(ROOT, 'templates/*/template.yaml'),
+    changes.entities,
+  ];
   const config = {
+    ...(changes.entities && {
+      catalog: {
+        rules: [
+          {
+            allow: [
+              'User',
+              'Group',
+              'Template',
+              'Component',
+              'Resource',
+              'Location',
+            ],
+          },
+        ],
+        locations: files.map(target => ({ type: 'file', target })),
+      },
+    }),
     agentWorkloads: {
       ...(provisioning
         ? await withProvisioner(admin, provisioning)

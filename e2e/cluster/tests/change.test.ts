@@ -1,0 +1,226 @@
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer, request } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { stringify } from 'yaml';
+import { Gitea } from '../../../packages/change-steps/test/support/Gitea';
+import { credentialsOf } from './support/faults/FaultEnvironment';
+import { KubeApi } from './support/KubeApi';
+import { ROOT } from './support/portalAccount';
+import { PortalApi, USERS } from './support/portalApi';
+import { PortalProcess } from './support/portalProcess';
+import { CLUSTER, portalFolder } from './support/portalSettings';
+import { catalogEntity, runTemplate } from './support/scaffold';
+import { teamValues } from './support/teamValues';
+import { until } from './support/until';
+import {
+  type Live,
+  nodesOf,
+  removeWorkloads,
+  untilPhase,
+} from './support/workloads';
+
+const PORT = 25_171;
+const TIMEOUT_MS = 600_000;
+/** Pods reach this machine at the address of their node. */
+const HOST = process.env.NODE_IP ?? '10.245.0.1';
+const namespace = `scaffolded-changes-${Date.now().toString(36)}`;
+const at = { namespace, name: 'upgrade' };
+const run = `/workloads/${CLUSTER}/${namespace}/${at.name}`;
+const PODS = `/api/v1/namespaces/${namespace}/pods`;
+
+/** Copies what the step can see of its own pod into the diff, where the test looks for credentials. */
+const COMMAND = `
+  echo 24 > .nvmrc && mv old.txt neü.txt && echo '{{workflow.name}}' > braces.txt
+  { env; tr '\\0' '\\n' < /proc/$PPID/environ; } > seen-variables.txt
+  cut -d' ' -f2 /proc/mounts > seen-mounts.txt
+  find /agent /work /tmp -type f ! -name 'seen-*' ! -path '*/objects/*' ! -name '*.pack' ! -name '*.sample' ! -name index -exec cat {} + | tr -cd '\\n -~' > seen-files.txt`;
+
+const admin = KubeApi.asAdmin();
+let gitea: Gitea;
+let portal: PortalProcess;
+let repository: { url: string; clone: string };
+let store: Record<string, string>;
+let isPullRequestOpen = false;
+
+/** Gitea's API, except that the answer to the first new pull request never arrives. */
+const slowApi = createServer((incoming, outgoing) => {
+  const { method, headers, url = '' } = incoming;
+  const forwarded = request(gitea.url + url, { method, headers }, answer => {
+    if (method === 'POST' && url.endsWith('/pulls') && !isPullRequestOpen) {
+      isPullRequestOpen = true;
+      answer.resume();
+    } else {
+      answer.pipe(outgoing.writeHead(answer.statusCode ?? 502, answer.headers));
+    }
+  });
+  incoming.pipe(forwarded);
+});
+
+const script = (name: string, argument: string) =>
+  promisify(execFile)('bash', [join(ROOT, 'e2e/cluster', name), argument]);
+
+function writeEntity(url: string): string {
+  const file = join(portalFolder(), 'components.yaml');
+  const location = `url:${url}/src/branch/trunk/`;
+  const entity = {
+    apiVersion: 'backstage.io/v1alpha1',
+    kind: 'Component',
+    metadata: {
+      name: 'shop',
+      annotations: { 'backstage.io/source-location': location },
+    },
+    spec: { type: 'service', lifecycle: 'production', owner: 'platform' },
+  };
+  writeFileSync(file, stringify(entity));
+  return file;
+}
+
+beforeAll(async () => {
+  await script('debian.sh', 'git');
+  await script('images.sh', 'change-steps');
+  gitea = await Gitea.start({ host: HOST });
+  await once(slowApi.listen(0, HOST), 'listening');
+  const files = { '.nvmrc': '20\n', 'old.txt': 'Only its name changes.\n' };
+  repository = await gitea.createRepository('shop', files, 'trunk');
+  store = await credentialsOf(admin, 's3');
+  const { agentImage, s3Endpoint, serviceNamespaces } = teamValues();
+  const { username } = gitea;
+  portal = await PortalProcess.start(admin, PORT, {
+    entities: writeEntity(repository.url),
+    provisioning: {
+      namespaces: [namespace],
+      secrets: {
+        store,
+        read: { username, token: gitea.readToken },
+        write: { username, token: gitea.writeToken },
+      },
+      sharedServices: [
+        {
+          cluster: CLUSTER,
+          values: {
+            ...{ agentImage, s3Endpoint, serviceNamespaces },
+            changeImage: 'agent-workloads/change-steps:dev',
+            secrets: { s3: 'config:store' },
+          },
+        },
+      ],
+    },
+  });
+}, TIMEOUT_MS);
+
+afterAll(async () => {
+  if (portal?.alive) await removeWorkloads(admin, [at]);
+  await portal?.stop();
+  await admin.delete(`/api/v1/namespaces/${namespace}`);
+  slowApi.close().closeAllConnections();
+  await gitea?.stop();
+}, 120_000);
+
+it(
+  'opens one pull request with the approved diff, although its pod is killed, and the command sees no credential',
+  async () => {
+    const { port } = slowApi.address() as AddressInfo;
+    const task = await runTemplate(
+      portal.url,
+      USERS.petra,
+      'pipeline-environment',
+      {
+        ...{ title: 'Changes', owner: 'group:default/platform' },
+        ...{ cluster: CLUSTER, namespace, delivery: 'apply' },
+        ...{ pipeline: 'change-component', s3: 'shared', litellm: 'none' },
+        gitProvider: 'gitea',
+        gitApiUrl: `http://${HOST}:${port}/api/v1`,
+        allowedRepositories: `${gitea.url}/${gitea.username}`,
+        gitReadSecret: 'config:read',
+        gitWriteSecret: 'config:write',
+        serviceCidrs: [`${HOST}/32`],
+      },
+    );
+    expect(task.status, task.log.join('\n')).toBe('completed');
+
+    const rita = await PortalApi.signIn(portal.url, USERS.rita);
+    await until(
+      'the backend knows the pipeline and the component',
+      async () => {
+        const { items } = (await rita.get('/pipelines')).body;
+        return (
+          items.length > 0 &&
+          catalogEntity(portal.url, USERS.rita, 'component/default/shop')
+        );
+      },
+    );
+    const launched = await rita.post('/workloads', {
+      ...{ cluster: CLUSTER, ...at, objective: 'Upgrade to {{Node.js}} 24' },
+      pipeline: { name: 'change-component' },
+      parameters: {
+        component: 'component:default/shop',
+        command: COMMAND,
+        check: 'grep 24 .nvmrc',
+      },
+    });
+    expect(launched.status, JSON.stringify(launched.body)).toBe(201);
+    const [gate] = (await untilPhase(admin, at, 'Suspended', TIMEOUT_MS)).status
+      .gates;
+
+    // Adam is the default approver, but Petra's group owns the component.
+    const adam = await PortalApi.signIn(portal.url, USERS.adam);
+    expect((await adam.decide(at, 'approve', 'Yes')).status).toBe(403);
+    const petra = await PortalApi.signIn(portal.url, USERS.petra);
+    const proposal = await petra.get(
+      `${run}/attempts/1/proposals/${gate.proposalDigest}`,
+    );
+    const { baseCommit, patchSha256 } = proposal.body.actions[0].parameters;
+    const { nodeId } = (
+      await petra.get(`${run}/attempts/1/artifacts`)
+    ).body.items.find(({ file }: Live) => file === 'change.diff');
+    const { bytes: diff } = await petra.download(
+      `${run}/attempts/1/nodes/${nodeId}/artifacts/evidence?file=change.diff`,
+    );
+    expect(createHash('sha256').update(diff).digest('hex')).toBe(patchSha256);
+    const seen = diff.toString();
+    expect(seen).toContain('+{{workflow.name}}');
+    expect(seen).toContain('+AGENT_DIR=/agent');
+    expect(seen).toMatch(/^\+\/agent\/in$/m);
+    expect(seen).toContain('"entityRef"');
+    expect(seen).not.toMatch(/^\+\/\S*(secret|serviceaccount)/m);
+    for (const token of [gitea.readToken, gitea.writeToken]) {
+      expect(seen).not.toContain(token);
+      expect(seen).not.toContain(btoa(`${gitea.username}:${token}`));
+    }
+    expect(seen).not.toContain(store.secretkey);
+    expect((await petra.decide(at, 'approve', 'Yes')).status).toBe(201);
+
+    await until('Gitea has it', async () => isPullRequestOpen, TIMEOUT_MS);
+    const [pod] = (
+      await admin.get(
+        `${PODS}?labelSelector=agent-workloads.io/step=pull-request`,
+      )
+    ).body.items;
+    await admin.delete(`${PODS}/${pod.metadata.name}?gracePeriodSeconds=0`);
+    await untilPhase(admin, at, 'Completed', TIMEOUT_MS);
+    expect(
+      (await nodesOf(admin, at)).map(({ displayName }) => displayName),
+    ).toContain('pull-request(1)');
+
+    const pullRequests = await gitea.listPullRequests('shop');
+    expect(pullRequests).toMatchObject([
+      { title: 'Upgrade to {{Node.js}} 24', base: { ref: 'trunk' } },
+    ]);
+    const git = (...args: string[]) => gitea.git(repository.clone, ...args);
+    const patch = join(repository.clone, '.git/approved.diff');
+    writeFileSync(patch, diff);
+    await git('apply', '--cached', patch);
+    await git('fetch', 'origin', pullRequests[0].head.ref);
+    expect(await git('rev-parse', 'FETCH_HEAD^')).toBe(baseCommit);
+    expect(await git('rev-parse', 'FETCH_HEAD^{tree}')).toBe(
+      await git('write-tree'),
+    );
+  },
+  TIMEOUT_MS,
+);
