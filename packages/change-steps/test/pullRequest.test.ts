@@ -139,12 +139,35 @@ describe('the pull request step', () => {
     expect(await pulls()).toMatchObject([{ title: 'New title' }]);
     expect(await inspect(head.ref)).toEqual([second.tree, baseCommit]);
 
-    const samePrompt = { jobId: 'w-3', series: 'series-3' };
+    const parameters = { command: 'a corrected command' };
+    const samePrompt = { jobId: 'w-3', series: 'series-3', parameters };
     const third = await change('echo four > a.txt');
     expect(await run({ ...third, request: samePrompt })).toMatchObject({
       ok: true,
       url,
     });
+  });
+
+  it('keeps the title and description that a person has edited', async () => {
+    const { run, api, onlyPull } = await createRepository('edited');
+    await run();
+    const { number, body } = await onlyPull();
+    const edit = {
+      title: 'SHOP-12 Upgrade',
+      body: `Merge on Monday.\n${body}`,
+    };
+    await api('PATCH', `/pulls/${number}`, edit);
+
+    for (const request of [SECOND_WORKLOAD, RUN_AGAIN]) {
+      expect(await run({ request })).toMatchObject({
+        message: expect.stringContaining('their text was kept'),
+      });
+    }
+    const pull = await onlyPull();
+    expect(pull.title).toBe(edit.title);
+    expect(pull.body.match(/Merge on Monday|Approved in|-Keys/g)).toHaveLength(
+      3,
+    );
   });
 
   it('opens one pull request for each component of a repository, wherever the step is killed', async () => {
@@ -321,6 +344,9 @@ describe('the pull request step', () => {
     await expectFailure(/wrong or expired/, {
       env: { GIT_TOKEN: 'e'.repeat(40) },
     });
+    await git('push', 'origin', 'trunk:agent-workloads');
+    await expectFailure(/has a branch named agent-workloads/);
+    await git('push', 'origin', ':agent-workloads');
     await expectFailure(/lacks permission/, {
       env: { GIT_TOKEN: gitea.readToken },
     });

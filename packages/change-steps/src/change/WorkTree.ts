@@ -64,6 +64,7 @@ export class WorkTree {
       '--add',
       [...after.keys()].filter(path => after.get(path) !== before.get(path)),
     );
+    await logIgnoredFiles(git, root);
     return (await diffIndex(git, source.baseCommit)).patch;
   }
 }
@@ -83,6 +84,16 @@ async function takeFingerprints(
   const entries = splitPaths(await git.run(['ls-files', '-sz'], { env }));
   await rm(info, { recursive: true });
   return new Map(entries.map(one => [one.slice(one.indexOf('\t') + 1), one]));
+}
+
+/** `git add --force` has no effect, because the agent's index is never read. */
+async function logIgnoredFiles(git: Git, root: string): Promise<void> {
+  const ignored = await git.run(
+    ['ls-files', '-oiz', '--directory', '--exclude-standard'],
+    { env: { GIT_WORK_TREE: root } },
+  );
+  const paths = formatPaths(splitPaths(ignored));
+  if (paths) console.log(`Left out because .gitignore matches them: ${paths}`);
 }
 
 /** Git would drop the files in these folders silently, or run itself there with the agent's config. */

@@ -126,6 +126,11 @@ export class Remote {
     } catch (error) {
       if (!(error instanceof GitError)) throw error;
       const output = `Git reported: ${error.stderr.trim().slice(0, 600)}`;
+      if (/'refs\/heads\/agent-workloads' exists/.test(error.stderr)) {
+        throw new StepError(
+          `Can't push ${branch}, because the repository has a branch named agent-workloads. Rename that branch, then run the workload again.`,
+        );
+      }
       if (
         /stale info|cannot lock ref|failed to update ref|already exists/.test(
           error.stderr,

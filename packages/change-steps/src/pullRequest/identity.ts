@@ -16,14 +16,7 @@ export const hash = (...parts: unknown[]): string =>
   createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12);
 
 export function identifyChange(
-  {
-    target,
-    series,
-    jobId,
-    attempt,
-    objective,
-    parameters,
-  }: Request & { series: string },
+  { target, series, jobId, attempt, objective }: Request & { series: string },
   { baseBranch, patchSha256 }: { baseBranch: string; patchSha256: string },
 ): Identity {
   const component = hash(target.entityRef, baseBranch);
@@ -36,7 +29,7 @@ export function identifyChange(
       run: hash(component, 'run', series, jobId, attempt, patchSha256),
       workload: hash(component, 'workload', series, jobId),
       series: hash(component, 'series', series),
-      prompt: hash(component, 'prompt', objective, parameters.command ?? ''),
+      prompt: hash(component, 'prompt', objective),
       patch: hash(component, 'patch', patchSha256),
     },
   };

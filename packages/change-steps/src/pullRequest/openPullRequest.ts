@@ -8,9 +8,10 @@ import {
   type ApprovedChange,
   readApprovedChange,
 } from './ApprovedChange';
+import { buildText } from './description';
 import { Forge } from './Forge';
 import { Conflict } from './ForgeApi';
-import { findEarlier, formatKeys, parseKeys } from './identity';
+import { findEarlier, parseKeys } from './identity';
 import type { PullRequest } from './providers';
 import { Remote } from './Remote';
 
@@ -20,16 +21,6 @@ interface Outcome {
   message: string;
   url?: string;
 }
-
-/** The approval comes first, where an unclosed comment or code block in the description can't hide it. */
-const formatDescription = (
-  change: ApprovedChange,
-  earlier?: PullRequest,
-): string =>
-  `${change.approval}\n\n${change.description}\n\n<!-- ${formatKeys(
-    change,
-    earlier?.description,
-  )} -->`;
 
 async function pushBranch(
   change: ApprovedChange,
@@ -47,7 +38,7 @@ async function publish(
   remote: Remote,
   forge: Forge,
 ): Promise<Outcome> {
-  const { keys, title, baseBranch } = change;
+  const { keys, baseBranch } = change;
   const pulls = await forge.list();
   const withKey = (key: string) =>
     pulls.filter(pull => parseKeys(pull.description).includes(key));
@@ -81,14 +72,19 @@ async function publish(
     branch,
     branches.find(one => one.branch === branch),
   );
-  const description = formatDescription(change, open);
+  const { title, description, isKept } = buildText(change, open);
   if (!open)
     return report(
       await forge.open(branch, baseBranch, title, description),
       'was opened',
     );
   await forge.update(open, title, description);
-  return report(open, 'was updated');
+  return report(
+    open,
+    isKept
+      ? 'was updated. Somebody had edited its title or description, so their text was kept'
+      : 'was updated',
+  );
 }
 
 async function carryOut(

@@ -5,6 +5,7 @@ export interface PullRequest {
   url: string;
   state: 'open' | 'closed' | 'merged';
   branch: string;
+  title: string;
   description: string;
   fromFork: boolean;
 }
@@ -47,6 +48,7 @@ const github: Provider = {
       html_url: z.string(),
       state: z.enum(['open', 'closed']),
       merged_at: z.string().nullish(),
+      title: z.string(),
       body: z.string().nullish(),
       head: side,
       base: side,
@@ -56,6 +58,7 @@ const github: Provider = {
       url: pull.html_url,
       state: pull.merged_at ? 'merged' : pull.state,
       branch: pull.head.ref,
+      title: pull.title,
       description: pull.body ?? '',
       fromFork: pull.head.repo?.id !== pull.base.repo?.id,
     })),
@@ -91,6 +94,7 @@ const gitlab: Provider = {
       iid: z.number(),
       web_url: z.string(),
       state: z.enum(['opened', 'locked', 'closed', 'merged']),
+      title: z.string(),
       description: z.string().nullish(),
       source_branch: z.string(),
       source_project_id: z.number().nullish(),
@@ -101,6 +105,7 @@ const gitlab: Provider = {
       url: request.web_url,
       state: state === 'closed' || state === 'merged' ? state : 'open',
       branch: request.source_branch,
+      title: request.title,
       description: request.description ?? '',
       fromFork: request.source_project_id !== request.target_project_id,
     })),
