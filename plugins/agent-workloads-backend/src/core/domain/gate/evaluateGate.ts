@@ -352,8 +352,9 @@ function listUnmetRequirements(
     ...(count > 0
       ? [`${count} ${count === 1 ? 'approval' : 'approvals'}${who}`]
       : []),
-    ...listMissingGroups(terms, approvals).map(
-      group => `an approval from ${group}`,
-    ),
+    ...listMissingGroups(terms, approvals)
+      // The count already names a group that is the only approver.
+      .filter(group => count <= 0 || pending.join() !== group)
+      .map(group => `an approval from ${group}`),
   ];
 }
