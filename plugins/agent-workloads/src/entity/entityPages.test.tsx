@@ -2,6 +2,7 @@ import type { Entity } from '@backstage/catalog-model';
 import { EntityProvider } from '@backstage/plugin-catalog-react';
 import { screen, waitFor, within } from '@testing-library/react';
 import type { ReactNode } from 'react';
+import type { LaunchPreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   aPipeline,
   aWorkload,
@@ -218,6 +219,31 @@ describe('the card on an entity page', () => {
     await screen.findByRole('link', { name: 'archived' });
     expect(screen.getByRole('link', { name: 'live' })).toBeVisible();
     expect(screen.getAllByRole('listitem')).toHaveLength(2);
+  });
+
+  it('prefers a pipeline that accepts the component', async () => {
+    const preview = jest
+      .spyOn(RecordedPortal.prototype, 'previewLaunch')
+      .mockImplementation(async ({ pipeline }) => ({
+        ...{
+          name: 'new',
+          manifest: '',
+          terms: {} as LaunchPreview['terms'],
+          warnings: [],
+        },
+        problems: pipeline.name === 'other' ? [{ message: 'Not allowed' }] : [],
+      }));
+    await renderPages('', {
+      pipelines: ['other', 'fitting'].map(name =>
+        aPipeline({ name, targetParameter: 'component' }),
+      ),
+      pages: on(COMPONENT, <EntityRunsCard />),
+    });
+    const link = await screen.findByRole('link', {
+      name: 'Change with an agent',
+    });
+    preview.mockRestore();
+    expect(link).toHaveAttribute('href', expect.stringContaining('fitting'));
   });
 
   it('offers no change without a pipeline that has a target', async () => {

@@ -1,25 +1,76 @@
 import type { Entity } from '@backstage/catalog-model';
-import { usePipelines } from '../launch/usePipelines';
-import { useEnvironments } from '../shared/hooks/useEnvironments';
+import type {
+  AgentWorkloadsApi,
+  PipelineView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { isComponent, refOf } from './entityPlace';
+
+/** Limits the dry runs for one page view. */
+const MAX_CANDIDATES = 10;
 
 /** The launch page for a change to this component. Undefined if the user can launch no pipeline with a target. */
 export function useChangeLink(entity: Entity): string | undefined {
   const links = useLinks();
-  const environments = useEnvironments().data?.items ?? [];
-  const pipeline = usePipelines()
-    .data?.items.filter(each => each.targetParameter && !each.forPrograms)
-    .sort((a, b) => a.problems.length - b.problems.length)
-    .find(
-      ({ cluster, namespace }) =>
-        environments.find(
-          each => each.cluster === cluster && each.namespace === namespace,
-        )?.mayLaunch !== false,
-    );
-  if (!pipeline || !isComponent(entity)) return undefined;
+  const ref = refOf(entity);
+  const { data: pipeline } = useServerQuery(
+    ['change pipeline', ref],
+    async api => (await findPipeline(api, ref)) ?? null,
+    { enabled: isComponent(entity) },
+  );
+  if (!pipeline) return undefined;
   return links.launch({
     pipeline: pipelineKey(pipeline),
-    [`parameters.${pipeline.targetParameter}`]: refOf(entity),
+    [`parameters.${pipeline.targetParameter}`]: ref,
   });
+}
+
+/** Each environment allows other repositories, so dry runs choose among several pipelines. */
+async function findPipeline(
+  api: AgentWorkloadsApi,
+  ref: string,
+): Promise<PipelineView | undefined> {
+  const [pipelines, environments] = await Promise.all([
+    api.listPipelines(),
+    api.listEnvironments(),
+  ]);
+  const refused = environments.items.filter(each => !each.mayLaunch);
+  const candidates = pipelines.items
+    .filter(each => each.targetParameter && !each.forPrograms)
+    .filter(
+      ({ cluster, namespace }) =>
+        !refused.some(
+          each => each.cluster === cluster && each.namespace === namespace,
+        ),
+    )
+    .slice(0, MAX_CANDIDATES);
+  if (candidates.length < 2) return candidates[0];
+  const problemCounts = await Promise.all(
+    candidates.map(({ cluster, namespace, name, kind, targetParameter = '' }) =>
+      api
+        .previewLaunch(
+          {
+            cluster,
+            namespace,
+            pipeline: { name, kind },
+            objective: ref,
+            parameters: { [targetParameter]: ref },
+          },
+          { idempotencyKey: newIdempotencyKey() },
+        )
+        // A required parameter is missing only until the user fills in the form.
+        .then(
+          ({ problems }) =>
+            problems.filter(
+              ({ field = '' }) =>
+                !field.includes('parameters.') ||
+                field.endsWith(`.${targetParameter}`),
+            ).length,
+        )
+        .catch(() => Infinity),
+    ),
+  );
+  return candidates[problemCounts.indexOf(Math.min(...problemCounts))];
 }

@@ -87,7 +87,7 @@ describe('the launch page for a pipeline with a target', () => {
 
   it('adds components by type, and tries the chosen one first', async () => {
     const { api } = await renderForm(
-      `objective=Upgrade&parameters.component=${ref('web')}`,
+      `objective=Upgrade&parameters.component=Web,:/`,
     );
     await choose(/^Type/, 'service');
     await press('Add 2');

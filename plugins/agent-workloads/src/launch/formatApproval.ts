@@ -16,6 +16,8 @@ export function formatApproval(
       from: approvers.join(t('launch.terms.or')) || t('launch.terms.nobody'),
     }),
     mustInclude.length > 0 &&
+      // A component's owner is both the only approver and the required group.
+      !(approvers.length === 1 && mustInclude.join() === approvers[0]) &&
       t('launch.approval.including', {
         groups: mustInclude.join(t('launch.terms.and')),
       }),

@@ -19,6 +19,13 @@ export const TARGET_OPTIONS: ReadonlyArray<keyof LaunchForm> = [
 
 type Pipeline = Pick<PipelineView, 'parameters' | 'targetParameter'>;
 
+/** A link or a manifest can have a short name such as `shop`. An invalid ref selects nothing. */
+function toFullRef(text: string): string[] {
+  const [, kind = 'component', namespace = 'default', name] =
+    /^(?:(\w+):)?(?:([\w.-]+)\/)?([\w.-]+)$/.exec(text.trim()) ?? [];
+  return name ? [`${kind}:${namespace}/${name}`.toLowerCase()] : [];
+}
+
 /** The chosen components. The form keeps them in the target parameter, separated by commas, with the one to try first in front. */
 export function getTargets(
   pipeline: Pipeline | undefined,
@@ -26,7 +33,7 @@ export function getTargets(
 ): string[] {
   if (!pipeline?.targetParameter) return [];
   const refs = parameterValue(parameters, pipeline.targetParameter).split(',');
-  return [...new Set(refs.map(ref => ref.trim()).filter(Boolean))];
+  return [...new Set(refs.flatMap(toFullRef))];
 }
 
 export function withTargets(
