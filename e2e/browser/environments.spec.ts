@@ -219,6 +219,25 @@ test('the review has the titles of the form, and no answers that people took bac
   await expect(petra.getByText('taken.back')).toBeHidden();
 });
 
+test('the form for a change environment asks about Git, and not about a database or browser', async ({
+  petra,
+}) => {
+  await openTemplate(petra, 'pipeline-environment');
+  await petra.getByRole('radio', { name: 'Change a component' }).click();
+  await describeEnvironment(petra, 'Changes');
+  await next(petra);
+  await petra
+    .getByRole('textbox', { name: /^Allowed repositories/ })
+    .fill('https://git.example/acme');
+  await expect(petra.getByText(/PostgreSQL|Browserless/)).toHaveCount(0);
+  await next(petra);
+  await expect(petra.getByText('This is new.')).toBeVisible();
+  await petra.getByRole('button', { name: 'Review', exact: true }).click();
+  const review = petra.getByRole('table');
+  await expect(review).toContainText('Git token for pull requests');
+  await expect(review).not.toContainText(/approvers|postgres/i);
+});
+
 test('the form tells of a namespace that is taken, no name, or not allowed, and nothing is made', async ({
   rita,
 }) => {

@@ -216,7 +216,7 @@ it(
     const patch = join(repository.clone, '.git/approved.diff');
     writeFileSync(patch, diff);
     await git('apply', '--cached', patch);
-    await git('fetch', 'origin', pullRequests[0].head.ref);
+    await git('fetch', 'origin', pullRequests[0]?.head.ref ?? '');
     expect(await git('rev-parse', 'FETCH_HEAD^')).toBe(baseCommit);
     expect(await git('rev-parse', 'FETCH_HEAD^{tree}')).toBe(
       await git('write-tree'),

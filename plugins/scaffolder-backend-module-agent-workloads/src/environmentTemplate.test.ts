@@ -373,7 +373,8 @@ describe('templates/pipeline-environment', () => {
 
   it('gives each step of a change only its own credential', async () => {
     const files = filesOf((await rendered('change', CHANGE_WITH_AGENT)).folder);
-    const pipeline = parse(files['workflowtemplate.yaml']);
+    const read = (name: string) => parse(files[name] ?? '');
+    const pipeline = read('workflowtemplate.yaml');
     const secrets = pipeline.spec.templates.map((step: JsonObject) => [
       step.name,
       [
@@ -390,12 +391,12 @@ describe('templates/pipeline-environment', () => {
       review: [],
       'pull-request': ['agent-workloads-git-write'],
     });
-    expect(parse(files['configmap.yaml']).metadata.annotations).toMatchObject({
+    expect(read('configmap.yaml').metadata.annotations).toMatchObject({
       'agent-workloads.io/restrict-pipelines': 'true',
       'agent-workloads.io/secrets-before-gate':
         'agent-workloads-git-read,agent-workloads-litellm',
     });
-    expect(parse(files['proxy.yaml']).data.NO_PROXY).toMatch(/,gitea\.git\b/);
+    expect(read('proxy.yaml').data.NO_PROXY).toMatch(/,gitea\.git\b/);
     expect(Object.values(files).join()).not.toMatch(/postgres|browserless/i);
   });
 

@@ -41,3 +41,10 @@ it('gives the command that creates a Secret, and none with text that a shell wou
   expect(secretCommand('a', { ...secret, name: 'a;b' })).toBeUndefined();
   expect(secretCommand('a', { ...secret, keys: ['`a`'] })).toBeUndefined();
 });
+
+it('asks for the Git tokens of a change environment, unless config has them', () => {
+  const answers = { pipeline: 'change-component', gitReadSecret: 'config:git' };
+  expect(neededSecrets(answers)).toEqual([
+    { name: 'agent-workloads-git-write', keys: ['token'] },
+  ]);
+});
