@@ -9,7 +9,7 @@ const CORE_LAYERS =
   );
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
-  'targets batches notifications schedules requests provisioning policies setup attestation logs mcp'.split(
+  'targets cost batches notifications schedules requests provisioning policies setup attestation logs mcp'.split(
     ' ',
   );
 const COMMON = '^plugins/agent-workloads-common/';

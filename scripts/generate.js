@@ -142,7 +142,7 @@ function policyExamples() {
 }
 
 /** The files that agents write. They can use more forms than the portal. */
-const OF_AGENTS = ['proposal.json', 'result.json'];
+const OF_AGENTS = ['proposal.json', 'result.json', 'usage.json'];
 
 /** JSON Schemas for authors of agents. The portal checks the same files with the same source. */
 async function fileSchemas() {

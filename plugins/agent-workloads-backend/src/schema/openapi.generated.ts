@@ -5286,6 +5286,10 @@ export const spec = {
             ],
             "description": "What the confidences measure. `completeness`: how complete the data is."
           },
+          "incomplete": {
+            "type": "string",
+            "description": "What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal."
+          },
           "questions": {
             "type": "array",
             "items": {
@@ -5403,6 +5407,10 @@ export const spec = {
               "completeness"
             ],
             "description": "What the confidences measure. `completeness`: how complete the data is."
+          },
+          "incomplete": {
+            "type": "string",
+            "description": "What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal."
           },
           "actions": {
             "type": "array",

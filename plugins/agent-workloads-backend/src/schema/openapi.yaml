@@ -1195,6 +1195,7 @@ components:
         summary: { type: string }
         confidence: { type: number, minimum: 0, maximum: 1 }
         confidenceBasis: { type: string, enum: [completeness], description: 'What the confidences measure. `completeness`: how complete the data is.' }
+        incomplete: { type: string, description: 'What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal.' }
         questions: { type: array, items: { $ref: '#/components/schemas/Question' } }
         warnings: { type: array, items: { type: string }, description: 'About the templates of the actions and their values, e.g. a value that the form would not show.' }
         mayContinue: { type: boolean, description: 'True if approved actions wait, and the caller can let them run.' }
@@ -1224,6 +1225,7 @@ components:
         summary: { type: string }
         confidence: { type: number, minimum: 0, maximum: 1 }
         confidenceBasis: { type: string, enum: [completeness], description: 'What the confidences measure. `completeness`: how complete the data is.' }
+        incomplete: { type: string, description: 'What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal.' }
         actions: { type: array, maxItems: 1000, items: { $ref: '#/components/schemas/ProposedAction' } }
         questions: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Question' } }
     Question:

@@ -1595,6 +1595,8 @@ export interface components {
              * @enum {string}
              */
             confidenceBasis?: "completeness";
+            /** @description What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal. */
+            incomplete?: string;
             questions: components["schemas"]["Question"][];
             /** @description About the templates of the actions and their values, e.g. a value that the form would not show. */
             warnings?: string[];
@@ -1631,6 +1633,8 @@ export interface components {
              * @enum {string}
              */
             confidenceBasis?: "completeness";
+            /** @description What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal. */
+            incomplete?: string;
             actions: components["schemas"]["ProposedAction"][];
             questions?: components["schemas"]["Question"][];
         };

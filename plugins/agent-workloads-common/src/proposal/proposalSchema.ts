@@ -116,6 +116,13 @@ export const proposalSchema: z.ZodType<Proposal> = z
       .describe(
         'What the confidences of the proposal and its actions measure. completeness: how complete the data is.',
       ),
+    incomplete: z
+      .string()
+      .max(1024)
+      .optional()
+      .describe(
+        'What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal.',
+      ),
     actions: z
       .array(actionSchema)
       .max(1000, 'there are more than 1,000 actions'),

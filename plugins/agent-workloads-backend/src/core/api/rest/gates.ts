@@ -111,6 +111,7 @@ function toDossierContent(
     summary,
     confidence,
     confidenceBasis,
+    incomplete,
     questions = [],
   } = proposal ?? {};
   return {
@@ -118,6 +119,7 @@ function toDossierContent(
     ...(summary !== undefined && { summary }),
     ...(confidence !== undefined && { confidence }),
     ...(confidenceBasis && { confidenceBasis }),
+    ...(incomplete && { incomplete }),
     ...(dossier.warnings && { warnings: [...dossier.warnings] }),
     questions,
     actions: actions.map(

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { actionSchema, proposalSchema } from './proposal';
 import { resultEntrySchema, resultSchema } from './result';
+import { usageSchema } from './usage';
 
 const requestSchema = z
   .strictObject({
@@ -149,4 +150,5 @@ export const AGENT_FILES = {
   'approved.json': approvedSchema,
   'result.json': resultSchema,
   'results.json': resultsSchema,
+  'usage.json': usageSchema,
 };

@@ -1,0 +1,43 @@
+import { z } from 'zod';
+
+/** The output artifact with a step's model calls. */
+export const USAGE_ARTIFACT = 'usage';
+export const MAX_USAGE_ENTRIES = 100;
+
+const name = z.string().max(256).optional();
+const count = z.int().min(0).max(1e12).optional();
+
+/** Other fields are ignored, so that a step can pass on all of OpenTelemetry's attributes. */
+export const usageEntrySchema = z.object({
+  'gen_ai.request.model': name,
+  'gen_ai.response.model': name,
+  'gen_ai.provider.name': name,
+  'gen_ai.usage.input_tokens': count.describe('Includes cached tokens.'),
+  'gen_ai.usage.output_tokens': count,
+  'gen_ai.usage.cache_read.input_tokens': count,
+  'gen_ai.usage.cache_creation.input_tokens': count,
+  calls: count.describe('Default: 1.'),
+  costUsd: z
+    .number()
+    .min(0)
+    .max(1e6)
+    .optional()
+    .describe('Only if the gateway priced all calls of this entry.'),
+});
+
+export type UsageEntry = z.infer<typeof usageEntrySchema>;
+
+/** The content of `out/usage.json`. */
+export const usageSchema = z
+  .object({
+    complete: z
+      .boolean()
+      .optional()
+      .describe('False while the step runs, and if a call is not counted.'),
+    limitReached: z
+      .boolean()
+      .optional()
+      .describe('True if the budget kept the step from calling the model.'),
+    models: z.array(usageEntrySchema).max(MAX_USAGE_ENTRIES),
+  })
+  .describe('The model calls of one pod. The step writes it.');

@@ -1,0 +1,143 @@
+import type { Knex } from 'knex';
+import { addUp } from './usage';
+import type { PipelineScope, StepUsage, UsageSum } from './usage';
+
+interface DayKey extends PipelineScope {
+  /** In lower case. Empty if the workload has none. */
+  owner: string;
+  /** YYYY-MM-DD in the configured time zone, when the step started. */
+  day: string;
+}
+
+export type DailyUsage = DayKey & UsageSum;
+
+/** One pod of an attempt. */
+export interface StepRecord {
+  workloadUid: string;
+  attempt: number;
+  nodeId: string;
+  workloadName: string;
+  step: string;
+  hasFailed: boolean;
+  scope: DayKey;
+  /** `open` has no file yet. Only `final` has amounts, and it never changes. */
+  state: 'open' | 'unread' | 'final';
+  file?: { bucket: string; key: string };
+  /** Undefined if the step succeeded without a report. */
+  usage?: StepUsage;
+}
+
+const DAY_KEY = ['cluster', 'namespace', 'pipeline', 'day', 'owner'];
+const parseRecord = (json: string): StepRecord => JSON.parse(json);
+const countLowerBound = (step: Partial<StepRecord>) =>
+  step.usage?.problem === undefined ? 0 : 1;
+
+/** Stores the usage of each pod once, and adds it to the sums of its day in the same transaction. */
+export class UsageStore {
+  readonly #db: Knex;
+
+  constructor(db: Knex) {
+    this.#db = db;
+  }
+
+  /** Returns false if the step was final already. */
+  save(step: StepRecord, now: Date): Promise<boolean> {
+    const { workloadUid, attempt, nodeId, state, usage } = step;
+    const key = { workload_uid: workloadUid, attempt, node_id: nodeId };
+    const changes = { state, updated_at: now.toISOString() };
+    return this.#db.transaction(async transaction => {
+      // The row must exist before it can be locked.
+      await transaction('usage_steps')
+        .insert({
+          ...key,
+          ...changes,
+          cluster: step.scope.cluster,
+          record: '{}',
+        })
+        .onConflict(Object.keys(key))
+        .ignore();
+      const query = () => transaction('usage_steps').where(key);
+      const row = await query().forUpdate().first('record');
+      const before: Partial<StepRecord> = JSON.parse(row.record);
+      if (before.state === 'final') return false;
+      const scope = before.scope ?? step.scope;
+      const record = JSON.stringify({ ...step, scope });
+      await query().update({ ...changes, record });
+      const added = {
+        calls: usage?.calls ?? 0,
+        input_tokens: usage?.inputTokens ?? 0,
+        output_tokens: usage?.outputTokens ?? 0,
+        cost_usd: usage?.costUsd ?? 0,
+        lower_bounds: countLowerBound(step) - countLowerBound(before),
+      };
+      const sums = Object.keys(added).map(name => [
+        name,
+        transaction.raw(`usage_days.${name} + excluded.${name}`),
+      ]);
+      await transaction('usage_days')
+        .insert({ ...scope, ...added })
+        .onConflict(DAY_KEY)
+        .merge(Object.fromEntries(sums));
+      return true;
+    });
+  }
+
+  async listSteps(workloadUid: string, attempt: number): Promise<StepRecord[]> {
+    const query = this.#db('usage_steps')
+      .where({ workload_uid: workloadUid, attempt })
+      .orderBy('node_id');
+    return (await query.pluck('record')).map(parseRecord);
+  }
+
+  /** The files that S3 did not return, the longest untried first. */
+  async listUnread(cluster: string): Promise<StepRecord[]> {
+    const query = this.#db('usage_steps')
+      .where({ state: 'unread', cluster })
+      .orderBy('updated_at')
+      .limit(100);
+    return (await query.pluck('record')).map(parseRecord);
+  }
+
+  /** One item for each day, pipeline and owner. Both days are included. It checks no permissions. */
+  async listDays(
+    from: string,
+    to: string,
+    scope: Partial<PipelineScope> = {},
+  ): Promise<DailyUsage[]> {
+    const rows = await this.#db('usage_days')
+      .where(scope)
+      .whereBetween('day', [from, to])
+      .select(...DAY_KEY, 'calls', 'lower_bounds', {
+        inputTokens: 'input_tokens',
+        outputTokens: 'output_tokens',
+        costUsd: 'cost_usd',
+      });
+    return rows
+      .filter(row => row.calls + row.costUsd + row.lower_bounds > 0)
+      .map(({ lower_bounds, ...row }) => ({
+        ...row,
+        isLowerBound: lower_bounds > 0,
+      }));
+  }
+
+  /** `month` is YYYY-MM. */
+  async getMonth(
+    { cluster, namespace, pipeline }: PipelineScope,
+    month: string,
+  ): Promise<UsageSum> {
+    const scope = { cluster, namespace, pipeline };
+    const days = await this.listDays(`${month}-01`, `${month}-31`, scope);
+    return { ...addUp(days), isLowerBound: days.some(day => day.isLowerBound) };
+  }
+
+  /** Keeps the steps of archived attempts, because a run that still waits would be counted again. */
+  async prune(before: Date): Promise<void> {
+    await this.#db('usage_steps')
+      .where('updated_at', '<', before.toISOString())
+      .whereNotIn(
+        ['workload_uid', 'attempt'],
+        this.#db('attempts').select('workload_uid', 'attempt'),
+      )
+      .delete();
+  }
+}

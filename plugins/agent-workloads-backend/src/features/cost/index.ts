@@ -1,0 +1,2 @@
+export type { PipelineScope, UsageEvents, UsageSum } from './usage';
+export { UsageStore, type DailyUsage } from './UsageStore';
