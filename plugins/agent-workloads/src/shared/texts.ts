@@ -9,6 +9,7 @@ export const commonMessages = {
   changePipeline: 'Change this pipeline',
   changeEnvironment: 'Change this environment',
   unknown: 'unknown',
+  atLeast: 'at least {{amount}}',
   notYet: 'not yet',
   state: {
     Pending: 'Pending',
