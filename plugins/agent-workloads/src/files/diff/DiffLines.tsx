@@ -6,6 +6,10 @@ import { formatInvisible, INVISIBLE } from './characters';
 import type { DiffLine } from './parseDiff';
 
 const ALL_INVISIBLE = new RegExp(INVISIBLE, 'gu');
+const INVISIBLE_OR_TABS = new RegExp(
+  INVISIBLE.source.replace('(', '(\\t+|'),
+  'u',
+);
 const BLOCK_LINES = 100;
 const LINE_PX = 20;
 /** More elements in one line would freeze the page. The rest is still spelled out. */
@@ -36,6 +40,10 @@ const useStyles = makeStyles(theme => ({
   removed: { background: toneTint(theme, 'failed') },
   context: {},
   note: { background: toneTint(theme, 'running') },
+  tabs: {
+    // One dash for each tab stop, so that a change between tabs and spaces shows.
+    background: `linear-gradient(90deg, transparent 0.5ch, ${theme.palette.text.secondary} 0 3.5ch, transparent 0) 0 50% / 4ch 1px repeat-x`,
+  },
   mark: {
     borderRadius: 3,
     color: toneTint(theme, 'waiting'),
@@ -49,16 +57,24 @@ export const VisibleText = ({ text }: { text: string }) => {
   return <>{markInvisible(text, mark)}</>;
 };
 
-function markInvisible(text: string, className: string) {
-  return text.split(INVISIBLE).map((part, index) => {
-    if (index % 2 === 0) return part;
-    if (index > MAX_MARKED_PARTS) return formatInvisible(part);
-    return (
-      <mark key={index} className={className}>
-        {formatInvisible(part)}
-      </mark>
-    );
-  });
+function markInvisible(text: string, className: string, tabsClass?: string) {
+  return text
+    .split(tabsClass ? INVISIBLE_OR_TABS : INVISIBLE)
+    .map((part, index) => {
+      if (index % 2 === 0) return part;
+      if (index > MAX_MARKED_PARTS) return formatInvisible(part);
+      if (part.startsWith('\t'))
+        return (
+          <span key={index} className={tabsClass}>
+            {part}
+          </span>
+        );
+      return (
+        <mark key={index} className={className}>
+          {formatInvisible(part)}
+        </mark>
+      );
+    });
 }
 
 /** The lines of one file, with their numbers. Long lines wrap, so nothing hides beyond the edge. */
@@ -104,6 +120,7 @@ function Block({ lines }: { lines: readonly DiffLine[] }) {
                 {markInvisible(
                   text.slice(kind === 'note' ? 0 : 1),
                   classes.mark,
+                  kind === 'context' ? undefined : classes.tabs,
                 )}
               </span>
             </div>

@@ -69,9 +69,11 @@ export const EvidenceSection = (props: {
   const { evidence, others } = textsOf(artifacts);
   const diffs = evidence.filter(isDiff);
   const files = evidence.filter(file => !isDiff(file));
+  // Beside a diff, the files that steps pass to each other would only distract.
+  const shownOthers = others.slice(0, diffs.length > 0 ? 0 : SHOWN_TEXTS);
   const hidden =
     files.slice(SHOWN_FILES).length +
-    others.slice(SHOWN_TEXTS).length +
+    others.slice(shownOthers.length).length +
     images.slice(SHOWN_IMAGES).length;
   const { pagesTotal, pagesFailed } = factsFrom(attempt.data?.nodes ?? []);
   const facts = [
@@ -109,9 +111,9 @@ export const EvidenceSection = (props: {
       {props.isRequest && (
         <div className={classes.links}>{t('gate.evidence.links')}</div>
       )}
-      {others.length > 0 && (
+      {shownOthers.length > 0 && (
         <div className={classes.texts}>
-          {others.slice(0, SHOWN_TEXTS).map(text => (
+          {shownOthers.map(text => (
             <Button
               key={artifactKey(text)}
               size="small"
