@@ -25,7 +25,12 @@ import { isUnfinished } from './getRunState';
 
 type Options = Pick<
   CoreServices,
-  'clock' | 'clusters' | 'control' | 'launcher' | 'namespacePermissions'
+  | 'clock'
+  | 'clusters'
+  | 'control'
+  | 'gateSeconds'
+  | 'launcher'
+  | 'namespacePermissions'
 > & { reader: BatchReader };
 
 type UserCaller = Pick<HttpCaller<{ userEntityRef: string }>, 'credentials'>;
@@ -69,7 +74,7 @@ export class BatchControl {
       (await reader.store.add({
         ...{ id, createdBy, requestDigest },
         createdAt: clock.now().toISOString(),
-        ...defineBatch(id, request, template),
+        ...defineBatch(id, request, template, this.#options.gateSeconds),
       }));
     if (batch.requestDigest !== requestDigest)
       throw new ConflictError(

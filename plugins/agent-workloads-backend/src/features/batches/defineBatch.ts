@@ -5,6 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { generateWorkloadName } from '../../core/api/workloads/buildLaunchSpec';
 import { sha256Hex } from '../../core/domain/digest';
+import { readGateSeconds } from '../../core/domain/pipeline/gateSeconds';
 import type { WorkflowTemplate } from '../../core/domain/run/argo';
 import {
   getTargetParameter,
@@ -17,6 +18,7 @@ export function defineBatch(
   id: string,
   { launch, targets }: BatchRequest,
   pipeline: WorkflowTemplate | undefined,
+  defaultGateSeconds: number,
 ): Pick<BatchRecord, 'launch' | 'targetParameter' | 'targets'> {
   const targetParameter = getTargetParameter(pipeline);
   if (!targetParameter)
@@ -28,8 +30,10 @@ export function defineBatch(
       `Each target gets its own name, jobId and parameter ${targetParameter}. Remove them from launch`,
     );
   const refs = new Set(targets.map(ref => normalizeTargetRef(ref) ?? ref));
+  // The CRD's 30 minutes are too short for many owners.
+  const suspendGate = readGateSeconds(pipeline) ?? defaultGateSeconds;
   return {
-    launch,
+    launch: { ...launch, timeouts: { suspendGate, ...launch.timeouts } },
     targetParameter,
     targets: [...refs].map(entityRef => {
       // The id keeps the names of different batches apart, which a short suffix alone wouldn't.

@@ -18,6 +18,7 @@ export function batchesFeature(): Feature {
       'control',
       'db',
       'execution',
+      'gateSeconds',
       'getArtifactStore',
       'history',
       'launcher',
