@@ -1,0 +1,113 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isWaiting, type ObservedGate } from '../gate/observedGates';
+import { toKubeTimestamp } from '../time';
+import type { ObservedWorkload } from './observed';
+import { isSuspended } from './phase';
+import type { StopPeriod } from './stop';
+
+/** Node types that only group other nodes, or wait. */
+const IDLE_NODES = ['DAG', 'Steps', 'StepGroup', 'TaskGroup', 'Suspend'];
+/** Under a stop, a deadline that is reached moves at least this far, so that its gate isn't rewritten constantly. */
+const MIN_EXTENSION_MS = 10_000;
+
+/** Ends an attempt that an emergency stop has caught, and moves the deadlines of the gates that wait it out. */
+export function applyEmergencyStops(
+  observed: ObservedWorkload,
+): ObservedWorkload {
+  const { stops, stop, seals, attempt } = observed;
+  if (!stops || (!stops.blocker && stops.periods.length === 0)) return observed;
+  const period = stop ? undefined : findEndingPeriod(observed, stops.periods);
+  if (!period) {
+    const gates = observed.gates.map(gate => moveDeadline(observed, gate));
+    return { ...observed, gates };
+  }
+  // The person and the time identify the stop, so the CRD needs no field for it.
+  const { by, at } = period;
+  const request = { attempt, strategy: 'Terminate', by, at } as const;
+  return {
+    ...observed,
+    stop: request,
+    newStopRequest: seals.sealStopRequest(request),
+  };
+}
+
+/** A released stop counts too if the work began before the release, because the controller may have missed the stop. */
+function findEndingPeriod(
+  observed: ObservedWorkload,
+  periods: readonly StopPeriod[],
+): StopPeriod | undefined {
+  const since = listWorkStartTimes(observed).map(time => Date.parse(time));
+  return periods.find(({ releasedAt }) =>
+    // Kubernetes drops the milliseconds.
+    since.some(time => !releasedAt || time + 1000 <= Date.parse(releasedAt)),
+  );
+}
+
+/** When each thing began that the attempt does besides waiting at gates. */
+function listWorkStartTimes(observed: ObservedWorkload): string[] {
+  const { stage, run, gates, workload, attempt, requests } = observed;
+  const now = observed.now.toISOString();
+  if (stage === 'new') {
+    const request = requests.find(other => other.attempt === attempt);
+    const { creationTimestamp } = workload.metadata;
+    return [request?.at ?? (attempt === 1 ? creationTimestamp : now)];
+  }
+  const isRejected = gates.some(
+    ({ ended }) => ended && ended.state !== 'Approved',
+  );
+  if (!run || isRejected) return [];
+  // The reconcile that terminated the run may have failed to record why.
+  if (stage !== 'running')
+    return stage === 'over' && run.shutdown === 'Terminate' ? [now] : [];
+  return [
+    ...Object.values(run.nodes)
+      .filter(({ phase }) => phase === 'Pending' || phase === 'Running')
+      .filter(({ type }) => !IDLE_NODES.includes(type))
+      .map(({ startedAt }) => startedAt ?? now),
+    ...gates
+      .filter(isWaiting)
+      .flatMap(({ resolution }) =>
+        resolution?.state === 'Approved' ? [resolution.at] : [],
+      ),
+    ...(isSuspended(observed) ? [] : [run.startedAt ? now : run.createdAt]),
+  ];
+}
+
+/** Seals the later deadline, so that everything else reads it like any other. It never moves back. */
+function moveDeadline(
+  { stops, spec, seals, now }: ObservedWorkload,
+  gate: ObservedGate,
+): ObservedGate {
+  const { record } = gate;
+  if (!stops || !record || !gate.trusted || !isWaiting(gate) || gate.resolution)
+    return gate;
+  const { escalation } = record;
+  const current = Date.parse((escalation ?? record).deadline);
+  const start = Date.parse(escalation?.at ?? record.openedAt);
+  const original = start + spec.timeouts.suspendGate * 1000;
+  let moved = original;
+  let counted = start;
+  for (const { at, releasedAt } of stops.periods) {
+    const from = Math.max(counted, Date.parse(at));
+    const to = releasedAt ? Date.parse(releasedAt) : now.getTime();
+    if (from < moved && from < to) moved += to - from;
+    counted = Math.max(counted, to);
+  }
+  if (stops.blocker) {
+    const staysOverdue =
+      record.terms.onTimeout === 'Hold' && moved <= now.getTime();
+    if (now.getTime() < current || staysOverdue) return gate;
+    moved = Math.max(moved, now.getTime() + MIN_EXTENSION_MS);
+  } else if (moved === original || moved < current + 1000) return gate;
+  const deadline = toKubeTimestamp(new Date(moved));
+  const next: WorkloadGate = escalation
+    ? {
+        ...record,
+        escalation: seals.sealEscalation(record, {
+          at: escalation.at,
+          deadline,
+        }),
+      }
+    : { ...seals.sealGate({ ...record, deadline }), state: record.state };
+  return { ...gate, record: next };
+}

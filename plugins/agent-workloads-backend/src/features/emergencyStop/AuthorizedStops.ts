@@ -1,0 +1,265 @@
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { InputError, NotAllowedError, NotFoundError } from '@backstage/errors';
+import {
+  agentWorkloadEmergencyStopPermission as PERMISSION,
+  agentWorkloadEnvironmentReadPermission,
+  type EmergencyStop,
+  type EmergencyStopList,
+  type EmergencyStopRequest,
+  type WorkloadPage,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import {
+  assertInteractive,
+  assertPerson,
+  VIEW_PERMISSIONS,
+  type Caller,
+  type CallOptions,
+} from '../../core/api/workloads/CallerResolver';
+import { paginateRows } from '../../core/api/workloads/paginateRows';
+import { queryLiveWorkloads } from '../../core/api/workloads/queryLiveWorkloads';
+import { toWorkloadSummary } from '../../core/api/workloads/workloadViews';
+import { canonicalJson } from '../../core/domain/digest';
+import { getClusterOrThrow, isReachable } from '../../core/kube/Clusters';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  findRemainingWork,
+  listCoveredWorkloads,
+  listRunningActions,
+  type RemainingWork,
+  type RemainingWorkOptions,
+} from './findRemainingWork';
+import type { StoredStop } from './stops';
+
+type Options = RemainingWorkOptions &
+  Pick<CoreServices, 'callers' | 'clock' | 'clusters' | 'namespacePermissions'>;
+type StopCaller = Caller & Record<'stoppable' | 'visible', AllowedNamespaces>;
+
+const SHOW_RELEASED_MS = 7 * 86_400_000;
+/** Every open page asks what remains, so they share the answer. */
+const REMAINING_WORK_TTL_MS = 2_000;
+const ACTION_WAIT = { tries: 20, ms: 100 };
+
+/** Starts, releases and lists emergency stops for a caller. */
+export class AuthorizedStops {
+  readonly #options: Options;
+  readonly #work = new Map<
+    string,
+    { at: number; found: Promise<RemainingWork> }
+  >();
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async list(call: CallOptions): Promise<EmergencyStopList> {
+    const { registry, clock } = this.#options;
+    const caller = await this.#resolve(call);
+    const since = clock.now().getTime() - SHOW_RELEASED_MS;
+    const stops = (await registry.refresh())
+      .filter(({ releasedAt }) => !releasedAt || Date.parse(releasedAt) > since)
+      .filter(stop => this.#isVisible(stop, caller))
+      .reverse();
+    return {
+      items: await Promise.all(stops.map(stop => this.#toView(stop, caller))),
+      // The pages already report a cluster that is down.
+      problems: registry.leases.flatMap(
+        ({ store, copy, error }) =>
+          copy?.problem ?? (isReachable(store) ? error : undefined) ?? [],
+      ),
+      canStop: caller.person !== undefined && !caller.stoppable.isDenied,
+    };
+  }
+
+  async create(
+    { scope, reason }: EmergencyStopRequest,
+    call: CallOptions,
+  ): Promise<EmergencyStop> {
+    const { registry, clock } = this.#options;
+    const caller = await this.#resolve(call);
+    const person = assertPerson(
+      caller,
+      'Only users can start an emergency stop',
+    );
+    if (!reason.trim()) throw new InputError('Give a reason for the stop');
+    assertAllowed(scope, caller);
+    this.#assertExists(scope);
+    const stop = (await registry.refresh()).find(
+      other =>
+        !other.releasedAt &&
+        canonicalJson(other.scope) === canonicalJson(scope),
+    ) ?? {
+      ...{ id: randomUUID(), scope, reason: reason.trim() },
+      ...{ by: person.userEntityRef, at: clock.now().toISOString() },
+    };
+    await registry.save(stop);
+    // A replica marks an action as running before it reads the stops. So any action that can still start is among
+    // these, and the answer lists those that take longer.
+    for (let tries = 0; tries < ACTION_WAIT.tries; tries += 1) {
+      const running = await listRunningActions(this.#options, stop).catch(
+        () => [],
+      );
+      if (running.every(({ taskId }) => taskId)) break;
+      await sleep(ACTION_WAIT.ms);
+    }
+    this.#work.delete(stop.id);
+    return this.#toView(stop, caller);
+  }
+
+  async release(id: string, call: CallOptions): Promise<EmergencyStop> {
+    const { registry, clock } = this.#options;
+    const caller = await this.#resolve(call);
+    const peopleOnly = 'Only users can release an emergency stop';
+    const person = assertPerson(caller, peopleOnly);
+    if (person.actor) throw new NotAllowedError(peopleOnly);
+    assertInteractive(person, 'release an emergency stop');
+    const stop = await this.#find(id, caller);
+    assertAllowed(stop.scope, caller);
+    const releasedAt = clock.now().toISOString();
+    const released = { releasedBy: person.userEntityRef, releasedAt, ...stop };
+    await registry.save(released);
+    this.#work.delete(id);
+    return this.#toView(released, caller);
+  }
+
+  /** Leaves out the workloads that have been run again or deleted since. */
+  async listWorkloads(
+    id: string,
+    page: { cursor?: string; limit?: number },
+    call: CallOptions,
+  ): Promise<WorkloadPage> {
+    const { liveWorkloads, clock } = this.#options;
+    const caller = await this.#resolve(call);
+    const stop = await this.#find(id, caller);
+    const rows = listCoveredWorkloads(this.#options, stop)
+      .filter(
+        ({ stopRequest }) =>
+          stopRequest?.by === stop.by && stopRequest.at === stop.at,
+      )
+      .filter(({ resource }) => caller.readable.includes(resource))
+      .map(live => ({ key: live.createdAt, id: live.uid, live }));
+    const found = paginateRows(rows, { ...page, sort: '-created' });
+    const getTitle = liveWorkloads.getPipelineTitle.bind(liveWorkloads);
+    const context = { caller, now: clock.now(), getTitle };
+    const items = found.items.map(row => toWorkloadSummary(row.live, context));
+    const { counts } = queryLiveWorkloads(liveWorkloads.list, {}, context);
+    return { ...found, items, counts };
+  }
+
+  async #resolve({ credentials }: CallOptions): Promise<StopCaller> {
+    const { callers, namespacePermissions } = this.#options;
+    const [caller, namespaces] = await Promise.all([
+      callers.resolve(credentials, VIEW_PERMISSIONS),
+      namespacePermissions.authorize(credentials, {
+        stoppable: PERMISSION,
+        visible: agentWorkloadEnvironmentReadPermission,
+      }),
+    ]);
+    return { ...caller, ...namespaces };
+  }
+
+  async #find(id: string, caller: StopCaller): Promise<StoredStop> {
+    const stops = await this.#options.registry.refresh();
+    const stop = stops.find(other => other.id === id);
+    if (stop && this.#isVisible(stop, caller)) return stop;
+    throw new NotFoundError(
+      `There is no emergency stop ${id}, or you don't have permission to view it`,
+    );
+  }
+
+  /** A typing error must not look like a stop. A cluster that is down can't tell, and gets the stop anyway. */
+  #assertExists({
+    cluster,
+    namespace = '',
+    pipeline,
+  }: StoredStop['scope']): void {
+    if (!cluster) return;
+    const store = getClusterOrThrow(this.#options.clusters, cluster);
+    if (!isReachable(store) || !store.workloads.synced) return;
+    const workloads = store.workloads.list(namespace);
+    const names = [
+      ...[
+        ...store.templates.list(namespace),
+        ...(pipeline ? store.clusterTemplates?.list() ?? [] : []),
+      ].map(({ metadata }) => metadata.name),
+      ...workloads.map(
+        ({ spec }) => spec.orchestration.workflowTemplateRef.name,
+      ),
+    ];
+    const exists = pipeline
+      ? names.includes(pipeline)
+      : names.length + store.environments.list(namespace).length > 0;
+    if (!exists)
+      throw new InputError(
+        `Cluster "${cluster}" has no ${
+          pipeline ? `pipeline ${pipeline} in the ` : ''
+        }environment ${namespace}. Check the name`,
+      );
+  }
+
+  #isVisible(stop: StoredStop, caller: StopCaller): boolean {
+    const { cluster, namespace } = stop.scope;
+    if (!cluster || !namespace) return true;
+    return (
+      [caller.visible, caller.stoppable].some(allowed =>
+        allowed.includes({ cluster, namespace }),
+      ) ||
+      listCoveredWorkloads(this.#options, stop).some(({ resource }) =>
+        caller.readable.includes(resource),
+      )
+    );
+  }
+
+  async #toView(stop: StoredStop, caller: StopCaller): Promise<EmergencyStop> {
+    if (stop.releasedAt)
+      return { ...stop, state: 'Released', notStopped: [], canRelease: false };
+    const now = this.#options.clock.now().getTime();
+    let work = this.#work.get(stop.id);
+    if (!work || now - work.at >= REMAINING_WORK_TTL_MS)
+      work = { at: now, found: findRemainingWork(this.#options, stop) };
+    this.#work.set(stop.id, work);
+    const { isDraining, pods, notStopped } = await work.found;
+    const { person, readable } = caller;
+    return {
+      ...stop,
+      state: isDraining ? 'Draining' : 'Stopped',
+      remainingPods: pods?.filter(pod => readable.includes(pod)).length,
+      notStopped: notStopped.flatMap(({ resource, ...item }) =>
+        !resource || readable.includes(resource) ? [item] : [],
+      ),
+      canRelease: Boolean(
+        person &&
+          !person.actor &&
+          !person.missingClaim &&
+          isAllowed(stop.scope, caller),
+      ),
+    };
+  }
+}
+
+function isAllowed(
+  { cluster, namespace }: StoredStop['scope'],
+  { stoppable }: StopCaller,
+): boolean {
+  return cluster && namespace
+    ? stoppable.includes({ cluster, namespace })
+    : stoppable.isUnconditional === true;
+}
+
+function assertAllowed(scope: StoredStop['scope'], caller: StopCaller): void {
+  const { cluster, namespace } = scope;
+  if (
+    Object.keys(scope).length > 0 &&
+    !(cluster && namespace && scope.pipeline !== '')
+  )
+    throw new InputError(
+      'Leave the scope empty to stop everything. Otherwise set cluster and namespace, and optionally pipeline',
+    );
+  if (!isAllowed(scope, caller))
+    throw new NotAllowedError(
+      `You need the permission ${PERMISSION.name} ${
+        namespace ? `in ${cluster}/${namespace}` : 'in all namespaces'
+      }`,
+    );
+}

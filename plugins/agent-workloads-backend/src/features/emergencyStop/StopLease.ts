@@ -1,0 +1,102 @@
+import { ServiceUnavailableError } from '@backstage/errors';
+import { canonicalJson } from '../../core/domain/digest';
+import type { Sealer } from '../../core/domain/seals/Sealer';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { LeaseNote } from '../../core/kube/KubeLeaseNote';
+import type { StoredStop } from './stops';
+
+interface Copy {
+  stops: StoredStop[];
+  version?: string;
+  /** Set if the Lease exists, but has no valid seal. */
+  problem?: string;
+}
+
+const MAX_TRIES = 8;
+
+/** One cluster's sealed copy of all stops. */
+export class StopLease {
+  /** The last answer of the cluster. */
+  copy: Copy | undefined;
+  /** Why the last read failed. */
+  error: string | undefined;
+  readonly #note: LeaseNote;
+  readonly #sealer: Sealer;
+  #reading: Promise<unknown> = Promise.resolve();
+  #next: Promise<Copy> | undefined;
+
+  constructor(readonly store: ClusterStore, note: LeaseNote, sealer: Sealer) {
+    this.#note = note;
+    this.#sealer = sealer;
+  }
+
+  /** Callers share the next request. One that is in flight may have missed a stop. */
+  read(): Promise<Copy> {
+    this.#next ??= this.#reading.then(() => {
+      this.#next = undefined;
+      const request = this.#fetch();
+      this.#reading = request.catch(() => {});
+      return request;
+    });
+    return this.#next;
+  }
+
+  async update(
+    change: (stored: StoredStop[]) => StoredStop[],
+    { replacesInvalid = false } = {},
+  ): Promise<void> {
+    for (let tries = 0; tries < MAX_TRIES; tries += 1) {
+      const { stops: stored, version, problem } = await this.read();
+      if (problem && !replacesInvalid)
+        throw new ServiceUnavailableError(problem);
+      const stops = change(stored);
+      if (canonicalJson(stops) === canonicalJson(stored)) return;
+      const mac = this.#sealer.seal('emergency-stops', this.#scope(), stops);
+      if (await this.#note.write(JSON.stringify({ stops, mac }), version)) {
+        await this.read();
+        return;
+      }
+    }
+    throw new ServiceUnavailableError(
+      'Others keep changing the stops. Try again',
+    );
+  }
+
+  async #fetch(): Promise<Copy> {
+    try {
+      const scope = this.#scope();
+      const stored = await this.#note.read();
+      this.copy = stored
+        ? { ...this.#verify(stored.text, scope), version: stored.version }
+        : { stops: [] };
+      this.error = undefined;
+      return this.copy;
+    } catch (error) {
+      this.error = `Can't read the emergency stops of cluster "${
+        this.store.name
+      }": ${getErrorMessage(error)}`;
+      throw new ServiceUnavailableError(this.error);
+    }
+  }
+
+  #verify(text: string, scope: Parameters<Sealer['seal']>[1]): Copy {
+    try {
+      const { stops, mac } = JSON.parse(text);
+      if (this.#sealer.verify('emergency-stops', scope, stops, mac))
+        return { stops };
+    } catch {
+      // Reported like an invalid seal.
+    }
+    const { namespace, name } = this.#note.ref;
+    return {
+      stops: [],
+      problem: `Nothing starts in cluster "${this.store.name}", because its emergency stops were changed outside Backstage, or the integrity key has changed. To repair this, a cluster administrator can run: kubectl -n ${namespace} delete lease ${name}`,
+    };
+  }
+
+  #scope(): Parameters<Sealer['seal']>[1] {
+    const { clusterUid } = this.store;
+    return { clusterUid, namespace: this.#note.ref.namespace, workloadUid: '' };
+  }
+}

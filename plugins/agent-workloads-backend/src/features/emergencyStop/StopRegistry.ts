@@ -1,0 +1,129 @@
+import { ServiceUnavailableError } from '@backstage/errors';
+import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { canonicalJson } from '../../core/domain/digest';
+import { getErrorMessage } from '../../core/domain/text';
+import type { StopState } from '../../core/domain/workload/stop';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { WakeWorkloads } from '../../core/reconciler/startGuards';
+import type { StopSource, StopTarget } from '../../core/reconciler/StopSource';
+import { repeat } from '../../core/runtime/repeat';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import { StopLease } from './StopLease';
+import { covers, describeStop, mergeStops, type StoredStop } from './stops';
+
+type Options = Pick<CoreServices, 'clock' | 'connections' | 'sealer'>;
+
+const POLL_MS = 1_000;
+
+/** The stops of all clusters. Every cluster stores all of them, so one that was unreachable gets them from the others. */
+export class StopRegistry implements StopSource {
+  readonly leases: readonly StopLease[];
+  readonly #clock: Options['clock'];
+  readonly #listeners = new Set<() => void>();
+  #stopTimers: Array<() => void> = [];
+
+  constructor({ clock, connections, sealer }: Options) {
+    this.#clock = clock;
+    this.leases = connections.flatMap(({ store, stopNote }) =>
+      stopNote ? [new StopLease(store, stopNote, sealer)] : [],
+    );
+  }
+
+  start(): void {
+    this.#stopTimers = this.leases.map(lease =>
+      repeat(this.#clock, POLL_MS, () =>
+        // The API reports a cluster that lacks a stop, or doesn't answer.
+        this.#write(lease, []).catch(() => {}),
+      ),
+    );
+  }
+
+  stop(): void {
+    this.#stopTimers.forEach(stop => stop());
+  }
+
+  list(added: readonly StoredStop[] = []): StoredStop[] {
+    const copies = this.leases.flatMap(({ copy }) => copy?.stops ?? []);
+    return mergeStops([...copies, ...added], this.#clock.now());
+  }
+
+  /** Doesn't wait for clusters that are known to be down. */
+  async refresh(): Promise<StoredStop[]> {
+    const leases = this.leases.filter(({ error }) => !error);
+    await Promise.allSettled(leases.map(lease => lease.read()));
+    return this.list();
+  }
+
+  /** Rejects if no cluster has stored it. */
+  async save(stop: StoredStop): Promise<void> {
+    // A stop of everything covers whatever an invalid Lease had.
+    const replacesInvalid = !stop.scope.cluster && !stop.releasedAt;
+    const results = await Promise.allSettled(
+      this.leases.map(lease => this.#write(lease, [stop], replacesInvalid)),
+    );
+    const errors = results.flatMap(result =>
+      result.status === 'rejected' ? [getErrorMessage(result.reason)] : [],
+    );
+    if (errors.length === results.length)
+      throw new ServiceUnavailableError(
+        `No cluster confirmed the change. ${errors.join('. ')}`,
+      );
+  }
+
+  async getCached(target: StopTarget): Promise<StopState> {
+    const lease = this.#findLease(target.cluster);
+    const copy = lease?.copy ?? (await lease?.read());
+    const stops = this.list().filter(stop => covers(stop, target));
+    const active = stops.find(({ releasedAt }) => !releasedAt);
+    return {
+      periods: stops.map(stop => ({ ...stop, message: describeStop(stop) })),
+      blocker: active
+        ? `${describeStop(active)}. Nothing starts until it is released`
+        : copy?.problem,
+    };
+  }
+
+  async read(target: StopTarget): Promise<StopState> {
+    await this.#findLease(target.cluster)?.read();
+    return this.getCached(target);
+  }
+
+  /** Reconciles the unfinished workloads when the stops change, running ones first. */
+  createController(store: ClusterStore, wake: WakeWorkloads): Service {
+    let seen = canonicalJson([[], '']);
+    const wakeIfChanged = () => {
+      const problem = this.#findLease(store.name)?.copy?.problem ?? '';
+      const current = canonicalJson([this.list(), problem]);
+      if (current === seen) return;
+      seen = current;
+      const open = store.workloads
+        .list()
+        .filter(({ status }) => !isFinalPhase(status?.phase));
+      const running = open.filter(({ status }) => status?.phase === 'Running');
+      new Set([...running, ...open]).forEach(({ metadata }) => wake(metadata));
+    };
+    return {
+      start: () => void this.#listeners.add(wakeIfChanged),
+      stop: () => void this.#listeners.delete(wakeIfChanged),
+    };
+  }
+
+  async #write(
+    lease: StopLease,
+    added: readonly StoredStop[],
+    replacesInvalid = false,
+  ): Promise<void> {
+    try {
+      await lease.update(stored => this.list([...stored, ...added]), {
+        replacesInvalid,
+      });
+    } finally {
+      this.#listeners.forEach(listener => listener());
+    }
+  }
+
+  #findLease(cluster: string): StopLease | undefined {
+    return this.leases.find(({ store }) => store.name === cluster);
+  }
+}

@@ -1,0 +1,104 @@
+import { metrics } from '@opentelemetry/api';
+import { getValidatedQuery } from '../../core/api/rest/requestParams';
+import { toStopTarget } from '../../core/reconciler/StopSource';
+import { createFeature, type Feature } from '../../core/wiring/createFeature';
+import { AuthorizedStops } from './AuthorizedStops';
+import { StopRegistry } from './StopRegistry';
+
+/** Stops everything, one environment or one pipeline, until a person releases it. */
+export function emergencyStopFeature(): Feature {
+  return createFeature({
+    deps: [
+      'callers',
+      'clock',
+      'clusters',
+      'connections',
+      'execution',
+      'liveWorkloads',
+      'namespacePermissions',
+      'sealer',
+    ],
+    init(services, extensions) {
+      const registry = new StopRegistry(services);
+      const stops = new AuthorizedStops({ ...services, registry });
+      extensions.setStopSource(registry);
+      extensions.addService(registry);
+      extensions.addService({ start: () => watchMetrics(registry) });
+      extensions.addClusterController((store, wake) =>
+        registry.createController(store, wake),
+      );
+      // A stop ends the attempt before this. Stops that can't be verified only hold it.
+      extensions.addStartGuard(async ({ store, workload }) => {
+        const { blocker } = await registry.getCached(
+          toStopTarget(store.name, workload),
+        );
+        return blocker
+          ? { reason: 'EmergencyStop', message: blocker }
+          : undefined;
+      });
+      extensions.addRoutes((router, { read, mutate }) => {
+        router.get(
+          '/emergency-stops',
+          read((_req, caller) => stops.list(caller)),
+        );
+        router.post(
+          '/emergency-stops',
+          mutate(({ body }) => ({
+            eventId: 'emergency-stop',
+            severityLevel: 'critical',
+            meta: body,
+            status: 201,
+            act: caller => stops.create(body, caller),
+            resultMeta: ({ id }) => ({ id }),
+          })),
+        );
+        router.post(
+          '/emergency-stops/:id/release',
+          mutate(({ params }) => ({
+            eventId: 'emergency-stop-release',
+            severityLevel: 'critical',
+            act: caller => stops.release(params.id ?? '', caller),
+            resultMeta: ({ scope }) => ({ scope }),
+          })),
+        );
+        router.get(
+          '/emergency-stops/:id/workloads',
+          read((req, caller) =>
+            stops.listWorkloads(
+              req.params.id ?? '',
+              getValidatedQuery(req),
+              caller,
+            ),
+          ),
+        );
+      });
+    },
+  });
+}
+
+function watchMetrics(registry: StopRegistry): void {
+  const meter = metrics.getMeter('agent-workloads');
+  const gauge = (name: string, description: string) =>
+    meter.createObservableGauge(`agent_workloads.emergency_stops.${name}`, {
+      description,
+    });
+  const active = gauge('active', 'Emergency stops in force');
+  const unreadable = gauge(
+    'unreadable',
+    "1 if the stops can't be read, so nothing starts",
+  );
+  meter.addBatchObservableCallback(
+    result => {
+      const stops = registry.list().filter(({ releasedAt }) => !releasedAt);
+      for (const { store, copy, error = copy?.problem } of registry.leases) {
+        const cluster = store.name;
+        const own = stops.filter(
+          ({ scope }) => (scope.cluster ?? cluster) === cluster,
+        );
+        result.observe(active, own.length, { cluster });
+        result.observe(unreadable, error ? 1 : 0, { cluster });
+      }
+    },
+    [active, unreadable],
+  );
+}

@@ -1,0 +1,153 @@
+import {
+  LABELS,
+  type EmergencyStop,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadResource } from '../../core/api/permissions/resource';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { getErrorMessage, truncate } from '../../core/domain/text';
+import { isReachable } from '../../core/kube/Clusters';
+import { toStopTarget } from '../../core/reconciler/StopSource';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { StopRegistry } from './StopRegistry';
+import { covers, type StoredStop } from './stops';
+
+export type RemainingWorkOptions = Pick<
+  CoreServices,
+  'connections' | 'execution' | 'liveWorkloads'
+> & { registry: StopRegistry };
+
+/** Only those who may read its workload see an item that has one. */
+type Item = EmergencyStop['notStopped'][number] & {
+  resource?: WorkloadResource;
+};
+
+export interface RemainingWork {
+  isDraining: boolean;
+  /** The workload of each pod that hasn't ended. Absent if unknown. */
+  pods?: WorkloadResource[];
+  notStopped: Item[];
+}
+
+const WORKFLOW_LABEL = 'workflows.argoproj.io/workflow';
+const POD_QUERY = new URLSearchParams({
+  labelSelector: WORKFLOW_LABEL,
+  fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed',
+});
+
+export function listCoveredWorkloads(
+  { connections, liveWorkloads }: RemainingWorkOptions,
+  stop: StoredStop,
+): LiveWorkload[] {
+  return connections.flatMap(({ store }) =>
+    store.workloads
+      .list(stop.scope.namespace)
+      .map(workload => liveWorkloads.getSnapshot(store, workload))
+      .filter(({ workload }) =>
+        covers(stop, toStopTarget(store.name, workload)),
+      ),
+  );
+}
+
+/** The actions that began before the stop. Backstage can't interrupt an action, and only users can cancel a task. */
+export async function listRunningActions(
+  options: RemainingWorkOptions,
+  stop: StoredStop,
+): Promise<Item[]> {
+  const running = await options.execution.actionStore.listRunning();
+  return running.flatMap(({ title, task, ...ref }) => {
+    const { liveWorkloads } = options;
+    const live = liveWorkloads.hasCluster(ref.cluster)
+      ? liveWorkloads.find(ref)
+      : undefined;
+    const target = live ? toStopTarget(ref.cluster, live.workload) : ref;
+    // The pipeline of a deleted workload is unknown.
+    if (!covers(stop, { pipeline: stop.scope.pipeline, ...target })) return [];
+    const what = `“${truncate(title, 120)}” of the workload ${ref.name}`;
+    const resource = live?.resource ?? ref;
+    return task
+      ? {
+          resource,
+          taskId: task,
+          message: `The scaffolder task for ${what} is still running. Cancel it on its page`,
+        }
+      : { resource, message: `The action ${what} had already started` };
+  });
+}
+
+/** What still runs under a stop. Argo shows a step as failed while its pod is still running, so this lists the pods. */
+export async function findRemainingWork(
+  options: RemainingWorkOptions,
+  stop: StoredStop,
+): Promise<RemainingWork> {
+  const unknown: Item[] = options.registry.leases
+    .filter(({ store }) => [undefined, store.name].includes(stop.scope.cluster))
+    .flatMap(({ store, copy, error = copy?.problem }) => {
+      const isStored = copy?.stops.some(({ id }) => id === stop.id);
+      if (isStored && !error && isReachable(store)) return [];
+      const why = error ?? store.writeProblem ?? "It hasn't answered";
+      const message = `Runs in cluster "${store.name}" may continue until it confirms the stop. ${why}`;
+      return [{ message }];
+    });
+  const workloads = listCoveredWorkloads(options, stop);
+  const started = workloads.filter(
+    ({ store, attempt, workflow }) =>
+      isReachable(store) && (workflow || attempt > 1),
+  );
+  const byNamespace = new Map(
+    started.map(live => [
+      `${live.store.name}/${live.resource.namespace}`,
+      live,
+    ]),
+  );
+  const pods = await mapLimited([...byNamespace.values()], 8, live =>
+    listPodOwners(options, live).catch(error => {
+      const { resource } = live;
+      const message = `Can't tell whether the pods in ${
+        resource.namespace
+      } have ended: ${getErrorMessage(error)}`;
+      unknown.push({ resource, message });
+      return [];
+    }),
+  );
+  const covered = new Set(workloads.map(({ uid }) => uid));
+  const remaining = pods.flat().filter(({ uid }) => covered.has(uid));
+  const actions = await listRunningActions(options, stop).catch(error => [
+    {
+      message: `Can't tell whether actions are running: ${getErrorMessage(
+        error,
+      )}`,
+    },
+  ]);
+  const notStopped = [...unknown, ...actions];
+  const hasRuns = workloads.some(
+    ({ state, stopping, workflow }) =>
+      state === 'Running' ||
+      (stopping ? state === 'Suspended' : state === 'Pending' && workflow),
+  );
+  return {
+    isDraining: hasRuns || remaining.length + notStopped.length > 0,
+    ...(unknown.length === 0 && { pods: remaining.map(live => live.resource) }),
+    notStopped,
+  };
+}
+
+/** The workload of each unfinished pod in the namespace of the given one. */
+async function listPodOwners(
+  { connections, liveWorkloads }: RemainingWorkOptions,
+  { store, resource: { cluster, namespace } }: LiveWorkload,
+): Promise<LiveWorkload[]> {
+  const { apiFetch } = connections.find(one => one.store === store) ?? {};
+  const path = `/api/v1/namespaces/${namespace}/pods?${POD_QUERY}`;
+  const { status, body } = (await apiFetch?.('GET', path)) ?? {};
+  if (status === 403)
+    throw new Error(
+      "the backend isn't allowed to list pods. Apply install/ of this version to the cluster",
+    );
+  if (!body?.items) throw new Error(body?.message ?? 'no answer');
+  return body.items.flatMap(({ metadata }) => {
+    const ref = { namespace, name: metadata?.labels?.[WORKFLOW_LABEL] ?? '' };
+    const name = store.workflows.get(ref)?.metadata.labels?.[LABELS.workload];
+    return (name && liveWorkloads.find({ cluster, namespace, name })) || [];
+  });
+}

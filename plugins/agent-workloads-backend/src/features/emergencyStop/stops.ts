@@ -1,0 +1,49 @@
+import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { StopTarget } from '../../core/reconciler/StopSource';
+
+export type StoredStop = Pick<
+  EmergencyStop,
+  'id' | 'scope' | 'reason' | 'by' | 'at' | 'releasedBy' | 'releasedAt'
+>;
+
+/** Gates that still wait need the released stops for their deadlines. */
+const KEEP_MS = 90 * 86_400_000;
+/** Kubernetes limits the size of annotations. */
+const MAX_RELEASED = 50;
+
+export function covers(
+  { scope }: Pick<StoredStop, 'scope'>,
+  target: Partial<StopTarget>,
+): boolean {
+  return (['cluster', 'namespace', 'pipeline'] as const).every(
+    key => scope[key] === undefined || scope[key] === target[key],
+  );
+}
+
+/** Joins copies of the stops, oldest first. A release wins, so the order of the copies doesn't matter. */
+export function mergeStops(
+  all: readonly StoredStop[],
+  now: Date,
+): StoredStop[] {
+  const byRelease = [...all].sort((a, b) =>
+    (a.releasedAt ?? '').localeCompare(b.releasedAt ?? ''),
+  );
+  const stops = [...new Map(byRelease.map(stop => [stop.id, stop])).values()];
+  const released = stops
+    .filter(stop => Date.parse(stop.releasedAt ?? '') > now.getTime() - KEEP_MS)
+    .sort((a, b) => `${a.releasedAt}`.localeCompare(`${b.releasedAt}`))
+    .slice(-MAX_RELEASED);
+  return [...released, ...stops.filter(stop => !stop.releasedAt)].sort((a, b) =>
+    `${a.at}${a.id}`.localeCompare(`${b.at}${b.id}`),
+  );
+}
+
+export function describeStop({ scope, by, reason }: StoredStop): string {
+  const environment = `the environment ${scope.namespace}`;
+  const what = scope.pipeline
+    ? `the pipeline ${scope.pipeline} in ${environment}`
+    : environment;
+  return `Emergency stop: ${by} stopped ${
+    scope.namespace ? what : 'all workloads'
+  } (“${reason}”)`;
+}
