@@ -8,8 +8,9 @@ export default defineProject({
     include: [
       'src/**/*.test.ts',
       'test/**/*.test.ts',
-      // Installs large packages, so it runs only on request.
-      ...(process.env.CODING_AGENTS ? ['test/*.optin.ts'] : []),
+      // These need large packages, so they run only on request.
+      ...(process.env.CODING_AGENTS ? ['test/codingAgents.optin.ts'] : []),
+      ...(process.env.LITELLM ? ['test/litellm.optin.ts'] : []),
     ],
     globalSetup: ['test/support/bundle.ts'],
     testTimeout: 180_000,

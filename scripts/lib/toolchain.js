@@ -143,6 +143,7 @@ async function ensureSteps(name, context) {
       folder: steps,
       sources: [
         ...filesUnder(join(steps, 'src')),
+        ...filesUnder(inRoot('packages/model-meter/src')),
         ...commonSources(),
         join(steps, 'build.js'),
         join(steps, 'package.json'),

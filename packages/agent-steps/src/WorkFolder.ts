@@ -20,6 +20,10 @@ export class WorkFolder {
     this.root = root;
   }
 
+  get usageFile(): string {
+    return join(this.root, 'out/usage.json');
+  }
+
   /** Reads an input file. Never reads outside of the input folder. */
   async readInputBytes(file: string): Promise<Buffer> {
     try {

@@ -60,12 +60,14 @@ const STEPS: Record<string, Step> = {
   'model-reading': async (environment, folder, log, stop) => {
     const { readWithModel } = await import('./steps/modelReading');
     const options = readOptions(modelReadingOptions, environment);
-    await untilStopped(stop, readWithModel(options, folder, log));
+    const { withMeter } = await import('./adapters/withMeter');
+    await untilStopped(stop, withMeter(readWithModel, options, folder, log));
   },
   synthesis: async (environment, folder, log, stop) => {
     const { synthesise } = await import('./steps/synthesis');
     const options = readOptions(synthesisOptions, environment);
-    await untilStopped(stop, synthesise(options, folder, log));
+    const { withMeter } = await import('./adapters/withMeter');
+    await untilStopped(stop, withMeter(synthesise, options, folder, log));
   },
 };
 

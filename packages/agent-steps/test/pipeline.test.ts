@@ -254,6 +254,11 @@ describe('the whole pipeline on the sample shops', () => {
   it('answers a retry of the report from the cache, without the model', async () => {
     await services.model.stop();
     const before = await read('synthesis', 'report.md');
+    const readUsage = async () =>
+      JSON.parse(await read('synthesis', 'usage.json'));
+    const [standIn] = (await readUsage()).models;
+    expect(standIn['gen_ai.usage.input_tokens']).toBeGreaterThan(0);
+    expect(standIn).not.toHaveProperty('costUsd');
     const again = await runStep(
       'synthesis',
       work('synthesis'),
@@ -261,6 +266,7 @@ describe('the whole pipeline on the sample shops', () => {
     );
     expect(again, again.output).toMatchObject({ code: 0 });
     expect(await read('synthesis', 'report.md')).toBe(before);
+    expect(await readUsage()).toMatchObject({ complete: true, models: [] });
   });
 
   it.each([

@@ -107,6 +107,7 @@ async function runPipeline(
   series: string,
   paths: string[],
   variables: Record<string, string> = {},
+  budget?: object,
 ) {
   const inRun = (...parts: string[]) => join(folder.path, name, ...parts);
   const read = (step: string, file: string) =>
@@ -133,7 +134,7 @@ async function runPipeline(
   const pages = { 'pages.json': 'scraper/out/pages.json' };
   const facts = { ...pages, 'facts.json': 'dom/out/facts.json' };
   const proposer = variables.USE_MODEL ? 'model-reading' : 'dom';
-  await write('request.json', { series });
+  await write('request.json', { series, budget });
   await run('scraper');
   await Promise.all([run('screenshot', pages), run('dom', pages)]);
   if (variables.USE_MODEL) await run('model-reading', facts);
@@ -151,6 +152,9 @@ async function runPipeline(
   });
   return {
     inRun,
+    run,
+    readUsage: async (step: string) =>
+      JSON.parse(await read(step, 'usage.json')),
     proposal,
     evidence: await read(proposer, 'comparison.md'),
     report: await read('synthesis', 'report.md'),
@@ -219,6 +223,49 @@ it('shows approvers what came from the model, and drops what it invented', async
   expect(run.report).toContain(
     'Model before the gate: tiny-1, 20 input and 4 output tokens',
   );
+  expect(run.proposal).not.toHaveProperty('incomplete');
+  expect(await run.readUsage('model-reading')).toMatchObject({
+    complete: true,
+    limitReached: false,
+    models: [
+      {
+        'gen_ai.response.model': 'tiny-1',
+        'gen_ai.usage.input_tokens': 20,
+        calls: 2,
+      },
+    ],
+  });
+});
+
+it('stops asking the model at the budget, also in a retry and in later steps', async () => {
+  const countCalls = () =>
+    site.requests.filter(path => path === '/v1/chat/completions').length;
+  const before = countCalls();
+  const paths = ['/de/', '/en/', '/tours/'];
+  const run = await runPipeline(
+    'budget',
+    'limited',
+    paths,
+    { USE_MODEL: 'true' },
+    { tokens: 12 },
+  );
+  expect(run.proposal.incomplete).toContain('its budget of 12 tokens.');
+  expect(run.proposal.summary).toContain('A model read 1 price.');
+  expect(run.report).toMatch(/Without a summary:.*budget of 12 tokens/);
+  expect(await run.readUsage('model-reading')).toMatchObject({
+    limitReached: true,
+    models: [{ calls: 1 }],
+  });
+
+  await run.run('model-reading');
+  for (const step of ['model-reading', 'synthesis']) {
+    expect(await run.readUsage(step)).toEqual({
+      complete: true,
+      limitReached: true,
+      models: [],
+    });
+  }
+  expect(countCalls() - before).toBe(1);
 });
 
 it('reports without a failing model, and doubts a price that a script changed', async () => {

@@ -271,8 +271,12 @@ describe('the visual-analysis template', () => {
       };
       const artifacts = step.outputs?.artifacts ?? [];
       expect(artifacts.map(one => one.name)).toContain('manifest');
+      expect(artifacts.some(one => one.name === 'usage')).toBe(
+        ['model-reading', 'synthesis'].includes(name),
+      );
       for (const one of artifacts) {
-        const file = one.path?.replace('/work/out/', '');
+        const folder = one.name === 'usage' ? '{{pod.name}}/' : '';
+        const file = one.path?.replace('/work/out/', folder);
         expect(one.s3?.key).toBe(
           `${runPrefix(scope, '{{workflow.uid}}')}${name}/${file}`,
         );

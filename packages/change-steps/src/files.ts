@@ -1,3 +1,4 @@
+import { budgetSchema } from '@agent-workloads/model-meter';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
@@ -11,6 +12,7 @@ const requestSchema = z.object({
   attempt: z.number().default(1),
   parameters: z.record(z.string(), z.string()).default({}),
   feedback: z.string().optional(),
+  budget: budgetSchema,
   target: z.object(
     {
       entityRef: z.string(),

@@ -1,25 +1,36 @@
 import { writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import type { Environment } from './environment';
 import { openPullRequest } from './pullRequest/openPullRequest';
 import { StepError } from './StepError';
 import { change } from './steps/change';
 import { checkout } from './steps/checkout';
+import { meter } from './steps/meter';
 import { propose } from './steps/propose';
 import { trustCertificates } from './trustCertificates';
 
-const STEPS = new Map<string, (environment: Environment) => Promise<void>>([
+/** It can return an exit code. */
+type Step = (
+  environment: Environment,
+  args: string[],
+) => Promise<number | void>;
+
+const STEPS = new Map<string, Step>([
   ['checkout', checkout],
   ['change', change],
   ['propose', propose],
   ['pull-request', openPullRequest],
+  ['meter', meter],
 ]);
 
-async function main(): Promise<void> {
+async function main(): Promise<number | void> {
   const step = STEPS.get(process.argv[2] ?? '');
   if (!step) {
     throw new StepError(`Usage: main.js <${[...STEPS.keys()].join('|')}>`);
   }
-  await step({ ...process.env, ...trustCertificates(process.env) });
+  // Custom pipelines that use the meter have no work folder.
+  const trusted = trustCertificates({ WORK_DIR: tmpdir(), ...process.env });
+  return step({ ...process.env, ...trusted }, process.argv.slice(3));
 }
 
 function fail(error: unknown, exitCode = 1): never {
@@ -37,4 +48,4 @@ function fail(error: unknown, exitCode = 1): never {
 
 // Node is process 1 of the container. Without a handler it would ignore SIGTERM.
 process.once('SIGTERM', () => fail('The step was stopped.', 143));
-main().then(() => process.exit(0), fail);
+main().then(exitCode => process.exit(exitCode ?? 0), fail);

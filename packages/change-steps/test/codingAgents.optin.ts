@@ -20,8 +20,9 @@ describe.each([
     execSync(install, { env: { ...process.env, npm_config_prefix: prefix } });
   });
 
-  async function runAgent(key: string) {
+  async function runAgent(key: string, budget?: Scenario['budget']) {
     const s = new Scenario({ 'api/a.txt': 'one\n' });
+    s.budget = budget;
     s.target.treePath = 'trunk/api';
     s.objective = '--count to "two" in $FILE\n\nGröße';
     const model = await startScriptedModel('echo two >> a.txt', 'key');
@@ -47,6 +48,22 @@ describe.each([
       body: expect.stringContaining(JSON.stringify(s.objective).slice(1, -1)),
     });
     expect(model.refused).toEqual([]);
+    const calls = model.requests.length;
+    expect(s.usage).toMatchObject({
+      complete: true,
+      limitReached: false,
+      models: [{ calls, 'gen_ai.usage.input_tokens': calls * 100 }],
+    });
+  });
+
+  it('is stopped at the budget, and proposes the diff so far', async () => {
+    // OpenCode first asks for a title.
+    const calls = name === 'OpenCode' ? 2 : 1;
+    const { s, model } = await runAgent('key', { tokens: calls * 110 });
+    expect(model.requests).toHaveLength(calls);
+    expect(s.diff).toContain(' one\n+two\n');
+    expect(s.proposal.incomplete).toContain('reached its budget');
+    expect(s.usage).toMatchObject({ complete: true, limitReached: true });
   });
 
   it('fails, instead of changing nothing, if the model refuses the key', async () => {

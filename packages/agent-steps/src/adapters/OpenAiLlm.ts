@@ -1,3 +1,4 @@
+import type { Meter, ModelCall } from '@agent-workloads/model-meter';
 import { setTimeout as delay } from 'node:timers/promises';
 import { TokenBucket } from 'limiter';
 import OpenAI from 'openai';
@@ -5,7 +6,7 @@ import { Agent, ProxyAgent } from 'undici';
 import { z } from 'zod';
 import type { CompanyProxy } from '../egress/CompanyProxy';
 import type { Llm, Log, ModelAnswer, ModelRequest, ModelUsage } from '../ports';
-import { describeError } from '../StepError';
+import { describeError, StepError } from '../StepError';
 import { boundedFetch } from './boundedFetch';
 import {
   CHECK_ADDRESS,
@@ -32,6 +33,8 @@ export interface OpenAiLlmOptions {
   requestsPerMinute: number;
   log: Log;
   proxy?: CompanyProxy;
+  /** Counts each try, because a failed one may be billed too. */
+  meter?: Meter;
   /** For tests. */
   firstDelayMs?: number;
   timeoutMs?: number;
@@ -160,14 +163,16 @@ export class OpenAiLlm implements Llm {
     request: ModelRequest,
     signal?: AbortSignal,
   ): Promise<ModelAnswer> {
-    const { firstDelayMs = 1000, log, requestsPerMinute } = this.options;
+    const { firstDelayMs = 1000, log, meter, requestsPerMinute } = this.options;
     let tries = 0;
     const work = async () => {
       // The bucket's own waiting can't be aborted.
-      while (!this.bucket.tryRemoveTokens(1))
+      while (!meter?.limit && !this.bucket.tryRemoveTokens(1))
         await delay(60_000 / requestsPerMinute, undefined, { signal });
       tries += 1;
-      return this.completeOnce(request, signal);
+      const send = (call?: ModelCall) =>
+        this.completeOnce(request, signal, call);
+      return meter ? meter.count(this.model, send, signal) : send();
     };
     return withPatience(work, {
       patience: { ...PATIENCE, firstDelayMs },
@@ -183,11 +188,15 @@ export class OpenAiLlm implements Llm {
   }
 
   private explain(error: unknown): string {
+    const limit = this.options.meter?.limitMessage;
+    if (limit) return `the model was not asked. ${limit.replace(/\.$/, '')}`;
     // The error for an invalid header would quote it.
     if (/[^ -~]/.test(this.options.apiKey.trim()))
       return "the model's key contains a line break or another invalid character. Check the Secret agent-workloads-litellm";
     const { cause, effort } =
       error instanceof GaveUp ? error : { cause: error, effort: '' };
+    // The meter could not store its sum.
+    if (cause instanceof StepError) throw cause;
     const { problem, advice } = explainModelError(cause);
     // The rest of the URL may hold credentials.
     const { origin } = new URL(this.options.url);
@@ -199,6 +208,7 @@ export class OpenAiLlm implements Llm {
   private async completeOnce(
     request: ModelRequest,
     deadline?: AbortSignal,
+    call?: ModelCall,
   ): Promise<ModelAnswer> {
     const { timeoutMs = TIMEOUT_MS } = this.options;
     const timeout = AbortSignal.timeout(timeoutMs);
@@ -218,6 +228,8 @@ export class OpenAiLlm implements Llm {
           { signal: deadline ? AbortSignal.any([timeout, deadline]) : timeout },
         )
         .withResponse();
+      call?.readHeaders(response.status, name => response.headers.get(name));
+      call?.readBody(data);
       const usage = readUsage(data, response.headers);
       return {
         ...readCompletion(data, this.client.baseURL),

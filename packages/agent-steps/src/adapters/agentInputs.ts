@@ -1,3 +1,4 @@
+import { type Budget, budgetSchema } from '@agent-workloads/model-meter';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -5,7 +6,10 @@ import { type Approval, parseApproval } from '../model/approval';
 import { identifier } from '../options';
 import { describeError, StepError } from '../StepError';
 
-const requestSchema = z.object({ series: identifier.optional() });
+const requestSchema = z.object({
+  series: identifier.optional(),
+  budget: budgetSchema,
+});
 
 /** Reads what the portal wrote for the step after the gate. Undefined if the portal approved nothing. */
 export function readApproval(
@@ -21,12 +25,18 @@ export function readApproval(
 export async function readSeries(
   agentFolder: string,
 ): Promise<string | undefined> {
-  const request = await readInput(join(agentFolder, 'in/request.json'), {
+  return (await readRequest(agentFolder))?.series;
+}
+
+export async function readBudget(agentFolder: string): Promise<Budget> {
+  return (await readRequest(agentFolder))?.budget ?? {};
+}
+
+const readRequest = (agentFolder: string) =>
+  readInput(join(agentFolder, 'in/request.json'), {
     what: 'request',
     parse: text => requestSchema.parse(JSON.parse(text)),
   });
-  return request?.series;
-}
 
 async function readInput<T>(
   file: string,

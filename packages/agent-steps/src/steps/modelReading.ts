@@ -1,3 +1,4 @@
+import type { Meter } from '@agent-workloads/model-meter';
 import { openModel } from '../adapters/openModel';
 import { count } from '../count';
 import {
@@ -33,16 +34,20 @@ const MATCHING_MS = 120_000;
 export async function readWithModel(
   options: ModelReadingOptions,
   folder: WorkFolder,
+  meter: Meter,
   log: Log,
 ): Promise<void> {
   const crawl = await folder.readInput('pages.json', pagesFileSchema);
   const before = await folder.readInput('facts.json', factsFileSchema);
-  const session = new ModelSession(openModel(options, log));
+  const session = new ModelSession(openModel(options, meter, log));
   const pages = await readPages(before, session);
   const { facts, actions } = await analyzeRun({ crawl, pages }, options, log);
   const listings = await matchListings(facts.listings, session);
   const after = { ...facts, listings, modelReading: session.record };
-  await writeProposal({ facts: after, actions }, folder);
+  const incomplete =
+    meter.limitMessage &&
+    `The model did not finish reading pages and matching products, and the report will have no summary. ${meter.limitMessage}`;
+  await writeProposal({ facts: after, actions }, folder, incomplete);
   await writeFacts(after, folder, log);
 }
 

@@ -56,6 +56,7 @@ export async function analyzeRun(
 export async function writeProposal(
   { facts, actions }: Analysis,
   folder: WorkFolder,
+  incomplete?: string,
 ): Promise<void> {
   const { nothingFound, changes } = facts;
   await folder.writeAgentFile('proposal.json', {
@@ -66,6 +67,7 @@ export async function writeProposal(
           .join(' '),
     confidence: Number(facts.confidence.value),
     confidenceBasis: 'completeness',
+    incomplete,
     actions,
   });
   if (nothingFound) return;

@@ -1,3 +1,4 @@
+import type { Meter } from '@agent-workloads/model-meter';
 import { createHash } from 'node:crypto';
 import { readApproval } from '../adapters/agentInputs';
 import { openBaselines } from '../adapters/openBaselines';
@@ -36,6 +37,7 @@ type Inputs = Pick<
 export async function synthesise(
   options: SynthesisOptions,
   folder: WorkFolder,
+  meter: Meter,
   log: Log,
 ): Promise<void> {
   const factsFile = options.USE_MODEL ? 'model-facts.json' : 'facts.json';
@@ -48,7 +50,7 @@ export async function synthesise(
     facts: await folder.readInput(files[1], factsFileSchema),
     captures: await folder.readInput(files[2], capturesFileSchema),
   };
-  const llm = openModel(options, log);
+  const llm = openModel(options, meter, log);
   const report: ReportInput = {
     ...inputs,
     ...(await summarize(inputs, folder, llm)),

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { constants } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
@@ -13,10 +13,15 @@ export interface Outcome {
   output: string;
 }
 
+/** As a shell reports it. */
+export const getExitCode = ({ exitCode, signalCode }: ChildProcess): number =>
+  exitCode ?? 128 + constants.signals[signalCode ?? 'SIGKILL'];
+
 /** Runs a command, and ends what it left running, so that nothing edits files afterwards. */
 export async function runShell(
   command: string,
   options: { cwd: string; env: Environment },
+  stop?: AbortSignal,
 ): Promise<Outcome> {
   const child = spawn('sh', ['-c', command.replaceAll('\r\n', '\n')], {
     ...options,
@@ -38,6 +43,7 @@ export async function runShell(
     }
   };
   process.once('exit', killGroup);
+  stop?.addEventListener('abort', killGroup);
   const closed = new Promise(resolve => child.once('close', resolve));
   await once(child, 'exit');
   process.off('exit', killGroup);
@@ -45,8 +51,7 @@ export async function runShell(
   // A daemon that left the group can keep the pipes open.
   await Promise.race([closed, setTimeout(2000)]);
   return {
-    exitCode:
-      child.exitCode ?? 128 + constants.signals[child.signalCode ?? 'SIGKILL'],
+    exitCode: getExitCode(child),
     output: stripVTControlCharacters(output).trim(),
   };
 }

@@ -10,6 +10,7 @@ import {
   reportProgress,
 } from '../environment';
 import { readRequest, writeOutput } from '../files';
+import { withMeter } from '../meter/withMeter';
 import { readPrevious } from '../previous';
 import { readSource } from '../source/source';
 import { StepError } from '../StepError';
@@ -23,7 +24,7 @@ const GIT_CONFIG =
 
 /** Runs the command or the coding agent, then the check. Later steps trust nothing that this one writes. */
 export async function change(environment: Environment): Promise<void> {
-  const { objective, parameters } = await readRequest(environment);
+  const { objective, parameters, budget } = await readRequest(environment);
   const command = parameters.command?.trim();
   const program = command || environment.CODING_AGENT_COMMAND?.trim();
   if (!program) {
@@ -42,8 +43,13 @@ export async function change(environment: Environment): Promise<void> {
 
   const name = command ? 'command' : 'coding agent';
   reportProgress(`Running the ${name}`);
-  const { exitCode, output } = await runShell(program, { cwd, env });
-  if (exitCode !== 0) {
+  const run = (variables?: Environment, atLimit?: AbortSignal) =>
+    runShell(program, { cwd, env: { ...env, ...variables } }, atLimit);
+  const { result, limit } = environment.OPENAI_BASE_URL
+    ? await withMeter(environment, { budget }, run)
+    : { result: await run(), limit: undefined };
+  const { exitCode, output } = result;
+  if (exitCode !== 0 && !limit) {
     // A stack trace would push the error itself out of the message.
     const end = output.replace(/^\s+at .*\n?/gm, '').slice(-800);
     throw new StepError(
@@ -63,7 +69,7 @@ export async function change(environment: Environment): Promise<void> {
     });
   }
   await writeOutput(environment, 'untrusted.patch', patch);
-  await writeOutput(environment, 'check.json', outcome);
+  await writeOutput(environment, 'check.json', { ...outcome, limit });
 }
 
 /**

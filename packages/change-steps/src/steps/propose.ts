@@ -1,6 +1,7 @@
+import { describeLimit, limitSchema } from '@agent-workloads/model-meter';
 import { z } from 'zod';
 import { type Environment, workPath } from '../environment';
-import { readJson, readRequest, writeOutput } from '../files';
+import { readJson, readRequest, type Request, writeOutput } from '../files';
 import { diffIndex, readPatch } from '../git/diffIndex';
 import type { GitError } from '../git/Git';
 import { readPrevious } from '../previous';
@@ -32,8 +33,12 @@ export async function propose(environment: Environment): Promise<void> {
   const diff = await diffIndex(git, source.baseCommit);
   await refuseUnsupported(git, diff.versions, source);
   await writeOutput(environment, 'change.patch', diff.patch);
+  const incomplete = await explainIncomplete(environment, request);
   if (diff.patch.length === 0) {
-    const proposal = { summary: 'Nothing to change', actions: [] };
+    const summary = incomplete
+      ? 'The agent was stopped before it changed anything'
+      : 'Nothing to change';
+    const proposal = { summary, incomplete, actions: [] };
     await writeOutput(environment, 'proposal.json', proposal);
     return;
   }
@@ -47,7 +52,20 @@ export async function propose(environment: Environment): Promise<void> {
     checkResult,
   });
   await writeOutput(environment, 'evidence/change.diff', diff.patch);
-  await writeOutput(environment, 'proposal.json', proposal);
+  await writeOutput(environment, 'proposal.json', { ...proposal, incomplete });
+}
+
+async function explainIncomplete(
+  environment: Environment,
+  { budget }: Request,
+): Promise<string | undefined> {
+  const file = workPath(environment, 'check.json');
+  const schema = z.object({ limit: limitSchema });
+  const { limit } = (await readJson(file, schema).catch(() => undefined)) ?? {};
+  return (
+    limit &&
+    `The agent was stopped before it finished. ${describeLimit(limit, budget)}`
+  );
 }
 
 /** Writes the check's output as evidence, and returns a sentence for the summary. */

@@ -21,6 +21,7 @@ export class Scenario {
   };
   objective = 'Upgrade the shop\n\nThe old version is unsupported.';
   parameters: Variables = {};
+  budget: { usd?: number; tokens?: number } | undefined;
 
   /** Commits the files byte for byte, whatever their attributes say. */
   constructor(files: Files = { 'a.txt': 'one\n' }) {
@@ -60,8 +61,8 @@ export class Scenario {
 
   /** Rejects with the step's termination message. */
   async step(name: string, variables: Variables = {}): Promise<void> {
-    const { objective, parameters, target } = this;
-    const request = { jobId: 'w-1', objective, parameters, target };
+    const { objective, parameters, target, budget } = this;
+    const request = { jobId: 'w-1', objective, parameters, target, budget };
     this.write({ [`${name}/in/request.json`]: JSON.stringify(request) });
     const earlier = { change: ['checkout'], propose: ['checkout', 'change'] };
     for (const step of new Map(Object.entries(earlier)).get(name) ?? []) {
@@ -91,6 +92,10 @@ export class Scenario {
 
   get proposal() {
     return JSON.parse(this.read('propose/out/proposal.json'));
+  }
+
+  get usage() {
+    return JSON.parse(this.read('change/out/usage.json'));
   }
 
   get diff(): string {

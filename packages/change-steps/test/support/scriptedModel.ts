@@ -11,7 +11,10 @@ function toChatEvents(command: string | undefined): object[] {
     ? { tool_calls: [{ index: 0, id: 'c1', type: 'function', function: call }] }
     : { content: 'Done' };
   const reason = command ? 'tool_calls' : 'stop';
-  return [{ choices: [{ index: 0, delta, finish_reason: reason }] }];
+  return [
+    { choices: [{ index: 0, delta, finish_reason: reason }] },
+    { choices: [], usage: { prompt_tokens: 100, completion_tokens: 10 } },
+  ];
 }
 
 function toResponseEvents(cmd: string | undefined): object[] {
@@ -29,7 +32,13 @@ function toResponseEvents(cmd: string | undefined): object[] {
       };
   return [
     { type: 'response.output_item.done', item },
-    { type: 'response.completed', response: { id: 'r1' } },
+    {
+      type: 'response.completed',
+      response: {
+        id: 'r1',
+        usage: { input_tokens: 100, output_tokens: 10, total_tokens: 110 },
+      },
+    },
   ];
 }
 

@@ -6,6 +6,7 @@ const FORWARDED_HEADERS = [
   'retry-after',
   'llm_provider-retry-after',
   'x-litellm-model-name',
+  'x-litellm-response-cost',
 ];
 /** A shorter key is a placeholder, and could be a word of the answer. */
 const MIN_SECRET_LENGTH = 8;

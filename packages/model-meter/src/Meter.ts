@@ -1,0 +1,127 @@
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import {
+  type Budget,
+  describeLimit,
+  findLimit,
+  hasLimit,
+  isMeasured,
+  type Limit,
+} from './budget';
+import { ModelCall } from './ModelCall';
+import { amountsSchema, type UsageEntry } from './usage';
+
+export interface MeterOptions {
+  /** The path of usage.json. */
+  file: string;
+  budget: Budget;
+  /** Calls of other pods. They count against the budget, but are not in this pod's file. */
+  earlier?: UsageEntry[];
+  /** Calls that this pod has already made. */
+  own?: UsageEntry[];
+  /** Gets the file's content before and after each call. */
+  share?(content: string): Promise<void>;
+}
+
+export class Meter {
+  /** Set once the budget has refused a call. */
+  limit: Limit | undefined;
+  private entries: UsageEntry[];
+  private readonly open = new Set<ModelCall>();
+  private settled: Promise<unknown> = Promise.resolve();
+
+  constructor(private readonly options: MeterOptions) {
+    this.entries = options.own ?? [];
+    this.write(false);
+  }
+
+  get limitMessage(): string | undefined {
+    return this.limit && describeLimit(this.limit, this.options.budget);
+  }
+
+  /**
+   * Runs `send` and counts it, or rejects if the budget is used up. Under a budget, calls take turns: a call's cost is
+   * known only when it ends, so any two that overlap could both exceed the budget.
+   */
+  count<T>(
+    model: string,
+    send: (call: ModelCall) => Promise<T>,
+    signal?: AbortSignal,
+  ): Promise<T> {
+    const turn = hasLimit(this.options.budget) ? this.settled : undefined;
+    const result = Promise.resolve(turn).then(() => {
+      signal?.throwIfAborted();
+      return this.run(new ModelCall(model.slice(0, 256)), send);
+    });
+    this.settled = Promise.allSettled([this.settled, result]).then(() => {});
+    return result;
+  }
+
+  /** Waits for open calls, and writes the final file. */
+  async close(): Promise<void> {
+    await this.settled;
+    this.write(true);
+  }
+
+  private async run<T>(
+    call: ModelCall,
+    send: (call: ModelCall) => Promise<T>,
+  ): Promise<T> {
+    const { budget, earlier = [], share } = this.options;
+    this.limit ??= findLimit(budget, [...earlier, ...this.entries]);
+    if (this.limit) {
+      this.write(false);
+      throw new Error(this.limitMessage);
+    }
+    // If the pod is killed now, the file still has this call.
+    this.open.add(call);
+    try {
+      const content = this.write(false);
+      await share?.(content);
+      return await send(call);
+    } catch (error) {
+      call.readError(error);
+      throw error;
+    } finally {
+      this.open.delete(call);
+      this.entries = addCall(this.entries, call);
+      const content = this.write(false);
+      await share?.(content);
+    }
+  }
+
+  private write(isFinal: boolean): string {
+    const { file } = this.options;
+    const models = [...this.open].reduce(addCall, this.entries);
+    const content = JSON.stringify({
+      complete: isFinal && models.every(isMeasured),
+      limitReached: this.limit !== undefined,
+      models,
+    });
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(`${file}.tmp`, content);
+    renameSync(`${file}.tmp`, file);
+    return content;
+  }
+}
+
+/** Priced, unpriced and unmeasured calls of a model stay apart. */
+const getKey = (entry: UsageEntry): string =>
+  JSON.stringify([
+    entry['gen_ai.request.model'],
+    entry['gen_ai.response.model'],
+    entry['gen_ai.provider.name'],
+    entry.costUsd === undefined,
+    isMeasured(entry),
+  ]);
+
+function addCall(entries: UsageEntry[], call: ModelCall): UsageEntry[] {
+  const added = call.toEntry();
+  if (!added) return entries;
+  const same = entries.find(entry => getKey(entry) === getKey(added));
+  for (const field of amountsSchema.keyof().options) {
+    const value = added[field];
+    if (value !== undefined) added[field] = value + (same?.[field] ?? 0);
+  }
+  return [...entries.filter(entry => entry !== same), added];
+}

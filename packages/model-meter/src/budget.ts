@@ -1,0 +1,82 @@
+import { calcPrice } from '@pydantic/genai-prices';
+import { z } from 'zod';
+import type { UsageEntry } from './usage';
+
+/** `budget` of request.json. */
+export const budgetSchema = z
+  .object({ usd: z.number().min(0), tokens: z.number().min(0) })
+  .partial()
+  .default({});
+export type Budget = z.infer<typeof budgetSchema>;
+
+/** Why the model may not be called again. */
+export const limitSchema = z.enum(['usd', 'tokens', 'no-price', 'no-usage']);
+export type Limit = z.infer<typeof limitSchema>;
+
+/** One aborted stream must not end a run, but a gateway that never reports usage must. */
+const MAX_BLIND_CALLS = 3;
+
+export const hasLimit = ({ usd, tokens }: Budget): boolean =>
+  usd !== undefined || tokens !== undefined;
+
+export const isMeasured = (entry: UsageEntry): boolean =>
+  entry['gen_ai.usage.input_tokens'] !== undefined;
+
+export function findLimit(
+  budget: Budget,
+  entries: UsageEntry[],
+): Limit | undefined {
+  if (!hasLimit(budget)) return undefined;
+  const measured = entries.filter(isMeasured);
+  const calls = sum(entries.map(entry => entry.calls ?? 1));
+  const measuredCalls = sum(measured.map(entry => entry.calls ?? 1));
+  if (measuredCalls === 0 && calls >= MAX_BLIND_CALLS) return 'no-usage';
+  // A call without usage counts as an average one.
+  const factor = measuredCalls ? calls / measuredCalls : 1;
+  const tokens = measured.flatMap(entry => [
+    entry['gen_ai.usage.input_tokens'],
+    entry['gen_ai.usage.output_tokens'],
+  ]);
+  if (sum(tokens) * factor >= (budget.tokens ?? Infinity)) return 'tokens';
+  const costs = measured.map(entry => entry.costUsd ?? getListPrice(entry));
+  if (sum(costs) * factor >= (budget.usd ?? Infinity)) return 'usd';
+  const isUnlimited = costs.includes(undefined) && budget.tokens === undefined;
+  return isUnlimited ? 'no-price' : undefined;
+}
+
+export function describeLimit(limit: Limit, budget: Budget): string {
+  const tokens = budget.tokens?.toLocaleString('en-US');
+  return {
+    usd: `The run reached its budget of $${budget.usd}.`,
+    tokens: `The run reached its budget of ${tokens} tokens.`,
+    'no-price': `The model's price is unknown, so the budget of $${budget.usd} can't be enforced. Add runTokens to the pipeline's budget, or set a price in the gateway.`,
+    'no-usage':
+      "The model reports no usage, so the budget can't be enforced. Use a gateway that reports it.",
+  }[limit];
+}
+
+/** Prices the average call, because some models charge more for a long prompt. */
+function getListPrice(entry: UsageEntry): number | undefined {
+  const calls = entry.calls || 1;
+  const average = (tokens = 0) => tokens / calls;
+  const usage = {
+    input_tokens: average(entry['gen_ai.usage.input_tokens']),
+    output_tokens: average(entry['gen_ai.usage.output_tokens']),
+    cache_read_tokens: average(entry['gen_ai.usage.cache_read.input_tokens']),
+    cache_write_tokens: average(
+      entry['gen_ai.usage.cache_creation.input_tokens'],
+    ),
+  };
+  const model = entry['gen_ai.response.model'] ?? entry['gen_ai.request.model'];
+  try {
+    const providerId = entry['gen_ai.provider.name'];
+    const price = calcPrice(usage, model ?? '', { providerId });
+    return price ? price.total_price * calls : undefined;
+  } catch {
+    // The counts contradict each other.
+    return undefined;
+  }
+}
+
+const sum = (values: (number | undefined)[]): number =>
+  values.reduce<number>((total, value) => total + (value ?? 0), 0);

@@ -1,0 +1,15 @@
+/**
+ * Counts a step's model calls, and enforces the run's budget. Both programs of the shipped pipelines bundle it.
+ * @packageDocumentation
+ */
+export {
+  type Budget,
+  budgetSchema,
+  describeLimit,
+  hasLimit,
+  type Limit,
+  limitSchema,
+} from './budget';
+export { Meter, type MeterOptions } from './Meter';
+export type { ModelCall } from './ModelCall';
+export { type UsageEntry, usageSchema } from './usage';
