@@ -9,7 +9,7 @@ const CORE_LAYERS =
   );
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
-  'targets cost batches notifications schedules requests provisioning policies setup attestation logs mcp'.split(
+  'targets cost batches notifications schedules requests budgets provisioning policies setup attestation logs mcp emergencyStop insights'.split(
     ' ',
   );
 const COMMON = '^plugins/agent-workloads-common/';
@@ -17,7 +17,7 @@ const NODE = '^plugins/agent-workloads-node/';
 const PAGES = '^plugins/agent-workloads/src';
 // The folders of the pages. Each may import those after it.
 const PAGE_FOLDERS =
-  'workloads approvals home entity search setup tasks fields run launch batches schedules gate policies files list form shared'.split(
+  'workloads approvals insights home entity search setup tasks fields run launch batches schedules gate policies files list stop form shared'.split(
     ' ',
   );
 // tests reach further: they put parts together that the product keeps apart

@@ -84,6 +84,7 @@ notifications:
               - { id: environment-given, enabled: true }
               - { id: environment-removed, enabled: true }
               - { id: rules-weekly, enabled: true }
+              - { id: budget-warning, enabled: true }
 
 catalog:
   rules:

@@ -28,8 +28,10 @@ nav:
   - Govern:
       - how-to/write-a-policy.md
       - how-to/team-rules.md
+      - how-to/limit-cost.md
       - how-to/notifications.md
       - how-to/audit-decisions.md
+      - how-to/review-the-week.md
   - Install and operate:
       - how-to/own-cluster.md
       - how-to/add-to-backstage.md

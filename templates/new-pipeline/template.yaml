@@ -224,6 +224,21 @@ spec:
           default: 1
           minimum: 1
           maximum: 10
+        runUsd:
+          title: Cost limit per run (USD)
+          description: Your agent must keep to the `budget` in `request.json`, and report its usage. Leave empty for no limit.
+          type: number
+          exclusiveMinimum: 0
+        runTokens:
+          title: Token limit per run
+          description: Also works for models without a known price.
+          type: integer
+          minimum: 1
+        monthUsd:
+          title: Monthly budget (USD)
+          description: When it's used up, new runs wait and the owner is asked for more.
+          type: number
+          exclusiveMinimum: 0
         delivery:
           title: Delivery
           type: string
@@ -284,6 +299,9 @@ spec:
           mode: ${{ parameters.mode }}
           approvers: ${{ parameters.approvers }}
           requiredApprovals: ${{ parameters.requiredApprovals }}
+          runUsd: ${{ parameters.runUsd }}
+          runTokens: ${{ parameters.runTokens }}
+          monthUsd: ${{ parameters.monthUsd }}
     - id: apply
       name: Check and apply the pipeline
       if: ${{ parameters.delivery == 'apply' }}

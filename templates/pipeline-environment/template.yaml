@@ -115,6 +115,21 @@ spec:
           default: 20Gi
           pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
           errorMessage: *sizeProblem
+        runUsd:
+          title: Cost limit per run (USD)
+          description: At the limit, the pipeline stops calling the model and asks for approval of what it has. Leave empty for no limit.
+          type: number
+          exclusiveMinimum: 0
+        runTokens:
+          title: Token limit per run
+          description: Also works for models without a known price.
+          type: integer
+          minimum: 1
+        monthUsd:
+          title: Monthly budget (USD)
+          description: When it's used up, new runs wait and the owner is asked for more.
+          type: number
+          exclusiveMinimum: 0
         draft: *draft
     - title: Services
       description: Runs need these services. Use the platform's, bring your own, or install them in the namespace. The local cluster of `npm start` can't run installed services.
@@ -556,6 +571,10 @@ spec:
             litellmUpstream: ${{ parameters.upstreamSecret }}
             gitRead: ${{ parameters.gitReadSecret }}
             gitWrite: ${{ parameters.gitWriteSecret }}
+          budget:
+            runUsd: ${{ parameters.runUsd }}
+            runTokens: ${{ parameters.runTokens }}
+            monthUsd: ${{ parameters.monthUsd }}
           quota:
             cpu: ${{ parameters.cpu }}
             memory: ${{ parameters.memory }}

@@ -494,6 +494,8 @@ describe('an environment that exists', () => {
     ['shared', ANSWERS],
     ['change', CHANGE],
     ['coding agent', CHANGE_WITH_AGENT],
+    ['limited', { ...ANSWERS, runUsd: 0.5, runTokens: 1000, monthUsd: 100 }],
+    ['limited change', { ...CHANGE, monthUsd: 100 }],
     ['installed', { ...INSTALLED, bucket: 'mine', delivery: 'apply' }],
     [
       'brought',

@@ -283,6 +283,9 @@ describe('a pipeline that the template made', () => {
     {
       title: fc.constantFrom('Refunds', HOSTILE),
       description: fc.constantFrom('Pays back', HOSTILE_DESCRIPTION),
+      runUsd: fc.constant(0.5),
+      runTokens: fc.constant(1000),
+      monthUsd: fc.constant(100),
       propose: fc.record({
         image: fc.constantFrom('a:1', 'b:2'),
         command: fc.constantFrom('ls', HOSTILE),

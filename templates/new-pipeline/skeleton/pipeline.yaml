@@ -31,6 +31,9 @@ metadata:
     # Workloads can make these rules stricter, never looser.
     agent-workloads.io/approval-floor: &terms '{"mode":${{ values.mode | dump }},"approvers":${{ values.approvers | dump }},"requiredApprovals":${{ values.requiredApprovals }}}'
     agent-workloads.io/approval-defaults: *terms
+{% if values.runUsd or values.runTokens or values.monthUsd %}
+    agent-workloads.io/budget: '${{ { runUsd: values.runUsd, runTokens: values.runTokens, monthUsd: values.monthUsd } | dump }}'
+{% endif %}
 {% if parameters.length %}
     # The launch page asks for these parameters. Steps find them in $AGENT_DIR/in/request.json.
     agent-workloads.io/user-parameters: ${{ parameters | join(",", "name") }}

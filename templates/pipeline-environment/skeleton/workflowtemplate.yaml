@@ -93,6 +93,9 @@ metadata:
     agent-workloads.io/pipeline: 'true'
   annotations:
     agent-workloads.io/owner: ${{ values.owner }}
+{%- if values.budget.runUsd or values.budget.runTokens or values.budget.monthUsd %}
+    agent-workloads.io/budget: '${{ values.budget | dump }}'
+{%- endif %}
 {%- if values.system %}
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
@@ -242,6 +245,10 @@ ${{- secret("GIT_USERNAME", "agent-workloads-git-read", "username", true) }}
         artifacts:
 ${{- output("untrusted-patch", "untrusted.patch") }}
 ${{- output("check", "check.json") }}
+{%- if values.litellmUrl %}
+${{- output("usage", "usage.json") }}
+            optional: true
+{%- endif %}
       activeDeadlineSeconds: 1800
 ${{- container("change", "coding_agent_image", "2000m", "4Gi", "12Gi") }}
 ${{- setting("CODING_AGENT_COMMAND", "coding_agent_command") }}
@@ -314,6 +321,9 @@ metadata:
     agent-workloads.io/pipeline: 'true'
   annotations:
     agent-workloads.io/owner: ${{ values.owner }}
+{%- if values.budget.runUsd or values.budget.runTokens or values.budget.monthUsd %}
+    agent-workloads.io/budget: '${{ values.budget | dump }}'
+{%- endif %}
 {%- if values.system %}
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
@@ -951,6 +961,14 @@ spec:
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/model-reading/manifest.json'
+          # The key has the pod's name, so that a retry doesn't overwrite what earlier tries used.
+          - name: usage
+            path: /work/out/usage.json
+            optional: true
+            archive:
+              none: {}
+            s3:
+              key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/model-reading/{{pod.name}}/usage.json'
       activeDeadlineSeconds: 900
       retryStrategy:
         limit: '3'
@@ -1107,6 +1125,14 @@ spec:
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/synthesis/manifest.json'
+          # The key has the pod's name, so that a retry doesn't overwrite what earlier tries used.
+          - name: usage
+            path: /work/out/usage.json
+            optional: true
+            archive:
+              none: {}
+            s3:
+              key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/synthesis/{{pod.name}}/usage.json'
       activeDeadlineSeconds: 900
       retryStrategy:
         limit: '3'

@@ -15,6 +15,7 @@ const TOPICS = {
   'environment-given': 'New environments for your team',
   'environment-removed': 'Removed environments that had your runs',
   'rules-weekly': 'Weekly summary of auto-approvals',
+  'budget-warning': 'Budget warnings',
 };
 
 const notificationsPage = SubPageBlueprint.make({

@@ -14,6 +14,7 @@ import {
   checkedText,
   flag,
   hosts,
+  limit,
   list,
   object,
   objects,
@@ -49,6 +50,8 @@ export interface EnvironmentValues extends Partial<ChangeEnvironmentValues> {
   pipeline?: string;
   /** Whether applying a pipeline requires the permission `agentworkload.pipeline.govern`. */
   restrictPipelines?: boolean;
+  /** Limits for the model usage of the first pipeline. */
+  budget?: { runUsd?: number; runTokens?: number; monthUsd?: number };
   agentImage: string;
   modelName: string;
   allowedHosts: string;
@@ -183,6 +186,14 @@ const FIELDS = {
     'visual-analysis-template',
   ),
   restrictPipelines: flag,
+  budget: object({
+    runUsd: limit,
+    runTokens: limit.refine(
+      (count = 1) => Number.isInteger(count),
+      'must be an integer',
+    ),
+    monthUsd: limit,
+  }),
   agentImage: text(IMAGE),
   modelName: text(/^/, 'agent-vision'),
   allowedHosts: hosts,

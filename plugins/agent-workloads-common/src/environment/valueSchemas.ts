@@ -99,6 +99,11 @@ export const flag = z.preprocess(
   z.boolean('must be true or false'),
 );
 
+export const limit = z.preprocess(
+  given => (given === '' ? undefined : given ?? undefined),
+  z.number('must be a number').positive('must be above 0').optional(),
+);
+
 export const list = (form: RegExp, preset: string[] = []) =>
   z.preprocess(
     given => (Array.isArray(given) && given.length === 0 ? undefined : given),

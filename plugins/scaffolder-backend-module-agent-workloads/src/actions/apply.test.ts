@@ -1,4 +1,7 @@
-import { registerMswTestHooks } from '@backstage/backend-test-utils';
+import {
+  mockCredentials,
+  registerMswTestHooks,
+} from '@backstage/backend-test-utils';
 import type { JsonObject } from '@backstage/types';
 import { rest } from 'msw';
 import { setupServer } from 'msw/node';
@@ -7,14 +10,7 @@ import type {
   ManifestOutcome,
   ManifestRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  aContext,
-  aWorkspace,
-  BASE,
-  portal,
-  QUICK,
-  TOKEN_OF_PETRA,
-} from '../__testUtils__';
+import { aContext, aWorkspace, BASE, portal, QUICK } from '../__testUtils__';
 import { createApplyAction } from './apply';
 import { examples } from './apply.examples';
 
@@ -144,7 +140,9 @@ describe('kubernetes:apply', () => {
     });
     const { error, log, outputs } = await run({ input: INPUT });
     expect(error).toBeUndefined();
-    expect([...calls.tokens]).toEqual([TOKEN_OF_PETRA]);
+    expect([...calls.tokens]).toEqual([
+      mockCredentials.user.header('user:default/petra'),
+    ]);
     const request = { manifests: INPUT.manifests, namespace: 'team-a' };
     expect(calls).toMatchObject({ plan: [request], apply: [request] });
     expect(outputs).toEqual({

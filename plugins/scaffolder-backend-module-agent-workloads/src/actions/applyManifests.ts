@@ -10,6 +10,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   asInitiator,
+  asInitiatorInPerson,
   poll,
   TimedOutError,
   type Pace,
@@ -57,7 +58,7 @@ export async function applyManifests(
       const result = await api.applyManifests(
         cluster,
         request,
-        await asInitiator(options, ctx),
+        await asInitiatorInPerson(options, ctx),
       );
       report(ctx, `Applied in ${cluster}`, result);
       if (!result.complete) throw applyFailure(result, cluster);
@@ -78,7 +79,7 @@ async function plan(
   options: ApplyOptions,
 ): Promise<ManifestOutcome[]> {
   const { api, cluster, request } = options;
-  const call = await asInitiator(options, ctx);
+  const call = await asInitiatorInPerson(options, ctx);
   const result = await api.planManifests(cluster, request, call);
   report(ctx, `Plan for ${cluster}, nothing is changed yet`, result);
   if (!result.complete) throw planFailure(result);

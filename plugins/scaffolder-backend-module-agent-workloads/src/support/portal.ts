@@ -26,3 +26,20 @@ export async function asInitiator(
   });
   return { token, signal: ctx.signal };
 }
+
+/**
+ * Like `asInitiator`, but with the user's own token if they started the task themselves. Only that token shows the
+ * backend that a person, and no MCP client, raises a budget.
+ */
+export async function asInitiatorInPerson(
+  portal: Pick<Portal, 'auth'>,
+  ctx: Parameters<typeof asInitiator>[1],
+): Promise<RequestOptions> {
+  const credentials = await ctx.getInitiatorCredentials();
+  const token = 'token' in credentials ? credentials.token : undefined;
+  return typeof token === 'string' &&
+    portal.auth.isPrincipal(credentials, 'user') &&
+    !credentials.principal.actor
+    ? { token, signal: ctx.signal }
+    : asInitiator(portal, ctx);
+}

@@ -41,6 +41,7 @@ export const TOPICS = {
   environment: 'environment-given',
   removal: 'environment-removed',
   rules: 'rules-weekly',
+  budget: 'budget-warning',
 };
 
 const MAX_TITLE_LENGTH = 120;
@@ -58,7 +59,10 @@ const MIN_REMINDER_WINDOW_MS = 10 * 60_000;
 
 /** One reminder for each deadline, when a fifth of the time is left. */
 export function getReminderTime(
-  gate: Pick<WorkloadGate, 'openedAt' | 'deadline' | 'escalation'>,
+  gate: Pick<
+    WorkloadGate,
+    'openedAt' | 'deadline' | 'escalation' | 'extension'
+  >,
 ): Date | undefined {
   const end = getCurrentDeadline(gate).getTime();
   const time = end - Date.parse(gate.escalation?.at ?? gate.openedAt);
@@ -225,7 +229,7 @@ export function listMentionedUsers({
 
 /** Uses the largest unit and rounds down, as the pages do. */
 export function formatTimeLeft(
-  gate: Pick<WorkloadGate, 'deadline' | 'escalation'>,
+  gate: Pick<WorkloadGate, 'deadline' | 'escalation' | 'extension'>,
   now: Date,
 ): string {
   const ms = getCurrentDeadline(gate).getTime() - now.getTime();

@@ -12,6 +12,8 @@ export interface ManifestAuthor {
   fieldManager: string;
   /** Whether they may change the gates and floors of pipelines in a namespace. */
   mayGovern(namespace: string): boolean;
+  /** True for a plugin or an MCP client that acts for the user. It can't raise or remove a budget. */
+  isDelegated?: boolean;
 }
 
 /** A manifest with everything that is known before it is sent. */

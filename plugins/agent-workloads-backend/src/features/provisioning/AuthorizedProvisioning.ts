@@ -24,6 +24,7 @@ import {
   type NamespacePermissions,
   type NamespaceRef,
 } from '../../core/api/permissions';
+import { hasClaim } from '../../core/api/workloads/hasClaim';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { SharedValues } from './buildEnvironmentForm';
@@ -68,6 +69,7 @@ interface UserCallerOptions {
 export class AuthorizedProvisioning {
   readonly #clusters: ProvisionedClusters;
   readonly #permissions: NamespacePermissions;
+  readonly #requiredClaim: string | undefined;
   readonly #notifier: Pick<
     EnvironmentNotifier,
     'notifyOwnerChange' | 'notifyRemoval'
@@ -77,7 +79,9 @@ export class AuthorizedProvisioning {
     clusters: ProvisionedClusters;
     namespacePermissions: NamespacePermissions;
     notifier: Pick<EnvironmentNotifier, 'notifyOwnerChange' | 'notifyRemoval'>;
+    requiredClaim?: string;
   }) {
+    this.#requiredClaim = options.requiredClaim;
     this.#notifier = options.notifier;
     this.#clusters = options.clusters;
     this.#permissions = options.namespacePermissions;
@@ -214,7 +218,11 @@ export class AuthorizedProvisioning {
     const isPlatform = namespaces.every(namespace =>
       platform.includes(namespace),
     );
+    const claim = this.#requiredClaim;
     return {
+      isDelegated:
+        credentials.principal.actor !== undefined ||
+        (claim !== undefined && !hasClaim(credentials, claim)),
       fieldManager: isPlatform
         ? PLATFORM_MANAGER
         : getUserFieldManager(credentials.principal.userEntityRef),

@@ -203,6 +203,54 @@ it('applies in the name of whoever asks', async () => {
   ).toEqual([{ manager: BY.fieldManager, operation: 'Apply' }]);
 });
 
+describe('a pipeline with a budget', () => {
+  const { apiVersion, kind, spec } = aTemplate();
+  const managedFields = [{ manager: BY.fieldManager, operation: 'Apply' }];
+  const limitedTo = (monthUsd: number, name = 'pipeline') => {
+    const annotations = {
+      'agent-workloads.io/budget': JSON.stringify({ monthUsd }),
+    };
+    return {
+      apiVersion,
+      kind,
+      metadata: { name, namespace, annotations },
+      spec,
+    };
+  };
+  const delegated = { ...BY, isDelegated: true };
+  beforeEach(() => {
+    const pipeline = limitedTo(10);
+    objects.put(aNamespace);
+    objects.put({
+      ...pipeline,
+      metadata: { ...pipeline.metadata, managedFields },
+    });
+  });
+
+  it.each([
+    [{ ...BY, mayGovern: () => false }, 'agentworkload.pipeline.govern'],
+    [delegated, 'Only a person'],
+  ])(
+    'can be lowered, but raised only by a person who governs it',
+    async (author, reason) => {
+      const setTo = (usd: number, by = author) =>
+        provisioner().apply({ manifests: [limitedTo(usd)] }, by);
+      expect((await setTo(5)).complete).toBe(true);
+      expect((await setTo(6)).objects[0]?.message).toContain(reason);
+      expect((await setTo(6, BY)).complete).toBe(true);
+    },
+  );
+
+  it('is not deleted by an MCP client', async () => {
+    const request = {
+      manifests: [limitedTo(1, 'other')],
+      prune: { labelSelector: 'a=b' },
+    };
+    const result = await provisioner().apply(request, delegated);
+    expect(result.objects[1]?.message).toContain('Only a person');
+  });
+});
+
 describe('for somebody who may not change what decides in pipelines', () => {
   const launcher = { ...BY, mayGovern: () => false };
   const { apiVersion, kind, spec } = aTemplate();

@@ -198,6 +198,7 @@ function buildFormAnswers(
     memory: normalizeQuantity(quota.memory, LARGE_UNITS),
     pods: quota.pods && readQuantity(String(quota.pods)),
     storage: normalizeQuantity(quota.storage, LARGE_UNITS),
+    ...values.budget,
     // An empty field stands for this bucket.
     bucket: values.bucket === `${namespace}-artifacts` ? '' : values.bucket,
     opa: values.installOpa ? 'install' : 'portal',

@@ -7,6 +7,7 @@ import {
 import { z } from 'zod';
 import { canonicalJson } from '../../core/domain/digest';
 import { readPipelineApproval } from '../../core/domain/gate/floor';
+import { readBudget } from '../../core/domain/pipeline/budget';
 import type {
   ArgoParameter,
   ArgoTemplate,
@@ -47,6 +48,7 @@ const KNOWN_METADATA: readonly string[] = [
   ANNOTATIONS.owner,
   ANNOTATIONS.approvalFloor,
   ANNOTATIONS.approvalDefaults,
+  ANNOTATIONS.budget,
   ANNOTATIONS.userParameters,
   ANNOTATIONS.parameterTypes,
   'kubectl.kubernetes.io/last-applied-configuration',
@@ -85,6 +87,7 @@ export function buildPipelineForm(
   );
   const { floor, defaults, unreadable } = readPipelineApproval(template);
   const { mode, approvers, requiredApprovals, ...rules } = floor;
+  const { budget, problem } = readBudget(template);
   const hasOwnRules =
     Object.keys(rules).length + unreadable.length > 0 ||
     canonicalJson(floor) !== canonicalJson(defaults);
@@ -107,6 +110,7 @@ export function buildPipelineForm(
     },
     parameters: questions.answers,
     ...{ mode, approvers, requiredApprovals },
+    ...budget,
   };
   return {
     template: 'template:default/new-pipeline',
@@ -119,6 +123,7 @@ export function buildPipelineForm(
         .filter(key => !KNOWN_METADATA.includes(key))
         .map(key => `“${key}”`),
       ...(hasOwnRules ? ['other rules for approvals'] : []),
+      ...(problem ? ['an invalid budget'] : []),
     ],
   };
 }

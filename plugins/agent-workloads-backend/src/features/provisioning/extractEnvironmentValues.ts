@@ -4,6 +4,7 @@ import {
   type EnvironmentValues,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
+import { readBudget } from '../../core/domain/pipeline/budget';
 import { isRecord } from '../../core/domain/run/nodeShape';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import type { Manifest } from './manifests';
@@ -103,6 +104,7 @@ export function extractEnvironmentValues(
     external: annotations[ANNOTATIONS.catalog] === 'external',
     approvers,
     pipeline: pipelineName,
+    budget: readBudget(pipeline).budget,
     restrictPipelines:
       annotations[ANNOTATIONS.restrictPipelines] === 'true' || undefined,
     ...(isChange && {

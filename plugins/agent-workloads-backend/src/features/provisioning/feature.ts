@@ -17,6 +17,7 @@ export function provisioningFeature(
   return createFeature({
     deps: [
       'actionsRegistry',
+      'approvalsConfig',
       'auditor',
       'callers',
       'clock',
@@ -49,6 +50,7 @@ export function provisioningFeature(
       const options = { clusters, namespacePermissions };
       const provisioning = new AuthorizedProvisioning({
         ...options,
+        requiredClaim: services.approvalsConfig.requiredClaim,
         notifier: new EnvironmentNotifier(services),
       });
       const environments = new AuthorizedEnvironments(options);

@@ -8,19 +8,21 @@ import type {
   ClusterObjects,
   KubeObject,
 } from '../../core/kube/ClusterObjects';
+import { loosensBudget } from '../../core/domain/pipeline/budget';
 import { KINDS } from '../../core/kube/kinds';
 import { kubeCallOrThrow } from './kubeFailures';
 import { containsOnlyPipelines, hasSameContent } from './manifests';
 import { listGovernanceChanges } from './pipelineGovernance';
 import type { ManifestAuthor } from './ApplyPlan';
 
-/** Throws if the gates or the floor of a pipeline would change, and the author may not change them. */
+/** Throws if the gates, the floor or the budget of a pipeline would change, and the author may not change them. */
 export function assertGovernanceChangeAllowed(
   before: KubeObject,
   after: KubeObject,
   author: ManifestAuthor,
 ): void {
   const { namespace } = before.metadata;
+  assertBudgetKept(before, after, author);
   if (!containsOnlyPipelines([before]) || author.mayGovern(namespace)) return;
   const changed = hasSameContent(before, after)
     ? []
@@ -42,6 +44,26 @@ export function assertRemovable(
   if (containsOnlyPipelines([object]) && !author.mayGovern(namespace))
     throw new NotAllowedError(
       `This removes a pipeline. ${formatGovernPermissionHint(namespace)}`,
+    );
+  assertBudgetKept(object, undefined, author);
+}
+
+function assertBudgetKept(
+  before: KubeObject,
+  after: KubeObject | undefined,
+  author: ManifestAuthor,
+): void {
+  if (!containsOnlyPipelines([before]) || !loosensBudget(before, after)) return;
+  const { namespace } = before.metadata;
+  const what =
+    "This raises or removes the pipeline's budget, or changes who approves more";
+  if (!author.mayGovern(namespace))
+    throw new NotAllowedError(
+      `${what}. ${formatGovernPermissionHint(namespace)}`,
+    );
+  if (author.isDelegated)
+    throw new NotAllowedError(
+      `${what}. Only a person can do that, not an MCP client or a plugin. Use the form in Backstage`,
     );
 }
 

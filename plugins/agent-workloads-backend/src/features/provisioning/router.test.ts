@@ -121,6 +121,21 @@ describe.each([
     expect(await mayGovern()).toBe(false);
   });
 
+  it('says whether a plugin acts for the person', async () => {
+    const body = { manifests: [template()] };
+    await post(path, body);
+    await post(path, body).set(
+      'Authorization',
+      `Bearer ${mockCredentials.user.token('user:default/ada', {
+        actor: { subject: 'plugin:mcp-actions' },
+      })}`,
+    );
+    expect(calls[path].mock.calls.map(([, by]) => by.isDelegated)).toEqual([
+      false,
+      true,
+    ]);
+  });
+
   it('takes pipelines for a restricted environment only from people who govern them', async () => {
     const read = jest.spyOn(account, 'read').mockResolvedValue({
       apiVersion: 'v1',

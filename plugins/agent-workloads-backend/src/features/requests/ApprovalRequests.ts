@@ -101,15 +101,19 @@ export class ApprovalRequests {
     this.#open = new OpenRequestLimiter(options);
   }
 
-  /** Idempotent per caller and key, even after the workload is gone. */
+  /**
+   * Idempotent per caller and key, even after the workload is gone. Only the backend's own requests pass `requester`,
+   * the entity that they are for.
+   */
   async submit(
     request: ApprovalRequest,
     credentials: BackstageCredentials,
     key?: string,
+    requester?: string,
   ): Promise<ApprovalReceipt> {
     const { requestStore, clock, portalUrl, approvalsConfig } = this.#options;
     const requests = requestStore;
-    const call = await this.#resolveCall(request, credentials, key);
+    const call = await this.#resolveCall(request, credentials, key, requester);
     const { id, cluster, namespace, caller, callDigest } = call;
     const receipt = (uid: string, isNew: boolean, warnings: string[] = []) => ({
       ...toAskedApproval({ cluster, namespace, name: id, uid }, portalUrl),
@@ -148,6 +152,16 @@ export class ApprovalRequests {
     });
     await requests.bindToWorkload(id, uid);
     return receipt(uid, isNew, warnings);
+  }
+
+  /** True if this is the workload of a request that the backend itself has made. */
+  async isOwn({ name, uid }: { name: string; uid: string }): Promise<boolean> {
+    const { auth, requestStore } = this.#options;
+    const { principal } = await auth.getOwnServiceCredentials();
+    const { caller, workloadUid = uid } = (await requestStore.get(name)) ?? {};
+    return (
+      caller === formatServiceCaller(principal.subject) && workloadUid === uid
+    );
   }
 
   /** Runs the checks of `submit` without creating anything. */
@@ -223,12 +237,17 @@ export class ApprovalRequests {
     sent: ApprovalRequest,
     credentials: BackstageCredentials,
     key: string = randomUUID(),
+    requester?: string,
   ): Promise<ApprovalCall> {
     const { auth, callers, approvalsConfig: config } = this.#options;
     const service = auth.isPrincipal(credentials, 'service')
       ? credentials.principal.subject
       : undefined;
-    if (service !== undefined && !config.services.includes(service))
+    if (
+      service !== undefined &&
+      !requester &&
+      !config.services.includes(service)
+    )
       throw new NotAllowedError(
         `The service ${service} can't send requests on its own. Use a user's token, or add the service to ${CONFIG_KEY}.services in app-config`,
       );
@@ -249,7 +268,10 @@ export class ApprovalRequests {
     const by = person?.userEntityRef ?? formatServiceCaller(service ?? '');
     const launchId = computeLaunchId({ by, cluster, namespace, key });
     return {
-      ...{ request, credentials, person, cluster, namespace },
+      ...{ request, credentials, cluster, namespace },
+      person: requester
+        ? { userEntityRef: requester, ownershipEntityRefs: [] }
+        : person,
       caller: by,
       callDigest: computeDigest(sent),
       id: `approval-${launchId.slice(0, 16)}`,

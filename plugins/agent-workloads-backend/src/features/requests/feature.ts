@@ -8,30 +8,34 @@ import { RequestStore } from './RequestStore';
 import { addApprovalRoutes } from './router';
 import { WebhookDispatcher } from './WebhookDispatcher';
 
+/** The core services that sending and answering requests needs. */
+export const REQUEST_DEPS = [
+  'approverValidator',
+  'actionsRegistry',
+  'approvalsConfig',
+  'artifacts',
+  'auditor',
+  'auth',
+  'callers',
+  'clock',
+  'clusters',
+  'db',
+  'gateSeconds',
+  'liveWorkloads',
+  'logger',
+  'namespacePermissions',
+  'execution',
+  'portalUrl',
+  'sealer',
+  'settings',
+  'stops',
+  'workloads',
+] as const;
+
 /** Lets clients ask for approval with one call, and gives them the answer. */
 export function requestsFeature(): Feature {
   return createFeature({
-    deps: [
-      'approverValidator',
-      'actionsRegistry',
-      'approvalsConfig',
-      'artifacts',
-      'auditor',
-      'auth',
-      'callers',
-      'clock',
-      'clusters',
-      'db',
-      'gateSeconds',
-      'liveWorkloads',
-      'logger',
-      'namespacePermissions',
-      'execution',
-      'portalUrl',
-      'sealer',
-      'settings',
-      'workloads',
-    ],
+    deps: REQUEST_DEPS,
     init(services, extensions) {
       const requestStore = new RequestStore(services.db);
       const options = { ...services, requestStore };

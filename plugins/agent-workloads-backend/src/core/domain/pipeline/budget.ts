@@ -15,11 +15,13 @@ const budgetSchema = z.strictObject(
 );
 
 export type Budget = z.infer<typeof budgetSchema>;
+type Annotated = { metadata: { annotations?: Record<string, string> } };
 
 /** Reads a pipeline's limits. A `problem` blocks every launch. */
-export function readBudget(pipeline?: {
-  metadata: { annotations?: Record<string, string> };
-}): { budget: Budget; problem?: string } {
+export function readBudget(pipeline?: Annotated): {
+  budget: Budget;
+  problem?: string;
+} {
   let value: unknown;
   try {
     value = JSON.parse(
@@ -33,4 +35,21 @@ export function readBudget(pipeline?: {
     .map(({ path, message }) => `${path.join('.') || 'it'} ${message}`)
     .join('; ');
   return { budget: data, problem };
+}
+
+/** True if a limit rises or goes, or if a monthly budget gets another owner, who could approve more. */
+export function loosensBudget(before: Annotated, after?: Annotated): boolean {
+  const [old, next] = [readBudget(before), readBudget(after)];
+  const changes = (name: string) =>
+    before.metadata.annotations?.[name] !== after?.metadata.annotations?.[name];
+  // An unreadable budget allows no run at all.
+  if (old.problem) return changes(ANNOTATIONS.budget);
+  return (
+    (changes(ANNOTATIONS.owner) && old.budget.monthUsd !== undefined) ||
+    budgetSchema
+      .keyof()
+      .options.some(
+        key => (next.budget[key] ?? Infinity) > (old.budget[key] ?? Infinity),
+      )
+  );
 }

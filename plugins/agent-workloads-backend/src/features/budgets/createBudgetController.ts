@@ -1,0 +1,91 @@
+import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { stringifyError } from '@backstage/errors';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { WakeWorkloads } from '../../core/reconciler/startGuards';
+import { Controller } from '../../core/runtime/Controller';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { BudgetStore } from './BudgetStore';
+import {
+  BUDGET_USED_UP,
+  hasMonthlyBudget,
+  type MonthlyBudgets,
+} from './MonthlyBudgets';
+
+/** Costs, answers, edits and the end of a month all change a budget. Polling covers them all. */
+export const CHECK_INTERVAL_MS = 10_000;
+
+type Options = Pick<CoreServices, 'clock' | 'logger'> & {
+  budgets: MonthlyBudgets;
+  records: BudgetStore;
+};
+
+const findHoldMessage = ({ status }: AgentWorkload) =>
+  status?.conditions?.find(({ reason }) => reason === BUDGET_USED_UP)?.message;
+
+/** Reconciles the budgets of a cluster, and wakes the runs that they no longer hold. */
+export function createBudgetController(
+  { budgets, records, clock, logger }: Options,
+  store: ClusterStore,
+  wake: WakeWorkloads,
+): Service {
+  const onError = (budget: string, error: unknown) =>
+    logger.warn('Failed to check a budget', {
+      budget,
+      error: stringifyError(error),
+    });
+  async function reconcile(_: string, signal: AbortSignal) {
+    const namespaces = store.environments
+      .list()
+      .map(({ metadata }) => metadata.namespace);
+    const current = [
+      ...store.templates.list(),
+      ...(store.clusterTemplates?.list() ?? []),
+    ]
+      .filter(hasMonthlyBudget)
+      .flatMap(({ metadata: { namespace, name } }) =>
+        (namespace ? [namespace] : namespaces).map(each =>
+          budgets.getKey(store, each, name),
+        ),
+      );
+    const keys = [...(await records.list(store.name)), ...current];
+    const held = store.workloads.list().filter(findHoldMessage);
+    for (const [id, key] of new Map(
+      keys.map(each => [
+        `${each.namespace}/${each.pipeline} ${each.month}`,
+        each,
+      ]),
+    )) {
+      signal.throwIfAborted();
+      const isRunWaiting = held.some(
+        ({ metadata, spec }) =>
+          metadata.namespace === key.namespace &&
+          spec.orchestration.workflowTemplateRef.name === key.pipeline,
+      );
+      await budgets
+        .reconcile(store, key, { isRunWaiting, signal })
+        .catch(error => onError(id, error));
+    }
+    for (const workload of held) {
+      const hold = await budgets.findHold(store, workload);
+      if (hold?.message !== findHoldMessage(workload)) wake(workload.metadata);
+    }
+    return { requeueAt: new Date(clock.now().getTime() + CHECK_INTERVAL_MS) };
+  }
+  let controller: Controller | undefined;
+  return {
+    start() {
+      const limits = { concurrency: 1, timeoutMs: 300_000 };
+      controller = new Controller({
+        ...limits,
+        clock,
+        reconcile,
+        onError,
+        isConflict: () => false,
+      });
+      controller.enqueue(store.name);
+      controller.start();
+    },
+    stop: () => controller?.stop(),
+  };
+}
