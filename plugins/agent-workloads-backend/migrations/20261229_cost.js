@@ -20,12 +20,20 @@ exports.up = async function up(knex) {
     table.string('namespace', 63).notNullable();
     table.string('pipeline', 253).notNullable();
     table.string('owner', 253).notNullable().comment('Lower case, or empty');
+    table.string('requester', 253).notNullable().defaultTo('');
     table.string('day', 10).notNullable();
     // Doubles can't overflow, and PostgreSQL's driver returns them as numbers.
     for (const name of ['calls', 'input_tokens', 'output_tokens', 'cost_usd'])
       table.double(name).notNullable();
     table.integer('lower_bounds').notNullable().comment('Number of steps');
-    table.primary(['cluster', 'namespace', 'pipeline', 'day', 'owner']);
+    table.primary([
+      'cluster',
+      'namespace',
+      'pipeline',
+      'day',
+      'owner',
+      'requester',
+    ]);
     table.index(['day'], 'usage_days_day_idx');
   });
 };

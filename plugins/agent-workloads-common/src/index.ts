@@ -22,3 +22,4 @@ export * from './phases';
 export * from './proposal';
 export * from './text';
 export * from './validation';
+export { usageSchema, type UsageEntry } from './usageSchema';

@@ -1,4 +1,7 @@
-import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  GateTerms,
+  ModelUsage,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** An action, as the agent wrote it to `proposal.json`. @public */
 export interface PolicyAction {
@@ -62,6 +65,8 @@ export interface PolicyInput {
   confidence?: number;
   /** What the confidences measure, if the agent says so. `completeness`: how complete the data is. */
   confidenceBasis?: 'completeness';
+  /** The model calls of the attempt so far. Absent if no step reports any. */
+  usage?: ModelUsage;
   /**
    * True if steps that ran before the gate reach a model and the internet. Then a page can have written all that the agent
    * proposes, also `confidence` and `destructive`.

@@ -72,6 +72,17 @@ it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
     'perhapsDone',
   ],
   [
+    'an incomplete result',
+    dossier(one, [], {
+      policy: {
+        ...{ verdict: 'review', engine: 'test', evaluatedAt: '' },
+        ...{ inputDigest: '' },
+        reasons: [{ code: 'incomplete', message: 'Out of budget' }],
+      },
+    }),
+    'incomplete',
+  ],
+  [
     'a destructive action',
     dossier([{ id: 'a', title: 'Delete', destructive: true }]),
     'destructive',

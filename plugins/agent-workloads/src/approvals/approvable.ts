@@ -47,6 +47,7 @@ export function needsPage(
   | 'problem'
   | 'selection'
   | 'question'
+  | 'incomplete'
   | 'perhapsDone'
   | 'destructive'
   | 'maybeDestructive'
@@ -62,6 +63,8 @@ export function needsPage(
   if (lastApproval(gate.decisions)?.selection) return 'selection';
   if (actions.some(({ objection }) => objection)) return 'objection';
   if (questions.length > 0) return 'question';
+  if (gate.policy?.reasons.some(({ code }) => code === 'incomplete'))
+    return 'incomplete';
   const isNew = ({ before }: GateDossier['actions'][number]) =>
     !before || before.kind === 'done';
   const isUnknown = gate.policy?.reasons.some(

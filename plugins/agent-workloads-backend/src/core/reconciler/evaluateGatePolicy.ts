@@ -101,6 +101,7 @@ export async function evaluateGatePolicy(
       gate: gate.record,
       proposal:
         proposal && 'proposal' in proposal ? proposal.proposal : undefined,
+      limitReached: observed.usage?.limitReached,
       isSentBack: await wasSentBack(ports, observed),
       isUpdated:
         verdicts.platform.shipped !== undefined &&

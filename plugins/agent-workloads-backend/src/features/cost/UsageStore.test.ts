@@ -18,7 +18,7 @@ const aStep = (changes: Partial<StepRecord> = {}): StepRecord => ({
   nodeId: 'pod-1',
   step: 'analyze',
   hasFailed: false,
-  scope,
+  scope: { ...scope, requester: 'user:default/ada' },
   state: 'final',
   usage: { calls: 2, inputTokens: 3e9, outputTokens: 10, costUsd: 0.1 },
   ...changes,
@@ -52,6 +52,19 @@ describe.each(databases.eachSupportedId())('UsageStore, %s', id => {
     ]);
   });
 
+  it('adds up the requesters that a filter allows', async () => {
+    const { store } = await open();
+    for (const requester of ['a', 'b', 'c'])
+      await store.save(
+        aStep({ nodeId: requester, scope: { ...scope, requester } }),
+        NOW,
+      );
+    const filter = { column: 'requester', values: ['a', 'b'] } as const;
+    expect(await store.listDays(scope.day, scope.day, {}, filter)).toEqual([
+      expect.objectContaining({ calls: 4, costUsd: 0.2 }),
+    ]);
+  });
+
   it('keeps the sum of a month when steps are pruned, and keeps the steps of archived attempts', async () => {
     const { db, store } = await open();
     const record = anArchivedAttempt(new InMemoryClusterStore());
@@ -65,7 +78,10 @@ describe.each(databases.eachSupportedId())('UsageStore, %s', id => {
     ];
     for (const [index, other] of others.entries())
       await store.save(
-        aStep({ nodeId: `pod-${index}`, scope: { ...scope, ...other } }),
+        aStep({
+          nodeId: `pod-${index}`,
+          scope: { ...aStep().scope, ...other },
+        }),
         NOW,
       );
     const { workloadUid, attempt } = record;

@@ -1,6 +1,8 @@
 import type { Knex } from 'knex';
+import { applyFilter } from '../../core/storage/history/filterSql';
+import type { HistoryFilter } from '../../core/storage/history/History';
 import { addUp } from './usage';
-import type { PipelineScope, StepUsage, UsageSum } from './usage';
+import type { Amounts, PipelineScope, StepUsage, UsageSum } from './usage';
 
 interface DayKey extends PipelineScope {
   /** In lower case. Empty if the workload has none. */
@@ -19,13 +21,17 @@ export interface StepRecord {
   workloadName: string;
   step: string;
   hasFailed: boolean;
-  scope: DayKey;
+  /** Permissions can depend on the requester. It is in lower case, or empty. */
+  scope: DayKey & { requester: string };
   /** `open` has no file yet. Only `final` has amounts, and it never changes. */
   state: 'open' | 'unread' | 'final';
   file?: { bucket: string; key: string };
   /** Undefined if the step succeeded without a report. */
   usage?: StepUsage;
 }
+
+/** PostgreSQL returns the sum of integers as a string. */
+type DayRow = DayKey & Amounts & { lowerBounds: number | string };
 
 const DAY_KEY = ['cluster', 'namespace', 'pipeline', 'day', 'owner'];
 const parseRecord = (json: string): StepRecord => JSON.parse(json);
@@ -76,7 +82,7 @@ export class UsageStore {
       ]);
       await transaction('usage_days')
         .insert({ ...scope, ...added })
-        .onConflict(DAY_KEY)
+        .onConflict([...DAY_KEY, 'requester'])
         .merge(Object.fromEntries(sums));
       return true;
     });
@@ -98,25 +104,31 @@ export class UsageStore {
     return (await query.pluck('record')).map(parseRecord);
   }
 
-  /** One item for each day, pipeline and owner. Both days are included. It checks no permissions. */
+  /** One item for each day, pipeline and owner. Both days are included. `filter` can name only their columns, and the requester. */
   async listDays(
     from: string,
     to: string,
     scope: Partial<PipelineScope> = {},
+    filter: HistoryFilter = { allOf: [] },
   ): Promise<DailyUsage[]> {
-    const rows = await this.#db('usage_days')
+    const rows: DayRow[] = await this.#db('usage_days')
       .where(scope)
       .whereBetween('day', [from, to])
-      .select(...DAY_KEY, 'calls', 'lower_bounds', {
+      .where(query => applyFilter(query, filter))
+      .groupBy(DAY_KEY)
+      .select(DAY_KEY)
+      .sum({
+        calls: 'calls',
+        lowerBounds: 'lower_bounds',
         inputTokens: 'input_tokens',
         outputTokens: 'output_tokens',
         costUsd: 'cost_usd',
       });
     return rows
-      .filter(row => row.calls + row.costUsd + row.lower_bounds > 0)
-      .map(({ lower_bounds, ...row }) => ({
+      .filter(row => row.calls + row.costUsd + Number(row.lowerBounds) > 0)
+      .map(({ lowerBounds, ...row }) => ({
         ...row,
-        isLowerBound: lower_bounds > 0,
+        isLowerBound: Number(lowerBounds) > 0,
       }));
   }
 

@@ -8,6 +8,7 @@ import {
   type WorkloadFilters,
   type WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { UsageSource } from '../../reconciler/UsageSource';
 import type { Clock } from '../../runtime/Clock';
 import { computeStanding } from '../../domain/workload/standing';
 import type {
@@ -58,6 +59,7 @@ interface Options {
   approverValidator: ApproverValidator;
   audience: Pick<ActiveViewers, 'add'>;
   clock: Clock;
+  usage?: Pick<UsageSource, 'get'>;
 }
 
 type WorkloadLookup =
@@ -151,9 +153,11 @@ export class AuthorizedWorkloads {
       startedAt: status.startedAt,
       finishedAt: status.finishedAt,
     });
+    const usage = await this.#options.usage?.get(uid, attempt);
     const currentRecord = archived.find(record => record.attempt === attempt);
     return this.#withApproverProblems({
       ...toWorkloadDetail(newest, attempts, this.#buildViewContext(caller)),
+      ...(usage && { usage }),
       ...(found.kind === 'live' && {
         controls: buildRunControls(found.live, caller, currentRecord?.spec),
       }),
@@ -168,11 +172,15 @@ export class AuthorizedWorkloads {
     const { history, liveWorkloads } = this.#options;
     const record = await history.get({ clusterUid, workloadUid: uid, attempt });
     if (!record) throw attemptNotFoundError(resource.name, attempt);
-    return toWorkloadDetail(
-      liveWorkloads.getArchivedSnapshot(record),
-      [],
-      this.#buildViewContext(caller),
-    );
+    const usage = await this.#options.usage?.get(uid, attempt);
+    return {
+      ...toWorkloadDetail(
+        liveWorkloads.getArchivedSnapshot(record),
+        [],
+        this.#buildViewContext(caller),
+      ),
+      ...(usage && { usage }),
+    };
   }
 
   /** Adds problems with approvers to the gates that wait for people. */

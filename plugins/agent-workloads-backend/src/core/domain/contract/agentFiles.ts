@@ -1,7 +1,7 @@
+import { usageSchema } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 import { actionSchema, proposalSchema } from './proposal';
 import { resultEntrySchema, resultSchema } from './result';
-import { usageSchema } from './usage';
 
 const requestSchema = z
   .strictObject({

@@ -44,14 +44,14 @@ export function assessGate(
 
 /** Steps that don't read approved.json would act anyway, so an agent could skip the owner with an empty proposal. */
 function leavesTargetUnchanged(
-  { target, run }: ObservedWorkload,
+  { target, run, usage }: ObservedWorkload,
   { check }: ObservedGate,
 ): boolean {
   return Boolean(
     target &&
       run &&
       readsApprovals(run.mountedFiles) &&
-      getEmptyProposalSummary(check),
+      getEmptyProposalSummary(check, usage),
   );
 }
 

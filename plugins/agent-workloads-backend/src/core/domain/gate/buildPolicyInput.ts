@@ -30,6 +30,7 @@ export function buildPolicyInput(options: {
     | 'settings'
     | 'environment'
     | 'target'
+    | 'usage'
   >;
   run: Run;
   gate: WorkloadGate;
@@ -105,6 +106,7 @@ export function buildPolicyInput(options: {
     ...(gate.terms.requester !== undefined && {
       requester: gate.terms.requester,
     }),
+    ...(observed.usage && { usage: observed.usage }),
     modelReadsInternet: canModelReadInternet(run, gate.nodeId),
     cluster: observed.cluster,
     now: toLocalTime(observed.now, observed.settings.timeZone),

@@ -82,7 +82,7 @@ function updateGateRecord(
   const problem = getEvidenceProblem(check, previousProblem);
   const policy = mergePolicyReport(record.policy, verdict);
   const resolution = computeResolution(observed, gate);
-  const nothingFound = getEmptyProposalSummary(check);
+  const nothingFound = getEmptyProposalSummary(check, observed.usage);
   return {
     ...rest,
     state: 'Waiting',

@@ -19,6 +19,8 @@ const POLICY_UPDATED_REASON = {
   message: 'Needs approval: the policy was upgraded after this gate opened.',
 };
 
+const INCOMPLETE_CODE = 'incomplete';
+
 export const NEEDS_PERSON_REASON = {
   code: 'needs-person',
   message: "Needs approval: it runs with the approver's permissions.",
@@ -36,6 +38,7 @@ export function listManualReviewReasons({
   isSentBack,
   isUpdated,
   needsPerson = false,
+  limitReached = false,
 }: {
   gate: Pick<WorkloadGate, 'attempt' | 'doneBefore' | 'terms'>;
   /** Undefined if the agent wrote none. */
@@ -46,9 +49,21 @@ export function listManualReviewReasons({
   isUpdated: boolean;
   /** True if one of the actions may not run with the backend's service credentials. */
   needsPerson?: boolean;
+  /** True if the run's budget kept a step from calling the model. */
+  limitReached?: boolean;
 }): PolicyReason[] {
-  const { actions = [], questions = [] } = proposal ?? {};
+  const { actions = [], questions = [], incomplete } = proposal ?? {};
   const reasons = [
+    ...(limitReached || incomplete
+      ? [
+          {
+            code: INCOMPLETE_CODE,
+            message: limitReached
+              ? 'Needs approval: the run reached its budget, so the result may be incomplete.'
+              : 'Needs approval: the agent says that its result is incomplete.',
+          },
+        ]
+      : []),
     ...(questions.length > 0
       ? [
           {
@@ -84,6 +99,10 @@ export function requireManualReview(
   { actions }: Pick<PolicyInput, 'actions'>,
   reasons: PolicyReason[],
 ): PolicyVerdict {
+  // Approvers must learn this even if the policy has reasons of its own.
+  const incomplete = reasons.find(({ code }) => code === INCOMPLETE_CODE);
+  if (incomplete && verdict.verdict === 'review')
+    return { ...verdict, reasons: [incomplete, ...verdict.reasons] };
   if (reasons.length === 0 || verdict.verdict !== 'allow') return verdict;
   const allowed = actions.map(({ id }) => ({
     id,

@@ -6,6 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listMountedFiles } from '../contract/runFiles';
 import type { ArgoNode, ArgoTask, ArgoWorkflowSpec, Workflow } from './argo';
+import { listPodsWithOutput, type PodOutput } from './listPodsWithOutput';
 import { readNodes } from './nodes';
 import {
   hasSameSteps,
@@ -64,6 +65,7 @@ export interface Run {
   /** Output parameters by the step's display name. If two steps have the same name, the later one counts. */
   outputs: Record<string, { outputs: Record<string, string> }>;
   artifacts: RunArtifact[];
+  listPodsWithOutput(artifact: string): PodOutput[];
   /** Set if the run is a request, whose files the backend stores. */
   request?: RequestKey;
 }
@@ -139,6 +141,8 @@ export function readWorkflow(
           ...leaves.flatMap(node => listNodeArtifacts(node, artifactScope)),
           ...listRetryLogs(graph, nodes, artifactScope),
         ],
+    listPodsWithOutput: name =>
+      listPodsWithOutput(workflow, nodes, { name, prefix: context.prefix }),
     ...(request && { request }),
   };
 }

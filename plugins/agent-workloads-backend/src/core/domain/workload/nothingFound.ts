@@ -1,18 +1,24 @@
+import type { ModelUsage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isEmptyProposal } from '../contract/proposal';
-import type { EvidenceCheck } from '../gate/evidence';
+import { getVerifiedProposal, type EvidenceCheck } from '../gate/evidence';
 import type { ObservedGate } from '../gate/observedGates';
 import { truncate } from '../text';
 
 /** Reason of the condition `Succeeded` if no gate of the run had anything to decide. */
 export const NOTHING_FOUND = 'NothingFound';
 
-/** The agent's summary of an empty proposal. The gate record stores it, because later reconciles don't read the file. */
+/**
+ * The agent's summary of an empty proposal. The gate record stores it, because later reconciles don't read the file.
+ * Undefined if the agent stopped early, because it may have missed something.
+ */
 export function getEmptyProposalSummary(
   check: EvidenceCheck | undefined,
+  usage: ModelUsage | undefined,
 ): { summary: string } | undefined {
-  const reading = check?.kind === 'same' ? check.evidence.proposal : undefined;
-  return reading && 'proposal' in reading && isEmptyProposal(reading.proposal)
-    ? { summary: truncate(reading.proposal.summary?.trim() ?? '', 512) }
+  const proposal = getVerifiedProposal(check);
+  if (!proposal || proposal.incomplete || usage?.limitReached) return undefined;
+  return isEmptyProposal(proposal)
+    ? { summary: truncate(proposal.summary?.trim() ?? '', 512) }
     : undefined;
 }
 

@@ -6,6 +6,7 @@ import {
 } from '@opentelemetry/exporter-prometheus';
 import { MeterProvider } from '@opentelemetry/sdk-metrics';
 import { parse } from 'yaml';
+import { watchUsage } from '../../../features/cost/watchUsage';
 import { launched, waitingCluster } from '../../../testUtils/reconcilerHarness';
 import { Metrics } from './Metrics';
 
@@ -35,13 +36,26 @@ it('exports each metric for which the shipped dashboard and alerts ask', async (
       ...{ waitingActions: 0, unknownActions: 0 },
     },
   ]);
+  const day = {
+    ...{ cluster: 'embedded', namespace: 'demo', pipeline: 'a', owner: '' },
+    ...{ calls: 1, inputTokens: 5, outputTokens: 1, costUsd: 0.1 },
+    ...{ day: '2026-11-23', isLowerBound: false },
+  };
+  const store = { listDays: async () => [day, { ...day, costUsd: 0.2 }] };
+  watchUsage(
+    { store, now: () => new Date(), timeZone: 'UTC' },
+    provider.getMeter('test'),
+  );
   await cluster.decide();
   await cluster.settle();
   cluster.argo('succeeded');
   await cluster.settle();
   const { resourceMetrics } = await exporter.collect();
-  const served =
-    new PrometheusSerializer().serialize(resourceMetrics).match(/^\w+/gm) ?? [];
+  const text = new PrometheusSerializer().serialize(resourceMetrics);
+  expect(text).toMatch(
+    /^agent_workloads_month_cost_usd.*pipeline="a".* 0\.3$/m,
+  );
+  const served = text.match(/^\w+/gm) ?? [];
   // The OpenTelemetry Collector adds the unit. Prometheus 3 can keep the names as they are.
   const withUnits = served.map(name =>
     name.replace(/oldest|decided/, '$&_seconds'),

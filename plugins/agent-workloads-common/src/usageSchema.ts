@@ -1,14 +1,10 @@
 import { z } from 'zod';
 
-/** The output artifact with a step's model calls. */
-export const USAGE_ARTIFACT = 'usage';
-export const MAX_USAGE_ENTRIES = 100;
-
 const name = z.string().max(256).optional();
 const count = z.int().min(0).max(1e12).optional();
 
 /** Other fields are ignored, so that a step can pass on all of OpenTelemetry's attributes. */
-export const usageEntrySchema = z.object({
+const entrySchema = z.object({
   'gen_ai.request.model': name,
   'gen_ai.response.model': name,
   'gen_ai.provider.name': name,
@@ -25,9 +21,7 @@ export const usageEntrySchema = z.object({
     .describe('Only if the gateway priced all calls of this entry.'),
 });
 
-export type UsageEntry = z.infer<typeof usageEntrySchema>;
-
-/** The content of `out/usage.json`. */
+/** The content of `out/usage.json`. @public */
 export const usageSchema = z
   .object({
     complete: z
@@ -38,6 +32,9 @@ export const usageSchema = z
       .boolean()
       .optional()
       .describe('True if the budget kept the step from calling the model.'),
-    models: z.array(usageEntrySchema).max(MAX_USAGE_ENTRIES),
+    models: z.array(entrySchema).max(100),
   })
   .describe('The model calls of one pod. The step writes it.');
+
+/** The sum of a pod's calls to one model. @public */
+export type UsageEntry = z.infer<typeof usageSchema>['models'][number];

@@ -1,0 +1,136 @@
+import { stringifyError } from '@backstage/errors';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ObservedWorkload } from '../../core/domain/workload/observed';
+import type { WakeWorkloads } from '../../core/reconciler/startGuards';
+import type { UsageSource } from '../../core/reconciler/UsageSource';
+import { repeat } from '../../core/runtime/repeat';
+import type { Service } from '../../core/runtime/Service';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+import { readFile } from '../../core/storage/runFiles/readFile';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import { isEnding, listSteps } from './listSteps';
+import { MAX_USAGE_BYTES, parseUsage } from './parseUsage';
+import { toModelUsage, type UsageEvents } from './usage';
+import type { StepRecord, UsageStore } from './UsageStore';
+
+const RETRY_INTERVAL_MS = 60_000;
+const READ_CONCURRENCY = 8;
+
+interface Options
+  extends Pick<
+    CoreServices,
+    'artifactTimeoutMs' | 'clock' | 'getArtifactStore' | 'logger'
+  > {
+  store: UsageStore;
+  events: UsageEvents;
+}
+
+/** Reads each usage file once. It stores the location first, so that the file outlasts an S3 outage and its workload. */
+export class UsageCollector implements UsageSource {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async get(workloadUid: string, attempt: number) {
+    return summarize(await this.#options.store.listSteps(workloadUid, attempt));
+  }
+
+  async observe(observed: ObservedWorkload, signal: AbortSignal) {
+    const { stage, stop, workload, attempt, cluster } = observed;
+    // A stop must not wait for S3 or the database. The reconcile that ends the run catches up.
+    if (stage === 'ended' || (stop && !isEnding(observed))) return {};
+    const { store, clock, getArtifactStore } = this.#options;
+    const { namespace, name, uid } = workload.metadata;
+    const artifacts = getArtifactStore({ cluster, namespace, name });
+    const steps = listSteps(observed, artifacts !== undefined);
+    if (steps.length === 0) return {};
+    const list = () => store.listSteps(uid, attempt);
+    try {
+      const known = new Map((await list()).map(step => [step.nodeId, step]));
+      for (const step of steps)
+        if (isNews(step, known.get(step.nodeId)))
+          await store.save(step, clock.now());
+      const unread = (await list()).filter(({ state }) => state === 'unread');
+      await this.#readFiles(unread, signal);
+      const stored = await list();
+      const missing = stored.find(({ state }) => state === 'unread');
+      return {
+        usage: summarize(stored),
+        usageUnavailable:
+          missing && `S3 didn't return the usage file of step ${missing.step}`,
+      };
+    } catch (error) {
+      if (isEnding(observed)) throw error;
+      const reason = getErrorMessage(error);
+      return { usageUnavailable: `the run's usage is unavailable: ${reason}` };
+    }
+  }
+
+  /** Reads the files that S3 didn't return earlier, also those of ended and deleted workloads. */
+  createRetrier(cluster: string, wake: WakeWorkloads): Service {
+    const { store, clock, logger } = this.#options;
+    let stop: (() => void) | undefined;
+    const retry = async () => {
+      const signal = AbortSignal.timeout(RETRY_INTERVAL_MS);
+      const unread = await store.listUnread(cluster);
+      await this.#readFiles(unread, signal);
+      for (const { scope, workloadName: name } of unread)
+        wake({ namespace: scope.namespace, name });
+    };
+    return {
+      start() {
+        stop = repeat(clock, RETRY_INTERVAL_MS, () =>
+          retry().catch(error => logger.warn('Failed to retry usage', error)),
+        );
+      },
+      stop: async () => stop?.(),
+    };
+  }
+
+  /** All files share one timeout, so that an outage can't use up a reconcile. */
+  async #readFiles(steps: readonly StepRecord[], outer: AbortSignal) {
+    const { store, clock, artifactTimeoutMs, events } = this.#options;
+    const timeout = AbortSignal.timeout(artifactTimeoutMs);
+    const signal = AbortSignal.any([outer, timeout]);
+    await mapLimited(steps, READ_CONCURRENCY, async step => {
+      if (signal.aborted) return;
+      const usage = await this.#readFile(step, signal);
+      const next = usage ? { ...step, usage, state: 'final' as const } : step;
+      const { cluster, namespace, pipeline } = step.scope;
+      if ((await store.save(next, clock.now())) && usage)
+        events.emit('change', { cluster, namespace, pipeline });
+    });
+  }
+
+  async #readFile(record: StepRecord, signal: AbortSignal) {
+    const { getArtifactStore, logger } = this.#options;
+    const { file, scope, workloadName: name } = record;
+    const artifacts = getArtifactStore({ ...scope, name });
+    if (!artifacts || !file) return undefined;
+    try {
+      const options = { signal, maxBytes: MAX_USAGE_BYTES };
+      const content = await readFile(artifacts, file, options);
+      return parseUsage(content, { ...record, day: scope.day });
+    } catch (error) {
+      logger.warn('Failed to read usage file', {
+        ...file,
+        error: stringifyError(error),
+      });
+      return undefined;
+    }
+  }
+}
+
+function isNews(step: StepRecord, known: StepRecord | undefined): boolean {
+  if (!known) return true;
+  return (
+    known.state !== 'final' && known.usage?.problem !== step.usage?.problem
+  );
+}
+
+function summarize(steps: readonly StepRecord[]) {
+  const reports = steps.flatMap(({ usage }) => usage ?? []);
+  return reports.length > 0 ? toModelUsage(reports) : undefined;
+}

@@ -1,0 +1,272 @@
+import { EventEmitter } from 'node:events';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  PolicyInput,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import {
+  mockCredentials,
+  mockServices,
+  TestDatabases,
+} from '@backstage/backend-test-utils';
+import request from 'supertest';
+import type { ArgoNode, Workflow } from '../../core/domain/run/argo';
+import { KubeGateResolver } from '../../core/kube/KubeGateResolver';
+import { reconcile } from '../../core/reconciler/reconcile';
+import { DatabaseHistory } from '../../core/storage/history';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { aTemplate, aWorkflow, NODE_IDS, type RunStage } from '../../testUtils';
+import {
+  aCluster,
+  KEY,
+  launched,
+  RUN,
+  runAgain,
+  workloadOf,
+} from '../../testUtils/reconcilerHarness';
+import { costFeature } from './feature';
+import type { UsageEvents } from './usage';
+import { UsageStore } from './UsageStore';
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+const PIPELINE = {
+  cluster: 'embedded',
+  namespace: 'demo',
+  pipeline: 'visual-analysis-template',
+};
+const PAID = { models: [{ 'gen_ai.usage.input_tokens': 100, costUsd: 0.1 }] };
+const PROPOSAL = { actions: [{ id: 'a', title: 'Refund' }] };
+const stops: Array<() => Promise<void>> = [];
+afterEach(() => Promise.all(stops.splice(0).map(stop => stop())));
+
+/** A pod of the step `dom`, whose template declares `usage`. */
+type Pod = Partial<ArgoNode> & { usage?: object; folder?: string };
+
+async function start(verdict: PolicyVerdict['verdict'] = 'review') {
+  const db = await databases.init('SQLITE_3');
+  const history = await DatabaseHistory.create(
+    mockServices.database({ knex: db }),
+  );
+  const events: UsageEvents = new EventEmitter();
+  const onChange = jest.fn();
+  events.on('change', onChange);
+  const api = await startApi({ history, db, features: [costFeature(events)] });
+  stops.push(api.stop);
+  const { store, clock, artifactStore: artifacts, extensions } = api;
+  const inputs: PolicyInput[] = [];
+  const reasons = [{ code: 'own', message: 'The policy has a reason.' }];
+  const ports = {
+    ...{ ...aCluster().ports, store, clock, history, artifacts },
+    usage: extensions?.usage,
+    resolver: new KubeGateResolver(store),
+    policy: {
+      engine: 'test',
+      async evaluate(input: PolicyInput) {
+        inputs.push(input);
+        return { verdict, reasons };
+      },
+    },
+  };
+  const settle = async () => {
+    for (let turn = 0; turn < 4; turn += 1)
+      await reconcile(ports, KEY, new AbortController().signal);
+  };
+  const approval = { mode: 'PolicyThenManual' as const };
+  store.put(launched({ spec: { approval } }));
+  await settle();
+
+  async function argo(
+    stage: RunStage,
+    pods: Pod[],
+    proposal: object = PROPOSAL,
+  ) {
+    const run = store.workflows.get(RUN);
+    if (!run) throw new Error('there is no Workflow');
+    const prefix = `runs/demo/workload-uid-1/competitors/${run.metadata.uid}`;
+    const put = (name: string, folder: string, content: object) => {
+      const key = `${prefix}/${folder}/${name}.json`;
+      artifacts.put('artifacts', key, JSON.stringify(content));
+      return { artifacts: [{ name, s3: { key } }] };
+    };
+    const { status } = aWorkflow(stage);
+    const nodes = { ...status?.nodes };
+    for (const node of Object.values(nodes)) delete node.outputs?.artifacts;
+    const scraper = nodes[NODE_IDS.scraper];
+    if (scraper) scraper.outputs = put('proposal', 'scraper', proposal);
+    for (const [index, { usage, folder, ...node }] of pods.entries()) {
+      const id = `try-${index}`;
+      nodes[id] = {
+        ...{ id, name: id, displayName: `agent(${index})`, type: 'Pod' },
+        ...{ phase: 'Succeeded', templateName: 'agent' },
+        startedAt: `2026-11-23T12:0${index}:00Z`,
+        outputs: usage && put('usage', folder ?? id, usage),
+        ...node,
+      };
+    }
+    const { spec } = aTemplate();
+    const agent = {
+      name: 'agent',
+      outputs: { artifacts: [{ name: 'usage' }] },
+    };
+    const templates = [...(spec.templates ?? []), agent];
+    const storedWorkflowTemplateSpec = { ...spec, templates };
+    store.put<Workflow>({
+      ...run,
+      status: { ...status, nodes, storedWorkflowTemplateSpec },
+    });
+    await settle();
+  }
+
+  const call = (method: 'get' | 'delete', query = '') =>
+    request(api.server)
+      [method](
+        `/api/agent-workloads/workloads/embedded/demo/competitors${query}`,
+      )
+      .set('Authorization', mockCredentials.user.header('user:default/ada'));
+  return {
+    ...{ ...api, db, argo, settle, inputs, onChange },
+    gate: () => store.workloads.get(KEY)?.status?.gates?.[0],
+    month: () => new UsageStore(db).getMonth(PIPELINE, '2026-11'),
+    detail: async (query?: string): Promise<WorkloadDetail> =>
+      (await call('get', query).expect(200)).body,
+    async delete() {
+      await call('delete', '?uid=workload-uid-1');
+      await settle();
+      expect(store.workloads.get(KEY)).toBeUndefined();
+    },
+    breakS3: () =>
+      jest.spyOn(artifacts, 'read').mockImplementation(function read(...args) {
+        if (args[0].key.endsWith('usage.json')) throw new Error('S3 is down');
+        return Object.getPrototypeOf(artifacts).read.apply(artifacts, args);
+      }),
+  };
+}
+
+it('adds up all tries once, for the page, the policy and the month', async () => {
+  const run = await start();
+  const pods: Pod[] = [
+    { phase: 'Failed', usage: { ...PAID, complete: true } },
+    { usage: PAID },
+    { usage: PAID },
+  ];
+  await run.argo('waiting', pods);
+  const sum = {
+    ...{ calls: 3, inputTokens: 300, outputTokens: 0, costUsd: 0.3 },
+    isLowerBound: false,
+  };
+  expect(run.inputs[0]?.usage).toEqual(sum);
+  expect(await run.month()).toEqual(sum);
+  expect((await run.detail()).usage).toEqual(sum);
+
+  await run.argo('failed', pods);
+  await runAgain(run);
+  await run.settle();
+  expect(await run.detail()).toMatchObject({ attempt: 2 });
+  expect(await run.detail()).not.toHaveProperty('usage');
+  await run.delete();
+  expect((await run.detail('?attempt=1')).usage).toEqual(sum);
+  expect(await run.month()).toEqual(sum);
+  const { reads } = run.artifactStore;
+  expect(reads.filter(key => key.endsWith('usage.json'))).toHaveLength(3);
+  expect(run.onChange.mock.calls).toEqual(Array(3).fill([PIPELINE]));
+});
+
+it('has no usage if no step reports any', async () => {
+  const run = await start();
+  await run.argo('waiting', [{}]);
+  expect(run.inputs[0]).not.toHaveProperty('usage');
+  expect(await run.detail()).not.toHaveProperty('usage');
+});
+
+it.each<[string, Pod]>([
+  ['is still running', { phase: 'Running' }],
+  ['ended without reporting', { phase: 'Error' }],
+  ['overwritten', { phase: 'Failed', usage: PAID, folder: 'try-1' }],
+  ["outside the run's folder", { usage: PAID, folder: '../other' }],
+])('gives a lower bound for a step: %s', async (problem, pod) => {
+  const run = await start();
+  await run.argo('waiting', [pod, { usage: PAID }]);
+  expect(run.inputs[0]?.usage).toMatchObject({
+    costUsd: 0.1,
+    isLowerBound: true,
+    problem: expect.stringMatching(`^Step agent .*${problem}`),
+  });
+});
+
+it("counts a killed step's file that Argo reports late", async () => {
+  const run = await start();
+  await run.argo('waiting', [{ phase: 'Failed' }]);
+  expect((await run.detail()).usage).not.toHaveProperty('costUsd');
+  const usage = { ...PAID, complete: true };
+  await run.argo('failed', [{ phase: 'Failed', usage }]);
+  expect(await run.month()).toMatchObject({
+    costUsd: 0.1,
+    isLowerBound: false,
+  });
+});
+
+it('lets no policy decide while a usage file is unavailable', async () => {
+  const run = await start('allow');
+  const outage = run.breakS3();
+  await run.argo('waiting', [{ usage: PAID }]);
+  expect(run.inputs).toEqual([]);
+  expect(run.gate()).toMatchObject({ state: 'Waiting' });
+  expect(run.gate()?.policy?.reasons?.[0]?.message).toMatch(/usage file/);
+  outage.mockRestore();
+  await run.settle();
+  expect(run.inputs[0]?.usage?.costUsd).toBe(0.1);
+  expect(run.gate()?.state).toBe('Approved');
+});
+
+it('counts a workload that was deleted during an S3 outage', async () => {
+  const run = await start();
+  const outage = run.breakS3();
+  await run.argo('waiting', [{ usage: PAID }, { phase: 'Running' }]);
+  await run.delete();
+  outage.mockRestore();
+  const retrier = run.extensions?.clusterControllers.at(-1)?.(
+    run.store,
+    () => {},
+  );
+  retrier?.start();
+  const counted = new Promise(resolve =>
+    run.onChange.mockImplementation(resolve),
+  );
+  await run.clock.advance(60_000);
+  await counted;
+  await retrier?.stop();
+  expect((await run.detail()).usage).toMatchObject({
+    costUsd: 0.1,
+    problem: 'Step agent ended without reporting its usage.',
+  });
+});
+
+it('waits for the database at a gate, but not with a stop', async () => {
+  const run = await start('allow');
+  await run.db.schema.dropTable('usage_steps');
+  await run.argo('waiting', [{ usage: PAID }]);
+  expect(run.inputs).toEqual([]);
+  const workload = workloadOf(run);
+  run.store.put({ ...workload, spec: { ...workload.spec, shutdown: 'Stop' } });
+  await run.settle();
+  expect(run.store.workflows.get(RUN)?.spec.shutdown).toBe('Stop');
+});
+
+describe.each(['allow', 'review'] as const)(
+  'if the policy says %s',
+  verdict => {
+    it.each([
+      ['is incomplete', PAID, { incomplete: '3 pages are missing.' }],
+      ['reached its budget', { ...PAID, limitReached: true }, {}],
+    ])('asks a person about an empty result: %s', async (why, usage, more) => {
+      const run = await start(verdict);
+      await run.argo('waiting', [{ usage }], { actions: [], ...more });
+      expect(run.gate()).toMatchObject({ state: 'Waiting' });
+      expect(run.gate()).not.toHaveProperty('nothingFound');
+      expect(run.gate()?.policy?.reasons?.[0]).toEqual({
+        code: 'incomplete',
+        message: expect.stringContaining(why),
+      });
+    });
+  },
+);

@@ -1,0 +1,44 @@
+import { metrics, type Meter } from '@opentelemetry/api';
+import { toLocalDay } from '../../core/domain/rules/days';
+import { addUp } from './usage';
+import type { DailyUsage, UsageStore } from './UsageStore';
+
+/** Gauges from the database, because a counter loses a pipeline's first run after each restart. No label comes from a step. */
+export function watchUsage(
+  options: {
+    store: Pick<UsageStore, 'listDays'>;
+    now(): Date;
+    timeZone: string;
+  },
+  meter: Meter = metrics.getMeter('agent-workloads'),
+): void {
+  const gauge = (name: string, description: string) =>
+    meter.createObservableGauge(`agent_workloads.month.${name}`, {
+      description,
+    });
+  const cost = gauge('cost_usd', 'Known cost of model calls this month');
+  const tokens = gauge('tokens', 'Tokens of model calls this month, by type');
+  const lowerBound = gauge('lower_bound', '1 if the real cost may be higher');
+  meter.addBatchObservableCallback(
+    async result => {
+      const month = toLocalDay(options.now(), options.timeZone).slice(0, 7);
+      const days = await options.store.listDays(`${month}-01`, `${month}-31`);
+      const pipelines = new Map<string, [DailyUsage, ...DailyUsage[]]>();
+      for (const day of days) {
+        const key = `${day.cluster}/${day.namespace}/${day.pipeline}`;
+        pipelines.set(key, [day, ...(pipelines.get(key) ?? [])]);
+      }
+      for (const items of pipelines.values()) {
+        const [{ cluster, namespace: environment, pipeline }] = items;
+        const labels = { cluster, environment, pipeline };
+        const sum = addUp(items);
+        const isLowerBound = items.some(item => item.isLowerBound);
+        result.observe(cost, sum.costUsd, labels);
+        result.observe(lowerBound, Number(isLowerBound), labels);
+        result.observe(tokens, sum.inputTokens, { ...labels, type: 'input' });
+        result.observe(tokens, sum.outputTokens, { ...labels, type: 'output' });
+      }
+    },
+    [cost, tokens, lowerBound],
+  );
+}
