@@ -25,7 +25,14 @@ async function main() {
       namespaces,
       contextNamespace: config.getContextObject(context)?.namespace,
     });
-    process.stdout.write(`${JSON.stringify({ server, ...result })}\n`);
+    const problems = result.problems.filter(({ isOptional }) => !isOptional);
+    const notes = [
+      ...result.notes,
+      ...result.problems.filter(({ isOptional }) => isOptional),
+    ];
+    process.stdout.write(
+      `${JSON.stringify({ server, ...result, problems, notes })}\n`,
+    );
   } catch (error) {
     throw new Error(
       `The API server of context ${context}, ${server}, does not answer: ${describeFetchError(

@@ -47,6 +47,10 @@ rules:
   - apiGroups: ['']
     resources: [pods/log]
     verbs: [get]
+  # An emergency stop says "draining" until the pods have ended. It stops them without this rule too.
+  - apiGroups: ['']
+    resources: [pods]
+    verbs: [list]
   # list: why pods don't start, and what happened in a run
   - apiGroups: ['']
     resources: [events]

@@ -57,6 +57,7 @@ const IN_AN_ENVIRONMENT = [
   'list /configmaps',
   'list /configmaps agent-workloads-environment',
   'list /events',
+  'list /pods',
   'list agent-workloads.io/agentworkloads',
   'list agent-workloads.io/agentworkloadschedules',
   'list argoproj.io/workflows',

@@ -188,8 +188,10 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           objections: new ObjectionStore(db),
           autoApprovalLedger: extensions.autoApprovalLedger,
           targets: extensions.targets,
+          usage: extensions.usage,
           clusterControllers: extensions.clusterControllers,
           startGuards: extensions.startGuards,
+          stops: extensions.stops,
         });
         await schedulePruning({
           ...{ history, clock, logger, scheduler: services.scheduler },

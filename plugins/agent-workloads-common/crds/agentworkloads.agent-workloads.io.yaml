@@ -342,9 +342,16 @@ spec:
                                 code: { type: string, maxLength: 64 }
                                 message: { type: string, maxLength: 256 }
                                 wouldPass: { type: string, maxLength: 256 }
+                      extension:
+                        type: object
+                        description: 'An emergency stop has moved the first deadline to this one.'
+                        required: [deadline, mac]
+                        properties:
+                          deadline: { type: string, format: date-time }
+                          mac: { type: string, maxLength: 64 }
                       escalation:
                         type: object
-                        description: 'The first deadline has passed, so more people can decide. Written once.'
+                        description: 'The first deadline has passed, so more people can decide. Only an emergency stop changes it.'
                         required: [at, deadline, mac]
                         properties:
                           at: { type: string, format: date-time }

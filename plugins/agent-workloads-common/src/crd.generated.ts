@@ -291,7 +291,14 @@ wouldPass?: string
 }[]
 }
 /**
- * The first deadline has passed, so more people can decide. Written once.
+ * An emergency stop has moved the first deadline to this one.
+ */
+extension?: {
+deadline: string
+mac: string
+}
+/**
+ * The first deadline has passed, so more people can decide. Only an emergency stop changes it.
  */
 escalation?: {
 at: string

@@ -1,9 +1,15 @@
+import { EventEmitter } from 'node:events';
 import type { AgentWorkloadsConfig } from '../core/config/readConfig';
 import { RegoEngine } from '../core/policy/RegoEngine';
 import type { Feature } from '../core/wiring/createFeature';
 import { attestationFeature } from './attestation/feature';
 import { loadSigner } from './attestation/Signer';
 import { batchesFeature } from './batches/feature';
+import type { UsageEvents } from './cost';
+import { costFeature } from './cost/feature';
+import { insightsFeature } from './insights/feature';
+import { budgetsFeature } from './budgets/feature';
+import { emergencyStopFeature } from './emergencyStop/feature';
 import { logsFeature } from './logs/feature';
 import { mcpFeature } from './mcp/feature';
 import { notificationsFeature } from './notifications/feature';
@@ -23,9 +29,15 @@ export function createFeatures(
   unknownKeys: readonly string[],
 ): Feature[] {
   const { settings } = config.policy;
+  const usageEvents: UsageEvents = new EventEmitter();
   return [
     attestationFeature(loadSigner(config.signing)),
+    // Before batches, so that a run that waits for budget takes no slot.
+    budgetsFeature(),
     batchesFeature(),
+    costFeature(usageEvents),
+    insightsFeature(),
+    emergencyStopFeature(),
     logsFeature(),
     mcpFeature(),
     notificationsFeature(),

@@ -32,6 +32,7 @@ import {
   type ActionResult,
   type GateLocation,
 } from '../storage/ActionStore';
+import type { StopState } from '../domain/workload/stop';
 
 /** An action that is about to start at a gate. */
 export interface ActionStartRequest extends GateLocation {
@@ -44,6 +45,8 @@ export interface ActionRunnerOptions {
   approverCredentials: ApproverCredentials;
   /** Checks in the cluster whether the action may still start. */
   isOpen(start: ActionStartRequest): Promise<boolean>;
+  /** Reads the emergency stops from the cluster. */
+  findStop?(gate: GateLocation): Promise<StopState>;
   withoutPeople: WithoutPeople;
   auth: AuthService;
   auditor: AuditorService;
@@ -172,15 +175,37 @@ export class ActionRunner {
       return true;
     }
     const early = current.isEarly && current;
-    if (!(await isOpen({ ...location, early }))) {
+    if (
+      !(await isOpen({ ...location, early })) ||
+      (await this.#findStop(location))
+    ) {
       await execution.actionStore.cancelPending(gate, early?.index);
       return true;
     }
     const claim = randomUUID();
     if (!(await execution.actionStore.claim(gate, current, claim)))
       return false;
-    await this.#invoke(gate, location, { ...current, claim }, credentials);
+    const claimed = { ...current, claim };
+    // Checks again after the claim: a stop that this misses sees the claim, and waits for the action.
+    const message = await this.#findStop(location).catch(async error => {
+      await this.#record(gate, claimed, { state: 'queued' });
+      throw error;
+    });
+    if (message)
+      await execution.actionStore.recordResult(gate, claimed, {
+        state: 'notDone',
+        message,
+      });
+    else await this.#invoke(gate, location, claimed, credentials);
     return true;
+  }
+
+  /** Returns the message of the emergency stop in force. Rejects if the stops can't be read or verified. */
+  async #findStop(location: GateLocation): Promise<string | undefined> {
+    const state = await this.#options.findStop?.(location);
+    const active = state?.periods.find(({ releasedAt }) => !releasedAt);
+    if (state?.blocker && !active) throw new Error(state.blocker);
+    return active?.message;
   }
 
   /**

@@ -9,6 +9,8 @@ export interface Schema {
 export interface SetupProblem {
   what: string;
   cure: string[];
+  /** True if workloads run in spite of it. */
+  isOptional?: true;
 }
 
 /** The parts of the API server's answers that the checks read. */
@@ -17,7 +19,10 @@ interface ApiServerResponseBody {
   status?: { allowed?: boolean; userInfo?: { username?: string } };
   resources?: Array<{ kind: string }>;
   components?: { schemas?: Record<string, Schema> };
-  items?: Array<{ data?: Record<string, string> }>;
+  items?: Array<{
+    data?: Record<string, string>;
+    metadata?: { labels?: Record<string, string> };
+  }>;
 }
 
 /** Sends a request to the API server. Rejects only if it is unreachable. */

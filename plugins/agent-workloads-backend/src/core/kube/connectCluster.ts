@@ -11,6 +11,7 @@ import { KubeRestoreMarker } from './KubeRestoreMarker';
 import { KubeGateResolver } from './KubeGateResolver';
 import { loadKubeConfig } from './loadKubeConfig';
 import { formatWatchScope, type InstanceIdentity } from './InstanceIdentity';
+import { KubeLeaseNote } from './KubeLeaseNote';
 
 /** A cluster that is ready to start. */
 export interface ClusterConnection {
@@ -19,6 +20,7 @@ export interface ClusterConnection {
   /** Elects the replica that reconciles this cluster. */
   lease: KubeLease;
   marker: KubeRestoreMarker;
+  stopNote: KubeLeaseNote;
   /** Queries the API server. Changes nothing, so it needs no lease. */
   ask: ReturnType<typeof createApiServerFetch>;
 }
@@ -80,6 +82,12 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
       http,
       at: options.lease,
       assertOwner: async () => beforeWrite?.(),
+    }),
+    stopNote: new KubeLeaseNote({
+      http,
+      at: options.lease,
+      suffix: 'emergency-stops',
+      annotation: 'agent-workloads.io/emergency-stops',
     }),
     ask: createApiServerFetch(new KubeHttp(load)),
   };

@@ -19,6 +19,8 @@ import type { Service } from '../runtime/Service';
 import type { AutoApprovalLedger } from './AutoApprovalLedger';
 import type { StartGuard, WakeWorkloads } from './startGuards';
 import type { TargetResolver } from './resolveTarget';
+import type { UsageSource } from './UsageSource';
+import type { StopSource } from './StopSource';
 
 /** What the controller needs of one cluster. */
 export interface ControlledCluster {
@@ -42,6 +44,7 @@ export interface ControllerManagerOptions {
     (store: ClusterStore, wake: WakeWorkloads) => Service
   >;
   startGuards?: readonly StartGuard[];
+  stops?: StopSource;
   history: History;
   sealer: Sealer;
   policy: PolicyEvaluator;
@@ -51,6 +54,7 @@ export interface ControllerManagerOptions {
   >;
   autoApprovalLedger?: AutoApprovalLedger;
   targets?: TargetResolver;
+  usage?: UsageSource;
   objections?: ObjectionStore;
   settings: DomainSettings;
   concurrency: number;

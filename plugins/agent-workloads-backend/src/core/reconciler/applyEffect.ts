@@ -30,6 +30,7 @@ import { buildAttemptRecord } from './buildAttemptRecord';
 import { readEarlierReports, type EarlierAttempt } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
 import { checkStartGuards } from './startGuards';
+import { assertStopsCurrent } from './StopSource';
 
 export interface EffectContext {
   observed: ObservedWorkload;
@@ -120,9 +121,10 @@ async function createRun(
   }
   const name = getWorkflowName(workload, attempt);
   const results = buildResultsFile({ workflowName: name, mounted, earlier });
-  return createFilesThen(ports, [...files, ...results], observed, () =>
-    createWorkflow(ports, manifest, observed),
-  );
+  return createFilesThen(ports, [...files, ...results], observed, async () => {
+    await assertStopsCurrent(ports.stops, observed);
+    return createWorkflow(ports, manifest, observed);
+  });
 }
 
 /** Writes the files first, because the steps that read them start at once. */
@@ -206,10 +208,11 @@ async function createWorkflow(
 
 /** A gate's outcome is final, so retry if the workload changed during this reconcile: it may have a new decision. */
 async function assertCurrent(
-  { store }: ReconcilerPorts,
-  { workload }: ObservedWorkload,
+  { store, stops }: ReconcilerPorts,
+  observed: ObservedWorkload,
 ): Promise<void> {
-  const { metadata } = workload;
+  await assertStopsCurrent(stops, observed);
+  const { metadata } = observed.workload;
   const live = await store.readWorkload(metadata);
   if (live?.metadata.resourceVersion !== metadata.resourceVersion)
     throw new ConflictError(`Workload ${metadata.name} was changed`);

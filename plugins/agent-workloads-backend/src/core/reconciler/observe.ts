@@ -36,6 +36,8 @@ import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
 import { listFailedWorkflowUids, readGateRecords } from './readArchive';
 import { resolveTarget } from './resolveTarget';
+import { applyEmergencyStops } from '../domain/workload/emergencyStops';
+import { toStopTarget } from './StopSource';
 
 const TARGET_RETRY_MS = 30_000;
 
@@ -93,7 +95,8 @@ export async function observe(
     name: ENVIRONMENT_CONFIGMAP,
   });
   const annotations = environment?.metadata.annotations;
-  const observed: ObservedWorkload = {
+  const stops = await ports.stops?.getCached(toStopTarget(store.name, started));
+  const observed = applyEmergencyStops({
     now: ports.clock.now(),
     cluster: store.name,
     seals,
@@ -108,6 +111,7 @@ export async function observe(
     attempt,
     feedback: request?.feedback,
     stop,
+    stops,
     template,
     environment: environment?.data,
     ...(annotations?.[ANNOTATIONS.removing] && {
@@ -135,7 +139,7 @@ export async function observe(
         ? [`what Workflow ${run.name} started with has no valid seal`]
         : []),
     ],
-  };
+  });
   return {
     ...observed,
     ...(await gatherExternalState(ports, observed, signal)),
@@ -167,7 +171,7 @@ async function checkStart(
   const { stop, attempt, spec, template, environment, now } = observed;
   const workload = { ...observed.workload, spec };
   const problems = [
-    ...checkStoppedBeforeStart(stop, attempt),
+    ...checkStoppedBeforeStart(stop, attempt, observed.stops),
     ...preflight({ ...observed, workload }),
   ];
   if (problems.length > 0 || workload.metadata.deletionTimestamp)
@@ -193,7 +197,9 @@ async function gatherExternalState(
 ): Promise<Partial<ObservedWorkload>> {
   const { store, history } = ports;
   const { run, stage, seals, attempt } = observed;
+  const usage = await ports.usage?.observe(observed, signal);
   return {
+    ...usage,
     ...(stage === 'ended' &&
       run &&
       !run.ended && { retried: await isRunning(store, run) }),
@@ -209,7 +215,7 @@ async function gatherExternalState(
           signal,
         }).isRequestLost(),
       }),
-    gates: await observeGates(ports, observed, signal),
+    gates: await observeGates(ports, { ...observed, ...usage }, signal),
     ...(await ports.pendingPods.explain(ports, observed, signal)),
     resultProblems: await checkResults(ports, observed, signal),
   };

@@ -90,12 +90,14 @@ async function gatherGateState(
   const { check, otherGates } = await withOtherGates(
     ports,
     context,
-    await compareEvidence(ports, context),
+    requireUsage(context, await compareEvidence(ports, context)),
   );
   // Evaluate even if people have decided: an action that the policy denies never runs.
-  const verdict = gate.resolution
-    ? undefined
-    : await evaluateGatePolicy(ports, { ...context, check, otherGates });
+  // Under an emergency stop there is no verdict, so nothing is approved or counts toward a daily limit.
+  const verdict =
+    gate.resolution || observed.stops?.blocker
+      ? undefined
+      : await evaluateGatePolicy(ports, { ...context, check, otherGates });
   const earlyActions = check.kind === 'same' ? check.actionRecords : undefined;
   const ownActions = approvedActions ?? earlyActions;
   const items = ownActions && mergeSharedActionRecords(ownActions, otherGates);
@@ -113,6 +115,17 @@ async function gatherGateState(
     actionRecords: items,
     sentBackDiff,
   };
+}
+
+/** The policy must not decide without a figure that only an outage hides. */
+function requireUsage(
+  { observed, gate }: GateReconcileContext,
+  check: EvidenceCheck,
+): EvidenceCheck {
+  const problem = observed.usageUnavailable;
+  return problem && check.kind === 'same' && !gate.resolution
+    ? { kind: 'unreadable', problem }
+    : check;
 }
 
 /** If the other gates are unreadable, so is this one, because the actions that they share are unknown. */

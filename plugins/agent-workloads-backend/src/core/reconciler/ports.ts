@@ -18,6 +18,8 @@ import type { PendingPodInspector } from './PendingPodInspector';
 import type { AutoApprovalLedger } from './AutoApprovalLedger';
 import type { StartGuard } from './startGuards';
 import type { TargetResolver } from './resolveTarget';
+import type { UsageSource } from './UsageSource';
+import type { StopSource } from './StopSource';
 
 /** Dependencies of the reconciler of one cluster. */
 export interface ReconcilerPorts {
@@ -40,8 +42,10 @@ export interface ReconcilerPorts {
   /** If absent, no gate opens for a request, or for actions that the backend runs. */
   execution?: ExecutionServices;
   startGuards?: readonly StartGuard[];
+  stops?: StopSource;
   /** If absent, no run of a pipeline with a target starts. */
   targets?: TargetResolver;
+  usage?: UsageSource;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;
   sealer: Sealer;

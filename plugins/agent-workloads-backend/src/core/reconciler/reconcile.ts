@@ -6,7 +6,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { planReconcile, type Effect } from '../domain/workload/planReconcile';
 import { canonicalJson } from '../domain/digest';
-import type { EffectProblem } from '../domain/workload/observed';
+import type {
+  EffectProblem,
+  ObservedWorkload,
+} from '../domain/workload/observed';
 import { buildWorkloadStatus } from '../domain/workload/buildWorkloadStatus';
 import { listStatusTransitions } from '../domain/workload/transitions';
 import type { ObjectRef } from '../kube/ClusterStore';
@@ -17,6 +20,7 @@ import { observe } from './observe';
 import { recordGateEvaluations } from './recordGateEvaluations';
 import type { ReconcilerPorts } from './ports';
 import { START_GUARD_FAILED } from './startGuards';
+import { assertStopsCurrent } from './StopSource';
 
 export interface ReconcileResult {
   /** When to reconcile again if no object changes before then. */
@@ -46,6 +50,8 @@ export async function reconcile(
   if (!observed) return {};
   const next = buildWorkloadStatus(observed);
   const { actions: effects, requeueAt } = planReconcile(observed, next);
+  if (isAboutToDecide(observed))
+    await assertStopsCurrent(ports.stops, observed);
   let problem: EffectProblem | undefined;
   for (const effect of effects) {
     problem = await applyEffect(ports, effect, { observed, next, signal });
@@ -68,6 +74,17 @@ export async function reconcile(
   const willBeWoken = problem.isHold && problem.code !== START_GUARD_FAILED;
   const delay = willBeWoken ? HOLD_RECHECK_MS : RETRY_INTERVAL_MS;
   return { requeueAt: new Date(observed.now.getTime() + delay) };
+}
+
+/** True if this reconcile ends the attempt for an emergency stop, or ends or escalates a gate. */
+function isAboutToDecide({ newStopRequest, gates }: ObservedWorkload): boolean {
+  return (
+    newStopRequest !== undefined ||
+    gates.some(
+      ({ check, outcome, resolution, escalation }) =>
+        escalation ?? (check && !resolution && outcome?.kind !== 'waiting'),
+    )
+  );
 }
 
 function triggersNextReconcile({ type }: Effect): boolean {

@@ -243,6 +243,24 @@ export class ActionStore {
     return rows.map(({ gate }) => gate);
   }
 
+  /** Lists the actions that have started and not ended, with their workloads. */
+  async listRunning(): Promise<
+    Array<
+      Record<'cluster' | 'namespace' | 'name' | 'title', string> & {
+        task?: string;
+      }
+    >
+  > {
+    const rows: Array<GateRow & ActionRow> = await this.#actions()
+      .join('portal_gates', 'portal_gates.gate', 'portal_actions.gate')
+      .where({ state: 'running' })
+      .select('cluster', 'namespace', 'name', 'action', 'task');
+    return rows.map(({ cluster, namespace, name, action, task }) => ({
+      ...{ cluster, namespace, name, task: task ?? undefined },
+      title: JSON.parse(action).title,
+    }));
+  }
+
   /** Records that this replica is running a gate's actions, or has the approver's credentials for it. */
   async heartbeat(gate: string): Promise<void> {
     await this.#gates()

@@ -2,9 +2,11 @@ import type { RequestHandler } from 'express';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import type { AutoApprovalLedger } from '../reconciler/AutoApprovalLedger';
 import type { TargetResolver } from '../reconciler/resolveTarget';
+import type { UsageSource } from '../reconciler/UsageSource';
 import type { Service } from '../runtime/Service';
 import type { RequestSource } from '../storage/runFiles/RequestFiles';
 import type { ExtensionPoints } from './createFeature';
+import type { StopSource } from '../reconciler/StopSource';
 
 type Added<Point extends keyof ExtensionPoints> = Array<
   Parameters<ExtensionPoints[Point]>[0]
@@ -22,6 +24,21 @@ export class ExtensionRegistry {
   autoApprovalLedger: AutoApprovalLedger | undefined;
   #targetResolver: TargetResolver | undefined;
   #requestSource: RequestSource | undefined;
+  #stopSource: StopSource | undefined;
+
+  /** Without a source, nothing is stopped. */
+  readonly stops: StopSource = {
+    getCached: async target =>
+      this.#stopSource?.getCached(target) ?? { periods: [] },
+    read: async target => this.#stopSource?.read(target) ?? { periods: [] },
+  };
+  #usageSource: UsageSource | undefined;
+
+  /** Without a source, no run has usage. */
+  readonly usage: UsageSource = {
+    observe: async (...args) => this.#usageSource?.observe(...args) ?? {},
+    get: async (...args) => this.#usageSource?.get(...args),
+  };
 
   /** Without a source, no request has content, so its gate can't be approved. */
   readonly requestSource: RequestSource = {
@@ -49,8 +66,14 @@ export class ExtensionRegistry {
     addStartGuard: guard => this.startGuards.push(guard),
     addPruner: prune => this.pruners.push(prune),
     addPipelineCheck: check => this.pipelineChecks.push(check),
+    setStopSource: source => {
+      this.#stopSource = source;
+    },
     setTargetResolver: resolver => {
       this.#targetResolver = resolver;
+    },
+    setUsageSource: source => {
+      this.#usageSource = source;
     },
     setRequestSource: source => {
       this.#requestSource = source;

@@ -17,6 +17,7 @@ import { ObjectionStore } from '../storage/ObjectionStore';
 import { createCoreServices, type CoreOptions } from './createCoreServices';
 import type { Feature } from './createFeature';
 import { ExtensionRegistry } from './ExtensionRegistry';
+import { toStopTarget } from '../reconciler/StopSource';
 
 export interface ApiOptions extends CoreOptions {
   features: readonly Feature[];
@@ -74,6 +75,11 @@ export function createApi({
       approverCredentials,
       withoutPeople: services.approvalsConfig.withoutPeople,
       isOpen: start => canRunActionNow(services.liveWorkloads, start),
+      async findStop(gate) {
+        const live = await services.liveWorkloads.read(gate);
+        const target = live && toStopTarget(gate.cluster, live.workload);
+        return services.stops.read(target ?? { ...gate, pipeline: '' });
+      },
     }),
     execution: services.execution,
     extensions,

@@ -39,12 +39,14 @@ import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import type { OrphanedPolicies } from '../policy/OrphanedPolicies';
 import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import type { TargetResolver } from '../reconciler/resolveTarget';
+import type { UsageSource } from '../reconciler/UsageSource';
 import type { Clock } from '../runtime/Clock';
 import type { ArtifactStores } from '../storage/artifacts/ArtifactStores';
 import type { History } from '../storage/history/History';
 import type { Cluster } from './openCluster';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import type { RequestSource } from '../storage/runFiles/RequestFiles';
+import type { StopSource } from '../reconciler/StopSource';
 
 /** Backstage's services, and the adapters that the plugin opens from its config. */
 export interface CoreOptions {
@@ -66,7 +68,7 @@ export interface CoreOptions {
   /** The plugin's database. */
   db: Knex;
   connections: ReadonlyArray<
-    Pick<Cluster, 'store' | 'provisioner' | 'apiFetch'>
+    Pick<Cluster, 'store' | 'provisioner' | 'apiFetch' | 'stopNote'>
   >;
   history: History;
   sealer: Sealer;
@@ -104,12 +106,16 @@ export function createCoreServices(
   options: CoreOptions,
   {
     requestSource,
+    stops,
     targets,
     pipelineChecks,
+    usage,
   }: {
     requestSource: RequestSource;
+    stops: StopSource;
     targets: TargetResolver;
     pipelineChecks: readonly PipelineCheck[];
+    usage: UsageSource;
   },
 ) {
   const { artifactStores, clock, history } = options;
@@ -131,6 +137,7 @@ export function createCoreServices(
     liveWorkloads,
     permissions,
     namespacePermissions,
+    stops,
     targets,
     execution: { ...options.execution, requests: requestSource },
     callers: new CallerResolver({ ...options, ...cachedAuth, permissions }),
@@ -148,7 +155,7 @@ export function createCoreServices(
       return [...options.secrets, ...environmentSecrets];
     },
   };
-  const workloads = new AuthorizedWorkloads(base);
+  const workloads = new AuthorizedWorkloads({ ...base, usage });
   return {
     ...base,
     workloads,

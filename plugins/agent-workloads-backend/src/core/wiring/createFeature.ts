@@ -5,9 +5,11 @@ import type { ClusterStore } from '../kube/ClusterStore';
 import type { AutoApprovalLedger } from '../reconciler/AutoApprovalLedger';
 import type { StartGuard, WakeWorkloads } from '../reconciler/startGuards';
 import type { TargetResolver } from '../reconciler/resolveTarget';
+import type { UsageSource } from '../reconciler/UsageSource';
 import type { Service } from '../runtime/Service';
 import type { RequestSource } from '../storage/runFiles/RequestFiles';
 import type { CoreServices } from './createCoreServices';
+import type { StopSource } from '../reconciler/StopSource';
 
 /** How a feature plugs into the core. These are internal, so they can change with every release. */
 export interface ExtensionPoints {
@@ -26,7 +28,9 @@ export interface ExtensionPoints {
   /** Deletes what is older than `history.retention`, after the archive was pruned. */
   addPruner(prune: (before: Date) => Promise<void>): void;
   addPipelineCheck(check: PipelineCheck): void;
+  setStopSource(source: StopSource): void;
   setTargetResolver(resolver: TargetResolver): void;
+  setUsageSource(source: UsageSource): void;
   setRequestSource(source: RequestSource): void;
   setAutoApprovalLedger(ledger: AutoApprovalLedger): void;
 }

@@ -10,6 +10,7 @@ import { RegoEngine } from '../policy/RegoEngine';
 import type { ApiServerFetch } from '../kube/ApiServerFetch';
 import type { ClusterObjects } from '../kube/ClusterObjects';
 import type { ControlledCluster } from '../reconciler/ControllerManagerOptions';
+import type { LeaseNote } from '../kube/KubeLeaseNote';
 
 /** Timeout for a pipeline's own policy, including the start of its worker thread. */
 const PIPELINE_POLICY_MS = 3_000;
@@ -20,6 +21,8 @@ export interface Cluster extends ControlledCluster {
   apiFetch?: ApiServerFetch;
   /** Absent if the config has no provisioner service account for the cluster. */
   provisioner?: ClusterObjects;
+  /** Stores the emergency stops. */
+  stopNote?: LeaseNote;
 }
 
 /** A cluster that the backend watches from `start` to `stop`. */
@@ -46,6 +49,7 @@ export function openCluster(
     store,
     lease,
     marker,
+    stopNote,
     resolver,
     ask: apiFetch,
   } = connectCluster({
@@ -75,6 +79,7 @@ export function openCluster(
     store,
     lease,
     marker,
+    stopNote,
     resolver,
     apiFetch,
     pipelinePolicies,

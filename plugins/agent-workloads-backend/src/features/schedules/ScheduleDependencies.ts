@@ -5,6 +5,7 @@ import type { Sealer } from '../../core/domain/seals/Sealer';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { ApproverValidator } from '../../core/api/workloads/ApproverValidator';
 import type { TargetResolver } from '../../core/reconciler/resolveTarget';
+import type { StopSource } from '../../core/reconciler/StopSource';
 
 /** Dependencies of the schedules of one cluster. */
 export interface ScheduleDependencies {
@@ -13,6 +14,7 @@ export interface ScheduleDependencies {
   settings: TermsSettings;
   approverValidator: Pick<ApproverValidator, 'check'>;
   targets?: TargetResolver;
+  stops?: StopSource;
   clock: Clock;
   logger: LoggerService;
 }

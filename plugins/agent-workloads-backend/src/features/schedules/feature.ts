@@ -20,6 +20,7 @@ export function schedulesFeature(): Feature {
       'permissions',
       'sealer',
       'settings',
+      'stops',
       'targets',
       'workloads',
     ],

@@ -13,6 +13,8 @@ import {
   getScheduledTime,
   getScheduledWorkloadName,
 } from '../../core/domain/schedule/scheduledNames';
+import { computeStanding } from '../../core/domain/workload/standing';
+import type { StopState } from '../../core/domain/workload/stop';
 
 /** The observed state of a schedule in one reconcile. */
 export interface ScheduleSnapshot {
@@ -21,6 +23,7 @@ export interface ScheduleSnapshot {
   workloads: readonly AgentWorkload[];
   /** When a person changed it through the API. Undefined after any other change. */
   changedAt?: string;
+  stops?: StopState;
   now: Date;
 }
 
@@ -87,7 +90,11 @@ export function planSchedule(facts: ScheduleSnapshot): SchedulePlan {
 
 /** True if the workload may still do something. */
 export function isRunning({ status }: Pick<AgentWorkload, 'status'>): boolean {
-  return !isFinalPhase(status?.phase);
+  // A workload that was stopped before it started stays Pending.
+  return (
+    !isFinalPhase(status?.phase) &&
+    computeStanding(status ?? {}).standing !== 'Stopped'
+  );
 }
 
 /** Restarts the observation when a schedule is resumed or its times change. */
@@ -104,7 +111,12 @@ function observeTimes({ schedule, changedAt, now }: ScheduleSnapshot) {
 }
 
 function findDueRun(
-  { schedule: { metadata, spec, status }, workloads, now }: ScheduleSnapshot,
+  {
+    schedule: { metadata, spec, status },
+    workloads,
+    stops,
+    now,
+  }: ScheduleSnapshot,
   since: string,
 ): DueRun {
   const time = lastTime(spec, now);
@@ -119,6 +131,13 @@ function findDueRun(
     reason,
     message: `Nothing was launched for ${toKubeTimestamp(time)}: ${detail}`,
   });
+  // A time that passed before the release is never caught up on.
+  const stopped =
+    stops?.blocker ??
+    stops?.periods.find(
+      ({ releasedAt = '' }) => Date.parse(releasedAt) > time.getTime(),
+    )?.message;
+  if (stopped) return skip('EmergencyStop', stopped);
   const { startingDeadlineSeconds: limit = Infinity } = spec;
   if (now.getTime() - time.getTime() > limit * 1000)
     return skip('TooLate', `it was more than ${limit} s late`);

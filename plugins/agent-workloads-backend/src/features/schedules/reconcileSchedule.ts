@@ -9,7 +9,7 @@ import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
 import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
 import { planSchedule, type DueRun, type SchedulePlan } from './planSchedule';
 import { withCondition } from '../../core/domain/workload/conditions';
-import { getStopIntent } from '../../core/domain/workload/stop';
+import { getStopIntent, type StopState } from '../../core/domain/workload/stop';
 import type { ObjectRef } from '../../core/kube/ClusterStore';
 import {
   launchScheduled,
@@ -36,7 +36,12 @@ export async function reconcileSchedule(
   // The cache may be stale: the schedule may have been suspended, or the last reconcile may have launched this run.
   const schedule = isDue ? await store.schedules.read(ref) : cached;
   if (!schedule || schedule.metadata.deletionTimestamp) return {};
-  const plan = planFromCache(ports, schedule);
+  // The template has not been validated.
+  const { orchestration } = schedule.spec.workloadTemplate.spec;
+  const pipeline = orchestration?.workflowTemplateRef?.name;
+  const target = { cluster: store.name, namespace: ref.namespace, pipeline };
+  const stops = isDue ? await ports.stops?.read(target) : undefined;
+  const plan = planFromCache(ports, schedule, stops);
   for (const workload of plan.stop)
     await requestStop(ports, workload, ref.name);
   const outcome = await handleDueRun(ports, schedule, plan.due);
@@ -54,6 +59,7 @@ export async function reconcileSchedule(
 function planFromCache(
   { store, sealer, clock }: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
+  stops?: StopState,
 ): SchedulePlan {
   const { namespace, name } = schedule.metadata;
   return planSchedule({
@@ -62,6 +68,7 @@ function planFromCache(
       .list(namespace)
       .filter(workload => getScheduledTime(name, workload) !== undefined),
     changedAt: toLiveSchedule(sealer, store, schedule).requester?.at,
+    stops,
     now: clock.now(),
   });
 }

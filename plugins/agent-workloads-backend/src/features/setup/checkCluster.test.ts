@@ -131,6 +131,21 @@ describe('a cluster', () => {
     ]);
   });
 
+  it('with an earlier install/ is told what the emergency stop needs', async () => {
+    const { problems, namespaces } = await check(
+      aCluster([/"verb":"list","group":"","resource":"pods"/, denied]),
+      { namespaces: [] },
+    );
+    expect(namespaces).toEqual([]);
+    expect(problems).toEqual([
+      {
+        what: "ann can't list pods in all namespaces, so an emergency stop can't confirm that they have ended.",
+        cure: ['kubectl --context prod apply --server-side -k install'],
+        isOptional: true,
+      },
+    ]);
+  });
+
   it('does not list rights of which none is there', async () => {
     const { problems } = await check(aCluster([/"resource":"leases"/, denied]));
     expect(problems[0]?.what).toBe(

@@ -55,9 +55,10 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
     contextNamespace,
   );
   const context = { apiFetch, kubectl, user, namespaces };
-  let problems = await checkCrds(context);
-  if (problems.length === 0) problems = await checkRbac(context);
-  if (problems.length === 0) problems = await checkAdmission(context);
+  const problems: SetupProblem[] = [];
+  for (const check of [checkCrds, checkRbac, checkAdmission])
+    if (problems.every(({ isOptional }) => isOptional))
+      problems.push(...(await check(context)));
   const { environment, notes } = await findEnvironments(context);
   return { user, namespaces, environment, problems, notes };
 }

@@ -77,7 +77,13 @@ export async function checkCrds(options: {
   const missing = served
     ? findMissingSchemaFields(loadBundledSchema(), served)
     : [];
-  if (missing.length > 0)
+  if (missing.length > 0 && missing.every(path => path.includes('.extension')))
+    problems.push({
+      what: "The installed AgentWorkload is older than this backend, so an emergency stop can't give approvers more time.",
+      cure,
+      isOptional: true,
+    });
+  else if (missing.length > 0)
     problems.push({
       what: `The installed AgentWorkload is older than this backend; it lacks ${missing
         .slice(0, 3)

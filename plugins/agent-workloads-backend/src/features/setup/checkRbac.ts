@@ -49,7 +49,7 @@ export async function chooseNamespaces(
     PORTAL_RIGHTS.environment,
     '',
   );
-  return missing.length === 0 ? [] : [contextNamespace];
+  return missing.every(isForEmergencyStop) ? [] : [contextNamespace];
 }
 
 /** Reports the permissions that the backend's account lacks, with the binding that grants them. */
@@ -88,7 +88,13 @@ export async function checkRbac(options: {
   for (const { where, namespace, rights, cure } of scopes) {
     const missing = await findMissingPermissions(apiFetch, rights, namespace);
     const hasNone = missing.length === rights.length && rights.length > 1;
-    if (missing.length > 0)
+    if (missing.length > 0 && missing.every(isForEmergencyStop))
+      problems.push({
+        what: `${user} can't list pods ${where}, so an emergency stop can't confirm that they have ended.`,
+        cure: [`${kubectl} apply --server-side -k install`],
+        isOptional: true,
+      });
+    else if (missing.length > 0)
       problems.push({
         what: hasNone
           ? `${user} has none of the backend's permissions ${where}.`
@@ -99,6 +105,11 @@ export async function checkRbac(options: {
       });
   }
   return problems;
+}
+
+/** Earlier releases of `install/` lack this permission, and everything else works without it. */
+function isForEmergencyStop({ resource, subresource }: ResourceAttributes) {
+  return resource === 'pods' && !subresource;
 }
 
 /** Returns the kubectl option for a subject. */

@@ -266,6 +266,13 @@ export const PORTAL_RIGHTS = {
       "name": ""
     },
     {
+      "verb": "list",
+      "group": "",
+      "resource": "pods",
+      "subresource": "",
+      "name": ""
+    },
+    {
       "verb": "get",
       "group": "",
       "resource": "events",

@@ -64,6 +64,7 @@ import {
   type Viewer,
   type ViewerPermissions,
 } from './viewer';
+import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;
@@ -72,6 +73,7 @@ interface Options {
   liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   clock: Clock;
+  stops?: StopSource;
   members: Pick<GroupMembership, 'getOwnershipRefs'>;
   attempts: Pick<AttemptReader, 'getLive'>;
   artifacts: Pick<AuthorizedArtifacts, 'getRunFiles'>;
@@ -152,6 +154,12 @@ export class AuthorizedApprovals {
         ...options,
         caller,
       });
+      if (['approve', 'sendBack'].includes(request.decision))
+        await assertNotStopped(
+          this.#options.stops,
+          ref.cluster,
+          workload.workload,
+        );
       const decision = buildSealedDecision(context, id, request);
       try {
         await workload.store.appendDecision(workload.stored, gate, decision);

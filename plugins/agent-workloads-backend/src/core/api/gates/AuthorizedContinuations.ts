@@ -21,12 +21,14 @@ import { canRunAction } from './canRunAction';
 import type { ExecutionServices } from '../../execution/ExecutionServices';
 import type { ApproverCredentials } from '../../execution/ApproverCredentials';
 import { toGateKey } from '../../storage/ActionStore';
+import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
 
 interface Options {
   liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   execution: Pick<ExecutionServices, 'actionStore'>;
   approverCredentials: ApproverCredentials;
+  stops?: StopSource;
 }
 
 /** Lets approvers continue paused actions with their own credentials. */
@@ -84,6 +86,7 @@ export class AuthorizedContinuations {
       toGateViewer(caller, workload.resource),
     );
     if (denial) throw new NotAllowedError(denial);
+    await assertNotStopped(this.#options.stops, ref.cluster, workload.workload);
     if (!canRunAction(workload, gate))
       throw new ConflictError(
         "There's nothing to continue: the gate isn't approved, or the run has ended",

@@ -34,6 +34,8 @@ export interface AllowedNamespaces {
   includes(namespace: NamespaceRef): boolean;
   /** True if the policy denies it everywhere. */
   isDenied?: boolean;
+  /** True if the policy allows it everywhere. */
+  isUnconditional?: boolean;
 }
 
 /** The namespaces that a caller may see, and those in which they may launch. */
@@ -76,6 +78,7 @@ export class NamespacePermissions {
       requested,
       decision => ({
         isDenied: decision.result === AuthorizeResult.DENY,
+        isUnconditional: decision.result === AuthorizeResult.ALLOW,
         includes: ref =>
           this.#isAllowed(decision, getNamespaceResource(this.#clusters, ref)),
       }),

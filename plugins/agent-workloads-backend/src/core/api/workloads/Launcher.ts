@@ -25,10 +25,12 @@ import {
   type PreparedLaunch,
 } from './prepareLaunch';
 import type { PipelineCheck } from '../inventory/PipelineCheck';
+import { StoppedError, type StopSource } from '../../reconciler/StopSource';
 
 interface Options extends LaunchOptions {
   sealer: Sealer;
   clock: Clock;
+  stops?: StopSource;
   pipelineChecks: readonly PipelineCheck[];
 }
 
@@ -189,6 +191,7 @@ export class Launcher {
       );
       return [];
     } catch (error) {
+      if (error instanceof StoppedError) return [{ message: error.message }];
       if (ConflictError.is(error)) {
         return [{ field: 'name', message: error.message }];
       }

@@ -42,6 +42,7 @@ import {
   formatMissingPermission,
   listRequiredPermissions,
 } from './buildRunControls';
+import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_CONFLICT_ATTEMPTS = 6;
@@ -52,6 +53,7 @@ interface Options {
   approverValidator: Pick<ApproverValidator, 'check'>;
   execution?: Pick<ExecutionServices, 'requests'>;
   targets?: TargetResolver;
+  stops?: StopSource;
   clock: Clock;
   settings: TermsSettings;
 }
@@ -290,6 +292,7 @@ export class WorkloadControl {
       );
     const spec = applyRunChanges(nextSpec, request.changes);
     const workload = { metadata: { namespace, name }, spec };
+    await assertNotStopped(this.#options.stops, store.name, workload);
     const template = findWorkloadTemplate(store, workload);
     const previousTarget = target?.();
     if (previousTarget && getTargetRef(template, spec) !== previousTarget)

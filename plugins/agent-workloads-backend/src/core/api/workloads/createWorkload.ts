@@ -7,9 +7,10 @@ import type { Clock } from '../../runtime/Clock';
 import { sealLaunch } from '../../domain/seals/launch';
 import type { Sealer } from '../../domain/seals/Sealer';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
+import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
 
 /** Creates a workload with its sealed requester. `by` is undefined if the requester is unknown. */
-export function createWorkload(
+export async function createWorkload(
   store: ClusterStore,
   { metadata, spec }: NewWorkload,
   options: {
@@ -17,9 +18,11 @@ export function createWorkload(
     dryRun: boolean;
     sealer: Sealer;
     clock: Clock;
+    stops?: StopSource;
   },
 ): Promise<AgentWorkload> {
   const { by, dryRun, sealer, clock } = options;
+  await assertNotStopped(options.stops, store.name, { metadata, spec });
   const create = (annotations = metadata.annotations) =>
     store.createWorkload(
       {

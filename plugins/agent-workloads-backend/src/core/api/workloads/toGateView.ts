@@ -54,6 +54,7 @@ export function toGateView(
     resolution: _resolution,
     pipelineDigest: _pipelineDigest,
     escalation: _escalation,
+    extension: _extension,
     nothingFound: _nothingFound,
     policy,
     ...publicFields

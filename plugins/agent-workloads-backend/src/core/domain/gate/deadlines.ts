@@ -5,19 +5,21 @@ import type {
 
 type GateTiming = Pick<WorkloadGate, 'terms' | 'deadline' | 'openedAt'> & {
   escalation?: Pick<NonNullable<WorkloadGate['escalation']>, 'at' | 'deadline'>;
+  extension?: { deadline: string };
 };
 
 /** The deadline that is currently in effect. */
 export function getCurrentDeadline({
   deadline,
   escalation,
-}: Pick<GateTiming, 'deadline' | 'escalation'>): Date {
-  return new Date(escalation?.deadline ?? deadline);
+  extension,
+}: Pick<GateTiming, 'deadline' | 'escalation' | 'extension'>): Date {
+  return new Date(escalation?.deadline ?? extension?.deadline ?? deadline);
 }
 
 /** True if the controller must end or escalate the gate. Until it has, no other component may act on the deadline. */
 export function isOverdue(
-  gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation'>,
+  gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation' | 'extension'>,
   now: Date,
 ): boolean {
   return gate.terms.onTimeout !== 'Hold' && now >= getCurrentDeadline(gate);
@@ -25,7 +27,7 @@ export function isOverdue(
 
 /** When a gate closes to decisions. Undefined if it stays open past its deadline. */
 export function getClosingTime(
-  gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation'>,
+  gate: Pick<GateTiming, 'terms' | 'deadline' | 'escalation' | 'extension'>,
 ): Date | undefined {
   const { onTimeout } = gate.terms;
   // If the controller was unavailable at the deadline, the gate stays open until the controller escalates it.
@@ -36,13 +38,13 @@ export function getClosingTime(
 
 /** The second deadline, if the gate must escalate now. The escalation period is as long as the first one. */
 export function findDueEscalation(
-  { terms, deadline, openedAt, escalation }: GateTiming,
+  { terms, deadline, openedAt, escalation, extension }: GateTiming,
   now: Date,
 ): { at: Date; deadline: Date } | undefined {
-  const first = Date.parse(deadline);
+  const first = Date.parse(extension?.deadline ?? deadline);
   if (terms.onTimeout !== 'Escalate' || escalation || now.getTime() < first)
     return undefined;
-  const durationMs = first - Date.parse(openedAt);
+  const durationMs = Date.parse(deadline) - Date.parse(openedAt);
   return { at: now, deadline: new Date(now.getTime() + durationMs) };
 }
 

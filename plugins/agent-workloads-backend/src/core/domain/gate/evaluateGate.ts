@@ -38,7 +38,7 @@ export type PolicyEvaluationResult =
 /** A gate with only the decisions whose seals are valid. */
 export type GateWithDecisions = Pick<
   WorkloadGate,
-  'terms' | 'deadline' | 'escalation' | 'evidenceDigest'
+  'terms' | 'deadline' | 'escalation' | 'extension' | 'evidenceDigest'
 > & {
   decisions: readonly GateDecision[];
 };
@@ -152,13 +152,16 @@ export function evaluateGate(
     kind: 'waiting',
     given: approvedBy,
     missing: listUnmetRequirements(gate, approvals, verdict),
-    isOverdue: now >= new Date(gate.deadline),
+    isOverdue: now >= new Date((gate.extension ?? gate).deadline),
   };
 }
 
 /** True if a person's decision still counts. */
 export function acceptsDecisions(
-  gate: Pick<WorkloadGate, 'state' | 'terms' | 'deadline' | 'escalation'>,
+  gate: Pick<
+    WorkloadGate,
+    'state' | 'terms' | 'deadline' | 'escalation' | 'extension'
+  >,
   now: Date,
 ): boolean {
   return (
@@ -177,7 +180,7 @@ export function mayApprove(terms: GateTerms, by: string): boolean {
 }
 
 export function isGateClosed(
-  gate: Pick<WorkloadGate, 'terms' | 'deadline' | 'escalation'>,
+  gate: Pick<WorkloadGate, 'terms' | 'deadline' | 'escalation' | 'extension'>,
   at: Date,
 ): boolean {
   const end = getClosingTime(gate);
@@ -314,7 +317,7 @@ function describeTimeout(
   { evidence, ...gate }: GateWithEvidence,
   missing: readonly string[],
 ): string {
-  const deadline = gate.escalation?.deadline ?? gate.deadline;
+  const deadline = (gate.escalation ?? gate.extension ?? gate).deadline;
   if (evidence === 'changed')
     return `The evidence was changed after the gate opened, so no approval counted until ${deadline}`;
   return gate.decisions.some(({ decision }) => decision === 'approve')

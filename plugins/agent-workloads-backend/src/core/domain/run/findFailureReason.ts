@@ -8,6 +8,7 @@ import type { ObservedWorkload } from '../workload/observed';
 import type { Problem } from '../pipeline/problem';
 import { REQUEST_LOST_MESSAGE } from '../restore/lostActions';
 import { hasExceededTimeout, willRepeatGates } from './runTime';
+import { describeEmergencyStop } from '../workload/stop';
 
 /** Returns why the run failed. Undefined if it did not. */
 export function findFailureReason(
@@ -63,6 +64,8 @@ export function findFailureReason(
       'GateRetried',
       "The run was stopped before its first gate, because Argo would open its gates again after a rejection. Remove retryStrategy from the pipeline, or from the workflowDefaults of Argo's config",
     );
+  const emergency = describeEmergencyStop(observed.stop, observed.stops);
+  if (observed.run?.shutdown && emergency) return problem('Stopped', emergency);
   const limit = observed.spec.timeouts.execution;
   if (observed.run?.shutdown && observed.stop)
     return problem(

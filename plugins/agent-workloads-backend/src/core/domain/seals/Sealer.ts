@@ -15,7 +15,9 @@ export type SealKind =
   | 'decision'
   | 'run-request'
   | 'stop-request'
+  | 'emergency-stops'
   | 'escalation'
+  | 'extension'
   | 'resolution'
   | 'nothing-found'
   | 'node-message';

@@ -89,7 +89,9 @@ export class WorkloadSeals {
   }
 
   readGate(stored: WorkloadGate): VerifiedGate {
-    const { escalation, nothingFound, ...rest } = stored;
+    const { escalation, extension, nothingFound, ...rest } = stored;
+    const isExtended =
+      extension && this.#verify('extension', bindToGate(stored, extension));
     const isEscalated =
       escalation && this.#verify('escalation', bindToGate(stored, escalation));
     const isEmpty =
@@ -102,6 +104,7 @@ export class WorkloadSeals {
       record: {
         ...rest,
         ...(isEscalated && { escalation }),
+        ...(isExtended && { extension }),
         ...(isEmpty && { nothingFound }),
       },
       trusted: this.#verify('gate', {
@@ -219,6 +222,11 @@ export class WorkloadSeals {
     escalation: Omit<Escalation, 'mac'>,
   ): Escalation {
     return this.#sealForGate('escalation', gate, escalation);
+  }
+
+  /** Seals a later first deadline. The CRD freezes the gate's own seal. */
+  sealExtension(gate: GateKey, deadline: string): WorkloadGate['extension'] {
+    return this.#sealForGate('extension', gate, { deadline });
   }
 
   /** Seals the outcome of a gate, before the node ends. */

@@ -24,6 +24,7 @@ const IS_FIXED = {
   evidenceChanged: false,
   decisions: false,
   escalation: false,
+  extension: false,
   nothingFound: false,
   resolution: false,
   mac: false,

@@ -67,6 +67,7 @@ export function buildWorkloadStatus(
   return withoutUndefined({
     ...base,
     runRequests,
+    stopRequest: observed.newStopRequest ?? base.stopRequest,
     ...(observed.run && observed.stage !== 'lost'
       ? buildRunFields(observed, observed.run)
       : buildLostRunFields(observed, base)),

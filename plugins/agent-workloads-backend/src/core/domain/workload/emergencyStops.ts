@@ -1,4 +1,5 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getCurrentDeadline } from '../gate/deadlines';
 import { isWaiting, type ObservedGate } from '../gate/observedGates';
 import { toKubeTimestamp } from '../time';
 import type { ObservedWorkload } from './observed';
@@ -73,19 +74,18 @@ function listWorkStartTimes(observed: ObservedWorkload): string[] {
   ];
 }
 
-/** Seals the later deadline, so that everything else reads it like any other. It never moves back. */
+/** Adds the time under stops to a waiting gate's deadline. It never moves back. */
 function moveDeadline(
-  { stops, spec, seals, now }: ObservedWorkload,
+  { stops, seals, now }: ObservedWorkload,
   gate: ObservedGate,
 ): ObservedGate {
   const { record } = gate;
   if (!stops || !record || !gate.trusted || !isWaiting(gate) || gate.resolution)
     return gate;
   const { escalation } = record;
-  const current = Date.parse((escalation ?? record).deadline);
+  const current = getCurrentDeadline(record).getTime();
   const start = Date.parse(escalation?.at ?? record.openedAt);
-  const original = start + spec.timeouts.suspendGate * 1000;
-  let moved = original;
+  let moved = start + Date.parse(record.deadline) - Date.parse(record.openedAt);
   let counted = start;
   for (const { at, releasedAt } of stops.periods) {
     const from = Math.max(counted, Date.parse(at));
@@ -98,7 +98,7 @@ function moveDeadline(
       record.terms.onTimeout === 'Hold' && moved <= now.getTime();
     if (now.getTime() < current || staysOverdue) return gate;
     moved = Math.max(moved, now.getTime() + MIN_EXTENSION_MS);
-  } else if (moved === original || moved < current + 1000) return gate;
+  } else if (moved < current + 1000) return gate;
   const deadline = toKubeTimestamp(new Date(moved));
   const next: WorkloadGate = escalation
     ? {
@@ -108,6 +108,6 @@ function moveDeadline(
           deadline,
         }),
       }
-    : { ...seals.sealGate({ ...record, deadline }), state: record.state };
+    : { ...record, extension: seals.sealExtension(record, deadline) };
   return { ...gate, record: next };
 }

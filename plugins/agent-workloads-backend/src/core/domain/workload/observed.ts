@@ -1,7 +1,9 @@
 import type {
   AgentWorkload,
   GateTerms,
+  ModelUsage,
   RunRequest,
+  StopRequest,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow, WorkflowTemplate } from '../run/argo';
@@ -15,7 +17,7 @@ import type { Target } from '../target/target';
 import type { DomainSettings } from './settings';
 import type { DefaultedSpec } from './spec';
 import type { Stage } from './stage';
-import type { StopIntent } from './stop';
+import type { StopIntent, StopState } from './stop';
 
 /** Reason of a condition: somebody started the ended run again in Argo. */
 export const RUN_RETRIED = 'RunRetried';
@@ -45,6 +47,9 @@ export interface ObservedWorkload {
   continues?: readonly string[];
   /** Set if the attempt must end early. From then on, nobody can approve at its gates. */
   stop?: StopIntent;
+  /** The record of `stop`, if an emergency stop ends the attempt in this reconcile. */
+  newStopRequest?: StopRequest;
+  stops?: StopState;
   template?: WorkflowTemplate;
   /** Data of the environment's ConfigMap. */
   environment?: Readonly<Record<string, string>>;
@@ -76,6 +81,10 @@ export interface ObservedWorkload {
   /** True if a Workflow of another owner has the attempt's name. */
   nameTaken: boolean;
   gates: ObservedGate[];
+  /** What the steps have reported so far. */
+  usage?: ModelUsage;
+  /** Why a part of the usage is unavailable for now. Until it is back, no gate is evaluated. */
+  usageUnavailable?: string;
   /** What the steps of the ended run did, but should not have done. */
   resultProblems?: readonly string[];
   /** Workflows of this workload that still have the controller's finalizer, including the current attempt's. */

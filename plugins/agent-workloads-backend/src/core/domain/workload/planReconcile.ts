@@ -122,6 +122,7 @@ function needsArchiving(
         gate.policy?.verdict,
         gate.decisions?.length ?? 0,
         gate.escalation?.at,
+        (gate.escalation ?? gate.extension)?.deadline,
       ]),
     ]);
   return (
@@ -185,7 +186,13 @@ function planStart(observed: ObservedWorkload): Effect[] {
 }
 
 function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
-  const wanted = observed.stop?.strategy;
+  const isBlocked = observed.stops?.blocker !== undefined;
+  const isEnding = observed.stop ?? run.shutdown ?? wasRejected(observed);
+  // Under an emergency stop, not even exit handlers run.
+  const wanted =
+    isEnding && observed.stops?.periods.some(({ releasedAt }) => !releasedAt)
+      ? 'Terminate'
+      : observed.stop?.strategy;
   const seconds = observed.spec.timeouts.execution;
   const stopped = run.shutdown !== undefined;
   if (wanted && run.shutdown !== wanted && run.shutdown !== 'Terminate')
@@ -224,9 +231,17 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
       : [getStartDeadline(run)]),
   ];
   return {
-    actions: gatePlans.flatMap(({ actions }) => actions),
+    actions: gatePlans
+      .flatMap(({ actions }) => actions)
+      .filter(effect => !isBlocked || !startsWork(effect)),
     requeueAt: findEarliestTime(times),
   };
+}
+
+function startsWork(effect: Effect): boolean {
+  return effect.type === 'resolveGate'
+    ? effect.resolution.phase === 'Succeeded'
+    : effect.type === 'startActions';
 }
 
 /** Waits until the status records the change, because the controller does not read the evidence of a stopped run. */

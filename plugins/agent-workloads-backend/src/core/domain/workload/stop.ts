@@ -10,6 +10,33 @@ export interface StopIntent {
   strategy: NonNullable<AgentWorkloadSpec['shutdown']>;
   /** Who stopped it through the API. Undefined if it comes from `spec.shutdown`. */
   by?: string;
+  at?: string;
+}
+
+/** An emergency stop, in force or released. */
+export interface StopPeriod {
+  by: string;
+  at: string;
+  releasedAt?: string;
+  /** Who stopped what, and why. */
+  message: string;
+}
+
+/** The emergency stops that cover a pipeline. */
+export interface StopState {
+  /** Oldest first. */
+  periods: readonly StopPeriod[];
+  /** Why nothing may start now: a stop is in force, or the stops can't be verified. */
+  blocker?: string;
+}
+
+/** The message of the emergency stop that ended the attempt, if one did. */
+export function describeEmergencyStop(
+  stop: StopIntent | undefined,
+  stops: StopState | undefined,
+): string | undefined {
+  return stops?.periods.find(({ by, at }) => by === stop?.by && at === stop.at)
+    ?.message;
 }
 
 /** Returns the stricter of `spec.shutdown` and the request that the API recorded for this attempt. */
@@ -19,7 +46,7 @@ export function getStopIntent(
   request: StopRequest | undefined,
 ): StopIntent | undefined {
   return request?.attempt === attempt && shutdown !== 'Terminate'
-    ? { strategy: request.strategy, by: request.by }
+    ? { strategy: request.strategy, by: request.by, at: request.at }
     : shutdown && { strategy: shutdown };
 }
 
@@ -27,13 +54,17 @@ export function getStopIntent(
 export function checkStoppedBeforeStart(
   stop: StopIntent | undefined,
   attempt: number,
+  stops?: StopState,
 ): Problem[] {
   if (!stop?.by) return [];
+  const cause =
+    describeEmergencyStop(stop, stops) ??
+    `${stop.by} stopped attempt ${attempt} before it started`;
   return [
     {
       code: 'Stopped',
       field: '',
-      message: `${stop.by} stopped attempt ${attempt} before it started. Run the workload again to start the next attempt`,
+      message: `${cause}. Run the workload again to start the next attempt`,
     },
   ];
 }

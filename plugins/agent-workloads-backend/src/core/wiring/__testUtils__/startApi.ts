@@ -41,6 +41,7 @@ import type { RegoEngine } from '../../policy/RegoEngine';
 import type { Signer } from '../../../features/attestation/Signer';
 import { attestationFeature } from '../../../features/attestation/feature';
 import { batchesFeature } from '../../../features/batches/feature';
+import { insightsFeature } from '../../../features/insights/feature';
 import { logsFeature } from '../../../features/logs/feature';
 import { mcpFeature } from '../../../features/mcp/feature';
 import { notificationsFeature } from '../../../features/notifications/feature';
@@ -157,6 +158,9 @@ export async function startApi(options: {
   requests?: Pick<ApiOptions, 'execution' | 'approvalsConfig'>;
   /** Only for signed records. */
   signer?: Signer;
+  connection?: Partial<ApiOptions['connections'][number]>;
+  /** Features that only their own tests need. */
+  features?: ApiOptions['features'];
 }) {
   const { clock = new FakeClock('2026-11-23T12:10:00Z') } = options;
   const store = new InMemoryClusterStore({ now: () => clock.now() });
@@ -229,6 +233,7 @@ export async function startApi(options: {
             features: [
               attestationFeature(options.signer),
               batchesFeature(),
+              insightsFeature(),
               logsFeature(),
               mcpFeature(),
               notificationsFeature(),
@@ -241,8 +246,15 @@ export async function startApi(options: {
               schedulesFeature(),
               setupFeature([]),
               targetsFeature(),
+              ...(options.features ?? []),
             ],
-            connections: [{ store, provisioner: provisioning?.objects }],
+            connections: [
+              {
+                store,
+                provisioner: provisioning?.objects,
+                ...options.connection,
+              },
+            ],
             newNamespaces: provisioning?.namespaces ?? [],
             scheduler: mockServices.scheduler.mock(),
             artifactTimeoutMs: 1000,

@@ -43,7 +43,10 @@ const REFUND = {
 };
 
 /** The API, the reconciler and the action runner on one database and cluster, with a simulated Argo. */
-export async function startPipeline(knex: Knex) {
+export async function startPipeline(
+  knex: Knex,
+  extra: Pick<Parameters<typeof startApi>[0], 'features' | 'connection'> = {},
+) {
   await DatabaseHistory.create(mockServices.database({ knex }));
   const history = new InMemoryHistory();
   const { registry, actions: offered } = aBackstage();
@@ -52,6 +55,7 @@ export async function startPipeline(knex: Knex) {
   const actionStore = new ActionStore(knex, clock);
   const execution = { actionStore, registry, requests: new RequestStore(knex) };
   const api = await startApi({
+    ...extra,
     history,
     clock,
     db: knex,

@@ -1,0 +1,70 @@
+import { mockCredentials } from '@backstage/backend-test-utils';
+import type { Knex } from 'knex';
+import request from 'supertest';
+import type { ApiServerFetch } from '../../../core/kube/ApiServerFetch';
+import { startPipeline } from '../../../core/wiring/__testUtils__/startPipeline';
+import { TEST_SEALER } from '../../../testUtils';
+import type { Task } from '../../../testUtils/advanceWorkflow';
+import { InMemoryLeaseNote } from '../../../testUtils/InMemoryLeaseNote';
+import { emergencyStopFeature } from '../feature';
+import { StopRegistry } from '../StopRegistry';
+
+export const PROPOSE: Task = { name: 'propose', proposes: true };
+export const REVIEW: Task = { name: 'review', gate: true, after: ['propose'] };
+export const SLOW: Task = { name: 'slow', isSlow: true };
+export const REFUNDS = [100, 200].map(amount => ({
+  id: `refund-${amount}`,
+  title: `Refund ${amount}`,
+  use: 'shop:refund',
+  parameters: { amount },
+  independent: amount === 200,
+}));
+
+/** The API on one replica, and the controller on another one, which only learns of stops from the Lease. */
+export async function startStops(knex: Knex) {
+  const note = new InMemoryLeaseNote();
+  /** The Workflow of each running pod. */
+  const pods = { status: 200, workflows: new Array<string>() };
+  const apiFetch: ApiServerFetch = async () => ({
+    status: pods.status,
+    body: {
+      items: pods.workflows.map(name => ({
+        metadata: { labels: { 'workflows.argoproj.io/workflow': name } },
+      })),
+    },
+  });
+  const portal = await startPipeline(knex, {
+    features: [emergencyStopFeature()],
+    connection: { stopNote: note, apiFetch },
+  });
+  const { store, clock, server, extensions } = portal.api;
+  const leader = new StopRegistry({
+    clock,
+    sealer: TEST_SEALER,
+    connections: [{ store, stopNote: note }],
+  });
+  leader.start();
+  Object.assign(portal.ports, {
+    stops: leader,
+    startGuards: extensions?.startGuards,
+  });
+  const call = (method: 'get' | 'post', path: string, body?: object) =>
+    request(server)
+      [method](`/api/agent-workloads${path}`)
+      .set('Authorization', mockCredentials.user.header('user:default/ada'))
+      .send(body);
+  return {
+    ...{ ...portal, note, pods, call, store, clock },
+    pull: (scope: object = {}) =>
+      call('post', '/emergency-stops', { scope, reason: 'Runaway refunds' }),
+    release: (id: string) => call('post', `/emergency-stops/${id}/release`),
+    list: async () => (await call('get', '/emergency-stops')).body,
+    /** Lets time pass, so that the controller sees the stops, and then lets it work. */
+    async wait(ms = 2_000) {
+      leader.stop();
+      await clock.advance(ms);
+      await leader.refresh();
+      await portal.settle();
+    },
+  };
+}
