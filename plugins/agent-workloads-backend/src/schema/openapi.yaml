@@ -153,6 +153,17 @@ paths:
           description: OK
           content: { application/json: { schema: { $ref: '#/components/schemas/GateReport' } } }
         default: { $ref: '#/components/responses/Error' }
+  /insights:
+    get:
+      operationId: getInsights
+      description: Runs, cost and gate outcomes of seven days, from the workloads that the caller may read.
+      parameters:
+        - { name: weeksAgo, in: query, allowReserved: true, description: 0 is the seven days that end today., schema: { type: integer, minimum: 0, maximum: 999, default: 0 } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Insights' } } }
+        default: { $ref: '#/components/responses/Error' }
   /clusters/{cluster}/manifests/plan:
     parameters: &clusterPath
       - { name: cluster, in: path, required: true, schema: { type: string, maxLength: 63 } }
@@ -1479,6 +1490,53 @@ components:
         pipelines: { type: array, items: { $ref: '#/components/schemas/GateStatistics' } }
         approvers: { type: array, items: { $ref: '#/components/schemas/GateStatistics' } }
         rules: { type: array, description: By the first reason of the policy., items: { $ref: '#/components/schemas/GateStatistics' } }
+    LongestWait:
+      type: object
+      description: The gate that waited longest for people.
+      required: [cluster, namespace, name, uid, attempt, nodeId, objective, seconds]
+      properties:
+        cluster: { type: string }
+        namespace: { type: string }
+        name: { type: string }
+        uid: { type: string }
+        attempt: { type: integer }
+        nodeId: { type: string }
+        objective: { type: string, description: The start of its first line. }
+        seconds: { type: integer }
+        isWaiting: { type: boolean }
+    InsightFigures:
+      type: object
+      description: An attempt counts on the day that it started, and a gate once, on the day that it ended.
+      required: [runs, autoApproved, rejectedByPolicy, approved, changed, rejected, expired, isCostLowerBound]
+      properties:
+        runs: { type: integer }
+        autoApproved: { type: integer }
+        rejectedByPolicy: { type: integer }
+        approved: { type: integer, description: 'By people, as proposed.' }
+        changed: { type: integer, description: 'Approved with edited or excluded actions, or sent back.' }
+        rejected: { type: integer, description: By people. }
+        expired: { type: integer }
+        costUsd: { type: number, description: Absent if no cost is known. }
+        isCostLowerBound: { type: boolean, description: True if some or all of the cost is unknown. }
+        medianSeconds: { type: integer, description: 'How long people took to decide, to within 5%.' }
+        longestWait: { $ref: '#/components/schemas/LongestWait' }
+    Insights:
+      type: object
+      required: [from, to, timeZone, isCatchingUp, isPartial, incomplete, total, days, pipelines, pipelineCount, teams, teamCount]
+      properties:
+        from: { type: string, description: 'The first day, e.g. 2026-12-20.' }
+        to: { type: string, description: The last day. }
+        timeZone: { type: string }
+        prunedBefore: { type: string, description: Present if retention has deleted days of this week. They are not in `days`. }
+        isCatchingUp: { type: boolean, description: 'True while archived attempts are still being added, e.g. after an upgrade.' }
+        isPartial: { type: boolean, description: True if the caller's permissions use a custom rule that sums can't apply. Runs that depend on it are left out. }
+        incomplete: { type: array, description: Clusters whose waiting gates may be missing., items: { $ref: '#/components/schemas/Gap' } }
+        total: { $ref: '#/components/schemas/InsightFigures' }
+        days: { type: array, items: { allOf: [{ $ref: '#/components/schemas/InsightFigures' }, { type: object, required: [day], properties: { day: { type: string } } }] } }
+        pipelines: { type: array, description: The 100 with the most runs., items: { allOf: [{ $ref: '#/components/schemas/InsightFigures' }, { type: object, required: [cluster, namespace, pipeline], properties: { cluster: { type: string }, namespace: { type: string }, pipeline: { type: string }, title: { type: string } } }] } }
+        pipelineCount: { type: integer }
+        teams: { type: array, description: The 100 owners with the most runs., items: { allOf: [{ $ref: '#/components/schemas/InsightFigures' }, { type: object, properties: { owner: { type: string } } }] } }
+        teamCount: { type: integer }
     PolicyDraft:
       type: object
       required: [text, tests]

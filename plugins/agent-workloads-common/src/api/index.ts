@@ -78,6 +78,12 @@ export type DecidedGate = Schemas['DecidedGate'];
 export type GateStatistics = Schemas['GateStatistics'];
 /** How gates ended, by pipeline, approvers and rule. @public */
 export type GateReport = Schemas['GateReport'];
+/** Runs, cost and gate outcomes of seven days. @public */
+export type Insights = Schemas['Insights'];
+/** The figures of a week, day, pipeline or team. @public */
+export type InsightFigures = Schemas['InsightFigures'];
+/** The gate that waited longest for people. @public */
+export type LongestWait = Schemas['LongestWait'];
 /** The own policy of a pipeline. @public */
 export type PipelinePolicy = Schemas['PipelinePolicy'];
 /** The text of a policy and its tests. @public */

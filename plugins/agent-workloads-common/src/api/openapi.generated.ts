@@ -231,6 +231,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/insights": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Runs, cost and gate outcomes of seven days, from the workloads that the caller may read. */
+        get: operations["getInsights"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/clusters/{cluster}/manifests/plan": {
         parameters: {
             query?: never;
@@ -1968,6 +1985,71 @@ export interface components {
             /** @description By the first reason of the policy. */
             rules: components["schemas"]["GateStatistics"][];
         };
+        /** @description The gate that waited longest for people. */
+        LongestWait: {
+            cluster: string;
+            namespace: string;
+            name: string;
+            uid: string;
+            attempt: number;
+            nodeId: string;
+            /** @description The start of its first line. */
+            objective: string;
+            seconds: number;
+            isWaiting?: boolean;
+        };
+        /** @description An attempt counts on the day that it started, and a gate once, on the day that it ended. */
+        InsightFigures: {
+            runs: number;
+            autoApproved: number;
+            rejectedByPolicy: number;
+            /** @description By people, as proposed. */
+            approved: number;
+            /** @description Approved with edited or excluded actions, or sent back. */
+            changed: number;
+            /** @description By people. */
+            rejected: number;
+            expired: number;
+            /** @description Absent if no cost is known. */
+            costUsd?: number;
+            /** @description True if some or all of the cost is unknown. */
+            isCostLowerBound: boolean;
+            /** @description How long people took to decide, to within 5%. */
+            medianSeconds?: number;
+            longestWait?: components["schemas"]["LongestWait"];
+        };
+        Insights: {
+            /** @description The first day, e.g. 2026-12-20. */
+            from: string;
+            /** @description The last day. */
+            to: string;
+            timeZone: string;
+            /** @description Present if retention has deleted days of this week. They are not in `days`. */
+            prunedBefore?: string;
+            /** @description True while archived attempts are still being added, e.g. after an upgrade. */
+            isCatchingUp: boolean;
+            /** @description True if the caller's permissions use a custom rule that sums can't apply. Runs that depend on it are left out. */
+            isPartial: boolean;
+            /** @description Clusters whose waiting gates may be missing. */
+            incomplete: components["schemas"]["Gap"][];
+            total: components["schemas"]["InsightFigures"];
+            days: (components["schemas"]["InsightFigures"] & {
+                day: string;
+            })[];
+            /** @description The 100 with the most runs. */
+            pipelines: (components["schemas"]["InsightFigures"] & {
+                cluster: string;
+                namespace: string;
+                pipeline: string;
+                title?: string;
+            })[];
+            pipelineCount: number;
+            /** @description The 100 owners with the most runs. */
+            teams: (components["schemas"]["InsightFigures"] & {
+                owner?: string;
+            })[];
+            teamCount: number;
+        };
         PolicyDraft: {
             /** @description Rego. Without text, the pipeline has no own policy. */
             text: string;
@@ -2956,6 +3038,30 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["GateReport"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getInsights: {
+        parameters: {
+            query?: {
+                /** @description 0 is the seven days that end today. */
+                weeksAgo?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Insights"];
                 };
             };
             default: components["responses"]["Error"];

@@ -15,6 +15,7 @@ import type {
   EmergencyStopList,
   EmergencyStopRequest,
   GateReport,
+  Insights,
   DecisionView,
   GateDossier,
   EnvironmentDetail,
@@ -249,6 +250,14 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<GateReport> {
     return this.#json('get', '/gates/report', { query }, options);
+  }
+
+  /** Runs, cost and gate outcomes of seven days. */
+  getInsights(
+    query: { weeksAgo?: number } = {},
+    options?: RequestOptions,
+  ): Promise<Insights> {
+    return this.#json('get', '/insights', { query }, options);
   }
 
   /** The own policy of a pipeline. */

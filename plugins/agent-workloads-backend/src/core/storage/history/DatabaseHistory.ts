@@ -40,6 +40,8 @@ export interface AttemptRow {
   standing: string | null;
   ended: boolean;
   newest: boolean;
+  /** False until the daily sums include this version of the record. */
+  summed: boolean;
   created_at: string;
   finished_at: string | null;
   search: string;
@@ -271,6 +273,7 @@ function toAttemptRow(record: AttemptRecord): AttemptRow {
     standing,
     ended: record.ended,
     newest: true,
+    summed: false,
     created_at: record.createdAt,
     finished_at: record.finishedAt ?? null,
     search: toStorable(

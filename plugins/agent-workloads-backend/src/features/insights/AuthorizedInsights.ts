@@ -1,0 +1,159 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import {
+  agentWorkloadReadPermission,
+  type Insights,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findClusterProblem } from '../../core/api/inventory/cacheGaps';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { addDays, toLocalDay } from '../../core/domain/rules/days';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { DailyUsage, UsageStore } from '../cost';
+import { SCOPE_COLUMNS, type DayKey, type InsightStore } from './InsightStore';
+import { narrowFilter } from './narrowFilter';
+import { getWait, toFigures, type Sums } from './sums';
+
+const MAX_GROUPS = 100;
+
+type Row = DayKey & Sums;
+type Options = {
+  store: InsightStore;
+  usage: UsageStore;
+  timeZone: string;
+} & Pick<
+  CoreServices,
+  | 'clock'
+  | 'clusters'
+  | 'liveWorkloads'
+  | 'permissions'
+  | 'namespacePermissions'
+>;
+
+/** The figures of a week, from the runs that the caller may read. */
+export class AuthorizedInsights {
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async get(
+    { weeksAgo = 0 }: { weeksAgo?: number },
+    { credentials }: { credentials: BackstageCredentials },
+  ): Promise<Insights> {
+    const { store, usage, timeZone, clock, liveWorkloads } = this.#options;
+    const { readable } = await this.#options.permissions.authorize(
+      credentials,
+      { readable: agentWorkloadReadPermission },
+    );
+    const filter =
+      readable.filter && narrowFilter(readable.filter, SCOPE_COLUMNS);
+    const isCatchingUp = await store.update();
+    const firstDay = await store.getFirstDay();
+    const to = addDays(toLocalDay(clock.now(), timeZone), -7 * weeksAgo);
+    const from = addDays(to, -6);
+    const start = from < firstDay ? firstDay : from;
+    const [days, costs] = await Promise.all([
+      store.listDays(start, to, filter),
+      usage.listDays(start, to, {}, filter),
+    ]);
+    const rows = [
+      ...joinCosts(days, costs),
+      ...(weeksAgo === 0 ? this.#listWaiting(readable, to) : []),
+    ];
+    const pipelines = groupBy(rows, getPipelineKey);
+    const teams = groupBy(rows, row => row.owner);
+    const visible = await this.#options.namespacePermissions.getVisible(
+      credentials,
+    );
+    return {
+      ...{ from, to, timeZone, isCatchingUp },
+      ...(from < firstDay && { prunedBefore: firstDay }),
+      isPartial: !isDeepStrictEqual(filter, readable.filter),
+      incomplete: [...this.#options.clusters.values()].flatMap(cluster => {
+        const { name, workloads } = cluster;
+        const message = findClusterProblem(cluster, { workloads }, visible);
+        return message && weeksAgo === 0 ? [{ cluster: name, message }] : [];
+      }),
+      total: toFigures(rows),
+      days: Array.from({ length: 7 }, (_, index) => addDays(from, index))
+        .filter(day => day >= start)
+        .map(day => ({
+          day,
+          ...toFigures(rows.filter(row => row.day === day)),
+        })),
+      pipelineCount: pipelines.length,
+      pipelines: pipelines.slice(0, MAX_GROUPS).map(({ first, items }) => {
+        const { cluster, namespace, pipeline } = first;
+        const scope = { cluster, namespace, pipeline };
+        const title = liveWorkloads.getPipelineTitle(scope);
+        return { ...scope, title, ...toFigures(items) };
+      }),
+      teamCount: teams.length,
+      teams: teams.slice(0, MAX_GROUPS).map(({ first, items }) => ({
+        owner: first.owner || undefined,
+        ...toFigures(items),
+      })),
+    };
+  }
+
+  #listWaiting(readable: AllowedWorkloads, day: string): Row[] {
+    const now = this.#options.clock.now();
+    const { newestFirst } = this.#options.liveWorkloads.list.read(now);
+    return newestFirst.flatMap(({ source }) => {
+      const { resource, openGates, uid, attempt, spec } = source;
+      if (openGates.length === 0 || !readable.includes(resource)) return [];
+      const { cluster, namespace, name, owner = '' } = resource;
+      const run = { cluster, namespace, name, workloadUid: uid, attempt, spec };
+      const pipeline = spec.orchestration.workflowTemplateRef.name;
+      const key = {
+        day,
+        cluster,
+        namespace,
+        pipeline,
+        owner: owner.toLowerCase(),
+      };
+      return openGates.flatMap(({ trusted }) => {
+        if (!trusted || trusted.resolution) return [];
+        const wait = getWait(run, trusted, now.toISOString());
+        return [{ ...key, longestWait: { ...wait, isWaiting: true } }];
+      });
+    });
+  }
+}
+
+const getPipelineKey = ({ cluster, namespace, pipeline }: DayKey) =>
+  `${cluster}/${namespace}/${pipeline}`;
+const getDayKey = (row: DayKey) =>
+  `${row.day}/${getPipelineKey(row)}/${row.owner}`;
+
+/** Runs of a pipeline that reported no usage that day have an unknown cost, so any sum with them is a lower bound. */
+function joinCosts(days: readonly Row[], costs: readonly DailyUsage[]): Row[] {
+  const reported = new Set(costs.map(getDayKey));
+  return [
+    ...days.map(row => ({
+      ...row,
+      isCostLowerBound: Boolean(row.runs) && !reported.has(getDayKey(row)),
+    })),
+    ...costs.map(({ costUsd, isLowerBound, ...key }) => ({
+      ...key,
+      ...((costUsd > 0 || !isLowerBound) && { costUsd }),
+      isCostLowerBound: isLowerBound,
+    })),
+  ];
+}
+
+/** The group with the most runs first. */
+function groupBy(rows: readonly Row[], getKey: (row: Row) => string) {
+  const groups = new Map<string, { first: Row; items: Row[]; runs: number }>();
+  for (const row of rows) {
+    const key = getKey(row);
+    const group = groups.get(key) ?? { first: row, items: [], runs: 0 };
+    group.items.push(row);
+    group.runs += row.runs ?? 0;
+    groups.set(key, group);
+  }
+  return [...groups.values()].sort(
+    (a, b) => b.runs - a.runs || (getKey(a.first) < getKey(b.first) ? -1 : 1),
+  );
+}

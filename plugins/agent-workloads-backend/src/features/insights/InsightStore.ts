@@ -1,0 +1,117 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import { stringifyError } from '@backstage/errors';
+import type { Knex } from 'knex';
+import { addDays, toLocalDay } from '../../core/domain/rules/days';
+import { applyFilter } from '../../core/storage/history/filterSql';
+import type { HistoryFilter } from '../../core/storage/history/History';
+import { narrowFilter } from './narrowFilter';
+import { addUp, listEvents, type Sums } from './sums';
+
+const TEAM_COLUMNS = ['cluster', 'namespace', 'pipeline', 'owner'] as const;
+export const SCOPE_COLUMNS = [...TEAM_COLUMNS, 'requester'] as const;
+const DAY_KEY = ['day', ...SCOPE_COLUMNS] as const;
+const ATTEMPT_KEY = ['cluster_uid', 'workload_uid', 'attempt'];
+/** Everything is also summed under this requester, so that most readers need no row per person. */
+const ALL_REQUESTERS = '*';
+const BATCH_SIZE = 200;
+
+export type DayKey = Record<'day' | (typeof TEAM_COLUMNS)[number], string>;
+
+/** Sums of the archive by day, and by everything that the shipped permission rules can check. */
+export class InsightStore {
+  readonly #db: Knex;
+  readonly #timeZone: string;
+  readonly #logger: LoggerService;
+
+  constructor(db: Knex, timeZone: string, logger: LoggerService) {
+    this.#db = db;
+    this.#timeZone = timeZone;
+    this.#logger = logger;
+  }
+
+  /** Adds a batch of the attempts that changed, the newest first. Returns true if there may be more. */
+  async update(): Promise<boolean> {
+    const changed = (db: Knex) =>
+      db('attempts').where({ summed: false }).orderBy('created_at', 'desc');
+    if (!(await changed(this.#db).first('attempt'))) return false;
+    return this.#db.transaction(async tx => {
+      // One replica at a time.
+      await tx('insight_state').forUpdate();
+      const query = changed(tx).limit(BATCH_SIZE).forUpdate();
+      // Waiting for an attempt that is being archived could deadlock.
+      if (tx.client.dialect === 'postgresql') query.skipLocked();
+      const rows = await query;
+      const added = new Map<string, Sums[]>();
+      for (const row of rows) {
+        const summed = new Set(JSON.parse(row.summed_events ?? '[]'));
+        for (const { id, day, sums } of this.#listEvents(row)) {
+          if (summed.has(id)) continue;
+          summed.add(id);
+          const team = TEAM_COLUMNS.map(column => row[column] ?? '');
+          for (const requester of [row.requester ?? '', ALL_REQUESTERS]) {
+            const key = JSON.stringify([day, ...team, requester]);
+            added.set(key, [...(added.get(key) ?? []), sums]);
+          }
+        }
+        await tx('attempts')
+          .where(Object.fromEntries(ATTEMPT_KEY.map(key => [key, row[key]])))
+          .update({ summed: true, summed_events: JSON.stringify([...summed]) });
+      }
+      for (const [json, items] of added) {
+        const values: string[] = JSON.parse(json);
+        const key = Object.fromEntries(DAY_KEY.map((c, i) => [c, values[i]]));
+        const before = await tx('insight_days').where(key).first('sums');
+        const sums = addUp([JSON.parse(before?.sums ?? '{}'), ...items]);
+        await tx('insight_days')
+          .insert({ ...key, sums: JSON.stringify(sums) })
+          .onConflict([...DAY_KEY])
+          .merge();
+      }
+      return rows.length === BATCH_SIZE;
+    });
+  }
+
+  /** One damaged record must not block all others. */
+  #listEvents({ record, name }: { record: string; name: string }) {
+    try {
+      return listEvents(JSON.parse(record)).map(event => ({
+        ...event,
+        day: toLocalDay(event.at, this.#timeZone),
+      }));
+    } catch (error) {
+      const meta = { workload: name, error: stringifyError(error) };
+      this.#logger.warn('Failed to add an attempt to Insights', meta);
+      return [];
+    }
+  }
+
+  /** Both days are included. The filter may only name `SCOPE_COLUMNS`. */
+  async listDays(
+    from: string,
+    to: string,
+    readable?: HistoryFilter,
+  ): Promise<Array<DayKey & Sums>> {
+    const total = { column: 'requester', values: [ALL_REQUESTERS] } as const;
+    const query = this.#db('insight_days').whereBetween('day', [from, to]);
+    if (readable) {
+      const team = narrowFilter(readable, TEAM_COLUMNS);
+      const own = { allOf: [{ not: total }, { not: team }, readable] };
+      applyFilter(query, { anyOf: [{ allOf: [total, team] }, own] });
+    } else query.where({ requester: ALL_REQUESTERS });
+    const rows = await query.select('day', ...TEAM_COLUMNS, 'sums');
+    return rows.map(({ sums, ...key }) => ({ ...key, ...JSON.parse(sums) }));
+  }
+
+  /** The first day that retention has left complete. Empty if nothing was pruned. */
+  async getFirstDay(): Promise<string> {
+    return (await this.#db('insight_state').first()).first_day;
+  }
+
+  async prune(before: Date): Promise<void> {
+    const day = addDays(toLocalDay(before, this.#timeZone), 1);
+    await this.#db('insight_state')
+      .where('first_day', '<', day)
+      .update({ first_day: day });
+    await this.#db('insight_days').where('day', '<', day).delete();
+  }
+}

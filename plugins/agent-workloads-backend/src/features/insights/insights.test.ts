@@ -1,0 +1,335 @@
+import { resolvePackagePath } from '@backstage/backend-plugin-api';
+import {
+  mockCredentials,
+  mockServices,
+  TestDatabases,
+} from '@backstage/backend-test-utils';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import {
+  agentWorkloadReadPermission,
+  type Insights,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import request from 'supertest';
+import {
+  agentWorkloadConditions,
+  createAgentWorkloadConditionalDecision,
+} from '../../core/api/permissions';
+import { DatabaseHistory } from '../../core/storage/history';
+import type {
+  AttemptRecord,
+  HistoryFilter,
+} from '../../core/storage/history/History';
+import { migrate } from '../../core/storage/history/migrate';
+import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { aGate, aWorkload, InMemoryClusterStore } from '../../testUtils';
+import { UsageStore } from '../cost';
+import { InsightStore, SCOPE_COLUMNS } from './InsightStore';
+import { narrowFilter } from './narrowFilter';
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const ADA = 'user:default/ada';
+const GRACE = 'user:default/grace';
+const RESEARCH = 'group:default/market-research';
+const RISK = 'group:default/risk';
+const OPENED = '2026-11-20T12:00:00Z';
+const BASE = anArchivedAttempt(new InMemoryClusterStore());
+const { isOwner, isRequester, inNamespace } = agentWorkloadConditions;
+
+type Resolution = NonNullable<WorkloadGate['resolution']>;
+
+function anAttempt(
+  name: string,
+  changes: Partial<AttemptRecord> = {},
+): AttemptRecord {
+  return { ...BASE, name, workloadUid: `uid-${name}`, ...changes };
+}
+
+/** A status with one gate that ended after so many minutes. */
+function decided(minutes: number, changes: Partial<Resolution> = {}) {
+  const at = new Date(Date.parse(OPENED) + minutes * 60_000).toISOString();
+  const resolution: Resolution = {
+    state: 'Approved',
+    by: [GRACE],
+    at,
+    mac: '',
+    ...changes,
+  };
+  return {
+    status: { gates: [{ ...aGate({ openedAt: OPENED }), resolution }] },
+  };
+}
+
+describe.each(databases.eachSupportedId())('insights, %s', id => {
+  async function start(timeZone: string = 'UTC') {
+    const db = await databases.init(id);
+    const history = await DatabaseHistory.create(
+      mockServices.database({ knex: db }),
+    );
+    const api = await startApi({ history, db, settings: { timeZone } });
+    stop = api.stop;
+    const send = (query: string) =>
+      request(api.server)
+        .get(`/api/agent-workloads/insights${query}`)
+        .set('Authorization', mockCredentials.user.header(ADA));
+    const logger = mockServices.logger.mock();
+    return {
+      ...{ api, db, history, send, logger },
+      store: new InsightStore(db, timeZone, logger),
+      get: async (query: string = ''): Promise<Insights> =>
+        (await send(query).expect(200)).body,
+      /** Archives an attempt. Without a cost, it reported no usage. */
+      async add(record: AttemptRecord, costUsd?: number, problem?: string) {
+        await history.upsert(record);
+        if (costUsd === undefined) return;
+        const { cluster, namespace, owner = '', requester = '' } = record;
+        const pipeline = record.pipeline.name;
+        await new UsageStore(db).save(
+          {
+            ...{ workloadUid: record.workloadUid, workloadName: record.name },
+            ...{ attempt: 1, nodeId: 'pod', step: 'agent', hasFailed: false },
+            scope: {
+              cluster,
+              namespace,
+              pipeline,
+              owner,
+              requester,
+              day: '2026-11-20',
+            },
+            state: 'final',
+            usage: {
+              calls: 1,
+              inputTokens: 1,
+              outputTokens: 1,
+              costUsd,
+              problem,
+            },
+          },
+          api.clock.now(),
+        );
+      },
+    };
+  }
+  let stop = async () => {};
+  afterEach(() => stop());
+
+  it('counts each outcome once, and times only what waited for people', async () => {
+    const { add, get } = await start();
+    const outcomes = [
+      decided(2000, { by: ['policy'] }),
+      decided(0, { by: ['policy'], state: 'Rejected' }),
+      decided(1),
+      decided(2, { selection: '{"answers":{"edited":"yes"}}' }),
+      decided(10, { selection: '{"excluded":["a"]}' }),
+      decided(20, { selection: '{"edited":{"a":{}}}' }),
+      decided(30, { state: 'Rejected', sentBack: true }),
+      decided(40, { state: 'Rejected' }),
+      decided(24 * 60, { state: 'TimedOut', by: [] }),
+    ];
+    for (const [index, outcome] of outcomes.entries())
+      await add(anAttempt(`run-${index}`, outcome));
+    const { total, days, teams, pipelines } = await get();
+    expect(total).toMatchObject({
+      ...{ runs: 9, autoApproved: 1, rejectedByPolicy: 1 },
+      ...{ approved: 2, changed: 3, rejected: 1, expired: 1 },
+      longestWait: { name: 'run-8', uid: 'uid-run-8', seconds: 86_400 },
+    });
+    expect(Math.abs(Number(total.medianSeconds) / 900 - 1)).toBeLessThan(0.05);
+    expect(
+      days.map(day => [day.day, day.runs, day.expired]).slice(3, 5),
+    ).toEqual([
+      ['2026-11-20', 9, 0],
+      ['2026-11-21', 0, 1],
+    ]);
+    expect(teams).toEqual([{ owner: RESEARCH, ...total }]);
+    expect(pipelines).toMatchObject([
+      { pipeline: BASE.pipeline.name, ...total },
+    ]);
+  });
+
+  it('counts an attempt once, however often it is archived and however many replicas add it', async () => {
+    const { add, get, store } = await start();
+    await add(anAttempt('one', { ended: false }));
+    expect((await get()).total).toMatchObject({ runs: 1, approved: 0 });
+    for (let round = 0; round < 2; round++) {
+      await add(anAttempt('one', decided(5)));
+      await Promise.all([store.update(), store.update(), store.update()]);
+    }
+    await add(anAttempt('one', { attempt: 2 }));
+    expect((await get()).total).toMatchObject({ runs: 2, approved: 1 });
+  });
+
+  it('shows only what conditional permissions allow, in every figure', async () => {
+    const { add, get, api } = await start();
+    const other = { owner: RISK, requester: GRACE };
+    await add(anAttempt('team', { requester: GRACE, ...decided(1) }), 1);
+    await add(anAttempt('both', decided(2)), 2);
+    await add(anAttempt('mine', { owner: RISK, ...decided(3) }), 4);
+    await add(anAttempt('secret', { ...other, ...decided(4) }), 8);
+    await add(
+      anAttempt('far', { ...other, namespace: 'far', ...decided(5) }),
+      16,
+    );
+    const team = isOwner({ owners: [RESEARCH] });
+    const mine = isRequester({ users: [ADA] });
+    const cases: Array<
+      [
+        Parameters<typeof createAgentWorkloadConditionalDecision>[1],
+        number,
+        number,
+        string,
+      ]
+    > = [
+      [team, 2, 3, 'both'],
+      [mine, 2, 6, 'mine'],
+      [{ anyOf: [team, mine] }, 3, 7, 'mine'],
+      [{ allOf: [team, { not: mine }] }, 1, 1, 'team'],
+      [{ not: inNamespace({ namespaces: ['far'] }) }, 4, 15, 'secret'],
+    ];
+    for (const [conditions, runs, costUsd, name] of cases) {
+      api.decisions['agentworkload.read'] =
+        createAgentWorkloadConditionalDecision(
+          agentWorkloadReadPermission,
+          conditions,
+        );
+      await api.forget();
+      expect(await get()).toMatchObject({
+        total: {
+          runs,
+          approved: runs,
+          costUsd,
+          isCostLowerBound: false,
+          longestWait: { name },
+        },
+        pipelines: [{ namespace: 'demo', runs }],
+        isPartial: false,
+      });
+    }
+    api.decisions['agentworkload.read'] = { result: AuthorizeResult.DENY };
+    await api.forget();
+    expect(await get()).toMatchObject({
+      total: { runs: 0 },
+      pipelines: [],
+      teams: [],
+    });
+  });
+
+  it('leaves out what depends on a column that the sums lack', async () => {
+    const { add, store } = await start();
+    await add(anAttempt('one'));
+    await store.update();
+    const name = { column: 'name', values: ['one'] } as const;
+    const owner = { column: 'owner', values: [RESEARCH] } as const;
+    const count = async (filter: HistoryFilter) =>
+      (
+        await store.listDays(
+          '2026-11-20',
+          '2026-11-20',
+          narrowFilter(filter, SCOPE_COLUMNS),
+        )
+      ).length;
+    expect(await count({ not: name })).toBe(0);
+    expect(await count({ allOf: [owner, { text: 'other' }] })).toBe(0);
+    expect(await count({ anyOf: [owner, name] })).toBe(1);
+  });
+
+  it('never shows an unknown cost as 0', async () => {
+    const { add, get } = await start();
+    await add(anAttempt('a', { owner: 'a' }), 2);
+    await add(anAttempt('b', { owner: 'b' }), 3, 'Killed.');
+    await add(anAttempt('c', { owner: 'c' }), 0, 'No price.');
+    await add(anAttempt('d', { owner: 'd' }));
+    const { total, teams } = await get();
+    expect(
+      [total, ...teams].map(row => [row.costUsd, row.isCostLowerBound]),
+    ).toEqual([
+      [5, true],
+      [2, false],
+      [3, true],
+      [undefined, true],
+      [undefined, true],
+    ]);
+  });
+
+  it('includes a gate that still waits, if the caller may read it', async () => {
+    const { add, get, api } = await start();
+    await add(anAttempt('quick', decided(1)));
+    api.store.put(
+      aWorkload({
+        status: { phase: 'Suspended', attempt: 1, gates: [aGate()] },
+      }),
+    );
+    expect((await get()).total.longestWait).toMatchObject({
+      seconds: 300,
+      isWaiting: true,
+    });
+    expect((await get('?weeksAgo=1')).total.longestWait).toBeUndefined();
+    api.decisions['agentworkload.read'] = { result: AuthorizeResult.DENY };
+    await api.forget();
+    expect((await get()).total.longestWait).toBeUndefined();
+  });
+
+  it('uses the configured time zone, also for earlier weeks', async () => {
+    const { add, get, send } = await start('Asia/Tokyo');
+    await add(anAttempt('a', { startedAt: '2026-11-16T14:59:00Z' }));
+    await add(anAttempt('b', { startedAt: '2026-11-16T15:00:00Z' }));
+    expect(await get()).toMatchObject({
+      from: '2026-11-17',
+      total: { runs: 1 },
+    });
+    expect(await get('?weeksAgo=1')).toMatchObject({
+      to: '2026-11-16',
+      total: { runs: 1 },
+    });
+    await send('?weeksAgo=-1').expect(400);
+  });
+
+  it('names pruned days instead of showing them as empty', async () => {
+    const { add, get, api, db } = await start();
+    await add(anAttempt('old'), 1);
+    await get();
+    for (const prune of api.extensions?.pruners ?? [])
+      await prune(new Date('2026-11-21T08:00:00Z'));
+    const { days, prunedBefore, pipelines } = await get();
+    expect([prunedBefore, pipelines]).toEqual(['2026-11-22', []]);
+    expect(days.map(({ day }) => day)).toEqual(['2026-11-22', '2026-11-23']);
+    expect(await get('?weeksAgo=1')).toMatchObject({ prunedBefore, days: [] });
+    expect(await db('insight_days')).toEqual([]);
+  });
+
+  it('adds the archive from before the upgrade, and bounds the answer', async () => {
+    const { add, get, db, store, logger } = await start();
+    for (let index = 0; index < 202; index++)
+      await add(
+        anAttempt(`run-${index}`, {
+          owner: `team-${index}`,
+          namespace: `ns-${index}`,
+          ...decided(1),
+        }),
+      );
+    await db('attempts')
+      .where({ name: 'run-0' })
+      .update({ record: '{', created_at: '2000' });
+    await db.migrate.down({
+      directory: resolvePackagePath(
+        '@agent-workloads/backstage-plugin-agent-workloads-backend',
+        'migrations',
+      ),
+      name: '20261229_insights.js',
+    });
+    await migrate(db);
+    expect(await get()).toMatchObject({
+      isCatchingUp: true,
+      total: { runs: 200 },
+    });
+    expect(await store.update()).toBe(false);
+    expect(logger.warn).toHaveBeenCalledTimes(1);
+    const { teams, pipelines, ...insights } = await get();
+    expect([teams.length, pipelines.length]).toEqual([100, 100]);
+    expect(insights).toMatchObject({
+      ...{ isCatchingUp: false, teamCount: 201, pipelineCount: 201 },
+      total: { runs: 201, approved: 201 },
+    });
+  });
+});

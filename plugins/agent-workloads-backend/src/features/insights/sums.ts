@@ -1,0 +1,116 @@
+import type {
+  InsightFigures,
+  LongestWait,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { POLICY_ACTOR } from '../../core/domain/gate/evaluateGate';
+import type { RecordedResolution } from '../../core/domain/gate/resolution';
+import { readSelection } from '../../core/domain/gate/selection';
+import { truncate } from '../../core/domain/text';
+import type { AttemptRecord } from '../../core/storage/history/History';
+
+const COUNTS = [
+  ...(['runs', 'autoApproved', 'rejectedByPolicy'] as const),
+  ...(['approved', 'changed', 'rejected', 'expired'] as const),
+];
+/** Each bucket of decision times is 10% longer than the last, so the median is off by at most 5%. */
+const BUCKET_RATIO = 1.1;
+
+type Count = (typeof COUNTS)[number];
+type Run = Pick<
+  AttemptRecord,
+  'cluster' | 'namespace' | 'name' | 'workloadUid' | 'attempt' | 'spec'
+>;
+
+/** Figures in a form that can be added up. */
+export interface Sums extends Partial<Record<Count, number>> {
+  /** The number of people's decisions in each bucket. */
+  buckets?: number[];
+  longestWait?: LongestWait;
+  costUsd?: number;
+  isCostLowerBound?: boolean;
+}
+
+/** The start of an attempt, and the outcomes of its gates. None of them changes later. */
+export function listEvents(
+  record: AttemptRecord,
+): Array<{ id: string; at: string; sums: Sums }> {
+  if (!record.workflow) return [];
+  const { argoWorkflow, gates = [] } = record.status;
+  const at = argoWorkflow?.createdAt ?? record.startedAt ?? record.createdAt;
+  const outcomes = gates.flatMap(({ resolution, ...gate }) => {
+    if (!resolution) return [];
+    const outcome = classify(resolution);
+    const sums: Sums = { [outcome]: 1 };
+    const wait = getWait(record, gate, resolution.at);
+    if (!resolution.by.includes(POLICY_ACTOR)) sums.longestWait = wait;
+    if (sums.longestWait && outcome !== 'expired') {
+      const bucket = Math.log(wait.seconds || 1) / Math.log(BUCKET_RATIO);
+      sums.buckets = [...Array(Math.round(bucket)).fill(0), 1];
+    }
+    return [{ id: gate.nodeId, at: resolution.at, sums }];
+  });
+  return [{ id: '', at, sums: { runs: 1 } }, ...outcomes];
+}
+
+function classify(resolution: RecordedResolution): Count {
+  const { state, by, sentBack } = resolution;
+  if (state === 'TimedOut') return 'expired';
+  if (by.includes(POLICY_ACTOR))
+    return state === 'Approved' ? 'autoApproved' : 'rejectedByPolicy';
+  if (state === 'Rejected') return sentBack ? 'changed' : 'rejected';
+  const { excluded, edited } = readSelection(resolution);
+  return excluded || edited ? 'changed' : 'approved';
+}
+
+export function getWait(
+  { cluster, namespace, name, workloadUid: uid, attempt, spec }: Run,
+  { nodeId, openedAt }: Pick<WorkloadGate, 'nodeId' | 'openedAt'>,
+  until: string,
+): LongestWait {
+  const ms = Date.parse(until) - Date.parse(openedAt);
+  return {
+    ...{ cluster, namespace, name, uid, attempt, nodeId },
+    objective: truncate(spec.objective.split('\n')[0] ?? '', 120),
+    seconds: Math.max(0, Math.round(ms / 1000)),
+  };
+}
+
+export function addUp(items: readonly Sums[]): Sums {
+  const buckets: number[] = [];
+  const total: Sums = { buckets };
+  for (const item of items) {
+    for (const name of [...COUNTS, 'costUsd'] as const)
+      if (item[name] !== undefined)
+        total[name] = (total[name] ?? 0) + item[name];
+    item.buckets?.forEach((count, index) => {
+      buckets[index] = (buckets[index] ?? 0) + count;
+    });
+    if ((item.longestWait?.seconds ?? -1) > (total.longestWait?.seconds ?? -1))
+      total.longestWait = item.longestWait;
+    total.isCostLowerBound ||= item.isCostLowerBound;
+  }
+  return total;
+}
+
+export function toFigures(items: readonly Sums[]): InsightFigures {
+  const { buckets = [], isCostLowerBound = false, ...sums } = addUp(items);
+  return {
+    ...{ runs: 0, autoApproved: 0, rejectedByPolicy: 0 },
+    ...{ approved: 0, changed: 0, rejected: 0, expired: 0 },
+    ...sums,
+    isCostLowerBound,
+    medianSeconds: getMedian(buckets, sums.longestWait?.seconds ?? 0),
+  };
+}
+
+function getMedian(buckets: readonly number[], longest: number) {
+  const total = buckets.reduce((sum, count) => sum + count, 0);
+  if (total === 0) return undefined;
+  const getSeconds = (rank: number) => {
+    let seen = 0;
+    return BUCKET_RATIO ** buckets.findIndex(count => (seen += count) >= rank);
+  };
+  const median = (getSeconds(total / 2) + getSeconds((total + 1) / 2)) / 2;
+  return Math.min(Math.round(median), longest);
+}
