@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { USERS } from '../browser/portal';
 import { pick } from '../browser/templates';
 import { BATCH } from './batch';
+import { INSIGHTS } from './insights';
 import { pathOf, RUNS, SCHEDULES } from './examples';
 
 /** One page in one state. */
@@ -102,7 +103,26 @@ export const PAGES: Shown[] = [
     name: 'approvals-decided',
     ...asAdam,
     path: own('/approvals?view=decided'),
-    says: 'Last 30 days',
+    says: 'Approved',
+  },
+  {
+    name: 'insights',
+    ...asRita,
+    path: own('/insights'),
+    says: 'By pipeline',
+  },
+  {
+    name: 'insights-large',
+    ...asRita,
+    path: own('/insights'),
+    answer: { path: '/insights?*', json: INSIGHTS },
+    says: 'By pipeline',
+  },
+  {
+    name: 'insights-empty',
+    ...asRita,
+    path: own('/insights?weeksAgo=500'),
+    says: 'No activity',
   },
   {
     name: 'schedules',

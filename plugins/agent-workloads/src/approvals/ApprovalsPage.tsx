@@ -1,9 +1,7 @@
 import Paper from '@material-ui/core/Paper';
 import Tab from '@material-ui/core/Tab';
 import Tabs from '@material-ui/core/Tabs';
-import { makeStyles } from '@material-ui/core/styles';
 import { DecidedGates } from './DecidedGates';
-import { GateReportSection } from './GateReportSection';
 import { ListTitle } from '../list/ListTitle';
 import { PageContent } from '../shared/components/PageContent';
 import { useText } from '../shared/hooks/useText';
@@ -14,14 +12,9 @@ import { useWorkloads } from '../list/useWorkloads';
 import { changed, NO_FILTERS, type View, VIEWS } from '../list/listFilters';
 import { WaitingGates } from './WaitingGates';
 
-const useStyles = makeStyles(theme => ({
-  report: { marginTop: theme.spacing(2) },
-}));
-
 /** The gates that wait for the user or for others, and those that ended. */
 export const ApprovalsPage = () => {
   const t = useText();
-  const classes = useStyles();
   const [filters, setFilters] = useListFilters();
   const { view = 'mine' } = filters;
   // The list of decided gates has its own pages. There, only the count is of interest.
@@ -70,11 +63,6 @@ export const ApprovalsPage = () => {
           />
         )}
       </Paper>
-      {view === 'decided' && (
-        <div className={classes.report}>
-          <GateReportSection />
-        </div>
-      )}
     </PageContent>
   );
 };

@@ -27,13 +27,6 @@ export function useDecidedGates({
   );
 }
 
-/** How the gates of the last days ended. */
-export function useGateReport(days: number) {
-  return useServerQuery(['gate report', days], (api, options) =>
-    api.getGateReport({ days }, options),
-  );
-}
-
 /** Everything about a waiting gate, once it is wanted. */
 export function useWaitingGate(
   workload: WorkloadSummary,

@@ -1,0 +1,37 @@
+export const insightMessages = {
+  title: 'Insights',
+  failed: 'Couldn’t load the insights',
+  earlier: 'Previous week',
+  later: 'Next week',
+  timeZone: 'Days in {{timeZone}}. Includes only runs that you can view.',
+  empty: 'No activity in these 7 days',
+  emptyText: 'Runs, their cost and decisions appear here.',
+  pruned:
+    'Data before {{day}} is no longer kept, because of the history retention setting.',
+  catchingUp:
+    'Runs are still being counted, so these figures may be too low. Reload in a few minutes.',
+  partial:
+    'Some runs that you can view may be missing: your permissions use a custom rule that totals can’t apply.',
+  incomplete: 'Gates that are still waiting may be missing',
+  figure: {
+    runs: 'Runs',
+    costUsd: 'Cost',
+    autoApproved: 'Auto-approved',
+    approved: 'Approved',
+    changed: 'Changed',
+    rejected: 'Rejected',
+    rejectedByPolicy: 'Rejected by policy',
+    expired: 'Expired',
+    medianSeconds: 'Median time to decide',
+  },
+  legend:
+    'Approved, Changed and Rejected count people’s decisions. Changed means that they edited or excluded an action, or sent the run back.',
+  longestWait: 'Longest wait',
+  stillWaiting: '{{time}}, still waiting',
+  perDay: '{{figure}} per day',
+  by: { pipeline: 'By pipeline', team: 'By team' },
+  column: { pipeline: 'Pipeline', team: 'Team' },
+  noOwner: 'No owner',
+  shown: 'Showing the {{shown}} with the most runs, of {{total}}',
+  more: 'Show more',
+} as const;
