@@ -42,7 +42,10 @@ afterEach(() => Promise.all(stops.splice(0).map(stop => stop())));
 /** A pod of the step `dom`, whose template declares `usage`. */
 type Pod = Partial<ArgoNode> & { usage?: object; folder?: string };
 
-async function start(verdict: PolicyVerdict['verdict'] = 'review') {
+async function start(
+  verdict: PolicyVerdict['verdict'] = 'review',
+  mode: 'Policy' | 'PolicyThenManual' = 'PolicyThenManual',
+) {
   const db = await databases.init('SQLITE_3');
   const history = await DatabaseHistory.create(
     mockServices.database({ knex: db }),
@@ -71,7 +74,7 @@ async function start(verdict: PolicyVerdict['verdict'] = 'review') {
     for (let turn = 0; turn < 4; turn += 1)
       await reconcile(ports, KEY, new AbortController().signal);
   };
-  const approval = { mode: 'PolicyThenManual' as const };
+  const approval = { mode };
   store.put(launched({ spec: { approval } }));
   await settle();
 
@@ -250,6 +253,18 @@ it('waits for the database at a gate, but not with a stop', async () => {
   run.store.put({ ...workload, spec: { ...workload.spec, shutdown: 'Stop' } });
   await run.settle();
   expect(run.store.workflows.get(RUN)?.spec.shutdown).toBe('Stop');
+});
+
+it('approves nothing incomplete in Policy mode', async () => {
+  const run = await start('allow', 'Policy');
+  await run.argo('waiting', [], {
+    ...PROPOSAL,
+    incomplete: 'Half is missing.',
+  });
+  expect(run.gate()).toMatchObject({
+    state: 'Waiting',
+    policy: { verdict: 'review' },
+  });
 });
 
 describe.each(['allow', 'review'] as const)(

@@ -66,8 +66,9 @@ export function parseUsage(
   };
 }
 
-const getModel = (entry: UsageEntry) =>
-  entry['gen_ai.response.model'] || entry['gen_ai.request.model'];
+function getModel(entry: UsageEntry): string | undefined {
+  return entry['gen_ai.response.model'] || entry['gen_ai.request.model'];
+}
 
 function getPrice(entry: UsageEntry, day: string): number | undefined {
   const input = entry['gen_ai.usage.input_tokens'] ?? 0;
