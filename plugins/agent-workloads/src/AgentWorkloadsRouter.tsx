@@ -40,6 +40,12 @@ const PAGES = {
     import('./tasks/RetryPage').then(m => m.RetryPage),
   ),
   '/setup': page(() => import('./setup/SetupPage').then(m => m.SetupPage)),
+  '/insights': page(() =>
+    import('./insights/InsightsPage').then(m => m.InsightsPage),
+  ),
+  '/emergency-stops': page(() =>
+    import('./workloads/StoppedRunsPage').then(m => m.StoppedRunsPage),
+  ),
   '/batches': page(() =>
     import('./batches/BatchesPage').then(m => m.BatchesPage),
   ),

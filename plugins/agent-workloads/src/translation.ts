@@ -4,6 +4,7 @@ import { batchMessages } from './batches/texts';
 import { entityMessages } from './entity/texts';
 import { fieldMessages } from './fields/texts';
 import { gateMessages } from './gate/texts';
+import { insightMessages } from './insights/texts';
 import { launchMessages } from './launch/texts';
 import { listMessages } from './list/texts';
 import { policyMessages } from './policies/texts';
@@ -13,6 +14,7 @@ import { scheduleMessages } from './schedules/texts';
 import { searchMessages } from './search/texts';
 import { setupMessages } from './setup/texts';
 import { commonMessages } from './shared/texts';
+import { stopMessages } from './stop/texts';
 
 export const messages = {
   common: commonMessages,
@@ -24,11 +26,13 @@ export const messages = {
   workload: workloadMessages,
   gate: gateMessages,
   approvals: approvalMessages,
+  insights: insightMessages,
   policy: policyMessages,
   fields: fieldMessages,
   entity: entityMessages,
   search: searchMessages,
   setup: setupMessages,
+  stop: stopMessages,
 };
 
 const texts = createTranslationRef({ id: 'agent-workloads', messages });

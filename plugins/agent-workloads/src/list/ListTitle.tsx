@@ -8,6 +8,8 @@ import { LaunchLink } from '../shared/components/LaunchLink';
 import { TabTitle } from '../shared/components/TabTitle';
 import { useText } from '../shared/hooks/useText';
 import { WaitingCount } from './WaitingCount';
+import { StopBanner } from '../stop/StopBanner';
+import { StopButton } from '../stop/StopButton';
 
 const useStyles = makeStyles(theme => ({
   row: {
@@ -36,7 +38,7 @@ const useStyles = makeStyles(theme => ({
 
 /** The heading of a list, with links to the other lists. */
 export const ListTitle = (props: {
-  page: 'workloads' | 'approvals' | 'schedules' | 'batches';
+  page: 'workloads' | 'approvals' | 'schedules' | 'batches' | 'insights';
   /** How many gates wait for the user. */
   waiting?: number;
 }) => {
@@ -50,37 +52,42 @@ export const ListTitle = (props: {
     ['approvals', t('approvals.title')],
     ['schedules', t('schedule.title')],
     ...(hasBatches ? [['batches', t('batch.title')] as const] : []),
+    ['insights', t('insights.title')],
   ] as const;
   return (
-    <div className={classes.row}>
-      <nav className={classes.pages} aria-label={t('schedule.pages')}>
-        {pages.map(([page, title]) =>
-          page === props.page ? (
-            <Typography
-              key={page}
-              variant="h4"
-              component="h1"
-              className={classes.page}
-            >
-              <TabTitle>{title}</TabTitle>
-              {title}
-            </Typography>
-          ) : (
-            <Link
-              key={page}
-              variant="h4"
-              to={links[page]()}
-              className={classes.other}
-            >
-              {title}{' '}
-              {page === 'approvals' && <WaitingCount count={props.waiting} />}
-            </Link>
-          ),
+    <>
+      <div className={classes.row}>
+        <nav className={classes.pages} aria-label={t('schedule.pages')}>
+          {pages.map(([page, title]) =>
+            page === props.page ? (
+              <Typography
+                key={page}
+                variant="h4"
+                component="h1"
+                className={classes.page}
+              >
+                <TabTitle>{title}</TabTitle>
+                {title}
+              </Typography>
+            ) : (
+              <Link
+                key={page}
+                variant="h4"
+                to={links[page]()}
+                className={classes.other}
+              >
+                {title}{' '}
+                {page === 'approvals' && <WaitingCount count={props.waiting} />}
+              </Link>
+            ),
+          )}
+        </nav>
+        <StopButton />
+        {!(phone && props.page === 'approvals') && (
+          <LaunchLink to={links.launch()} />
         )}
-      </nav>
-      {!(phone && props.page === 'approvals') && (
-        <LaunchLink to={links.launch()} />
-      )}
-    </div>
+      </div>
+      <StopBanner />
+    </>
   );
 };

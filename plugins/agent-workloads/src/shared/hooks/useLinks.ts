@@ -45,7 +45,10 @@ export type Links = {
   batches(): string;
   batch(id: string): string;
   schedules(): string;
+  insights(): string;
   setup(): string;
+  /** The runs that an emergency stop ended. Default: the newest stop. */
+  emergencyStops(stop?: string): string;
   schedule(ref: ScheduleRef): string;
 };
 
@@ -133,6 +136,8 @@ export function linksBelow(root: string): Links {
     batches: () => `${base}/batches`,
     batch: id => `${base}/batches/${encodeURIComponent(id)}`,
     schedules: () => `${base}/schedules`,
+    insights: () => `${base}/insights`,
+    emergencyStops: stop => url(`${base}/emergency-stops`, { stop }),
     setup: () => `${base}/setup`,
     schedule: ref => `${base}/schedules/${pathOf(ref)}`,
   };
