@@ -60,7 +60,7 @@ export type Changes = {
   setup?: SetupReport;
   /** What the review of a launch warns of. */
   warnings?: string[];
-  /** Other answers by path, or by `POST PATH` for batches. */
+  /** Other answers by path, or by `POST PATH` for batches and emergency stops. */
   answers?: ReadonlyMap<string, object>;
   /** Errors by the name of the file that can't be read. */
   unreadable?: ReadonlyMap<string, Error>;
@@ -168,6 +168,8 @@ class Answers {
     if (path === '/signing-keys')
       return { items: [{ keyId: 'id', publicKey: 'PEM', retired: false }] };
     if (path === '/batches') return { items: [] };
+    if (path === '/emergency-stops')
+      return { items: [], problems: [], canStop: false };
     if (path === '/setup') return this.#changes.setup ?? { sections: [] };
     if (path.endsWith('/policy')) return this.#policy;
     if (path.endsWith('/rules')) return this.#rules;
@@ -254,7 +256,7 @@ class Answers {
 
   #change({ path, query, body, idempotencyKey, method }: Asked): unknown {
     const last = path.split('/').at(-1);
-    if (path.startsWith('/batches'))
+    if (/^\/(batches|emergency-stops)/.test(path))
       return this.#changes.answers?.get(`POST ${path}`);
     if (last === 'decisions')
       return this.#decide(path, body as DecisionRequest, idempotencyKey ?? '');

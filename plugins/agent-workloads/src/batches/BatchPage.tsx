@@ -17,6 +17,7 @@ import { useText } from '../shared/hooks/useText';
 import { BatchControls } from './BatchControls';
 import { TargetList } from './TargetList';
 import { useBatch } from './useBatch';
+import { StopBanner } from '../stop/StopBanner';
 
 const MAX_TITLE = 200;
 
@@ -53,6 +54,7 @@ function BatchDetails({ batch }: { batch: Batch }) {
       <PageTitle action={canControl && <BatchControls batch={batch} />}>
         {title}
       </PageTitle>
+      <StopBanner target={launch} />
       <Section
         title={t('batch.change')}
         aside={canControl && <Link to={editLink}>{t('batch.edit')}</Link>}

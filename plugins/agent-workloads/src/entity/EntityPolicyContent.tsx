@@ -4,7 +4,7 @@ import {
   takesField,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { pipelineKey } from '../shared/hooks/useLinks';
-import { usePipelines } from '../launch/usePipelines';
+import { usePipelines } from '../shared/hooks/usePipelines';
 import { Await } from '../shared/components/Await';
 import { Readable } from '../shared/components/Readable';
 import { useText } from '../shared/hooks/useText';

@@ -10,7 +10,7 @@ import { ParameterList } from '../launch/ParameterList';
 import { parameterProblem } from '../form/parameterProblem';
 import { parameterValue } from '../form/parameterValue';
 import { sentText } from '../form/sentText';
-import { usePipelines } from '../launch/usePipelines';
+import { usePipelines } from '../shared/hooks/usePipelines';
 import { Await } from '../shared/components/Await';
 import { Readable } from '../shared/components/Readable';
 import { sayProblem } from '../form/sayProblem';

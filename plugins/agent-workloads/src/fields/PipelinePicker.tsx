@@ -1,5 +1,5 @@
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
-import { usePipelines } from '../launch/usePipelines';
+import { usePipelines } from '../shared/hooks/usePipelines';
 import { gapsIn } from '../shared/format/gaps';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, placeOf } from './fieldProps';

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { typedUrls } from '../launch/launchForm';
 import { urlProblems } from '../launch/launchProblems';
 import { UrlListField } from '../launch/UrlListField';
-import { usePipelines } from '../launch/usePipelines';
+import { usePipelines } from '../shared/hooks/usePipelines';
 import { Readable } from '../shared/components/Readable';
 import { sayProblem } from '../form/sayProblem';
 import { useText } from '../shared/hooks/useText';

@@ -1,6 +1,7 @@
 import { Fragment } from 'react';
 import { Link } from '@backstage/core-components';
 import Alert from '@material-ui/lab/Alert';
+import AlertTitle from '@material-ui/lab/AlertTitle';
 import type {
   GateView,
   NodeView,
@@ -22,8 +23,10 @@ export const GateNotices = (props: {
   gate: GateView;
   steps: readonly NodeView[];
   warnings?: readonly string[];
+  /** What the agent says is missing from its proposal. */
+  incomplete?: string;
 }) => {
-  const { workload, gate, steps, warnings = [] } = props;
+  const { workload, gate, steps, warnings = [], incomplete } = props;
   const t = useText();
   const links = useLinks();
   const failed = steps.filter(
@@ -31,6 +34,12 @@ export const GateNotices = (props: {
   );
   return (
     <>
+      {(incomplete || workload.usage?.limitReached) && (
+        <Alert severity="warning" style={STYLE}>
+          <AlertTitle>{t('gate.notice.incomplete')}</AlertTitle>
+          <bdi>{incomplete || t('gate.notice.limitReached')}</bdi>
+        </Alert>
+      )}
       {gate.policy?.reasons.some(({ code }) => code === NO_ANSWER) && (
         <Alert severity="warning" style={STYLE}>
           {t('gate.notice.noAnswer')}

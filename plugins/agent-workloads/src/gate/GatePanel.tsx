@@ -122,6 +122,7 @@ export const GatePanel = (props: {
             gate={gate}
             steps={attempt.data?.nodes ?? []}
             warnings={facts?.warnings}
+            incomplete={facts?.incomplete}
           />
         )}
         <Section

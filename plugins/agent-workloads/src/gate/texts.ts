@@ -34,6 +34,8 @@ export const gateMessages = {
     other: 'This wasn’t auto-approved.',
   },
   notice: {
+    incomplete: 'This proposal is incomplete',
+    limitReached: 'The run reached its budget before the agent had finished.',
     noAnswer:
       'The policy engine is unavailable. You can approve, but nothing runs until it responds.',
     failed_one: '{{count}} step failed:',

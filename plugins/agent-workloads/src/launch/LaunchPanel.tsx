@@ -45,6 +45,7 @@ import { PipelineSelect } from './PipelineSelect';
 import { getTargets, MAX_TARGETS, toTargetForm, withTargets } from './targets';
 import { useLaunch } from './useLaunch';
 import { useLaunchDraft } from './useLaunchDraft';
+import { StopBanner } from '../stop/StopBanner';
 
 const useStyles = makeStyles(theme => ({
   form: {
@@ -222,6 +223,7 @@ export const LaunchPanel = (props: {
           setParams(query, { replace: true });
         }}
       />
+      <StopBanner target={{ ...pipeline, pipeline }} />
       {hasTarget && (
         <ComponentPicker
           value={targets}

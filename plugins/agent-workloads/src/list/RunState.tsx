@@ -6,6 +6,7 @@ import type { Links } from '../shared/hooks/useLinks';
 import { GateChip } from './GateChip';
 import { Clipped } from '../shared/components/Clipped';
 import { StateLabel } from '../shared/components/PhaseLabel';
+import { splitBudgetLink } from '../shared/format/splitBudgetLink';
 import { shownState } from '../shared/theme/tone';
 
 /** Who a run is waiting for at each gate, or else its state. */
@@ -32,6 +33,10 @@ export const RunState = ({
 /** Why a run failed or can't start. */
 export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
   const failure = shownState(run) === 'Failed' ? run.message : undefined;
-  const problem = failure ? errorCause(failure) ?? failure : run.blocked;
+  const waiting =
+    run.phase === 'Pending' && run.message && splitBudgetLink(run.message).text;
+  const problem = failure
+    ? errorCause(failure) ?? failure
+    : run.blocked ?? waiting;
   return problem ? <Clipped text={problem} lines={2} /> : null;
 };

@@ -9,6 +9,8 @@ import { Link } from 'react-router-dom';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useText } from '../shared/hooks/useText';
 import { CONTROL_ACTIONS, type ControlAction, refusalOf } from './controls';
+import { StopDialog } from '../stop/StopDialog';
+import { useStops } from '../stop/useStops';
 
 const [again, ...others] = CONTROL_ACTIONS;
 
@@ -28,6 +30,8 @@ export const ControlMenu = (props: {
   const t = useText();
   const classes = useStyles();
   const [anchor, setAnchor] = useState<HTMLElement>();
+  const canStop = useStops().data?.canStop;
+  const [isStopping, setStopping] = useState(false);
   const close = () => setAnchor(undefined);
   const itemOf = (action: ControlAction) => {
     const refusal = refusalOf(workload, action);
@@ -71,7 +75,24 @@ export const ControlMenu = (props: {
           </MenuItem>
         )}
         {others.map(itemOf)}
+        {canStop && (
+          <MenuItem
+            className={classes.item}
+            onClick={() => {
+              close();
+              setStopping(true);
+            }}
+          >
+            <ListItemText
+              primary={t('stop.action')}
+              secondary={t('stop.hint')}
+            />
+          </MenuItem>
+        )}
       </Menu>
+      {isStopping && (
+        <StopDialog target={workload} onClose={() => setStopping(false)} />
+      )}
     </>
   );
 };

@@ -4,7 +4,7 @@ import {
   type RunAgainRequest,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { usePipelines } from '../launch/usePipelines';
+import { usePipelines } from '../shared/hooks/usePipelines';
 import { changesOf, nextSpec } from './controls';
 import {
   EMPTY_FORM,

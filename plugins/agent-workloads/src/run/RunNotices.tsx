@@ -1,4 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
+import Link from '@material-ui/core/Link';
 import Alert from '@material-ui/lab/Alert';
 import type {
   GateView,
@@ -9,6 +10,7 @@ import { formatGateEnd } from '../gate/gates';
 import { RetryNotice } from '../gate/outcome/RetryNotice';
 import { useDossier } from '../gate/useDossier';
 import { QuotingText } from '../shared/components/RefText';
+import { splitBudgetLink } from '../shared/format/splitBudgetLink';
 import { shownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { BlockedNotice } from './BlockedNotice';
@@ -99,14 +101,25 @@ function Notice({ workload }: { workload: WorkloadDetail }) {
   if (message && ['Retrying', 'NothingFound'].includes(shownState(workload))) {
     return <Message severity="warning" text={message} />;
   }
-  return phase === 'Pending' && message && !workload.blocked ? (
+  if (phase !== 'Pending' || !message || workload.blocked) return null;
+  const { text, url } = splitBudgetLink(message);
+  // Whoever can write the status could otherwise link to any site.
+  return url?.startsWith(`${window.location.origin}/`) ? (
+    <Message severity="info" text={text}>
+      {' '}
+      <Link href={url} color="inherit" underline="always">
+        {t('workload.banner.budgetRequest')}
+      </Link>
+    </Message>
+  ) : (
     <Message severity="info" text={message} />
-  ) : null;
+  );
 }
 
 function Message(props: {
   severity: 'info' | 'warning' | 'error';
   text: string;
+  children?: ReactNode;
 }) {
   return (
     <Alert
@@ -114,6 +127,7 @@ function Message(props: {
       style={{ marginBottom: 16, whiteSpace: 'pre-line' }}
     >
       <QuotingText text={props.text} />
+      {props.children}
     </Alert>
   );
 }

@@ -21,6 +21,7 @@ import { AttemptSwitch } from './AttemptSwitch';
 import { toHeadline } from './headline';
 import { PipelineLink } from './PipelineLink';
 import { RunControls } from './RunControls';
+import { RunUsage } from './RunUsage';
 
 const useStyles = makeStyles(theme => ({
   top: { display: 'flex', alignItems: 'flex-start' },
@@ -121,6 +122,11 @@ export const WorkloadHeader = (props: Props) => {
           />
         )}
       </div>
+      {props.record?.usage && (
+        <div className={classes.facts}>
+          <RunUsage usage={props.record.usage} />
+        </div>
+      )}
       {headline !== objective.trim() && (
         <LazyDetails summary={t('workload.showAll')}>
           <p className={classes.objective}>{objective}</p>

@@ -30,6 +30,7 @@ import { OverviewTab } from './OverviewTab';
 import { toHeadline } from './headline';
 import { getDefaultTab, parseTab, type RunTab } from './tabs';
 import { getStateText } from '../shared/theme/tone';
+import { StopBanner } from '../stop/StopBanner';
 
 /** A list as the user left it. */
 type LastList = { name: 'workloads' | 'approvals'; search: string };
@@ -118,6 +119,7 @@ function Loaded(props: {
         value={tab}
         linkOf={each => `${page}/${each}${query && `?${query}`}`}
       />
+      <StopBanner target={workload} />
       {record && <RunNotices workload={record} showsGate={tab === 'gate'} />}
       <div
         role="tabpanel"

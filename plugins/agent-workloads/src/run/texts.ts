@@ -16,6 +16,12 @@ export const workloadMessages = {
     logs: 'Logs',
     details: 'Details',
   },
+  usage: {
+    cost: 'Cost: {{cost}}',
+    tokens: 'Tokens: {{tokens}}',
+    inAndOut: '{{input}} in, {{output}} out',
+    limit: 'Budget reached',
+  },
   meta: {
     title: 'About',
     name: 'Name',
@@ -34,6 +40,7 @@ export const workloadMessages = {
     where: 'Environment',
   },
   banner: {
+    budgetRequest: 'View the request',
     waitingForYou: 'This run is waiting for your decision.',
     waiting: 'This run is waiting for a decision.',
     gate: 'Gate “{{gate}}”',

@@ -26,6 +26,7 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { useSchedule } from './useSchedules';
 import { useTimeWords } from '../shared/hooks/useTimeWords';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
+import { StopBanner } from '../stop/StopBanner';
 
 const useStyles = makeStyles(theme => ({
   head: {
@@ -88,6 +89,7 @@ function Loaded({ schedule, onChanged }: Props & { onChanged(): void }) {
   return (
     <>
       <TabTitle>{schedule.name}</TabTitle>
+      <StopBanner target={schedule} />
       <Link to={links.schedules()}>{t('schedule.one.back')}</Link>
       <div className={classes.head}>
         <Typography

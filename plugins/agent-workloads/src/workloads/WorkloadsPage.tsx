@@ -33,6 +33,7 @@ import {
   tileOf,
   withTile,
 } from '../list/listFilters';
+import { useStops } from '../stop/useStops';
 
 /** The list of workloads. */
 export const WorkloadsPage = () => {
@@ -41,6 +42,7 @@ export const WorkloadsPage = () => {
   const [filters, setFilters] = useListFilters();
   const query = useWorkloads(filters);
   const clusters = useClusters().data ?? [];
+  const stops = useStops();
   const counts = useLastValue(query.data?.counts);
   const trail = useCursorTrail(filters, setFilters);
   return (
@@ -51,6 +53,14 @@ export const WorkloadsPage = () => {
         <Link to={links.setup()} underline="always">
           {t('list.setup')}
         </Link>
+        {(stops.error || Boolean(stops.data?.items.length)) && (
+          <>
+            {' · '}
+            <Link to={links.emergencyStops()} underline="always">
+              {t(stops.error ? 'stop.unavailable' : 'stop.recent')}
+            </Link>
+          </>
+        )}
       </Typography>
       <ClusterNotice clusters={clusters} />
       <SummaryStrip

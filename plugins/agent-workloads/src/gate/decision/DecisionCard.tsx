@@ -24,6 +24,7 @@ import { hasApproved } from './selection';
 import { ShareDecision } from './ShareDecision';
 import { UnsentText } from './UnsentText';
 import type { Decision } from './useDecision';
+import { useActiveStops } from '../../stop/useStops';
 
 const useStyles = makeStyles(theme => ({
   parts: {
@@ -52,6 +53,7 @@ export const DecisionCard = (props: {
   const { me, name, decide, saved, mayDecide } = decision;
   const t = useText();
   const classes = useStyles();
+  const isStopped = useActiveStops(workload).length > 0;
   const isOpen = gate.state === 'Waiting';
   const { given, missing } = gate;
   const { requiredApprovals = 1 } = gate.terms;
@@ -93,6 +95,7 @@ export const DecisionCard = (props: {
             unseen={props.unseen}
             diffProblems={props.diffProblems}
             isRequest={isRequest(workload)}
+            isStopped={isStopped}
           />
         )}
         {saved && (

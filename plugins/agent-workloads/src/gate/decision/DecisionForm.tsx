@@ -63,8 +63,10 @@ export const DecisionForm = (props: {
   diffProblems: readonly string[];
   /** True if a client has asked, so no agent tries again. */
   isRequest: boolean;
+  /** True during an emergency stop. */
+  isStopped: boolean;
 }) => {
-  const { gate, proposal, unseen, diffProblems } = props;
+  const { gate, proposal, unseen, diffProblems, isStopped } = props;
   const isBlocked = gate.problem !== undefined || diffProblems.length > 0;
   const { actions, draft, decide, last, onAnswer, onComment } = props.decision;
   const { comment } = draft;
@@ -170,12 +172,13 @@ export const DecisionForm = (props: {
         changed={Object.keys(selection.edited ?? {}).length}
       />
       {tooLarge && <Alert severity="error">{t('gate.decide.tooLarge')}</Alert>}
+      {isStopped && <Alert severity="warning">{t('stop.gate')}</Alert>}
       <div className={classes.buttons}>
         <Button
           variant="contained"
           color="primary"
           className={classes.approve}
-          disabled={sending || !seen || isBlocked || tooLarge}
+          disabled={sending || !seen || isBlocked || tooLarge || isStopped}
           onClick={() => send('approve')}
         >
           {approveText()}
@@ -190,7 +193,7 @@ export const DecisionForm = (props: {
         </Button>
         <Button
           variant="outlined"
-          disabled={sending || tooLarge || isDraftPending}
+          disabled={sending || tooLarge || isDraftPending || isStopped}
           title={t(`gate.decide.sendBackTo.${recipient}`)}
           onClick={() => send('sendBack')}
         >

@@ -1,4 +1,4 @@
-import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useServerQuery } from './useServerQuery';
 
 export const usePipelines = () =>
   useServerQuery(['pipelines'], (api, options) => api.listPipelines(options));

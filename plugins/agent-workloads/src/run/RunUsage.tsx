@@ -1,0 +1,26 @@
+import type { ModelUsage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { formatCost } from '../shared/format/formatCost';
+import { localeFor } from '../shared/format/time';
+import { useText } from '../shared/hooks/useText';
+
+/** What an attempt's model calls cost, and why the real figures may be higher. */
+export const RunUsage = ({ usage }: { usage: ModelUsage }) => {
+  const { costUsd, inputTokens, outputTokens, isLowerBound, problem } = usage;
+  const t = useText();
+  const locale = localeFor(t('common.locale'), navigator.languages);
+  const amount = t('workload.usage.inAndOut', {
+    input: inputTokens.toLocaleString(locale),
+    output: outputTokens.toLocaleString(locale),
+  });
+  const parts = [
+    t('workload.usage.cost', { cost: formatCost(t, costUsd, isLowerBound) }),
+    // A step that was killed before it reported has not used zero tokens.
+    (inputTokens + outputTokens > 0 || !isLowerBound) &&
+      t('workload.usage.tokens', {
+        tokens: isLowerBound ? t('common.atLeast', { amount }) : amount,
+      }),
+    usage.limitReached && t('workload.usage.limit'),
+    problem,
+  ];
+  return <>{parts.filter(Boolean).join(' · ')}</>;
+};

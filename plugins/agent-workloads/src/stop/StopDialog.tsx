@@ -1,0 +1,131 @@
+import { useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import FormControlLabel from '@material-ui/core/FormControlLabel';
+import Radio from '@material-ui/core/Radio';
+import RadioGroup from '@material-ui/core/RadioGroup';
+import TextField from '@material-ui/core/TextField';
+import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadsApiRef } from '../api';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { Failure } from '../shared/components/Failure';
+import { ValuePicker } from '../shared/components/ValuePicker';
+import { useEnvironments } from '../shared/hooks/useEnvironments';
+import { usePipelines } from '../shared/hooks/usePipelines';
+import { useText } from '../shared/hooks/useText';
+import { type StopTarget, useStoreStop } from './useStops';
+
+const KINDS = ['everything', 'environment', 'pipeline'] as const;
+type Kind = (typeof KINDS)[number];
+
+const toPath = (...parts: Array<string | undefined>) => parts.join('/');
+
+function toScope(path: string): EmergencyStop['scope'] {
+  const [cluster, namespace, pipeline] = path ? path.split('/') : [];
+  return { cluster, namespace, pipeline };
+}
+
+/** Asks what to stop and why. With a target, its pipeline is preselected. */
+export const StopDialog = ({
+  target,
+  onClose,
+}: {
+  target?: StopTarget;
+  onClose(): void;
+}) => {
+  const t = useText();
+  const api = useApi(agentWorkloadsApiRef);
+  const store = useStoreStop();
+  const [kind, setKind] = useState<Kind>(target ? 'pipeline' : 'everything');
+  const [reason, setReason] = useState('');
+  const [paths, setPaths] = useState({
+    everything: '',
+    environment: target && toPath(target.cluster, target.namespace),
+    pipeline:
+      target && toPath(target.cluster, target.namespace, target.pipeline?.name),
+  });
+  const path = paths[kind];
+  const stop = async () => {
+    if (path === undefined) return;
+    store(
+      await api.createEmergencyStop({
+        scope: toScope(path),
+        reason: reason.trim(),
+      }),
+    );
+    onClose();
+  };
+  return (
+    <ConfirmDialog
+      title={t('stop.action')}
+      action={t(`stop.confirm.${kind}`)}
+      disabled={path === undefined || !reason.trim()}
+      onConfirm={stop}
+      onClose={onClose}
+    >
+      <RadioGroup row aria-label={t('stop.what')} value={kind}>
+        {KINDS.map(each => (
+          <FormControlLabel
+            key={each}
+            value={each}
+            label={t(`stop.kind.${each}`)}
+            control={<Radio color="primary" onChange={() => setKind(each)} />}
+          />
+        ))}
+      </RadioGroup>
+      {kind !== 'everything' && (
+        <ScopePicker
+          key={kind}
+          kind={kind}
+          value={path}
+          onChange={next => setPaths({ ...paths, [kind]: next })}
+        />
+      )}
+      <TextField
+        id="emergency-stop-reason"
+        required
+        label={t('stop.reason')}
+        helperText={t('stop.reasonHelp')}
+        inputProps={{ maxLength: 500 }}
+        value={reason}
+        onChange={event => setReason(event.target.value)}
+      />
+      <div>{t('stop.effect')}</div>
+      <div>{t('stop.argo')}</div>
+    </ConfirmDialog>
+  );
+};
+
+function ScopePicker({
+  kind,
+  ...picker
+}: {
+  kind: 'environment' | 'pipeline';
+  value?: string;
+  onChange(value: string | undefined): void;
+}) {
+  const t = useText();
+  const queries = { environment: useEnvironments(), pipeline: usePipelines() };
+  const { error, refetch } = queries[kind];
+  const options =
+    kind === 'environment'
+      ? queries.environment.data?.items.map(({ cluster, namespace }) => ({
+          value: toPath(cluster, namespace),
+          label: `${namespace} (${cluster})`,
+        }))
+      : queries.pipeline.data?.items.map(
+          ({ cluster, namespace, name, title }) => ({
+            value: toPath(cluster, namespace, name),
+            label: `${title ?? name} · ${namespace} (${cluster})`,
+          }),
+        );
+  return (
+    <>
+      <ValuePicker
+        {...picker}
+        label={t(`stop.pick.${kind}`)}
+        options={options ?? []}
+      />
+      {error && <Failure error={error} onRetry={refetch} />}
+    </>
+  );
+}

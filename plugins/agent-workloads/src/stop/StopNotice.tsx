@@ -1,0 +1,123 @@
+import { useState } from 'react';
+import { Link } from '@backstage/core-components';
+import { useApi } from '@backstage/core-plugin-api';
+import Box from '@material-ui/core/Box';
+import Button from '@material-ui/core/Button';
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import AlertTitle from '@material-ui/lab/AlertTitle';
+import { useNavigate } from 'react-router-dom';
+import {
+  type EmergencyStop,
+  taskPath,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadsApiRef } from '../api';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { EntityLink } from '../shared/components/EntityLink';
+import { LazyDetails } from '../shared/components/LazyDetails';
+import { Moment } from '../shared/components/Times';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+import { formatScope } from './formatScope';
+import { useStoreStop } from './useStops';
+
+const MAX_SHOWN = 3;
+
+const useStyles = makeStyles(theme => ({
+  notice: {
+    marginBottom: theme.spacing(2),
+    overflowWrap: 'anywhere',
+    '& a': { color: 'inherit', textDecoration: 'underline' },
+  },
+}));
+
+/** Who stopped what and why, what is still running, and the way to release it. */
+export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
+  const { state, remainingPods, releasedBy, releasedAt } = stop;
+  const t = useText();
+  const classes = useStyles();
+  const isReleased = state === 'Released';
+  const title = t('stop.title', { scope: formatScope(t, stop) });
+  const describe = (key: 'by' | 'released', person?: string, at?: string) =>
+    t(`stop.${key}`, {
+      person: <EntityLink entityRef={person} />,
+      ago: <Moment at={at} />,
+    });
+  const notStopped = stop.notStopped.map(({ message, taskId }, index) => (
+    <div key={index}>
+      <strong>{t('stop.notStopped')}</strong> {message}{' '}
+      {taskId && <Link to={taskPath(taskId)}>{t('stop.task')}</Link>}
+    </div>
+  ));
+  return (
+    // As an alert, it would interrupt screen readers whenever a pod ends.
+    <Alert
+      className={classes.notice}
+      severity={isReleased ? 'info' : 'error'}
+      role="region"
+      aria-label={title}
+    >
+      <AlertTitle>{title}</AlertTitle>
+      <div>
+        {describe('by', stop.by, stop.at)} <bdi>{stop.reason}</bdi>
+      </div>
+      <div aria-live="polite">
+        {state === 'Draining' && (
+          <strong>
+            {remainingPods
+              ? t('stop.pods', { count: remainingPods })
+              : t('stop.draining')}{' '}
+          </strong>
+        )}
+        {!isReleased && `${t('stop.holds')} ${t('stop.argo')}`}
+      </div>
+      {isReleased && describe('released', releasedBy, releasedAt)}
+      {notStopped.slice(0, MAX_SHOWN)}
+      {notStopped.length > MAX_SHOWN && (
+        <LazyDetails
+          summary={t('stop.more', {
+            number: String(notStopped.length - MAX_SHOWN),
+          })}
+        >
+          {notStopped.slice(MAX_SHOWN)}
+        </LazyDetails>
+      )}
+      {!isReleased && stop.canRelease && <ReleaseButton stop={stop} />}
+    </Alert>
+  );
+};
+
+function ReleaseButton({ stop }: { stop: EmergencyStop }) {
+  const t = useText();
+  const api = useApi(agentWorkloadsApiRef);
+  const links = useLinks();
+  const navigate = useNavigate();
+  const store = useStoreStop();
+  const [isOpen, setOpen] = useState(false);
+  const release = async () => {
+    store(await api.releaseEmergencyStop(stop.id));
+    navigate(links.emergencyStops(stop.id));
+  };
+  return (
+    <Box mt={1}>
+      <Button
+        size="small"
+        variant="outlined"
+        color="inherit"
+        onClick={() => setOpen(true)}
+      >
+        {t('stop.release')}
+      </Button>
+      {isOpen && (
+        <ConfirmDialog
+          title={t('stop.releaseTitle')}
+          action={t('stop.release')}
+          onConfirm={release}
+          onClose={() => setOpen(false)}
+        >
+          {t('stop.releaseEffect', { scope: formatScope(t, stop) })}
+        </ConfirmDialog>
+      )}
+    </Box>
+  );
+}

@@ -1,0 +1,180 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import {
+  ApiError,
+  type EmergencyStop,
+  type EmergencyStopList,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { aPipeline, aWorkload, RITA } from '../../dev/examples';
+import { RecordedPortal } from '../../dev/RecordedPortal';
+import { expectNoA11yProblems, renderPages } from '../__testUtils__';
+import { pipelineKey } from '../shared/hooks/useLinks';
+
+const RUN = aWorkload(Date.now());
+const RUN_PATH = `/${RUN.cluster}/${RUN.namespace}/${RUN.name}`;
+const SCOPE = {
+  cluster: RUN.cluster,
+  namespace: RUN.namespace,
+  pipeline: RUN.pipeline.name,
+};
+
+const aStop = (change: Partial<EmergencyStop> = {}): EmergencyStop => ({
+  id: 's1',
+  scope: {},
+  reason: 'It refunds twice',
+  by: RITA,
+  at: new Date().toISOString(),
+  state: 'Stopped',
+  notStopped: [],
+  canRelease: true,
+  ...change,
+});
+
+function render(
+  path: string,
+  list: Partial<EmergencyStopList>,
+  others: Record<string, object> = {},
+) {
+  const answers = new Map(
+    Object.entries({
+      '/emergency-stops': { items: [], problems: [], canStop: true, ...list },
+      ...others,
+    }),
+  );
+  return renderPages(path, { answers });
+}
+const findButton = (name: string) => screen.findByRole('button', { name });
+const findBanner = () =>
+  screen.findByRole('region', { name: /^Emergency stop:/ });
+const press = async (name: string) => userEvent.click(await findButton(name));
+
+afterEach(() => jest.restoreAllMocks());
+
+it('stops everything only with a reason, and says what it leaves running', async () => {
+  const { api } = await render('', {}, { 'POST /emergency-stops': aStop() });
+  await press('Emergency stop');
+  expect(await findButton('Stop everything')).toBeDisabled();
+  const dialog = screen.getByRole('dialog');
+  expect(dialog).toHaveTextContent('started directly in Argo are not stopped');
+  await expectNoA11yProblems(dialog);
+  await userEvent.click(screen.getByLabelText(/Reason/));
+  await userEvent.paste(' It refunds twice ');
+
+  // A narrower scope without a choice must not fall back to everything.
+  await userEvent.click(screen.getByLabelText('One environment'));
+  expect(await findButton('Stop environment')).toBeDisabled();
+  await userEvent.click(screen.getByLabelText('Everything'));
+  await press('Stop everything');
+
+  expect(await findBanner()).toHaveTextContent('all workloads');
+  expect(api.sent('/emergency-stops')).toEqual([
+    { scope: {}, reason: 'It refunds twice' },
+  ]);
+});
+
+it('preselects the pipeline in the menu of a run, and shows a refusal', async () => {
+  const create = jest
+    .spyOn(RecordedPortal.prototype, 'createEmergencyStop')
+    .mockRejectedValue(new ApiError(403, 'You need the permission'));
+  await render(RUN_PATH, {});
+  await press('More actions');
+  await userEvent.click(await screen.findByText('Emergency stop'));
+  await userEvent.click(screen.getByLabelText(/Reason/));
+  await userEvent.paste('Loop');
+  await press('Stop pipeline');
+  expect(await screen.findByText('You need the permission')).toBeVisible();
+  expect(create).toHaveBeenCalledWith({ scope: SCOPE, reason: 'Loop' });
+});
+
+it('tells others what is still running, without offering to stop or release', async () => {
+  const stop = aStop({
+    state: 'Draining',
+    remainingPods: 2,
+    canRelease: false,
+    notStopped: [{ message: 'A template is running.', taskId: 't1' }],
+  });
+  await render('', {
+    items: [stop],
+    canStop: false,
+    problems: ['Cluster "eu" has a damaged state.'],
+  });
+  const banner = await findBanner();
+  expect(banner).toHaveTextContent(/rita stopped it .*: It refunds twice/);
+  expect(banner).toHaveTextContent('Draining: 2 pods remaining.');
+  expect(
+    within(banner).getByRole('link', { name: 'Open the task' }),
+  ).toHaveAttribute('href', '/create/tasks/t1');
+  expect(screen.getByText('Cluster "eu" has a damaged state.')).toBeVisible();
+  expect(screen.queryByText('Release')).toBeNull();
+  expect(screen.queryByText('Emergency stop')).toBeNull();
+  await expectNoA11yProblems(banner);
+});
+
+it('lists the ended runs after a release, and runs them again', async () => {
+  const released = aStop({
+    state: 'Released',
+    releasedBy: RITA,
+    releasedAt: new Date().toISOString(),
+  });
+  const { api } = await render(
+    '',
+    { items: [aStop()] },
+    {
+      'POST /emergency-stops/s1/release': released,
+      '/emergency-stops/s1/workloads': { items: [RUN], total: 1 },
+    },
+  );
+  await press('Release');
+  expect(screen.getByRole('dialog')).toHaveTextContent('Nothing restarts');
+  expect(api.sent('/release')).toEqual([]);
+  await press('Release');
+
+  const runAgain = jest.spyOn(api, 'runAgain');
+  await press('Run again (1)');
+  await press('Run again');
+  await waitFor(() => expect(runAgain).toHaveBeenCalledTimes(1));
+  expect(runAgain.mock.calls[0]?.[0].name).toBe(RUN.name);
+});
+
+it('lets an approver only reject under a stop', async () => {
+  await render(`${RUN_PATH}/gate`, { items: [aStop({ scope: SCOPE })] });
+  await findBanner();
+  expect(await findButton('Approve 2 actions')).toBeDisabled();
+  expect(await findButton('Send back')).toBeDisabled();
+  expect(await findButton('Reject')).toBeEnabled();
+  expect(screen.getByText(/can’t approve or send back/)).toBeVisible();
+});
+
+it('ignores released stops and those of other scopes on a run', async () => {
+  const items = [
+    aStop({ state: 'Released' }),
+    ...['cluster', 'namespace', 'pipeline'].map(field =>
+      aStop({ id: field, scope: { ...SCOPE, [field]: 'other' } }),
+    ),
+  ];
+  await render(`${RUN_PATH}/gate`, { items, problems: ['Loaded'] });
+  await screen.findByText('Loaded');
+  expect(await findButton('Send back')).toBeEnabled();
+  expect(screen.queryByText(/^Emergency stop:/)).toBeNull();
+});
+
+it('says on the launch page why a pipeline can’t launch', async () => {
+  const pipeline = aPipeline();
+  const { cluster, namespace, name } = pipeline;
+  const scope = { cluster, namespace, pipeline: name };
+  await render(`/launch?pipeline=${pipelineKey(pipeline)}`, {
+    items: [aStop({ scope })],
+  });
+  expect(await findBanner()).toHaveTextContent('Nothing can launch');
+});
+
+it('keeps the list working if the stops can’t be loaded', async () => {
+  jest
+    .spyOn(RecordedPortal.prototype, 'listEmergencyStops')
+    .mockRejectedValue(new ApiError(500, 'Broken'));
+  await renderPages();
+  expect(
+    await screen.findByText('Emergency stop status unavailable'),
+  ).toBeVisible();
+  expect(await screen.findByRole('table')).toHaveTextContent(RUN.name);
+});

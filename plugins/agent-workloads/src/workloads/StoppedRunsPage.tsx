@@ -1,0 +1,138 @@
+import { useState } from 'react';
+import { Link } from '@backstage/core-components';
+import Box from '@material-ui/core/Box';
+import Button from '@material-ui/core/Button';
+import type {
+  EmergencyStop,
+  WorkloadSummary,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { WorkloadTable } from '../list/WorkloadTable';
+import { ControlDialog } from '../run/ControlDialog';
+import { Await } from '../shared/components/Await';
+import { Choice } from '../shared/components/Choice';
+import { Nothing } from '../shared/components/Nothing';
+import { PageContent } from '../shared/components/PageContent';
+import { Pager } from '../shared/components/Pager';
+import { PageTitle } from '../shared/components/PageTitle';
+import { Section } from '../shared/components/Section';
+import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useSearchParam } from '../shared/hooks/useSearchParam';
+import { useLiveQuery } from '../shared/hooks/useServerQuery';
+import { useText } from '../shared/hooks/useText';
+import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { formatScope } from '../stop/formatScope';
+import { StopNotice } from '../stop/StopNotice';
+import { useStops } from '../stop/useStops';
+
+/** One of the week's emergency stops, with the runs that it ended. */
+export const StoppedRunsPage = () => {
+  const t = useText();
+  const { exact } = useTimeWords();
+  const [id, setId] = useSearchParam('stop');
+  return (
+    <PageContent>
+      <Link to={useLinks().workloads()}>{t('launch.back')}</Link>
+      <Await query={useStops()} failed={t('stop.failed')} skeleton={240}>
+        {({ items }) => {
+          const stops = [...items].sort((a, b) => b.at.localeCompare(a.at));
+          const stop = stops.find(each => !id || each.id === id);
+          const options = stops.map(each => ({
+            value: each.id,
+            label: `${exact(each.at)} · ${formatScope(t, each)}`,
+          }));
+          return (
+            <>
+              <PageTitle
+                action={
+                  stop &&
+                  stops.length > 1 && (
+                    <Choice
+                      label={t('stop.action')}
+                      value={stop.id}
+                      options={options}
+                      onChange={setId}
+                    />
+                  )
+                }
+              >
+                {t('stop.recent')}
+              </PageTitle>
+              {stop ? (
+                <EndedRuns key={stop.id} stop={stop} />
+              ) : (
+                <Nothing title={t('stop.gone')} text={t('stop.goneText')} />
+              )}
+            </>
+          );
+        }}
+      </Await>
+    </PageContent>
+  );
+};
+
+function EndedRuns({ stop }: { stop: EmergencyStop }) {
+  const t = useText();
+  const links = useLinks();
+  const [paging, setPaging] = useState<{ cursor?: string }>({});
+  const trail = useCursorTrail(paging, setPaging);
+  const query = useLiveQuery(
+    ['stopped runs', stop.id, paging],
+    (api, options) =>
+      api.listStoppedWorkloads(stop.id, { ...paging, limit: 100 }, options),
+  );
+  const [chosen, onChoose] = useState<ReadonlySet<string>>(new Set());
+  // The dialog keeps its runs while the list changes.
+  const [confirming, setConfirming] = useState<WorkloadSummary[]>();
+  const shown = query.data?.items ?? [];
+  const selected = shown.filter(({ uid }) => chosen.has(uid));
+  // Without a selection it is the whole page, because phones have no checkboxes.
+  const runs = selected.length > 0 ? selected : shown;
+  const button = stop.state === 'Released' && runs.length > 0 && (
+    <Button
+      variant="outlined"
+      color="primary"
+      onClick={() => setConfirming(runs)}
+    >
+      {t('stop.runAll', { number: String(runs.length) })}
+    </Button>
+  );
+  return (
+    <>
+      <StopNotice stop={stop} />
+      <Section title={t('stop.ended')} aside={button} flush>
+        <Await query={query} failed={t('stop.endedFailed')} skeleton={240}>
+          {({ items, total, nextCursor }) =>
+            total === 0 ? (
+              <Box p={2}>{t('stop.noRuns')}</Box>
+            ) : (
+              <>
+                <WorkloadTable
+                  workloads={items}
+                  links={links}
+                  selection={{ chosen, onChoose }}
+                />
+                <Pager
+                  total={t('list.total', { count: total })}
+                  trail={trail}
+                  next={nextCursor}
+                />
+              </>
+            )
+          }
+        </Await>
+      </Section>
+      {confirming && (
+        <ControlDialog
+          action="runAgain"
+          runs={confirming}
+          onChanged={query.refetch}
+          onClose={() => {
+            setConfirming(undefined);
+            onChoose(new Set());
+          }}
+        />
+      )}
+    </>
+  );
+}
