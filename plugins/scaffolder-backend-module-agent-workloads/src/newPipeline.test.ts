@@ -316,7 +316,11 @@ describe('a pipeline that the template made', () => {
   it.each([false, true])(
     'has no part that the portal does not know, with a model: %s',
     async model => {
-      const { pipeline } = await render({ propose: { ...PROPOSE, model } });
+      const { pipeline } = await render({
+        propose: { ...PROPOSE, model },
+        monthUsd: 1,
+      });
+      expect(JSON.stringify(pipeline)).toContain('/agent/out/usage.json');
       // Write the digests of a changed skeleton into `MADE`.
       expect(splitPipelineSpec(pipeline).others).toEqual([]);
     },

@@ -1,5 +1,6 @@
 {% set parameters = values.parameters or [] %}
 {% set types = { text: "string", number: "number", choice: "string", yesNo: "boolean" } %}
+{% set hasBudget = values.runUsd or values.runTokens or values.monthUsd %}
 {% macro program(step) %}
 {% if step.model or step.internet %}
       metadata:
@@ -31,7 +32,7 @@ metadata:
     # Workloads can make these rules stricter, never looser.
     agent-workloads.io/approval-floor: &terms '{"mode":${{ values.mode | dump }},"approvers":${{ values.approvers | dump }},"requiredApprovals":${{ values.requiredApprovals }}}'
     agent-workloads.io/approval-defaults: *terms
-{% if values.runUsd or values.runTokens or values.monthUsd %}
+{% if hasBudget %}
     agent-workloads.io/budget: '${{ { runUsd: values.runUsd, runTokens: values.runTokens, monthUsd: values.monthUsd } | dump }}'
 {% endif %}
 {% if parameters.length %}
@@ -103,6 +104,9 @@ spec:
         artifacts:
           - { name: proposal, path: /agent/out/proposal.json, archive: { none: {} } }
           - { name: evidence, path: /agent/out/evidence, archive: { none: {} }, optional: true }
+{% if values.propose.model or hasBudget %}
+          - { name: usage, path: /agent/out/usage.json, archive: { none: {} }, optional: true }
+{% endif %}
 ${{ program(values.propose) }}
 {%- if values.propose.model %}
         env:

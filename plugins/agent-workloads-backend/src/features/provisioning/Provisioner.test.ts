@@ -76,7 +76,10 @@ function provisioner(config: object = {}) {
     logger: mockServices.logger.mock(),
   });
 }
-const BY = { fieldManager: 'user:default/petra', mayGovern: () => true };
+const BY = {
+  fieldManager: 'user:default/petra',
+  mayGovern: (): boolean => true,
+};
 const apply = (...manifests: Array<Record<string, unknown>>) =>
   provisioner().apply({ manifests, namespace }, BY);
 const short = ({ objects: all }: ManifestResult) =>
@@ -228,7 +231,10 @@ describe('a pipeline with a budget', () => {
   });
 
   it.each([
-    [{ ...BY, mayGovern: () => false }, 'agentworkload.pipeline.govern'],
+    [
+      { ...BY, mayGovern: (): boolean => false },
+      'agentworkload.pipeline.govern',
+    ],
     [delegated, 'Only a person'],
   ])(
     'can be lowered, but raised only by a person who governs it',

@@ -38,6 +38,8 @@ const SKELETON_DIGESTS: readonly string[] = [
   '59871ebc',
   '3c9da667',
   '7c618a3f',
+  '468aa8da',
+  '4c3535ae',
 ];
 
 /** The form shows them, or kubectl writes them. */
