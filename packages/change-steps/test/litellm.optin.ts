@@ -1,3 +1,4 @@
+import { getListPrice } from '@agent-workloads/model-meter';
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,6 +10,7 @@ import { listen, stubProvider } from './support/stubProvider';
 const MODELS = {
   gpt: 'openai/gpt-4o',
   claude: 'anthropic/claude-sonnet-4-5',
+  opus: 'anthropic/claude-opus-4-5',
   unpriced: 'openai/homemade',
 };
 
@@ -44,7 +46,7 @@ beforeAll(async () => {
       litellm_params: {
         model,
         api_key: 'none',
-        api_base: provider.url + (name === 'claude' ? '' : '/v1'),
+        api_base: provider.url + (model.startsWith('openai') ? '/v1' : ''),
       },
     })),
     litellm_settings: {
@@ -118,7 +120,7 @@ describe.each(['chat/completions', 'responses', 'messages'] as const)(
       expect(Math.min(...charged)).toBeGreaterThan(0.01);
       expect(usage).toMatchObject({ complete: true, models: [{ calls: 100 }] });
       const { costUsd } = usage.models[0];
-      console.log(api, model, { stream, costUsd, charged: sum(charged) });
+      console.log(api, model, stream, costUsd, sum(charged));
       expect(costUsd).toBeCloseTo(sum(charged), 9);
     });
 
@@ -144,3 +146,12 @@ describe.each(['chat/completions', 'responses', 'messages'] as const)(
     });
   },
 );
+
+it('agrees with LiteLLM by list prices, where it prices only a part of a stream', async () => {
+  const fields = { model: 'opus', stream: true };
+  const { charged, usage } = await callInParallel('messages', fields);
+  const [entry] = usage.models;
+  console.log('list prices', getListPrice(entry), sum(charged));
+  expect([entry.calls, entry.costUsd]).toEqual([100, undefined]);
+  expect(getListPrice(entry)).toBeCloseTo(sum(charged), 9);
+});

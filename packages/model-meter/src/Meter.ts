@@ -1,3 +1,4 @@
+import type { UsageEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
@@ -9,7 +10,6 @@ import {
   type Limit,
 } from './budget';
 import { ModelCall } from './ModelCall';
-import { amountsSchema, type UsageEntry } from './usage';
 
 export interface MeterOptions {
   /** The path of usage.json. */
@@ -22,6 +22,15 @@ export interface MeterOptions {
   /** Gets the file's content before and after each call. */
   share?(content: string): Promise<void>;
 }
+
+const AMOUNTS = [
+  'gen_ai.usage.input_tokens',
+  'gen_ai.usage.output_tokens',
+  'gen_ai.usage.cache_read.input_tokens',
+  'gen_ai.usage.cache_creation.input_tokens',
+  'calls',
+  'costUsd',
+] as const;
 
 export class Meter {
   /** Set once the budget has refused a call. */
@@ -119,7 +128,7 @@ function addCall(entries: UsageEntry[], call: ModelCall): UsageEntry[] {
   const added = call.toEntry();
   if (!added) return entries;
   const same = entries.find(entry => getKey(entry) === getKey(added));
-  for (const field of amountsSchema.keyof().options) {
+  for (const field of AMOUNTS) {
     const value = added[field];
     if (value !== undefined) added[field] = value + (same?.[field] ?? 0);
   }

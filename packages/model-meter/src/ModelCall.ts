@@ -1,5 +1,5 @@
+import type { UsageEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import type { UsageEntry } from './usage';
 
 const optional = <T>(schema: z.ZodType<T>) =>
   schema.optional().catch(undefined);
@@ -75,8 +75,10 @@ export class ModelCall {
     if (!usage) return;
     const given = Object.entries(usage).filter(([, n]) => n !== undefined);
     // LiteLLM prices only the tokens that the same event names.
-    const cost =
-      usage.prompt_tokens || usage.input_tokens ? usage.cost : undefined;
+    const isPartial = Object.entries(this.report).some(
+      ([field, n]) => n && !given.some(([other]) => other === field),
+    );
+    const cost = isPartial ? undefined : usage.cost;
     this.report = { ...this.report, ...Object.fromEntries(given), cost };
   }
 

@@ -1,6 +1,6 @@
+import type { UsageEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { calcPrice } from '@pydantic/genai-prices';
 import { z } from 'zod';
-import type { UsageEntry } from './usage';
 
 /** `budget` of request.json. */
 export const budgetSchema = z
@@ -56,7 +56,7 @@ export function describeLimit(limit: Limit, budget: Budget): string {
 }
 
 /** Prices the average call, because some models charge more for a long prompt. */
-function getListPrice(entry: UsageEntry): number | undefined {
+export function getListPrice(entry: UsageEntry): number | undefined {
   const calls = entry.calls || 1;
   const average = (tokens = 0) => tokens / calls;
   const usage = {
@@ -69,9 +69,11 @@ function getListPrice(entry: UsageEntry): number | undefined {
   };
   const model = entry['gen_ai.response.model'] ?? entry['gen_ai.request.model'];
   try {
-    const providerId = entry['gen_ai.provider.name'];
+    // As in the backend: "openai" stands for every compatible server, and with "litellm" the model's name decides.
+    const provider = entry['gen_ai.provider.name'] ?? 'openai';
+    const providerId = provider === 'openai' ? 'litellm' : provider;
     const price = calcPrice(usage, model ?? '', { providerId });
-    return price ? price.total_price * calls : undefined;
+    return price?.total_price ? price.total_price * calls : undefined;
   } catch {
     // The counts contradict each other.
     return undefined;

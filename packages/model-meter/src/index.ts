@@ -6,10 +6,10 @@ export {
   type Budget,
   budgetSchema,
   describeLimit,
+  getListPrice,
   hasLimit,
   type Limit,
   limitSchema,
 } from './budget';
 export { Meter, type MeterOptions } from './Meter';
 export type { ModelCall } from './ModelCall';
-export { type UsageEntry, usageSchema } from './usage';

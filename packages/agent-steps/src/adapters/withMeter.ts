@@ -1,10 +1,9 @@
-import { jobPrefix } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  hasLimit,
-  Meter,
+  jobPrefix,
   type UsageEntry,
   usageSchema,
-} from '@agent-workloads/model-meter';
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { hasLimit, Meter } from '@agent-workloads/model-meter';
 import { randomUUID } from 'node:crypto';
 import { type RunOptions, scopeOf, storeAccess } from '../options';
 import type { Log } from '../ports';

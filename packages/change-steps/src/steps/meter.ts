@@ -1,8 +1,8 @@
 import {
-  budgetSchema,
   type UsageEntry,
   usageSchema,
-} from '@agent-workloads/model-meter';
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { budgetSchema } from '@agent-workloads/model-meter';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { z } from 'zod';

@@ -90,6 +90,8 @@ function toMessage(
   const end = { stop_reason: 'end_turn', stop_sequence: null };
   const block = { type: 'text', text: 'Hi' };
   if (!stream) return [{ ...base, ...end, content: [block], usage }];
+  // Anthropic repeats all counts at the end. Earlier versions of its API didn't.
+  const last = model.includes('sonnet') ? usage : { output_tokens: output };
   const message = {
     ...base,
     content: [],
@@ -99,7 +101,7 @@ function toMessage(
     { type: 'message_start', message },
     { type: 'content_block_start', index: 0, content_block: block },
     { type: 'content_block_stop', index: 0 },
-    { type: 'message_delta', delta: end, usage: { output_tokens: output } },
+    { type: 'message_delta', delta: end, usage: last },
     { type: 'message_stop' },
   ];
 }
@@ -122,9 +124,9 @@ export function stubProvider(
   getTokens: () => [input: number, output: number],
 ): RequestListener {
   return async (request, response) => {
-    const call = (await json(request)) as Call;
     const answer = APIS.get(request.url?.split('?')[0] ?? '');
     if (!answer) return void response.writeHead(404).end('{}');
+    const call = (await json(request)) as Call;
     const events = answer(call, ...getTokens());
     response.setHeader(
       'content-type',
@@ -142,7 +144,8 @@ export function stubProvider(
 export async function listen(
   listener: RequestListener,
 ): Promise<{ url: string; close(): void }> {
-  const server = createServer(listener);
+  // A busy gateway would otherwise reuse connections that are being closed.
+  const server = createServer({ keepAliveTimeout: 0 }, listener);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
   return {

@@ -27,6 +27,8 @@ data:
       num_retries: 0
       request_timeout: 300
       telemetry: false
+      # Otherwise streams of /v1/messages have no price.
+      include_cost_in_streaming_usage: true
     general_settings:
       custom_auth: auth.authenticate
   auth.py: |
