@@ -29,6 +29,7 @@ nav:
       - how-to/write-a-policy.md
       - how-to/team-rules.md
       - how-to/limit-cost.md
+      - how-to/emergency-stop.md
       - how-to/notifications.md
       - how-to/audit-decisions.md
       - how-to/review-the-week.md
@@ -58,6 +59,7 @@ nav:
       - reference/signed-records.md
       - reference/visual-analysis.md
       - reference/models.md
+      - reference/model-usage.md
       - reference/local-environment.md
       - reference/installation.md
       - reference/provisioning.md
