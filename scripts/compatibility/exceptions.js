@@ -73,6 +73,13 @@ const EXCEPTIONS = [
         'It refuses only 0, and less than 100 MB without a unit, e.g. 24. Nothing runs in them.',
     },
   ]),
+  ...['0a21568', 'c36184e4', '15110028'].flatMap(release =>
+    ['gitProvider', 'allowedRepositories'].map(field => ({
+      change: `${release}: templates/pipeline-environment/template.yaml now needs ${field}`,
+      reason:
+        'Only with pipeline: change-component, which no released version has.',
+    })),
+  ),
 ];
 
 module.exports = { EXCEPTIONS };
