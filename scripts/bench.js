@@ -10,7 +10,7 @@ const { inRoot, readSettings, root } = require('./lib/settings');
 const { isRunning } = require('./lib/testCluster');
 const { install } = require('./lib/toolchain');
 
-const ALL = ['list', 'start', 'memory', 'launch', 'replay'];
+const ALL = ['list', 'start', 'memory', 'launch', 'replay', 'insights', 'stop'];
 /** It needs the cluster of `npm run cluster:up`. */
 const ON_CLUSTER = ['cluster'];
 /** These need `CHROME_PATH`, the path of a Chromium. */

@@ -34,3 +34,11 @@ export { KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend
 export { listWatch } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/listWatch';
 export { Reflector } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/Reflector';
 export { LiveWorkloads } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/LiveWorkloads';
+export { insightsFeature } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/insights/feature';
+export { InsightStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/insights/InsightStore';
+export { ActionRunner } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/execution/ActionRunner';
+export { ApproverCredentials } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/execution/ApproverCredentials';
+export { ActionStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/ActionStore';
+export { emergencyStopFeature } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/emergencyStop/feature';
+export { StopRegistry } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/emergencyStop/StopRegistry';
+export { InMemoryLeaseNote } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryLeaseNote';

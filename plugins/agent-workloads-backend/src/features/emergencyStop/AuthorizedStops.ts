@@ -104,7 +104,9 @@ export class AuthorizedStops {
       await sleep(ACTION_WAIT.ms);
     }
     this.#work.delete(stop.id);
-    return this.#toView(stop, caller);
+    // Somebody may have released it meanwhile.
+    const stored = registry.list().find(({ id }) => id === stop.id);
+    return this.#toView(stored ?? stop, caller);
   }
 
   async release(id: string, call: CallOptions): Promise<EmergencyStop> {

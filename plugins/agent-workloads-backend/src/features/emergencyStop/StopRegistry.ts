@@ -48,9 +48,11 @@ export class StopRegistry implements StopSource {
     return mergeStops([...copies, ...added], this.#clock.now());
   }
 
-  /** Doesn't wait for clusters that are known to be down. */
+  /** Any cluster that answers has all stops, so one request is enough. */
   async refresh(): Promise<StoredStop[]> {
-    const leases = this.leases.filter(({ error }) => !error);
+    const leases = this.leases
+      .filter(({ error }) => !error)
+      .filter(({ copy }, index) => index === 0 || !copy);
     await Promise.allSettled(leases.map(lease => lease.read()));
     return this.list();
   }

@@ -171,6 +171,41 @@ it('stops the run that a new one replaces, and removes one that never started', 
   expect(plan).toMatchObject({ stop: [running], remove: [pending] });
 });
 
+it.each([
+  ['skip', undefined],
+  ['skip', '2026-11-23T06:00:00.500Z'],
+  ['wait', '2026-11-23T05:59:59Z'],
+])('%s: an emergency stop has the release time %s', (kind, releasedAt) => {
+  const period = { by: 'petra', at: YESTERDAY, releasedAt, message: 'Stopped' };
+  const plan = planSchedule({
+    schedule: aSchedule({
+      spec: { concurrencyPolicy: 'Replace' },
+      status: LAST,
+    }),
+    workloads: [aScheduled(YESTERDAY, 'Pending')],
+    stops: { periods: [period], blocker: releasedAt ? undefined : 'Stopped' },
+    now: new Date(NOW),
+  });
+  expect(plan.due.kind).toBe(kind);
+  expect([...plan.stop, ...plan.remove]).toHaveLength(kind === 'wait' ? 1 : 0);
+});
+
+it('does not wait for a workload that was stopped before it started', () => {
+  const stopped = aScheduled(YESTERDAY, 'Pending');
+  const condition = {
+    type: 'Accepted',
+    status: 'False',
+    reason: 'Stopped',
+    message: '',
+    lastTransitionTime: YESTERDAY,
+  } as const;
+  stopped.status = { ...stopped.status, conditions: [condition] };
+  const spec = { concurrencyPolicy: 'Forbid' } as const;
+  expect(planAt(NOW, { spec, status: LAST }, [stopped]).due).toMatchObject(
+    launchToday,
+  );
+});
+
 it('removes the oldest ended workloads beyond the limits', () => {
   const days = ['18', '19', '20', '21', '22'];
   const at = (day: string) => `2026-11-${day}T06:00:00Z`;
