@@ -13,10 +13,10 @@ import { GapNotice } from '../shared/components/GapNotice';
 import { Nothing } from '../shared/components/Nothing';
 import { PageContent } from '../shared/components/PageContent';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { FigureTable } from './FigureTable';
 import { useFigures } from './useFigures';
+import { useInsights } from './useInsights';
 import { WeekSummary } from './WeekSummary';
 
 /** What agents did in a week, what it cost, and how people decided. */
@@ -26,9 +26,7 @@ export const InsightsPage = () => {
   const [param = '', setParam] = useSearchParam('weeksAgo');
   const weeksAgo = /^\d{1,3}$/.test(param) ? Number(param) : 0;
   const show = (weeks: number) => setParam(weeks ? String(weeks) : undefined);
-  const query = useServerQuery(['insights', weeksAgo], (api, options) =>
-    api.getInsights({ weeksAgo }, options),
-  );
+  const query = useInsights(weeksAgo);
   const { data } = query;
   return (
     <PageContent>
