@@ -31,6 +31,7 @@ import {
   type RemainingWorkOptions,
 } from './findRemainingWork';
 import type { StoredStop } from './stops';
+import { terminateRunning } from './terminateRunning';
 
 type Options = RemainingWorkOptions &
   Pick<CoreServices, 'callers' | 'clock' | 'clusters' | 'namespacePermissions'>;
@@ -94,6 +95,7 @@ export class AuthorizedStops {
       ...{ by: person.userEntityRef, at: clock.now().toISOString() },
     };
     await registry.save(stop);
+    void terminateRunning(listCoveredWorkloads(this.#options, stop));
     // A replica marks an action as running before it reads the stops. So any action that can still start is among
     // these, and the answer lists those that take longer.
     for (let tries = 0; tries < ACTION_WAIT.tries; tries += 1) {

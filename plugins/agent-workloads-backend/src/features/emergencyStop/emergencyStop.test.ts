@@ -149,16 +149,26 @@ it.each([
   },
 );
 
+it('terminates a running workload without waiting for the controller', async () => {
+  const portal = await start();
+  const run = portal.launch([SLOW], []);
+  await portal.settle();
+  await portal.pull();
+  expect(portal.store.workflows.list()[0]?.spec.shutdown).toBe('Terminate');
+  await portal.wait();
+  expect(run.status()).toMatchObject({ state: 'Stopped', message: MESSAGE });
+});
+
 it('ends what a controller that was down during the stop has missed', async () => {
   const portal = await start();
-  const running = portal.launch([SLOW], []);
+  const running = portal.launch([PROPOSE, REVIEW, SLOW], []);
   await portal.settle();
   const { id } = (await portal.pull()).body;
-  const applied = portal.launch([SLOW], []);
+  const applied = portal.launch([PROPOSE, REVIEW, SLOW], []);
   await portal.clock.advance(5_000);
   await portal.release(id);
   const creationTimestamp = portal.clock.now().toISOString();
-  const later = portal.launch([SLOW], []);
+  const later = portal.launch([PROPOSE, REVIEW, SLOW], []);
   const stored =
     portal.store.workloads.get({ ...DEMO, name: later.name }) ?? aWorkload();
   portal.store.put({
@@ -169,7 +179,7 @@ it('ends what a controller that was down during the stop has missed', async () =
   expect([running, applied, later].map(run => run.status()?.state)).toEqual([
     'Stopped',
     'Stopped',
-    'Running',
+    'Suspended',
   ]);
 });
 

@@ -57,9 +57,11 @@ function listWorkStartTimes(observed: ObservedWorkload): string[] {
     ({ ended }) => ended && ended.state !== 'Approved',
   );
   if (!run || isRejected) return [];
-  // The reconcile that terminated the run may have failed to record why.
+  // The API terminates runs without recording why.
   if (stage !== 'running')
-    return stage === 'over' && run.shutdown === 'Terminate' ? [now] : [];
+    return stage === 'over' && run.shutdown === 'Terminate'
+      ? [run.finishedAt ?? now]
+      : [];
   return [
     ...Object.values(run.nodes)
       .filter(({ phase }) => phase === 'Pending' || phase === 'Running')

@@ -1,0 +1,30 @@
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { buildShutdownPatch } from '../../core/kube/stopWorkflow';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+
+const CONCURRENCY = 32;
+
+/**
+ * Terminates the plainly running workloads with one request each, because the controller may be busy or changing its
+ * leader. The controller records why they ended, and ends whatever this misses. Never rejects.
+ */
+export async function terminateRunning(
+  workloads: readonly LiveWorkload[],
+): Promise<void> {
+  await mapLimited(
+    workloads,
+    CONCURRENCY,
+    async ({ state, store, workflow }) => {
+      if (state !== 'Running' || !workflow || workflow.status?.finishedAt)
+        return;
+      const { metadata } = workflow;
+      const isSame = { op: 'test', path: '/metadata/uid', value: metadata.uid };
+      await store
+        .patchWorkflow(metadata, [
+          isSame,
+          ...buildShutdownPatch(workflow, 'Terminate'),
+        ])
+        .catch(() => {});
+    },
+  );
+}
