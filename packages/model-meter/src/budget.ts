@@ -80,5 +80,6 @@ export function getListPrice(entry: UsageEntry): number | undefined {
   }
 }
 
-const sum = (values: (number | undefined)[]): number =>
-  values.reduce<number>((total, value) => total + (value ?? 0), 0);
+function sum(values: (number | undefined)[]): number {
+  return values.reduce<number>((total, value) => total + (value ?? 0), 0);
+}

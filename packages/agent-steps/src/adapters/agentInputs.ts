@@ -32,11 +32,14 @@ export async function readBudget(agentFolder: string): Promise<Budget> {
   return (await readRequest(agentFolder))?.budget ?? {};
 }
 
-const readRequest = (agentFolder: string) =>
-  readInput(join(agentFolder, 'in/request.json'), {
+function readRequest(
+  agentFolder: string,
+): Promise<z.infer<typeof requestSchema> | undefined> {
+  return readInput(join(agentFolder, 'in/request.json'), {
     what: 'request',
     parse: text => requestSchema.parse(JSON.parse(text)),
   });
+}
 
 async function readInput<T>(
   file: string,

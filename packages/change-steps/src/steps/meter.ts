@@ -49,5 +49,6 @@ export async function meter(
   return result;
 }
 
-const readEntries = async (file: string): Promise<UsageEntry[]> =>
-  (await readOptionalJson(file, usageSchema))?.models ?? [];
+async function readEntries(file: string): Promise<UsageEntry[]> {
+  return (await readOptionalJson(file, usageSchema))?.models ?? [];
+}
