@@ -107,8 +107,15 @@ module.exports = {
       },
       to: {
         path: '^(plugins|packages)/',
-        pathNot: ['^packages/$1/', COMMON],
+        pathNot: ['^packages/$1/', COMMON, '^packages/model-meter/src/index'],
       },
+    },
+    {
+      name: 'meter-for-steps-only',
+      comment: 'Only the two programs of the steps bundle the meter.',
+      severity: 'error',
+      from: { pathNot: '^packages/(agent-steps|change-steps|model-meter)/' },
+      to: { path: '^packages/model-meter/' },
     },
     {
       name: 'hosts-wire-plugins-only',
