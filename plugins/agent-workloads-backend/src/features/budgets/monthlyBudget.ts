@@ -62,7 +62,8 @@ export function buildRequest(
   status: BudgetStatus,
   approvers: string[],
 ): ApprovalRequest {
-  const amount = Math.ceil(status.spent.costUsd - status.limitUsd * 0.75);
+  const { spent, limitUsd } = status;
+  const amount = Math.max(1, Math.ceil(spent.costUsd - limitUsd * 0.75));
   const field = { title: 'Amount to add', type: 'number', minimum: 0.01 };
   return {
     title: `Raise the budget of ${pipeline} for ${month}`,
