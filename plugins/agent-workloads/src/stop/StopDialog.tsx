@@ -1,18 +1,16 @@
 import { useState } from 'react';
-import { useApi } from '@backstage/core-plugin-api';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import Radio from '@material-ui/core/Radio';
 import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
 import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { agentWorkloadsApiRef } from '../api';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Failure } from '../shared/components/Failure';
 import { ValuePicker } from '../shared/components/ValuePicker';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { usePipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
-import { type StopTarget, useStoreStop } from './useStops';
+import { type StopTarget, useStopControl } from './useStops';
 
 const KINDS = ['everything', 'environment', 'pipeline'] as const;
 type Kind = (typeof KINDS)[number];
@@ -33,8 +31,7 @@ export const StopDialog = ({
   onClose(): void;
 }) => {
   const t = useText();
-  const api = useApi(agentWorkloadsApiRef);
-  const store = useStoreStop();
+  const control = useStopControl();
   const [kind, setKind] = useState<Kind>(target ? 'pipeline' : 'everything');
   const [reason, setReason] = useState('');
   const [paths, setPaths] = useState({
@@ -46,12 +43,7 @@ export const StopDialog = ({
   const path = paths[kind];
   const stop = async () => {
     if (path === undefined) return;
-    store(
-      await api.createEmergencyStop({
-        scope: toScope(path),
-        reason: reason.trim(),
-      }),
-    );
+    await control.create({ scope: toScope(path), reason: reason.trim() });
     onClose();
   };
   return (

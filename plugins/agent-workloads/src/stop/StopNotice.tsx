@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { Link } from '@backstage/core-components';
-import { useApi } from '@backstage/core-plugin-api';
 import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
@@ -11,7 +10,6 @@ import {
   type EmergencyStop,
   taskPath,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { agentWorkloadsApiRef } from '../api';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { EntityLink } from '../shared/components/EntityLink';
 import { LazyDetails } from '../shared/components/LazyDetails';
@@ -19,7 +17,7 @@ import { Moment } from '../shared/components/Times';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { formatScope } from './formatScope';
-import { useStoreStop } from './useStops';
+import { useStopControl } from './useStops';
 
 const MAX_SHOWN = 3;
 
@@ -89,13 +87,12 @@ export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
 
 function ReleaseButton({ stop }: { stop: EmergencyStop }) {
   const t = useText();
-  const api = useApi(agentWorkloadsApiRef);
   const links = useLinks();
   const navigate = useNavigate();
-  const store = useStoreStop();
+  const control = useStopControl();
   const [isOpen, setOpen] = useState(false);
   const release = async () => {
-    store(await api.releaseEmergencyStop(stop.id));
+    await control.release(stop.id);
     navigate(links.emergencyStops(stop.id));
   };
   return (

@@ -1,7 +1,11 @@
+import { useApi } from '@backstage/core-plugin-api';
 import type {
   EmergencyStop,
   EmergencyStopList,
+  EmergencyStopRequest,
+  WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadsApiRef } from '../api';
 import {
   type ServerQuery,
   useLiveQuery,
@@ -26,6 +30,11 @@ export const useStops = (): ServerQuery<EmergencyStopList> =>
     staleTime: 5_000,
   });
 
+const covers = (scope: EmergencyStop['scope'], target: StopTarget) =>
+  (!scope.cluster || scope.cluster === target.cluster) &&
+  (!scope.namespace || scope.namespace === target.namespace) &&
+  (!scope.pipeline || scope.pipeline === target.pipeline?.name);
+
 /** The stops in force for a target, or all of them. None if they can't be loaded: the backend enforces them anyway. */
 export const useActiveStops = (target?: StopTarget): EmergencyStop[] =>
   (useStops().data?.items ?? []).filter(
@@ -33,15 +42,23 @@ export const useActiveStops = (target?: StopTarget): EmergencyStop[] =>
       state !== 'Released' && (!target || covers(scope, target)),
   );
 
-const covers = (scope: EmergencyStop['scope'], target: StopTarget) =>
-  (!scope.cluster || scope.cluster === target.cluster) &&
-  (!scope.namespace || scope.namespace === target.namespace) &&
-  (!scope.pipeline || scope.pipeline === target.pipeline?.name);
+/** One page of the runs that a stop ended. */
+export const useStoppedRuns = (
+  id: string,
+  cursor?: string,
+): ServerQuery<WorkloadPage> =>
+  useLiveQuery(['stopped runs', id, cursor], (api, options) =>
+    api.listStoppedWorkloads(id, { cursor, limit: 100 }, options),
+  );
 
-/** Shows a stop that the user has changed at once: another replica may still answer with the old state. */
-export function useStoreStop(): (stop: EmergencyStop) => void {
+export function useStopControl(): {
+  create(request: EmergencyStopRequest): Promise<void>;
+  release(id: string): Promise<void>;
+} {
+  const api = useApi(agentWorkloadsApiRef);
   const client = useQueryClient();
-  return stop => {
+  const show = (stop: EmergencyStop) => {
+    // A poll that is under way may answer with the old state.
     void client.cancelQueries({ queryKey: KEY });
     client.setQueryData<EmergencyStopList>(
       KEY,
@@ -51,5 +68,9 @@ export function useStoreStop(): (stop: EmergencyStop) => void {
           items: [stop, ...list.items.filter(({ id }) => id !== stop.id)],
         },
     );
+  };
+  return {
+    create: request => api.createEmergencyStop(request).then(show),
+    release: id => api.releaseEmergencyStop(id).then(show),
   };
 }

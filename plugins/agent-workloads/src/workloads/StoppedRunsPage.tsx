@@ -18,12 +18,11 @@ import { Section } from '../shared/components/Section';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
-import { useLiveQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { useTimeWords } from '../shared/hooks/useTimeWords';
 import { formatScope } from '../stop/formatScope';
 import { StopNotice } from '../stop/StopNotice';
-import { useStops } from '../stop/useStops';
+import { useStoppedRuns, useStops } from '../stop/useStops';
 
 /** One of the week's emergency stops, with the runs that it ended. */
 export const StoppedRunsPage = () => {
@@ -76,11 +75,7 @@ function EndedRuns({ stop }: { stop: EmergencyStop }) {
   const links = useLinks();
   const [paging, setPaging] = useState<{ cursor?: string }>({});
   const trail = useCursorTrail(paging, setPaging);
-  const query = useLiveQuery(
-    ['stopped runs', stop.id, paging],
-    (api, options) =>
-      api.listStoppedWorkloads(stop.id, { ...paging, limit: 100 }, options),
-  );
+  const query = useStoppedRuns(stop.id, paging.cursor);
   const [chosen, onChoose] = useState<ReadonlySet<string>>(new Set());
   // The dialog keeps its runs while the list changes.
   const [confirming, setConfirming] = useState<WorkloadSummary[]>();
