@@ -162,7 +162,7 @@ test("the owner sends a change back and approves the next, and Gitea's pull requ
 
   const pull = await gitea.getOnlyPullRequest(name);
   expect(pull).toMatchObject({
-    title: 'Upgrade to Node.js 24',
+    title: `Upgrade to Node.js 24 (${name})`,
     body: expect.stringContaining('user:default/adam'),
     base: { ref: 'trunk' },
   });

@@ -70,7 +70,7 @@ describe('propose, with files that the agent forged', () => {
     expect(s.diff).toMatch(/^diff --git a\/api\/x b\/api\/x\n/);
     expect(s.proposal.summary).toContain('no readable check result');
     expect(s.proposal.actions[0].parameters).toMatchObject({
-      title: `${'🙂'.repeat(127)}…`,
+      title: `${'🙂'.repeat(123)}… (shop)`,
       description: s.objective,
     });
   });

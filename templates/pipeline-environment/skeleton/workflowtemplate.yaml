@@ -234,7 +234,9 @@ ${{- secret("GIT_USERNAME", "agent-workloads-git-read", "username", true) }}
         labels:
           agent-workloads.io/step: change
           agent-workloads.io/reaches-internet: 'true'
+{%- if values.litellmUrl %}
           agent-workloads.io/reaches-model: 'true'
+{%- endif %}
       inputs:
         artifacts:
           - name: source

@@ -38,7 +38,10 @@ export function buildProposal(input: {
     ...previous?.proposal?.actions[0]?.parameters,
     ...previous?.changes?.edited?.[ID],
   };
-  const texts = splitObjective(request.objective);
+  // Otherwise the pull requests of a monorepo's components would look alike.
+  const suffix =
+    source.folder && ` (${request.target.entityRef.replace(/.*\//, '')})`;
+  const texts = splitObjective(request.objective, suffix);
   const repeated =
     last.patchSha256 === patchSha256 ? ' This is the same diff as before.' : '';
   return {
@@ -62,11 +65,18 @@ export function buildProposal(input: {
   };
 }
 
-function splitObjective(objective: string): Record<string, string> {
+function splitObjective(
+  objective: string,
+  suffix: string,
+): Record<string, string> {
   const [first = '', ...rest] = objective.trim().split(/\r?\n/);
-  if (first.length <= MAX_TITLE) {
-    return { title: first.trim(), description: rest.join('\n').trim() };
+  const room = MAX_TITLE - suffix.length;
+  if (first.length <= room) {
+    return {
+      title: first.trim() + suffix,
+      description: rest.join('\n').trim(),
+    };
   }
-  const start = first.slice(0, MAX_TITLE - 1).replace(/\p{Surrogate}$/u, '');
-  return { title: `${start}…`, description: objective.trim() };
+  const start = first.slice(0, room - 1).replace(/\p{Surrogate}$/u, '');
+  return { title: `${start}…${suffix}`, description: objective.trim() };
 }

@@ -39,8 +39,12 @@ export function getRunState(
     : Math.max(run.nextAttempt ?? run.attempt, requested?.attempt ?? 0);
   const isCurrent = attempt === run.attempt;
   const message = isCurrent ? status.message : undefined;
-  if (isCurrent && run.state !== 'Pending')
-    return { state: STATES[standing] ?? 'Running', attempt, message };
+  if (isCurrent && run.state !== 'Pending') {
+    const state = STATES[standing] ?? 'Running';
+    return isUnfinished(state) && run.stopping && attempt <= stoppedAttempt
+      ? { state: 'Stopped', attempt, message: 'The run is being stopped' }
+      : { state, attempt, message };
+  }
   if (attempt <= stoppedAttempt || (isCurrent && run.stopping))
     return { state: 'Stopped', attempt, message: 'Stopped before it started' };
   const isInvalid = status.conditions?.some(

@@ -1,5 +1,4 @@
 import { stringifyError } from '@backstage/errors';
-import { getErrorMessage } from '../../core/domain/text';
 import type { ObservedWorkload } from '../../core/domain/workload/observed';
 import type { WakeWorkloads } from '../../core/reconciler/startGuards';
 import type { UsageSource } from '../../core/reconciler/UsageSource';
@@ -63,8 +62,11 @@ export class UsageCollector implements UsageSource {
       };
     } catch (error) {
       if (isEnding(observed)) throw error;
-      const reason = getErrorMessage(error);
-      return { usageUnavailable: `the run's usage is unavailable: ${reason}` };
+      // The database's message can contain SQL, which doesn't belong on a page.
+      this.#options.logger.warn('Failed to store usage', {
+        error: stringifyError(error),
+      });
+      return { usageUnavailable: "the database didn't return the run's usage" };
     }
   }
 
