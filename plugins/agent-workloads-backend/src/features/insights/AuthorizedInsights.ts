@@ -29,6 +29,11 @@ type Options = {
   | 'namespacePermissions'
 >;
 
+const getPipelineKey = ({ cluster, namespace, pipeline }: DayKey) =>
+  `${cluster}/${namespace}/${pipeline}`;
+const getDayKey = (row: DayKey) =>
+  `${row.day}/${getPipelineKey(row)}/${row.owner}`;
+
 /** The figures of a week, from the runs that the caller may read. */
 export class AuthorizedInsights {
   readonly #options: Options;
@@ -122,25 +127,32 @@ export class AuthorizedInsights {
   }
 }
 
-const getPipelineKey = ({ cluster, namespace, pipeline }: DayKey) =>
-  `${cluster}/${namespace}/${pipeline}`;
-const getDayKey = (row: DayKey) =>
-  `${row.day}/${getPipelineKey(row)}/${row.owner}`;
-
 /** Runs of a pipeline that reported no usage that day have an unknown cost, so any sum with them is a lower bound. */
 function joinCosts(days: readonly Row[], costs: readonly DailyUsage[]): Row[] {
   const reported = new Set(costs.map(getDayKey));
-  return [
-    ...days.map(row => ({
-      ...row,
-      isCostLowerBound: Boolean(row.runs) && !reported.has(getDayKey(row)),
-    })),
-    ...costs.map(({ costUsd, isLowerBound, ...key }) => ({
-      ...key,
-      ...((costUsd > 0 || !isLowerBound) && { costUsd }),
-      isCostLowerBound: isLowerBound,
-    })),
-  ];
+  for (const row of days)
+    row.isCostLowerBound = Boolean(row.runs) && !reported.has(getDayKey(row));
+  return days.concat(
+    costs.map(
+      ({
+        day,
+        cluster,
+        namespace,
+        pipeline,
+        owner,
+        costUsd,
+        isLowerBound,
+      }) => ({
+        day,
+        cluster,
+        namespace,
+        pipeline,
+        owner,
+        costUsd: costUsd > 0 || !isLowerBound ? costUsd : undefined,
+        isCostLowerBound: isLowerBound,
+      }),
+    ),
+  );
 }
 
 /** The group with the most runs first. */

@@ -9,8 +9,7 @@ import { addUp, listEvents, type Sums } from './sums';
 
 const TEAM_COLUMNS = ['cluster', 'namespace', 'pipeline', 'owner'] as const;
 export const SCOPE_COLUMNS = [...TEAM_COLUMNS, 'requester'] as const;
-const DAY_KEY = ['day', ...SCOPE_COLUMNS] as const;
-const ATTEMPT_KEY = ['cluster_uid', 'workload_uid', 'attempt'];
+const DAY_KEY = ['day', ...SCOPE_COLUMNS];
 /** Everything is also summed under this requester, so that most readers need no row per person. */
 const ALL_REQUESTERS = '*';
 const BATCH_SIZE = 200;
@@ -53,20 +52,15 @@ export class InsightStore {
             added.set(key, [...(added.get(key) ?? []), sums]);
           }
         }
+        row.summed_events = JSON.stringify([...summed]);
+      }
+      await addToDays(tx, added);
+      // Updates all rows with one statement. They exist, because they are locked.
+      if (rows.length > 0)
         await tx('attempts')
-          .where(Object.fromEntries(ATTEMPT_KEY.map(key => [key, row[key]])))
-          .update({ summed: true, summed_events: JSON.stringify([...summed]) });
-      }
-      for (const [json, items] of added) {
-        const values: string[] = JSON.parse(json);
-        const key = Object.fromEntries(DAY_KEY.map((c, i) => [c, values[i]]));
-        const before = await tx('insight_days').where(key).first('sums');
-        const sums = addUp([JSON.parse(before?.sums ?? '{}'), ...items]);
-        await tx('insight_days')
-          .insert({ ...key, sums: JSON.stringify(sums) })
-          .onConflict([...DAY_KEY])
-          .merge();
-      }
+          .insert(rows.map(row => ({ ...row, record: '', summed: true })))
+          .onConflict(['cluster_uid', 'workload_uid', 'attempt'])
+          .merge(['summed', 'summed_events']);
       return rows.length === BATCH_SIZE;
     });
   }
@@ -99,7 +93,7 @@ export class InsightStore {
       applyFilter(query, { anyOf: [{ allOf: [total, team] }, own] });
     } else query.where({ requester: ALL_REQUESTERS });
     const rows = await query.select('day', ...TEAM_COLUMNS, 'sums');
-    return rows.map(({ sums, ...key }) => ({ ...key, ...JSON.parse(sums) }));
+    return rows.map(row => Object.assign(row, JSON.parse(row.sums)));
   }
 
   /** The first day that retention has left complete. Empty if nothing was pruned. */
@@ -113,5 +107,27 @@ export class InsightStore {
       .where('first_day', '<', day)
       .update({ first_day: day });
     await this.#db('insight_days').where('day', '<', day).delete();
+  }
+}
+
+/** The keys are the values of `DAY_KEY`, as JSON. */
+async function addToDays(tx: Knex, added: Map<string, Sums[]>): Promise<void> {
+  const keys: string[][] = [...added.keys()].map(key => JSON.parse(key));
+  while (keys.length > 0) {
+    const chunk = keys.splice(0, BATCH_SIZE);
+    // Without the days, SQLite scans the whole table.
+    const days = tx('insight_days').whereIn(
+      'day',
+      chunk.map(([day = '']) => day),
+    );
+    for (const row of await days.whereIn(DAY_KEY, chunk))
+      added
+        .get(JSON.stringify(DAY_KEY.map(column => row[column])))
+        ?.push(JSON.parse(row.sums));
+    const rows = chunk.map(key => ({
+      ...Object.fromEntries(DAY_KEY.map((column, i) => [column, key[i]])),
+      sums: JSON.stringify(addUp(added.get(JSON.stringify(key)) ?? [])),
+    }));
+    await tx('insight_days').insert(rows).onConflict(DAY_KEY).merge();
   }
 }

@@ -62,6 +62,9 @@ function decided(minutes: number, changes: Partial<Resolution> = {}) {
 }
 
 describe.each(databases.eachSupportedId())('insights, %s', id => {
+  let stop = async () => {};
+  afterEach(() => stop());
+
   async function start(timeZone: string = 'UTC') {
     const db = await databases.init(id);
     const history = await DatabaseHistory.create(
@@ -111,8 +114,6 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
       },
     };
   }
-  let stop = async () => {};
-  afterEach(() => stop());
 
   it('counts each outcome once, and times only what waited for people', async () => {
     const { add, get } = await start();

@@ -13,6 +13,7 @@ const COUNTS = [
   ...(['runs', 'autoApproved', 'rejectedByPolicy'] as const),
   ...(['approved', 'changed', 'rejected', 'expired'] as const),
 ];
+const AMOUNTS = [...COUNTS, 'costUsd'] as const;
 /** Each bucket of decision times is 10% longer than the last, so the median is off by at most 5%. */
 const BUCKET_RATIO = 1.1;
 
@@ -80,12 +81,14 @@ export function addUp(items: readonly Sums[]): Sums {
   const buckets: number[] = [];
   const total: Sums = { buckets };
   for (const item of items) {
-    for (const name of [...COUNTS, 'costUsd'] as const)
-      if (item[name] !== undefined)
-        total[name] = (total[name] ?? 0) + item[name];
-    item.buckets?.forEach((count, index) => {
-      buckets[index] = (buckets[index] ?? 0) + count;
-    });
+    for (const name of AMOUNTS) {
+      const amount = item[name];
+      if (amount !== undefined) total[name] = (total[name] ?? 0) + amount;
+    }
+    const counts = item.buckets ?? [];
+    while (buckets.length < counts.length) buckets.push(0);
+    for (let index = 0; index < counts.length; index++)
+      buckets[index] = (buckets[index] ?? 0) + (counts[index] ?? 0);
     if ((item.longestWait?.seconds ?? -1) > (total.longestWait?.seconds ?? -1))
       total.longestWait = item.longestWait;
     total.isCostLowerBound ||= item.isCostLowerBound;
