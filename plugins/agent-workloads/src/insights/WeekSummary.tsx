@@ -37,11 +37,11 @@ const useStyles = makeStyles(theme => ({
   chart: {
     display: 'flex',
     alignItems: 'end',
-    gap: theme.spacing(1),
     minHeight: BAR_HEIGHT + 50,
     margin: 0,
     padding: 0,
     fontSize: '0.75rem',
+    [theme.breakpoints.down('xs')]: { fontSize: '0.625rem' },
     '& li': {
       flex: '1 1 0',
       minWidth: 0,
@@ -51,7 +51,7 @@ const useStyles = makeStyles(theme => ({
     },
   },
   bar: {
-    width: '100%',
+    width: '80%',
     maxWidth: 72,
     margin: '4px auto',
     background: toneColor(theme, 'running'),
