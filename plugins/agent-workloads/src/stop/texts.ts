@@ -25,14 +25,16 @@ export const stopMessages = {
   },
   title: 'Emergency stop: {{scope}}',
   by: '{{person}} stopped it {{ago}}:',
-  holds: 'Nothing can launch or be approved until it is released.',
+  holds:
+    'Nothing can launch or be approved in this scope until it is released.',
   draining: 'Draining: not everything is confirmed to have ended.',
   pods_one: 'Draining: {{count}} pod remaining.',
   pods_other: 'Draining: {{count}} pods remaining.',
   notStopped: 'Couldn’t stop:',
   more: '{{number}} more',
   task: 'Open the task',
-  unreadable: 'Can’t read the emergency stop’s state, so nothing starts there',
+  unreadable:
+    'Nothing can start where the emergency stop’s state can’t be read',
   release: 'Release',
   releaseTitle: 'Release the emergency stop?',
   releaseEffect:
