@@ -27,7 +27,7 @@ const TEMPLATES = workflowsPath(namespace).replace(
 const ACCOUNT = 'agent-workloads-workflow';
 const ID = Date.now().toString(36);
 
-/** Its only step ignores SIGTERM, so only the SIGKILL after the grace period ends it. */
+/** Its only step ignores SIGTERM, so only a SIGKILL ends it. */
 const STUBBORN = {
   apiVersion: 'argoproj.io/v1alpha1',
   kind: 'WorkflowTemplate',
@@ -135,7 +135,7 @@ it(
       async () => (await listOwn(workflowsPath(namespace))).length === RUNS,
       120_000,
     );
-    // The environment's quota keeps the other pods from starting, and those runs must end too.
+    // The runs whose pods are still pending must end too.
     await until(
       'pods run',
       async () => (await listRunningPods()).length >= 3,

@@ -334,6 +334,12 @@ export class InMemoryClusterStore implements ClusterStore {
     this.remove('AgentWorkload', ref);
   }
 
+  async deleteWorkflow(ref: ObjectRef, uid: string): Promise<void> {
+    if (this.workflows.get(ref)?.metadata.uid !== uid) return;
+    this.#write('deleteWorkflow');
+    this.remove('Workflow', ref);
+  }
+
   recordEvent(
     about: { kind: string; metadata: ObjectMeta },
     event: NewEvent,

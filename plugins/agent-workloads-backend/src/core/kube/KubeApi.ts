@@ -136,12 +136,13 @@ export class KubeApi {
     kind: KindInfo,
     ref: PartialObjectRef,
     uid: string,
+    propagationPolicy: 'Background' | 'Foreground' = 'Background',
   ): Promise<void> {
     try {
       await this.#http.request({
         method: 'DELETE',
         path: buildResourcePath(kind, ref),
-        body: { preconditions: { uid }, propagationPolicy: 'Background' },
+        body: { preconditions: { uid }, propagationPolicy },
       });
     } catch (error) {
       // Deleted, or recreated under the same name.

@@ -427,6 +427,11 @@ export class KubeClusterStore {
     return this.#api.remove(KINDS.workloads, ref, uid);
   }
 
+  /** The Workflow stays until its pods are gone. */
+  deleteWorkflow(ref: ObjectRef, uid: string): Promise<void> {
+    return this.#api.remove(KINDS.workflows, ref, uid, 'Foreground');
+  }
+
   /** Best effort: logs an Event that it can't write, and never throws. */
   recordEvent(
     about: { apiVersion: string; kind: string; metadata: ObjectMeta },

@@ -8,6 +8,7 @@ import {
 } from '../../core/api/permissions';
 import { computeSpecDigest } from '../../core/domain/workload/spec';
 import { aTemplate, aWorkload } from '../../testUtils';
+import { until } from '../../testUtils/until';
 import {
   PROPOSE,
   REFUNDS,
@@ -157,6 +158,29 @@ it('terminates a running workload without waiting for the controller', async () 
   expect(portal.store.workflows.list()[0]?.spec.shutdown).toBe('Terminate');
   await portal.wait();
   expect(run.status()).toMatchObject({ state: 'Stopped', message: MESSAGE });
+});
+
+it('deletes the Workflow of a pod that ignores SIGTERM, and no other', async () => {
+  const portal = await start();
+  const runs = [1, 2].map(() => portal.launch([SLOW], []));
+  await portal.settle();
+  await portal.pull();
+  await portal.wait();
+  portal.pods.workflows = ['run-1-1'];
+  const controllers = (portal.api.extensions?.clusterControllers ?? [])
+    .slice(-1)
+    .map(create => create(portal.store, () => {}));
+  controllers.forEach(controller => controller.start());
+  await until(async () => {
+    await portal.clock.advance(10_000);
+    return portal.store.writes.includes('deleteWorkflow');
+  });
+  controllers.forEach(controller => controller.stop());
+  await portal.wait();
+  expect(
+    portal.store.workflows.list().map(({ metadata }) => metadata.name),
+  ).toEqual(['run-2-1']);
+  expect(runs.map(run => run.status()?.state)).toEqual(['Stopped', 'Stopped']);
 });
 
 it('ends what a controller that was down during the stop has missed', async () => {

@@ -1,9 +1,13 @@
 import { metrics } from '@opentelemetry/api';
 import { getValidatedQuery } from '../../core/api/rest/requestParams';
 import { toStopTarget } from '../../core/reconciler/StopSource';
+import { repeat } from '../../core/runtime/repeat';
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { AuthorizedStops } from './AuthorizedStops';
+import { killLingeringPods } from './killLingeringPods';
 import { StopRegistry } from './StopRegistry';
+
+const KILL_INTERVAL_MS = 10_000;
 
 /** Stops everything, one environment or one pipeline, until a person releases it. */
 export function emergencyStopFeature(): Feature {
@@ -15,18 +19,35 @@ export function emergencyStopFeature(): Feature {
       'connections',
       'execution',
       'liveWorkloads',
+      'logger',
       'namespacePermissions',
       'sealer',
     ],
     init(services, extensions) {
       const registry = new StopRegistry(services);
-      const stops = new AuthorizedStops({ ...services, registry });
+      const options = { ...services, registry };
+      const stops = new AuthorizedStops(options);
       extensions.setStopSource(registry);
       extensions.addService(registry);
       extensions.addService({ start: () => watchMetrics(registry) });
       extensions.addClusterController((store, wake) =>
         registry.createController(store, wake),
       );
+      extensions.addClusterController(store => {
+        const { clock, logger } = services;
+        const kill = () =>
+          killLingeringPods(options, store, clock.now().getTime()).catch(
+            error =>
+              logger.warn('Failed to kill the pods of stopped runs', error),
+          );
+        let stop = () => {};
+        return {
+          start() {
+            stop = repeat(clock, KILL_INTERVAL_MS, kill);
+          },
+          stop: () => stop(),
+        };
+      });
       // A stop ends the attempt before this. Stops that can't be verified only hold it.
       extensions.addStartGuard(async ({ store, workload }) => {
         const { blocker } = await registry.getCached(

@@ -4,6 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { Workflow } from '../../core/domain/run/argo';
 import { getErrorMessage, truncate } from '../../core/domain/text';
 import { isReachable } from '../../core/kube/Clusters';
 import { toStopTarget } from '../../core/reconciler/StopSource';
@@ -26,6 +27,7 @@ export interface RemainingWork {
   isDraining: boolean;
   /** The workload of each pod that hasn't ended. Absent if unknown. */
   pods?: WorkloadResource[];
+  workflowsWithPods: Set<Workflow>;
   notStopped: Item[];
 }
 
@@ -111,7 +113,7 @@ export async function findRemainingWork(
     }),
   );
   const covered = new Set(workloads.map(({ uid }) => uid));
-  const remaining = pods.flat().filter(({ uid }) => covered.has(uid));
+  const remaining = pods.flat().filter(({ live }) => covered.has(live.uid));
   const actions = await listRunningActions(options, stop).catch(error => [
     {
       message: `Can't tell whether actions are running: ${getErrorMessage(
@@ -127,16 +129,19 @@ export async function findRemainingWork(
   );
   return {
     isDraining: hasRuns || remaining.length + notStopped.length > 0,
-    ...(unknown.length === 0 && { pods: remaining.map(live => live.resource) }),
+    ...(unknown.length === 0 && {
+      pods: remaining.map(({ live }) => live.resource),
+    }),
+    workflowsWithPods: new Set(remaining.map(({ workflow }) => workflow)),
     notStopped,
   };
 }
 
-/** The workload of each unfinished pod in the namespace of the given one. */
+/** The workload and Workflow of each unfinished pod in the namespace of the given one. */
 async function listPodOwners(
   { connections, liveWorkloads }: RemainingWorkOptions,
   { store, resource: { cluster, namespace } }: LiveWorkload,
-): Promise<LiveWorkload[]> {
+): Promise<Array<{ live: LiveWorkload; workflow: Workflow }>> {
   const { apiFetch } = connections.find(one => one.store === store) ?? {};
   const path = `/api/v1/namespaces/${namespace}/pods?${POD_QUERY}`;
   const { status, body } = (await apiFetch?.('GET', path)) ?? {};
@@ -147,7 +152,9 @@ async function listPodOwners(
   if (!body?.items) throw new Error(body?.message ?? 'no answer');
   return body.items.flatMap(({ metadata }) => {
     const ref = { namespace, name: metadata?.labels?.[WORKFLOW_LABEL] ?? '' };
-    const name = store.workflows.get(ref)?.metadata.labels?.[LABELS.workload];
-    return (name && liveWorkloads.find({ cluster, namespace, name })) || [];
+    const workflow = store.workflows.get(ref);
+    const name = workflow?.metadata.labels?.[LABELS.workload] ?? '';
+    const live = liveWorkloads.find({ cluster, namespace, name });
+    return workflow && live ? [{ live, workflow }] : [];
   });
 }
