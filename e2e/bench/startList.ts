@@ -3,7 +3,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { createPermissionIntegrationRouter } from '@backstage/plugin-permission-node';
-import type { PolicyDecision } from '@backstage/plugin-permission-common';
+import {
+  AuthorizeResult,
+  type PolicyDecision,
+} from '@backstage/plugin-permission-common';
 import express from 'express';
 import {
   aGate,
@@ -57,7 +60,11 @@ function storeWithWaiting(count: number) {
 }
 
 /** Starts the real API over HTTP. `count` workloads wait for the caller. */
-export async function startList(count: number, decision: PolicyDecision) {
+export async function startList(
+  count: number,
+  decision: PolicyDecision,
+  overrides: Partial<Options> = {},
+) {
   const credentials: BackstageCredentials<{
     type: 'user';
     userEntityRef: string;
@@ -102,7 +109,12 @@ export async function startList(count: number, decision: PolicyDecision) {
     },
     permissions: {
       authorize: async () => [],
-      authorizeConditional: async requests => requests.map(() => decision),
+      authorizeConditional: async requests =>
+        requests.map(({ permission }) =>
+          permission.resourceType === 'agent-workload'
+            ? decision
+            : { result: AuthorizeResult.ALLOW },
+        ),
     },
     permissionsRegistry: {
       ...unused<Options['permissionsRegistry']>(),
@@ -126,6 +138,7 @@ export async function startList(count: number, decision: PolicyDecision) {
     logger: unused(),
     policyHealth: unused(),
     signals: unused(),
+    ...overrides,
   });
   const server = createServer(express().use(api.router)).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -147,6 +160,7 @@ export async function startList(count: number, decision: PolicyDecision) {
       }
       return { wall, cpu: (user + system) / 1000 };
     },
+    url: `http://127.0.0.1:${port}`,
     stop: () => server.close(),
   };
 }
