@@ -22,7 +22,7 @@ const useStyles = makeStyles(theme => ({
       gap: theme.spacing(1),
       marginBottom: theme.spacing(1),
       // All titles fit on one line.
-      '& h1, & nav a': { fontSize: '1.125rem' },
+      '& h1, & nav a': { fontSize: '0.9375rem' },
     },
   },
   pages: {
