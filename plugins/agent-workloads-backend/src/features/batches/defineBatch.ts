@@ -31,7 +31,8 @@ export function defineBatch(
     );
   const refs = new Set(targets.map(ref => normalizeTargetRef(ref) ?? ref));
   // The CRD's 30 minutes are too short for many owners.
-  const suspendGate = readGateSeconds(pipeline) ?? defaultGateSeconds;
+  const suspendGate =
+    (pipeline && readGateSeconds(pipeline)) ?? defaultGateSeconds;
   return {
     launch: { ...launch, timeouts: { suspendGate, ...launch.timeouts } },
     targetParameter,
