@@ -152,7 +152,7 @@ describe('ApprovalsPage', () => {
 
   it('asks for the next decided gates only in their own list', async () => {
     const { api } = await renderPages(`${PATH}?view=decided&cursor=next`);
-    await screen.findByText('No decisions yet');
+    await screen.findAllByText('Approved');
     await waitFor(() => expect(api.queries).not.toEqual([]));
     expect(api.queries).not.toContainEqual(
       expect.objectContaining({ cursor: 'next' }),
