@@ -1,5 +1,5 @@
 /**
- * Measures an emergency stop of 1,000 running workloads. One replica gets the call. Another one runs the controller and
+ * Measures an emergency stop of 1,000 running workloads. One replica gets the call. Another one runs the controller,
  * is busy with queued actions, and learns of the stop only from the cluster.
  */
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -183,7 +183,7 @@ describe('what the portal does not do', () => {
 
   it.each<[string, (api: KubeApi) => Promise<Answer>]>([
     ['create pods', api => api.post(`${CORE(E)}/pods`, pod)],
-    ['read pods', api => api.get(`${CORE(E)}/pods`)],
+    ['delete pods', api => api.delete(`${CORE(E)}/pods/p`)],
     ['run commands in pods', api => api.post(`${CORE(E)}/pods/p/exec`, {})],
     ['read secrets', api => api.get(`${CORE(E)}/secrets`)],
     [
