@@ -150,7 +150,7 @@ async function compare(databases: readonly Knex[], days: number) {
     );
     if (large <= 3 * small) continue;
     console.log('  over the limit of 3 ×');
-    if (databases[0]?.client.dialect === 'postgresql') process.exitCode = 1;
+    process.exitCode = 1;
   }
 }
 

@@ -11,7 +11,7 @@ import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { DailyUsage, UsageStore } from '../cost';
 import { SCOPE_COLUMNS, type DayKey, type InsightStore } from './InsightStore';
 import { narrowFilter } from './narrowFilter';
-import { getWait, toFigures, type Sums } from './sums';
+import { addUp, getWait, toFigures, type Sums } from './sums';
 
 const MAX_GROUPS = 100;
 
@@ -66,6 +66,9 @@ export class AuthorizedInsights {
       ...joinCosts(days, costs),
       ...(weeksAgo === 0 ? this.#listWaiting(readable, to) : []),
     ];
+    const byDay = Array.from({ length: 7 }, (_, index) => addDays(from, index))
+      .filter(day => day >= start)
+      .map(day => ({ day, sums: addUp(rows.filter(row => row.day === day)) }));
     const pipelines = groupBy(rows, getPipelineKey);
     const teams = groupBy(rows, row => row.owner);
     const visible = await this.#options.namespacePermissions.getVisible(
@@ -80,13 +83,8 @@ export class AuthorizedInsights {
         const message = findClusterProblem(cluster, { workloads }, visible);
         return message && weeksAgo === 0 ? [{ cluster: name, message }] : [];
       }),
-      total: toFigures(rows),
-      days: Array.from({ length: 7 }, (_, index) => addDays(from, index))
-        .filter(day => day >= start)
-        .map(day => ({
-          day,
-          ...toFigures(rows.filter(row => row.day === day)),
-        })),
+      total: toFigures(byDay.map(({ sums }) => sums)),
+      days: byDay.map(({ day, sums }) => ({ day, ...toFigures([sums]) })),
       pipelineCount: pipelines.length,
       pipelines: pipelines.slice(0, MAX_GROUPS).map(({ first, items }) => {
         const { cluster, namespace, pipeline } = first;
@@ -129,30 +127,21 @@ export class AuthorizedInsights {
 
 /** Runs of a pipeline that reported no usage that day have an unknown cost, so any sum with them is a lower bound. */
 function joinCosts(days: readonly Row[], costs: readonly DailyUsage[]): Row[] {
-  const reported = new Set(costs.map(getDayKey));
-  for (const row of days)
-    row.isCostLowerBound = Boolean(row.runs) && !reported.has(getDayKey(row));
-  return days.concat(
-    costs.map(
-      ({
-        day,
-        cluster,
-        namespace,
-        pipeline,
-        owner,
-        costUsd,
-        isLowerBound,
-      }) => ({
-        day,
-        cluster,
-        namespace,
-        pipeline,
-        owner,
-        costUsd: costUsd > 0 || !isLowerBound ? costUsd : undefined,
-        isCostLowerBound: isLowerBound,
-      }),
-    ),
-  );
+  const rows: Row[] = [...days];
+  const byKey = new Map<string, Row>();
+  for (const row of days) {
+    row.isCostLowerBound = Boolean(row.runs);
+    byKey.set(getDayKey(row), row);
+  }
+  for (const cost of costs) {
+    const { day, cluster, namespace, pipeline, owner } = cost;
+    const known = byKey.get(getDayKey(cost));
+    const row: Row = known ?? { day, cluster, namespace, pipeline, owner };
+    if (!known) rows.push(row);
+    row.isCostLowerBound = cost.isLowerBound;
+    if (cost.costUsd > 0 || !cost.isLowerBound) row.costUsd = cost.costUsd;
+  }
+  return rows;
 }
 
 /** The group with the most runs first. */

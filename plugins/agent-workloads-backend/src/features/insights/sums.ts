@@ -25,8 +25,9 @@ type Run = Pick<
 
 /** Figures in a form that can be added up. */
 export interface Sums extends Partial<Record<Count, number>> {
-  /** The number of people's decisions in each bucket. */
+  /** The buckets that have decisions by people, in ascending order, and the number in each. */
   buckets?: number[];
+  bucketCounts?: number[];
   longestWait?: LongestWait;
   costUsd?: number;
   isCostLowerBound?: boolean;
@@ -47,7 +48,8 @@ export function listEvents(
     if (!resolution.by.includes(POLICY_ACTOR)) sums.longestWait = wait;
     if (sums.longestWait && outcome !== 'expired') {
       const bucket = Math.log(wait.seconds || 1) / Math.log(BUCKET_RATIO);
-      sums.buckets = [...Array(Math.round(bucket)).fill(0), 1];
+      sums.buckets = [Math.round(bucket)];
+      sums.bucketCounts = [1];
     }
     return [{ id: gate.nodeId, at: resolution.at, sums }];
   });
@@ -78,41 +80,58 @@ export function getWait(
 }
 
 export function addUp(items: readonly Sums[]): Sums {
-  const buckets: number[] = [];
-  const total: Sums = { buckets };
+  const counts: number[] = [];
+  const total: Sums = {};
   for (const item of items) {
     for (const name of AMOUNTS) {
       const amount = item[name];
       if (amount !== undefined) total[name] = (total[name] ?? 0) + amount;
     }
-    const counts = item.buckets ?? [];
-    while (buckets.length < counts.length) buckets.push(0);
-    for (let index = 0; index < counts.length; index++)
-      buckets[index] = (buckets[index] ?? 0) + (counts[index] ?? 0);
+    item.buckets?.forEach((bucket, index) => {
+      counts[bucket] =
+        (counts[bucket] ?? 0) + (item.bucketCounts?.[index] ?? 0);
+    });
     if ((item.longestWait?.seconds ?? -1) > (total.longestWait?.seconds ?? -1))
       total.longestWait = item.longestWait;
     total.isCostLowerBound ||= item.isCostLowerBound;
   }
+  // These methods skip the holes in `counts`.
+  total.buckets = counts.map((_, bucket) => bucket).filter(() => true);
+  total.bucketCounts = counts.filter(() => true);
   return total;
 }
 
 export function toFigures(items: readonly Sums[]): InsightFigures {
-  const { buckets = [], isCostLowerBound = false, ...sums } = addUp(items);
+  const {
+    buckets = [],
+    bucketCounts = [],
+    isCostLowerBound = false,
+    ...sums
+  } = addUp(items);
   return {
     ...{ runs: 0, autoApproved: 0, rejectedByPolicy: 0 },
     ...{ approved: 0, changed: 0, rejected: 0, expired: 0 },
     ...sums,
     isCostLowerBound,
-    medianSeconds: getMedian(buckets, sums.longestWait?.seconds ?? 0),
+    medianSeconds: getMedian(
+      buckets,
+      bucketCounts,
+      sums.longestWait?.seconds ?? 0,
+    ),
   };
 }
 
-function getMedian(buckets: readonly number[], longest: number) {
-  const total = buckets.reduce((sum, count) => sum + count, 0);
+function getMedian(
+  buckets: readonly number[],
+  counts: readonly number[],
+  longest: number,
+) {
+  const total = counts.reduce((sum, count) => sum + count, 0);
   if (total === 0) return undefined;
   const getSeconds = (rank: number) => {
     let seen = 0;
-    return BUCKET_RATIO ** buckets.findIndex(count => (seen += count) >= rank);
+    const index = counts.findIndex(count => (seen += count) >= rank);
+    return BUCKET_RATIO ** (buckets[index] ?? 0);
   };
   const median = (getSeconds(total / 2) + getSeconds((total + 1) / 2)) / 2;
   return Math.min(Math.round(median), longest);

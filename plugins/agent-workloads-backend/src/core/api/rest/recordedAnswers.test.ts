@@ -396,7 +396,7 @@ it('answers as the pages expect', async () => {
     '/schedules',
     `/schedules/embedded/${NAMESPACE}/weekly-prices`,
     '/gates/decided',
-    '/gates/report?days=30',
+    '/insights',
   ])
     await ask('get', path);
   for (const [name, attempts] of [
