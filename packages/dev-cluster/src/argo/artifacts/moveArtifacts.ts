@@ -88,28 +88,24 @@ export async function readParameters(
   return found;
 }
 
-/** Stores the output artifacts and returns them with their keys. */
-export async function saveOutputs(
-  template: Template,
+/** Stores an output artifact, and returns it with its key. Returns undefined if there is nothing to store. */
+export async function saveOutput(
+  artifact: Artifact,
   transport: ArtifactTransport,
   places: ArtifactPlaces,
-): Promise<Artifact[]> {
-  const saved: Artifact[] = [];
-  for (const artifact of template.outputs?.artifacts ?? []) {
-    if (!artifact.path) continue;
-    const source = places.locate(artifact.path);
-    if (!(await exists(source))) {
-      if (artifact.optional) continue;
-      throw new Error(`${artifact.path} no such file or directory`);
-    }
-    const plain = artifact.archive?.none !== undefined;
-    const name = plain ? basename(artifact.path) : `${artifact.name}.tgz`;
-    const key = artifact.s3?.key ?? `${places.keyPrefix}/${name}`;
-    const file = plain ? source : await pack(source, artifact, places.scratch);
-    await transport.upload(file, key);
-    saved.push({ ...artifact, s3: { ...artifact.s3, key } });
+): Promise<Artifact | undefined> {
+  if (!artifact.path) return undefined;
+  const source = places.locate(artifact.path);
+  if (!(await exists(source))) {
+    if (artifact.optional) return undefined;
+    throw new Error(`${artifact.path} no such file or directory`);
   }
-  return saved;
+  const plain = artifact.archive?.none !== undefined;
+  const name = plain ? basename(artifact.path) : `${artifact.name}.tgz`;
+  const key = artifact.s3?.key ?? `${places.keyPrefix}/${name}`;
+  const file = plain ? source : await pack(source, artifact, places.scratch);
+  await transport.upload(file, key);
+  return { ...artifact, s3: { ...artifact.s3, key } };
 }
 
 /** Outputs without empty lists. */

@@ -7,7 +7,7 @@ import type {
 } from '../artifacts/ArtifactTransport';
 import {
   readParameters,
-  saveOutputs,
+  saveOutput,
   tidyOutputs,
 } from '../artifacts/moveArtifacts';
 import type { ArtifactPlaces } from '../artifacts/moveArtifacts';
@@ -94,9 +94,13 @@ export async function collectOutputs(ended: {
   await attempt(async () => {
     outputs.parameters = await readParameters(template, places.locate);
   });
-  await attempt(async () => {
-    outputs.artifacts = await saveOutputs(template, transport, places);
-  });
+  // Like Argo, store the other artifacts if one is missing, as after a killed step.
+  for (const artifact of template.outputs?.artifacts ?? []) {
+    await attempt(async () => {
+      const saved = await saveOutput(artifact, transport, places);
+      if (saved) outputs.artifacts = [...(outputs.artifacts ?? []), saved];
+    });
+  }
   if (archiveLogs) {
     await attempt(async () => {
       const key = `${places.keyPrefix}/main.log`;

@@ -203,6 +203,24 @@ describe('artifacts', () => {
     expect(lenient.status?.phase).toBe('Succeeded');
   });
 
+  it('are stored although another one is missing', async () => {
+    const artifacts = ['proposal', 'usage'].map(name => ({
+      name,
+      path: `/work/${name}`,
+    }));
+    await harness.submit(
+      single({
+        container: shell('touch $WORK/usage; exit 1'),
+        outputs: { artifacts },
+      }),
+    );
+    await harness.until('run', ended);
+    expect(harness.node('run', 'run')?.outputs?.artifacts).toMatchObject([
+      { name: 'usage' },
+      { name: 'main-logs' },
+    ]);
+  });
+
   it('that can not be fetched make the node an Error before the step runs', async () => {
     await harness.submit(
       single({
