@@ -84,7 +84,11 @@ describe('the custom resource', () => {
       throw new Error('the CRD has no gates or no decisions');
     const oneDecision = worst(decisions, 1) / decisions.maxItems;
     const impossible = gates.maxItems * decisions.maxItems - DECISIONS_IN_ALL;
-    const bytes = worst(spec, 4) + worst(status, 1) - impossible * oneDecision;
+    // An escalation is larger than an extension, and replaces it.
+    const extensions =
+      gates.maxItems * worst(gates.items?.properties?.extension ?? {}, 1);
+    const bytes =
+      worst(spec, 4) + worst(status, 1) - impossible * oneDecision - extensions;
     expect(bytes).toBeGreaterThan(100 * 1024);
     // The list of managed fields needs the rest.
     expect(bytes).toBeLessThan(1.12 * 1024 * 1024);

@@ -147,6 +147,8 @@ it.each([
     expect(hasTimedOut()).toBe(false);
     await portal.wait(1_000);
     expect(hasTimedOut()).toBe(true);
+    const { escalation, extension } = run.gate('review') ?? {};
+    expect([escalation, extension].filter(Boolean)).toHaveLength(1);
   },
 );
 

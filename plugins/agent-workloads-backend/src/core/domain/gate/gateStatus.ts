@@ -74,6 +74,7 @@ function updateGateRecord(
     resolution: _resolution,
     reason: _reason,
     resolvedAt: _resolvedAt,
+    extension,
     ...rest
   } = record;
   const { check, verdict, escalation } = gate;
@@ -86,7 +87,10 @@ function updateGateRecord(
   return {
     ...rest,
     state: 'Waiting',
-    ...(escalation && !resolution && { escalation }),
+    // An escalation has its own deadline, so it replaces an extension.
+    ...(escalation && !resolution
+      ? { escalation }
+      : extension && { extension }),
     ...(policy && { policy }),
     ...(changed && { evidenceChanged: true }),
     ...(problem !== undefined && { problem: truncate(problem, 512) }),
