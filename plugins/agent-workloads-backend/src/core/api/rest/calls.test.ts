@@ -69,8 +69,8 @@ it('finds the person and the template once for a launch', async () => {
   expect(status).toBe(201);
   // One question is about the namespace, the other about the new workload.
   expect(api.calls.sort()).toEqual(['permissions', 'permissions', 'user info']);
-  // The second look is for the title in the answer.
-  expect(templates).toHaveBeenCalledTimes(2);
+  // The other two are for the title and the target in the answer.
+  expect(templates).toHaveBeenCalledTimes(3);
 });
 
 it.each([

@@ -1,5 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
+import { emergencyStopFeature } from '../../../features/emergencyStop/feature';
 import { spec } from '../../../schema/openapi.generated';
 import { aGate, aWorkload } from '../../../testUtils';
 import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
@@ -41,6 +42,8 @@ const BODIES: Record<string, object> = {
   changeSchedule: { generation: 1, timing: TIMING },
   deleteSchedule: {},
   runSchedule: { generation: 1 },
+  createBatch: { launch: LAUNCH, targets: ['component:default/shop'] },
+  createEmergencyStop: { scope: {}, reason: 'Wrong amounts' },
 };
 
 const ROUTES = Object.entries(spec.paths)
@@ -56,7 +59,10 @@ const ROUTES = Object.entries(spec.paths)
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi({
+    history: new InMemoryHistory(),
+    features: [emergencyStopFeature()],
+  });
   const status = { phase: 'Suspended' as const, attempt: 1, gates: [GATE] };
   api.store.put(aWorkload({ status }));
 });
@@ -70,6 +76,8 @@ it.each(ROUTES)(
       namespace: 'demo',
       name: 'competitors',
       nodeId: GATE.nodeId,
+      id: '1',
+      action: 'stop',
     };
     const url = path.replace(/\{(\w+)\}/g, (_, name) => place[name] ?? '');
     const { status } = await request(api.server)
