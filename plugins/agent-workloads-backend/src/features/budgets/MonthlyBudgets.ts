@@ -196,10 +196,12 @@ export class MonthlyBudgets {
         topic: TOPICS.budget,
         severity: 'high',
         link: `/catalog/default/resource/${entity}`,
-        title: `${key.pipeline} in ${key.namespace} has used ${percent}% of its budget`,
+        title: `${key.pipeline} in ${key.namespace} has used ${
+          percent < 100 ? `${percent}%` : 'all'
+        } of its budget`,
         description: `It has used ${formatSpending(
           status,
-        )}. At 100%, new runs wait.`,
+        )}. When it is used up, new runs wait.`,
       },
     });
   }
