@@ -325,6 +325,21 @@ export const PAGES: Shown[] = [
     name: 'launch-refused',
     user: USERS.platform,
     path: own('/launch'),
+    // Each sample user can launch somewhere: Petra's team owns the environment for changes.
+    answer: {
+      path: '/environments',
+      json: {
+        items: [
+          {
+            cluster: 'embedded',
+            namespace: 'agent-workloads-demo',
+            title: 'Demo',
+            pipelines: 1,
+            mayLaunch: false,
+          },
+        ],
+      },
+    },
     says: 'You don’t have permission to launch workloads.',
   },
   {
