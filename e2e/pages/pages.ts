@@ -334,7 +334,7 @@ export const PAGES: Shown[] = [
             cluster: 'embedded',
             namespace: 'agent-workloads-demo',
             title: 'Demo',
-            pipelines: 1,
+            pipelines: ['refunds'],
             mayLaunch: false,
           },
         ],
