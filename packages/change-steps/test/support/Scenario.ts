@@ -25,7 +25,10 @@ export class Scenario {
 
   /** Commits the files byte for byte, whatever their attributes say. */
   constructor(files: Files = { 'a.txt': 'one\n' }) {
-    onTestFinished(() => fs.rmSync(this.root, { recursive: true }));
+    // After an aborted download, Git's child processes write for another moment.
+    onTestFinished(() =>
+      fs.promises.rm(this.root, { recursive: true, maxRetries: 10 }),
+    );
     this.write({ 'shop/.git/info/attributes': '* -text -ident\n' });
     this.git('init', '--initial-branch=trunk');
     this.commit(files);

@@ -38,10 +38,14 @@ export function spawnMeter(
   const child = spawn(process.execPath, [MAIN, 'meter', '--', ...command], {
     env,
   });
-  onTestFinished(() => void child.stdin.end());
   const exited = Promise.all([once(child, 'exit'), text(child.stderr)]).then(
     ([[exitCode], log]) => ({ exitCode, log }),
   );
+  // The meter writes its file once more when it ends, so its folder must outlast it.
+  onTestFinished(async () => {
+    child.stdin.end();
+    await exited;
+  });
   return { child, exited };
 }
 
