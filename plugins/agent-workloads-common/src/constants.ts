@@ -167,3 +167,6 @@ export const BUILT_IN_USER_PARAMETERS = [
   'prefix',
   'continues',
 ] as const;
+
+/** The reason code of an action that a team rule would approve, but that people decide as a spot check. @public */
+export const SPOT_CHECK_REASON_CODE = 'spot-check';

@@ -381,7 +381,7 @@ export const spec = {
       },
       "post": {
         "operationId": "takeOffer",
-        "description": "Adds an offered rule to the policy. If the caller may not govern the pipeline, it asks those who may.",
+        "description": "Adds a suggested or previewed rule to the policy. If the caller may not govern the pipeline, it asks those who may.",
         "requestBody": {
           "required": true,
           "content": {
@@ -406,7 +406,15 @@ export const spec = {
                   "id": {
                     "type": "string",
                     "maxLength": 80,
-                    "description": "Of the offer that the caller saw. Another one than the portal would make now is a conflict."
+                    "description": "Of the rule that the caller saw. It's a conflict if newer decisions have changed the rule."
+                  },
+                  "actionId": {
+                    "type": "string",
+                    "maxLength": 1024,
+                    "description": "As in the preview. Without it, the rule is the one that the gate suggests."
+                  },
+                  "choices": {
+                    "$ref": "#/components/schemas/RuleChoices"
                   }
                 }
               }
@@ -472,7 +480,7 @@ export const spec = {
       ],
       "post": {
         "operationId": "changeRule",
-        "description": "Renews a team rule for 90 days from now, or removes it with its tests.",
+        "description": "Renews a team rule for 90 days from now, removes it with its tests, resumes it after a pause, or keeps it after a review.",
         "requestBody": {
           "required": true,
           "content": {
@@ -493,7 +501,9 @@ export const spec = {
                     "type": "string",
                     "enum": [
                       "renew",
-                      "remove"
+                      "remove",
+                      "resume",
+                      "keep"
                     ]
                   }
                 }
@@ -550,7 +560,7 @@ export const spec = {
       ],
       "get": {
         "operationId": "getOffer",
-        "description": "A rule that would have passed actions of this gate, and that agrees with what people decided. Only for who approved there.",
+        "description": "Suggests a rule for actions like those of this gate. Only for those who approved there.",
         "parameters": [
           {
             "name": "workflowUid",
@@ -588,8 +598,148 @@ export const spec = {
                     },
                     "offer": {
                       "$ref": "#/components/schemas/RuleOffer"
+                    },
+                    "actionIds": {
+                      "type": "array",
+                      "description": "The actions for which the caller can preview a rule.",
+                      "items": {
+                        "type": "string"
+                      }
                     }
                   }
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/pipelines/{cluster}/{namespace}/{name}/rules/previews": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 240
+          }
+        }
+      ],
+      "post": {
+        "operationId": "previewRule",
+        "description": "Drafts a rule for actions like one that people decided, and replays the last 90 days with it. Changes nothing. For those who decided the gate, or may govern the pipeline.",
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "type": "object",
+                "additionalProperties": false,
+                "required": [
+                  "workflowUid",
+                  "nodeId",
+                  "actionId"
+                ],
+                "properties": {
+                  "workflowUid": {
+                    "type": "string",
+                    "maxLength": 64
+                  },
+                  "nodeId": {
+                    "type": "string",
+                    "maxLength": 253
+                  },
+                  "actionId": {
+                    "type": "string",
+                    "maxLength": 1024
+                  },
+                  "choices": {
+                    "$ref": "#/components/schemas/RuleChoices"
+                  }
+                }
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/RuleOffer"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/pipelines/{cluster}/{namespace}/{name}/rules/suggestions": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 240
+          }
+        }
+      ],
+      "get": {
+        "operationId": "listRuleSuggestions",
+        "description": "For the kinds of action that people decided most often, whether a rule is suggested, and otherwise why not.",
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/RuleSuggestions"
                 }
               }
             }
@@ -7167,7 +7317,8 @@ export const spec = {
                   "counts",
                   "ended",
                   "unknownAuthor",
-                  "noFrame"
+                  "noFrame",
+                  "paused"
                 ],
                 "description": "`unknownAuthor`: it counts when somebody saves the policy in the portal."
               },
@@ -7227,12 +7378,140 @@ export const spec = {
                 "items": {
                   "$ref": "#/components/schemas/GateLink"
                 }
+              },
+              "needsReview": {
+                "type": "boolean",
+                "description": "True for a rule that an earlier version suggested, until somebody keeps or renews it. It may approve more than people did."
+              },
+              "spotChecks": {
+                "type": "object",
+                "description": "The last 30 spot checks that people decided. Absent if the rule has no spot checks.",
+                "required": [
+                  "acceptedRate",
+                  "gates",
+                  "actions",
+                  "rejected",
+                  "examples"
+                ],
+                "properties": {
+                  "acceptedRate": {
+                    "type": "number",
+                    "description": "The share of rejected actions that the authors accepted, from 0 to 1."
+                  },
+                  "gates": {
+                    "type": "integer"
+                  },
+                  "actions": {
+                    "type": "integer",
+                    "description": "The rule's actions at these gates."
+                  },
+                  "rejected": {
+                    "type": "integer",
+                    "description": "How many of them people rejected, sent back, excluded or edited."
+                  },
+                  "examples": {
+                    "type": "array",
+                    "description": "The gates with rejected actions. For the same people as the rule's examples.",
+                    "items": {
+                      "$ref": "#/components/schemas/GateLink"
+                    }
+                  }
+                }
               }
             }
           }
         ]
       },
+      "RuleChoices": {
+        "type": "object",
+        "description": "What a person has changed in a rule. The backend fills in the rest.",
+        "additionalProperties": false,
+        "properties": {
+          "free": {
+            "type": "array",
+            "description": "Names of the parameters that may have any value.",
+            "maxItems": 100,
+            "items": {
+              "type": "string",
+              "maxLength": 1024
+            }
+          },
+          "combinations": {
+            "type": "array",
+            "description": "IDs of the combinations to approve. They change with `free`.",
+            "maxItems": 100,
+            "items": {
+              "type": "string",
+              "maxLength": 80
+            }
+          },
+          "limit": {
+            "type": "number",
+            "description": "The highest amount of one action."
+          },
+          "dailyLimit": {
+            "type": "number",
+            "description": "An amount, or a number of actions if they have no amount."
+          }
+        }
+      },
+      "RuleSuggestions": {
+        "type": "object",
+        "required": [
+          "kinds"
+        ],
+        "properties": {
+          "reason": {
+            "type": "string",
+            "description": "Why no rule is suggested for any kind."
+          },
+          "kinds": {
+            "type": "array",
+            "items": {
+              "type": "object",
+              "required": [
+                "kind",
+                "decided"
+              ],
+              "properties": {
+                "kind": {
+                  "type": "string"
+                },
+                "decided": {
+                  "type": "integer",
+                  "description": "How many such actions people decided."
+                },
+                "reason": {
+                  "type": "string",
+                  "description": "Why no rule is suggested. Absent if one is."
+                },
+                "action": {
+                  "type": "object",
+                  "description": "An action to preview a rule for. Only for those who may govern the pipeline.",
+                  "required": [
+                    "workflowUid",
+                    "nodeId",
+                    "actionId"
+                  ],
+                  "properties": {
+                    "workflowUid": {
+                      "type": "string"
+                    },
+                    "nodeId": {
+                      "type": "string"
+                    },
+                    "actionId": {
+                      "type": "string"
+                    }
+                  }
+                }
+              }
+            }
+          }
+        }
+      },
       "RuleOffer": {
+        "description": "A rule that isn't saved yet, and what it would have done.",
         "allOf": [
           {
             "$ref": "#/components/schemas/DailyLimits"
@@ -7241,23 +7520,44 @@ export const spec = {
             "type": "object",
             "required": [
               "id",
+              "actionId",
               "kind",
+              "kindSource",
               "approved",
+              "rejected",
+              "fromList",
               "people",
+              "sums",
+              "rejections",
               "days",
               "gates",
               "spared",
               "until",
               "text",
-              "mayTake"
+              "mayTake",
+              "parameters",
+              "combinations",
+              "dailyLimit"
             ],
             "properties": {
               "id": {
                 "type": "string"
               },
+              "actionId": {
+                "type": "string",
+                "description": "The action of the gate that the rule is drafted for."
+              },
               "kind": {
                 "type": "string",
-                "description": "What the actions are called, e.g. `Refund …`."
+                "description": "The template, `use` or `kind` of the actions, or their title with `#` for each number."
+              },
+              "kindSource": {
+                "type": "string",
+                "enum": [
+                  "use",
+                  "kind",
+                  "title"
+                ]
               },
               "limit": {
                 "type": "object",
@@ -7275,6 +7575,10 @@ export const spec = {
                   }
                 }
               },
+              "dailyLimit": {
+                "type": "number",
+                "description": "In the currency of `limit`, or else a number of actions."
+              },
               "free": {
                 "type": "array",
                 "description": "What the rule does not limit to what people approved, e.g. `any customer`.",
@@ -7282,17 +7586,140 @@ export const spec = {
                   "type": "string"
                 }
               },
+              "parameters": {
+                "type": "array",
+                "description": "All but the amount and its currency.",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "name",
+                    "isFree"
+                  ],
+                  "properties": {
+                    "name": {
+                      "type": "string"
+                    },
+                    "isFree": {
+                      "type": "boolean"
+                    }
+                  }
+                }
+              },
+              "combinations": {
+                "type": "array",
+                "description": "Values that people approved together, at most 100. The rule approves only the selected ones.",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "id",
+                    "values",
+                    "approved",
+                    "rejected",
+                    "isSelected"
+                  ],
+                  "properties": {
+                    "id": {
+                      "type": "string"
+                    },
+                    "values": {
+                      "type": "array",
+                      "description": "For display, e.g. `method: \"card\"`, `quantity: 1 to 3` or `up to 20.00 EUR`. Empty if nothing needs to match.",
+                      "items": {
+                        "type": "string"
+                      }
+                    },
+                    "approved": {
+                      "type": "integer"
+                    },
+                    "rejected": {
+                      "type": "integer"
+                    },
+                    "isSelected": {
+                      "type": "boolean"
+                    }
+                  }
+                }
+              },
+              "problem": {
+                "type": "string",
+                "description": "Why the rule can't be saved with these choices. The figures of the replay are then 0."
+              },
+              "replaces": {
+                "type": "string",
+                "description": "The title of the rule that this one replaces."
+              },
               "approved": {
                 "type": "integer",
-                "description": "How many such actions people approved on the page of their gate."
+                "description": "Of the actions that people decided and that the rule would have approved, how many people approved."
+              },
+              "rejected": {
+                "type": "integer",
+                "description": "How many they rejected, sent back, excluded or edited."
+              },
+              "sums": {
+                "type": "array",
+                "description": "Of the approved and the rejected actions.",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "value",
+                    "currency"
+                  ],
+                  "properties": {
+                    "value": {
+                      "type": "string"
+                    },
+                    "currency": {
+                      "type": "string"
+                    }
+                  }
+                }
+              },
+              "rejections": {
+                "type": "array",
+                "description": "The newest 20 rejected actions, if the caller may read their workloads.",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "title",
+                    "gate"
+                  ],
+                  "properties": {
+                    "title": {
+                      "type": "string"
+                    },
+                    "amount": {
+                      "type": "object",
+                      "required": [
+                        "value",
+                        "currency"
+                      ],
+                      "properties": {
+                        "value": {
+                          "type": "string"
+                        },
+                        "currency": {
+                          "type": "string"
+                        }
+                      }
+                    },
+                    "gate": {
+                      "$ref": "#/components/schemas/GateLink"
+                    }
+                  }
+                }
+              },
+              "fromList": {
+                "type": "integer",
+                "description": "How many of the approved actions nobody approved on the page of their gate."
               },
               "people": {
                 "type": "integer",
-                "description": "How many people did."
+                "description": "How many people approved them."
               },
               "days": {
                 "type": "integer",
-                "description": "In how many days."
+                "description": "How many days the replay covers: 90, or fewer if the pipeline is newer or has more than 2,000 gates in them."
               },
               "gates": {
                 "type": "integer",
@@ -7300,7 +7727,7 @@ export const spec = {
               },
               "spared": {
                 "type": "integer",
-                "description": "How many of them would have passed alone."
+                "description": "How many of them the rule would have approved, without spot checks."
               },
               "until": {
                 "type": "string",

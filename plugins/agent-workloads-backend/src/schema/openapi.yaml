@@ -90,8 +90,21 @@ paths:
         default: { $ref: '#/components/responses/Error' }
     post:
       operationId: takeOffer
-      description: Adds an offered rule to the policy. If the caller may not govern the pipeline, it asks those who may.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [workflowUid, nodeId, id], properties: { workflowUid: { type: string, maxLength: 64 }, nodeId: { type: string, maxLength: 253 }, id: { type: string, maxLength: 80, description: Of the offer that the caller saw. Another one than the portal would make now is a conflict. } } } } } }
+      description: Adds a suggested or previewed rule to the policy. If the caller may not govern the pipeline, it asks those who may.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [workflowUid, nodeId, id]
+              properties:
+                workflowUid: { type: string, maxLength: 64 }
+                nodeId: { type: string, maxLength: 253 }
+                id: { type: string, maxLength: 80, description: Of the rule that the caller saw. It's a conflict if newer decisions have changed the rule. }
+                actionId: { type: string, maxLength: 1024, description: 'As in the preview. Without it, the rule is the one that the gate suggests.' }
+                choices: { $ref: '#/components/schemas/RuleChoices' }
       responses:
         '200':
           description: OK
@@ -101,21 +114,44 @@ paths:
     parameters: *pipelinePath
     post:
       operationId: changeRule
-      description: Renews a team rule for 90 days from now, or removes it with its tests.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [rule, change], properties: { rule: { type: string, maxLength: 48 }, change: { type: string, enum: [renew, remove] } } } } } }
+      description: Renews a team rule for 90 days from now, removes it with its tests, resumes it after a pause, or keeps it after a review.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [rule, change], properties: { rule: { type: string, maxLength: 48 }, change: { type: string, enum: [renew, remove, resume, keep] } } } } } }
       responses: *rules
   /pipelines/{cluster}/{namespace}/{name}/rules/offer:
     parameters: *pipelinePath
     get:
       operationId: getOffer
-      description: A rule that would have passed actions of this gate, and that agrees with what people decided. Only for who approved there.
+      description: Suggests a rule for actions like those of this gate. Only for those who approved there.
       parameters:
         - { name: workflowUid, in: query, required: true, schema: { type: string, maxLength: 64 } }
         - { name: nodeId, in: query, required: true, schema: { type: string, maxLength: 253 } }
       responses:
         '200':
           description: OK
-          content: { application/json: { schema: { type: object, required: [isKnown], properties: { isKnown: { type: boolean, description: False until the portal has recorded the end of the gate. }, offer: { $ref: '#/components/schemas/RuleOffer' } } } } }
+          content: { application/json: { schema: { type: object, required: [isKnown], properties: { isKnown: { type: boolean, description: False until the portal has recorded the end of the gate. }, offer: { $ref: '#/components/schemas/RuleOffer' }, actionIds: { type: array, description: The actions for which the caller can preview a rule., items: { type: string } } } } } }
+        default: { $ref: '#/components/responses/Error' }
+
+  /pipelines/{cluster}/{namespace}/{name}/rules/previews:
+    parameters: *pipelinePath
+    post:
+      operationId: previewRule
+      description: Drafts a rule for actions like one that people decided, and replays the last 90 days with it. Changes nothing. For those who decided the gate, or may govern the pipeline.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [workflowUid, nodeId, actionId], properties: { workflowUid: { type: string, maxLength: 64 }, nodeId: { type: string, maxLength: 253 }, actionId: { type: string, maxLength: 1024 }, choices: { $ref: '#/components/schemas/RuleChoices' } } } } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/RuleOffer' } } }
+        default: { $ref: '#/components/responses/Error' }
+
+  /pipelines/{cluster}/{namespace}/{name}/rules/suggestions:
+    parameters: *pipelinePath
+    get:
+      operationId: listRuleSuggestions
+      description: For the kinds of action that people decided most often, whether a rule is suggested, and otherwise why not.
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/RuleSuggestions' } } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/policy/trials:
     parameters: *pipelinePath
@@ -1625,27 +1661,85 @@ components:
             name: { type: string }
             title: { type: string }
             until: { type: string, description: 'Its last day, e.g. 2027-03-26.' }
-            state: { type: string, enum: [counts, ended, unknownAuthor, noFrame], description: '`unknownAuthor`: it counts when somebody saves the policy in the portal.' }
+            state: { type: string, enum: [counts, ended, unknownAuthor, noFrame, paused], description: '`unknownAuthor`: it counts when somebody saves the policy in the portal.' }
             people: { type: array, description: 'Who proposed, accepted or changed it. It does not pass their runs.', items: { type: string } }
             since: { type: string, format: date-time, description: It counts for gates that opened later. }
             week: *passed
             examples: { type: array, description: 'Some gates that it passed in the last seven days. Only for its people, and for who may govern.', items: { $ref: '#/components/schemas/GateLink' } }
             gates: { type: array, description: 'The newest of the gates that it was made from. For the same people.', items: { $ref: '#/components/schemas/GateLink' } }
+            needsReview: { type: boolean, description: 'True for a rule that an earlier version suggested, until somebody keeps or renews it. It may approve more than people did.' }
+            spotChecks:
+              type: object
+              description: The last 30 spot checks that people decided. Absent if the rule has no spot checks.
+              required: [acceptedRate, gates, actions, rejected, examples]
+              properties:
+                acceptedRate: { type: number, description: 'The share of rejected actions that the authors accepted, from 0 to 1.' }
+                gates: { type: integer }
+                actions: { type: integer, description: The rule's actions at these gates. }
+                rejected: { type: integer, description: 'How many of them people rejected, sent back, excluded or edited.' }
+                examples: { type: array, description: The gates with rejected actions. For the same people as the rule's examples., items: { $ref: '#/components/schemas/GateLink' } }
+    RuleChoices:
+      type: object
+      description: What a person has changed in a rule. The backend fills in the rest.
+      additionalProperties: false
+      properties:
+        free: { type: array, description: Names of the parameters that may have any value., maxItems: 100, items: { type: string, maxLength: 1024 } }
+        combinations: { type: array, description: IDs of the combinations to approve. They change with `free`., maxItems: 100, items: { type: string, maxLength: 80 } }
+        limit: { type: number, description: The highest amount of one action. }
+        dailyLimit: { type: number, description: 'An amount, or a number of actions if they have no amount.' }
+    RuleSuggestions:
+      type: object
+      required: [kinds]
+      properties:
+        reason: { type: string, description: Why no rule is suggested for any kind. }
+        kinds:
+          type: array
+          items:
+            type: object
+            required: [kind, decided]
+            properties:
+              kind: { type: string }
+              decided: { type: integer, description: How many such actions people decided. }
+              reason: { type: string, description: Why no rule is suggested. Absent if one is. }
+              action: { type: object, description: An action to preview a rule for. Only for those who may govern the pipeline., required: [workflowUid, nodeId, actionId], properties: { workflowUid: { type: string }, nodeId: { type: string }, actionId: { type: string } } }
     RuleOffer:
+      description: A rule that isn't saved yet, and what it would have done.
       allOf:
         - $ref: '#/components/schemas/DailyLimits'
         - type: object
-          required: [id, kind, approved, people, days, gates, spared, until, text, mayTake]
+          required: [id, actionId, kind, kindSource, approved, rejected, fromList, people, sums, rejections, days, gates, spared, until, text, mayTake, parameters, combinations, dailyLimit]
           properties:
             id: { type: string }
-            kind: { type: string, description: 'What the actions are called, e.g. `Refund …`.' }
+            actionId: { type: string, description: The action of the gate that the rule is drafted for. }
+            kind: { type: string, description: 'The template, `use` or `kind` of the actions, or their title with `#` for each number.' }
+            kindSource: { type: string, enum: [use, kind, title] }
             limit: { type: object, description: For each action. Absent if they have no amount., required: [value, currency], properties: { value: { type: string }, currency: { type: string } } }
+            dailyLimit: { type: number, description: 'In the currency of `limit`, or else a number of actions.' }
             free: { type: array, description: 'What the rule does not limit to what people approved, e.g. `any customer`.', items: { type: string } }
-            approved: { type: integer, description: How many such actions people approved on the page of their gate. }
-            people: { type: integer, description: How many people did. }
-            days: { type: integer, description: In how many days. }
+            parameters: { type: array, description: All but the amount and its currency., items: { type: object, required: [name, isFree], properties: { name: { type: string }, isFree: { type: boolean } } } }
+            combinations:
+              type: array
+              description: 'Values that people approved together, at most 100. The rule approves only the selected ones.'
+              items:
+                type: object
+                required: [id, values, approved, rejected, isSelected]
+                properties:
+                  id: { type: string }
+                  values: { type: array, description: 'For display, e.g. `method: "card"`, `quantity: 1 to 3` or `up to 20.00 EUR`. Empty if nothing needs to match.', items: { type: string } }
+                  approved: { type: integer }
+                  rejected: { type: integer }
+                  isSelected: { type: boolean }
+            problem: { type: string, description: Why the rule can't be saved with these choices. The figures of the replay are then 0. }
+            replaces: { type: string, description: The title of the rule that this one replaces. }
+            approved: { type: integer, description: 'Of the actions that people decided and that the rule would have approved, how many people approved.' }
+            rejected: { type: integer, description: 'How many they rejected, sent back, excluded or edited.' }
+            sums: { type: array, description: Of the approved and the rejected actions., items: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } } }
+            rejections: { type: array, description: 'The newest 20 rejected actions, if the caller may read their workloads.', items: { type: object, required: [title, gate], properties: { title: { type: string }, amount: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } }, gate: { $ref: '#/components/schemas/GateLink' } } } }
+            fromList: { type: integer, description: How many of the approved actions nobody approved on the page of their gate. }
+            people: { type: integer, description: How many people approved them. }
+            days: { type: integer, description: 'How many days the replay covers: 90, or fewer if the pipeline is newer or has more than 2,000 gates in them.' }
             gates: { type: integer, description: How many gates people decided in these days. }
-            spared: { type: integer, description: How many of them would have passed alone. }
+            spared: { type: integer, description: 'How many of them the rule would have approved, without spot checks.' }
             until: { type: string, description: 'Its last day, unless somebody renews it.' }
             text: { type: string, description: The rule in Rego. }
             mayTake: { type: boolean, description: 'True if the caller may govern the pipeline. Otherwise it becomes a request.' }

@@ -94,8 +94,15 @@ export type PolicyTrial = Schemas['PolicyTrial'];
 export type PipelineRules = Schemas['PipelineRules'];
 /** A rule of a pipeline that lets actions pass alone. @public */
 export type TeamRule = Schemas['TeamRule'];
-/** A rule that agrees with what people decided. @public */
+/** A team rule that isn't saved yet, and what it would have done. @public */
 export type RuleOffer = Schemas['RuleOffer'];
+/** What a person has changed in a rule before saving it. @public */
+export type RuleChoices = Schemas['RuleChoices'];
+/** Whether rules are suggested for a pipeline, and otherwise why not. @public */
+export type RuleSuggestions = Schemas['RuleSuggestions'];
+/** An action that people decided, and the changes to the rule for actions like it. @public */
+export type RuleRequest =
+  operations['previewRule']['requestBody']['content']['application/json'];
 /** A past gate of a pipeline. @public */
 export type GateLink = Schemas['GateLink'];
 /**

@@ -126,7 +126,7 @@ export interface paths {
         /** @description The rules that count at the gates of a pipeline, in words. */
         get: operations["getRules"];
         put?: never;
-        /** @description Adds an offered rule to the policy. If the caller may not govern the pipeline, it asks those who may. */
+        /** @description Adds a suggested or previewed rule to the policy. If the caller may not govern the pipeline, it asks those who may. */
         post: operations["takeOffer"];
         delete?: never;
         options?: never;
@@ -147,7 +147,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Renews a team rule for 90 days from now, or removes it with its tests. */
+        /** @description Renews a team rule for 90 days from now, removes it with its tests, resumes it after a pause, or keeps it after a review. */
         post: operations["changeRule"];
         delete?: never;
         options?: never;
@@ -166,8 +166,50 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** @description A rule that would have passed actions of this gate, and that agrees with what people decided. Only for who approved there. */
+        /** @description Suggests a rule for actions like those of this gate. Only for those who approved there. */
         get: operations["getOffer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/pipelines/{cluster}/{namespace}/{name}/rules/previews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Drafts a rule for actions like one that people decided, and replays the last 90 days with it. Changes nothing. For those who decided the gate, or may govern the pipeline. */
+        post: operations["previewRule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/pipelines/{cluster}/{namespace}/{name}/rules/suggestions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        /** @description For the kinds of action that people decided most often, whether a rule is suggested, and otherwise why not. */
+        get: operations["listRuleSuggestions"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2173,7 +2215,7 @@ export interface components {
              * @description `unknownAuthor`: it counts when somebody saves the policy in the portal.
              * @enum {string}
              */
-            state: "counts" | "ended" | "unknownAuthor" | "noFrame";
+            state: "counts" | "ended" | "unknownAuthor" | "noFrame" | "paused";
             /** @description Who proposed, accepted or changed it. It does not pass their runs. */
             people: string[];
             /**
@@ -2193,27 +2235,112 @@ export interface components {
             examples: components["schemas"]["GateLink"][];
             /** @description The newest of the gates that it was made from. For the same people. */
             gates: components["schemas"]["GateLink"][];
+            /** @description True for a rule that an earlier version suggested, until somebody keeps or renews it. It may approve more than people did. */
+            needsReview?: boolean;
+            /** @description The last 30 spot checks that people decided. Absent if the rule has no spot checks. */
+            spotChecks?: {
+                /** @description The share of rejected actions that the authors accepted, from 0 to 1. */
+                acceptedRate: number;
+                gates: number;
+                /** @description The rule's actions at these gates. */
+                actions: number;
+                /** @description How many of them people rejected, sent back, excluded or edited. */
+                rejected: number;
+                /** @description The gates with rejected actions. For the same people as the rule's examples. */
+                examples: components["schemas"]["GateLink"][];
+            };
         };
+        /** @description What a person has changed in a rule. The backend fills in the rest. */
+        RuleChoices: {
+            /** @description Names of the parameters that may have any value. */
+            free?: string[];
+            /** @description IDs of the combinations to approve. They change with `free`. */
+            combinations?: string[];
+            /** @description The highest amount of one action. */
+            limit?: number;
+            /** @description An amount, or a number of actions if they have no amount. */
+            dailyLimit?: number;
+        };
+        RuleSuggestions: {
+            /** @description Why no rule is suggested for any kind. */
+            reason?: string;
+            kinds: {
+                kind: string;
+                /** @description How many such actions people decided. */
+                decided: number;
+                /** @description Why no rule is suggested. Absent if one is. */
+                reason?: string;
+                /** @description An action to preview a rule for. Only for those who may govern the pipeline. */
+                action?: {
+                    workflowUid: string;
+                    nodeId: string;
+                    actionId: string;
+                };
+            }[];
+        };
+        /** @description A rule that isn't saved yet, and what it would have done. */
         RuleOffer: components["schemas"]["DailyLimits"] & {
             id: string;
-            /** @description What the actions are called, e.g. `Refund …`. */
+            /** @description The action of the gate that the rule is drafted for. */
+            actionId: string;
+            /** @description The template, `use` or `kind` of the actions, or their title with `#` for each number. */
             kind: string;
+            /** @enum {string} */
+            kindSource: "use" | "kind" | "title";
             /** @description For each action. Absent if they have no amount. */
             limit?: {
                 value: string;
                 currency: string;
             };
+            /** @description In the currency of `limit`, or else a number of actions. */
+            dailyLimit: number;
             /** @description What the rule does not limit to what people approved, e.g. `any customer`. */
             free?: string[];
-            /** @description How many such actions people approved on the page of their gate. */
+            /** @description All but the amount and its currency. */
+            parameters: {
+                name: string;
+                isFree: boolean;
+            }[];
+            /** @description Values that people approved together, at most 100. The rule approves only the selected ones. */
+            combinations: {
+                id: string;
+                /** @description For display, e.g. `method: "card"`, `quantity: 1 to 3` or `up to 20.00 EUR`. Empty if nothing needs to match. */
+                values: string[];
+                approved: number;
+                rejected: number;
+                isSelected: boolean;
+            }[];
+            /** @description Why the rule can't be saved with these choices. The figures of the replay are then 0. */
+            problem?: string;
+            /** @description The title of the rule that this one replaces. */
+            replaces?: string;
+            /** @description Of the actions that people decided and that the rule would have approved, how many people approved. */
             approved: number;
-            /** @description How many people did. */
+            /** @description How many they rejected, sent back, excluded or edited. */
+            rejected: number;
+            /** @description Of the approved and the rejected actions. */
+            sums: {
+                value: string;
+                currency: string;
+            }[];
+            /** @description The newest 20 rejected actions, if the caller may read their workloads. */
+            rejections: {
+                title: string;
+                amount?: {
+                    value: string;
+                    currency: string;
+                };
+                gate: components["schemas"]["GateLink"];
+            }[];
+            /** @description How many of the approved actions nobody approved on the page of their gate. */
+            fromList: number;
+            /** @description How many people approved them. */
             people: number;
-            /** @description In how many days. */
+            /** @description How many days the replay covers: 90, or fewer if the pipeline is newer or has more than 2,000 gates in them. */
             days: number;
             /** @description How many gates people decided in these days. */
             gates: number;
-            /** @description How many of them would have passed alone. */
+            /** @description How many of them the rule would have approved, without spot checks. */
             spared: number;
             /** @description Its last day, unless somebody renews it. */
             until: string;
@@ -2870,8 +2997,11 @@ export interface operations {
                 "application/json": {
                     workflowUid: string;
                     nodeId: string;
-                    /** @description Of the offer that the caller saw. Another one than the portal would make now is a conflict. */
+                    /** @description Of the rule that the caller saw. It's a conflict if newer decisions have changed the rule. */
                     id: string;
+                    /** @description As in the preview. Without it, the rule is the one that the gate suggests. */
+                    actionId?: string;
+                    choices?: components["schemas"]["RuleChoices"];
                 };
             };
         };
@@ -2907,7 +3037,7 @@ export interface operations {
                 "application/json": {
                     rule: string;
                     /** @enum {string} */
-                    change: "renew" | "remove";
+                    change: "renew" | "remove" | "resume" | "keep";
                 };
             };
         };
@@ -2950,7 +3080,68 @@ export interface operations {
                         /** @description False until the portal has recorded the end of the gate. */
                         isKnown: boolean;
                         offer?: components["schemas"]["RuleOffer"];
+                        /** @description The actions for which the caller can preview a rule. */
+                        actionIds?: string[];
                     };
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    previewRule: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    workflowUid: string;
+                    nodeId: string;
+                    actionId: string;
+                    choices?: components["schemas"]["RuleChoices"];
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RuleOffer"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listRuleSuggestions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RuleSuggestions"];
                 };
             };
             default: components["responses"]["Error"];

@@ -36,6 +36,8 @@ import type {
   PipelineRules,
   PolicyDraft,
   RuleOffer,
+  RuleRequest,
+  RuleSuggestions,
   PolicyTrial,
   Proposal,
   RequestResult,
@@ -303,25 +305,43 @@ export class AgentWorkloadsClient {
     path: PipelineRef,
     query: { workflowUid: string; nodeId: string },
     options?: RequestOptions,
-  ): Promise<{ isKnown: boolean; offer?: RuleOffer }> {
+  ): Promise<{ isKnown: boolean; offer?: RuleOffer; actionIds?: string[] }> {
     const route = '/pipelines/{cluster}/{namespace}/{name}/rules/offer';
     return this.#json('get', route, { path, query }, options);
   }
 
-  /** Adds an offered rule to the policy, or asks those who may. */
+  /** Drafts a rule and replays past gates with it. Changes nothing. */
+  previewRule(
+    path: PipelineRef,
+    body: RuleRequest,
+    options?: RequestOptions,
+  ): Promise<RuleOffer> {
+    const route = '/pipelines/{cluster}/{namespace}/{name}/rules/previews';
+    return this.#json('post', route, { path, body }, options);
+  }
+
+  listRuleSuggestions(
+    path: PipelineRef,
+    options?: RequestOptions,
+  ): Promise<RuleSuggestions> {
+    const route = '/pipelines/{cluster}/{namespace}/{name}/rules/suggestions';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** Adds a suggested or previewed rule to the policy, or asks those who may. */
   takeOffer(
     path: PipelineRef,
-    body: { workflowUid: string; nodeId: string; id: string },
+    body: Omit<RuleRequest, 'actionId'> & { id: string; actionId?: string },
     options?: RequestOptions,
   ): Promise<{ request?: AskedApproval }> {
     const route = '/pipelines/{cluster}/{namespace}/{name}/rules';
     return this.#json('post', route, { path, body }, options);
   }
 
-  /** Renews a team rule, or removes it. */
+  /** Renews, removes, resumes or keeps a team rule. */
   changeRule(
     path: PipelineRef,
-    body: { rule: string; change: 'renew' | 'remove' },
+    body: { rule: string; change: 'renew' | 'remove' | 'resume' | 'keep' },
     options?: RequestOptions,
   ): Promise<PipelineRules> {
     const route = '/pipelines/{cluster}/{namespace}/{name}/rules/changes';
