@@ -8,6 +8,8 @@ export interface PolicyAction {
   id: string;
   title: string;
   description?: string;
+  /** The agent's claim, such as the name of the tool that it called. */
+  kind?: string;
   /** What the acting step gets. */
   parameters?: Record<string, unknown>;
   /** The parameter `amount` as a number, with its currency. Absent if it has no currency, or if it is not readable. */

@@ -5674,6 +5674,10 @@ export const spec = {
           "description": {
             "type": "string"
           },
+          "kind": {
+            "type": "string",
+            "description": "What kind of action the agent says it is, such as the name of a tool. The executing step must choose what to run by it."
+          },
           "use": {
             "type": "string",
             "description": "An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input."

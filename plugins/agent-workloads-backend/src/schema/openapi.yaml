@@ -1292,6 +1292,7 @@ components:
         id: { type: string }
         title: { type: string }
         description: { type: string }
+        kind: { type: string, description: 'What kind of action the agent says it is, such as the name of a tool. The executing step must choose what to run by it.' }
         use: { type: string, description: 'An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input.' }
         independent: { type: boolean, description: 'True if it needs no other action. If the rules allow it, the portal then runs it before people decide about the others.' }
         parameters: { type: object, additionalProperties: true, description: 'What the acting step gets, unchanged.' }

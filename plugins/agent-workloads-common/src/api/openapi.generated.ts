@@ -1711,6 +1711,8 @@ export interface components {
             id: string;
             title: string;
             description?: string;
+            /** @description What kind of action the agent says it is, such as the name of a tool. The executing step must choose what to run by it. */
+            kind?: string;
             /** @description An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input. */
             use?: string;
             /** @description True if it needs no other action. If the rules allow it, the portal then runs it before people decide about the others. */

@@ -21,6 +21,12 @@ export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
     .max(4096)
     .optional()
     .describe('What else people should know about it.'),
+  kind: z
+    .string()
+    .min(1)
+    .max(128)
+    .optional()
+    .describe('Such as the name of a tool. It selects what the step executes.'),
   use: z
     .string()
     .min(1)
