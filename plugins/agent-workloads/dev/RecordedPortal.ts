@@ -16,6 +16,7 @@ import {
   type PolicyTrial,
   type Proposal,
   type RuleOffer,
+  type RuleSuggestions,
   type ScheduleChange,
   type ScheduleRequest,
   type ScheduleView,
@@ -56,6 +57,7 @@ export type Changes = {
   rules?: Partial<PipelineRules>;
   /** What the portal offers after an approval. */
   offer?: RuleOffer;
+  suggestions?: RuleSuggestions;
   trial?: PolicyTrial;
   setup?: SetupReport;
   /** What the review of a launch warns of. */
@@ -173,8 +175,10 @@ class Answers {
     if (path === '/setup') return this.#changes.setup ?? { sections: [] };
     if (path.endsWith('/policy')) return this.#policy;
     if (path.endsWith('/rules')) return this.#rules;
+    const { offer, suggestions = { kinds: [] } } = this.#changes;
+    if (path.endsWith('/rules/suggestions')) return suggestions;
     if (path.endsWith('/rules/offer'))
-      return { isKnown: true, offer: this.#changes.offer };
+      return { isKnown: true, offer, actionIds: offer && [offer.actionId] };
     if (path === '/workloads') return this.#list(query);
     if (path === '/schedules') return pageOf(this.#schedules, query);
     if (subject === 'schedules') return named(this.#schedules, path);
@@ -263,6 +267,7 @@ class Answers {
     if (last === 'trials')
       return this.#changes.trial ?? answerOf(`POST ${path}`);
     if (last === 'policy') return this.#savePolicy(body as PipelinePolicy);
+    if (last === 'previews') return this.#changes.offer;
     if (last === 'rules') return this.#takeOffer();
     if (path.endsWith('/rules/changes'))
       return this.#changeRule(body as { rule: string; change: string });
@@ -376,7 +381,8 @@ class Answers {
     this.#savePolicy({ ...this.#policy, text });
     const teamRules = this.#rules.teamRules.flatMap(each => {
       if (each.name !== rule) return [each];
-      return change === 'renew' ? [{ ...each, state: 'counts' as const }] : [];
+      const changed = { ...each, state: 'counts' as const, needsReview: false };
+      return change === 'remove' ? [] : [changed];
     });
     this.#rules = { ...this.#rules, teamRules };
     return this.#rules;

@@ -7,6 +7,7 @@ import type {
   PolicyTrial,
   GateDossier,
   Proposal,
+  RuleOffer,
   ScheduleView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -159,3 +160,18 @@ export function allWorkloads(now: number): WorkloadDetail[] {
     }),
   ];
 }
+
+/** A rule for refunds like the action `r0`. */
+export const anOffer = (change: Partial<RuleOffer> = {}): RuleOffer => ({
+  ...{ id: 'first', actionId: 'r0', kind: 'refund', kindSource: 'kind' },
+  ...{ approved: 94, rejected: 3, fromList: 60, people: 1, rejections: [] },
+  ...{ days: 90, gates: 40, spared: 21, until: '2027-03-26', text: 'rule' },
+  sums: [{ value: '2140', currency: 'EUR' }],
+  limit: { value: '100', currency: 'EUR' },
+  dailyLimit: 500,
+  amountPerDay: [{ value: '500', currency: 'EUR' }],
+  parameters: [],
+  combinations: [],
+  mayTake: true,
+  ...change,
+});

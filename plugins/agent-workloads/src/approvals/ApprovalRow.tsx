@@ -130,9 +130,10 @@ export const ApprovalRow = (props: {
       {/* These can be approved from the list, so nothing is clipped. */}
       {actions &&
         fitsRow(actions) &&
-        actions.map(({ id: key, title, parameters = {} }) => (
+        actions.map(({ id: key, title, kind, use, parameters = {} }) => (
           <div key={key}>
             <bdi>{title}</bdi>
+            {kind && !use && ` · ${t('gate.actions.kind', { kind })}`}
             {Object.entries(parameters).map(([name, value]) => (
               <Fragment key={name}>
                 {' · '}

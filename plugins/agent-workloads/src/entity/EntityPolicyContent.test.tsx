@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { TeamRule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ADAM, aPipeline, aTrial } from '../../dev/examples';
+import { ADAM, anOffer, aPipeline, aTrial } from '../../dev/examples';
 import type { Changes, RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 import type { Rule } from '../policies/sayRules';
@@ -340,6 +340,7 @@ describe('the policy of a pipeline', () => {
       rules.getAllByRole('heading', { level: 3 }).map(h => h.textContent),
     ).toEqual([
       'Auto-approval rules',
+      'Suggested rules',
       'Auto-approved',
       'Needs approval',
       'Rejected',
@@ -371,6 +372,68 @@ describe('the policy of a pipeline', () => {
     await write('package mine\n');
     await click('Save');
     await screen.findByText('Saved. The next gate uses this policy.');
+  });
+
+  it('shows spot checks, resumes a paused rule and keeps an old one', async () => {
+    const examples = [{ ...PAST_GATE, workload: 'checked-3' }];
+    const spotChecks = {
+      acceptedRate: 3 / 97,
+      gates: 12,
+      actions: 14,
+      rejected: 4,
+      examples,
+    };
+    const { api } = await open({
+      policy: SAVED,
+      rules: {
+        teamRules: [
+          { ...TEAM_RULE, state: 'paused', spotChecks },
+          { ...TEAM_RULE, name: 'old', title: 'Old', needsReview: true },
+        ],
+      },
+    });
+    expect((await screen.findByText('Paused')).closest('li')).toHaveTextContent(
+      'Last 12 spot checks: people rejected 4 of 14 actions. Accepted rate: 3.1%.checked-3',
+    );
+    expect(screen.getByText('Old').closest('li')).toHaveTextContent(
+      /may approve more than people did.*It has no spot checks/,
+    );
+    expect(screen.getByText(/their daily limits add up/)).toBeVisible();
+    await click('Resume');
+    await screen.findByText('You resumed the rule “small”.');
+    await click('Keep');
+    await screen.findByText('You kept the rule “old”.');
+    expect(api.sent('/changes')).toEqual([
+      { rule: 'small', change: 'resume' },
+      { rule: 'old', change: 'keep' },
+    ]);
+  });
+
+  it('says why no rule is suggested, and adds a suggested one, but not over a draft', async () => {
+    const action = { workflowUid: 'run', nodeId: 'gate-1', actionId: 'r0' };
+    const kinds = [
+      { kind: 'refund', decided: 97, action },
+      { kind: 'shell', decided: 4, reason: 'Too few were approved.' },
+    ];
+    const { api } = await open({
+      policy: SAVED,
+      offer: anOffer(),
+      suggestions: { kinds },
+    });
+    await screen.findByText(/Too few were approved/);
+    await write('package mine\n');
+    expect(
+      screen.getByRole('button', { name: 'Review suggested rule' }),
+    ).toBeDisabled();
+    await click('Discard my changes');
+    await click('Review suggested rule');
+    await changeElsewhere(api);
+    await userEvent.click(await screen.findByText('Add auto-approval rule'));
+    await screen.findByText('You added a rule for “refund”.');
+    expect(api.sent('/rules')).toMatchObject([action]);
+    expect(api.sent('/changes')).toEqual([]);
+    const text = await editor();
+    await waitFor(() => expect(text).toHaveTextContent('package theirs'));
   });
 
   it('saves the same text, so that a rule of an unknown author counts', async () => {

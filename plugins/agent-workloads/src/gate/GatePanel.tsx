@@ -29,6 +29,8 @@ import { ProposalSection } from './proposal/ProposalSection';
 import { formatPercent } from './proposal/sharedFacts';
 import { isRequest } from './request';
 import { GateDetails } from './rules/GateDetails';
+import { OfferedRule } from './rules/OfferedRule';
+import { useOffer } from './rules/useOffer';
 import { useDossier, usePreviousProposal } from './useDossier';
 
 const useStyles = makeStyles(theme => ({
@@ -73,6 +75,7 @@ export const GatePanel = (props: {
   const facts = dossier.data;
   const actions = useMemo(() => (facts ? judgedActions(facts) : []), [facts]);
   const decision = useDecision(workload, gate, actions, onChanged);
+  const offer = useOffer(workload, gate);
   const earlier = usePreviousProposal(workload, gate);
   const changes = useMemo(
     () => earlier && facts && compareProposals(earlier.actions, actions),
@@ -167,6 +170,7 @@ export const GatePanel = (props: {
                   isDraftKnown={decision.me !== undefined}
                   changes={changes}
                   requested={requested?.byAction}
+                  ruleForm={offer.form}
                   onSelect={decision.mayDecide ? decision.onSelect : undefined}
                   onEvidence={
                     artifacts.data?.some(file => file.artifact !== 'proposal')
@@ -215,6 +219,7 @@ export const GatePanel = (props: {
           unseen={isLoading ? undefined : [...unseen]}
           diffProblems={isLoading ? [] : diffs.problems}
           headingRef={heading}
+          offer={<OfferedRule workload={workload} {...offer} />}
           onChanged={onChanged}
         />
       </div>

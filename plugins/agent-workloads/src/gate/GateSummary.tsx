@@ -4,7 +4,7 @@ import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads
 import { QuotingText } from '../shared/components/RefText';
 import { Moment } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
-import { explainGate } from './explainGate';
+import { explainGate, isSpotCheck } from './explainGate';
 import { formatGateEnd } from './gates';
 import type { JudgedAction } from './proposal/proposal';
 
@@ -17,6 +17,7 @@ const useStyles = makeStyles(theme => ({
     '& > p': { margin: 0 },
   },
   quiet: { color: theme.palette.text.secondary },
+  mark: { fontWeight: 600 },
   objections: { margin: 0, paddingLeft: theme.spacing(2.5) },
   feedback: {
     margin: 0,
@@ -49,7 +50,11 @@ export const GateSummary = (props: {
           </span>
         </p>
       )}
-      {why && <p className={classes.quiet}>{why.sentence}</p>}
+      {why && (
+        <p className={isSpotCheck(gate.policy) ? classes.mark : classes.quiet}>
+          {why.sentence}
+        </p>
+      )}
       {why && why.objections.length > 0 && (
         <ul className={classes.objections}>
           {why.objections.map((text, index) => (

@@ -1,4 +1,7 @@
-import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type GateView,
+  SPOT_CHECK_REASON_CODE,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../shared/hooks/useText';
 import { type JudgedAction, isEarly } from './proposal/proposal';
 
@@ -19,6 +22,9 @@ const WAITS_FOR = {
   'sent-back': 'sentBack',
 } as const;
 
+export const isSpotCheck = (policy: GateView['policy']): boolean =>
+  policy?.reasons.some(({ code }) => code === SPOT_CHECK_REASON_CODE) ?? false;
+
 /** The reason that belongs beside an action: why it is denied, or why it needs a look now. */
 export function getActionReason(
   t: Text,
@@ -28,6 +34,7 @@ export function getActionReason(
   if (verdict === 'deny') return reason;
   if (!reason || verdict === 'allow' || gate.state !== 'Waiting')
     return undefined;
+  if (reason.code === SPOT_CHECK_REASON_CODE) return undefined;
   if (gate.mode !== 'Manual') return reason;
   // Its message goes on about a threshold that does not apply here.
   if (reason.code === 'destructive-unknown')
@@ -52,6 +59,11 @@ export function explainGate(
   });
 
   if (policy?.verdict === 'deny') return explain(t('gate.reason.denied'));
+  if (isSpotCheck(policy))
+    return explain(
+      t('gate.reason.spotCheck'),
+      reasons.filter(({ code }) => code !== SPOT_CHECK_REASON_CODE),
+    );
   if (terms.mode === 'Policy') return explain(t('gate.why.policy-only'));
   if (terms.mode === 'Manual')
     return explain(

@@ -17,6 +17,8 @@ export const gateMessages = {
   reason: {
     manual: 'Approval is always required here.',
     denied: 'The policy rejects this, so it can’t be approved.',
+    spotCheck:
+      'Spot check: a rule would have auto-approved this. Decide as usual.',
     pending: 'The policy hasn’t been evaluated yet.',
     unavailable: 'The policy is unavailable, so nothing can be auto-approved.',
     permissions:
@@ -166,29 +168,16 @@ export const gateMessages = {
     stays: 'Nothing was rolled back.',
   },
   offer: {
-    ask: 'All {{approved}} “{{kind}}” actions in the last {{days}} were approved. Auto-approve them?',
-    askUpTo:
-      'All {{approved}} “{{kind}}” actions up to {{limit}} in the last {{days}} were approved. Auto-approve them?',
-    days_one: '{{count}} day',
-    days_other: '{{count}} days',
-    spared_one: 'That would have saved {{spared}} of {{count}} review.',
-    spared_other: 'That would have saved {{spared}} of {{count}} reviews.',
-    limits: 'At most {{limits}} a day, until {{day}}.',
-    until: 'Until {{day}}.',
-    free: 'The rule would allow {{free}}.',
-    text: 'Show the Rego',
-    take: 'Add auto-approval rule',
-    request: 'Request this rule',
+    ask: 'People approved {{approved, number}} “{{kind}}” actions that a rule could auto-approve, and rejected {{rejected, number}}.',
+    askAll:
+      'People approved all {{approved, number}} “{{kind}}” actions that a rule could auto-approve.',
+    review: 'Review suggested rule',
+    like: 'Auto-approve actions like this…',
     taken: 'The rule was added to the policy.',
     requested:
       'You requested this rule. It takes effect once someone who can edit the policy approves it.',
-    later: 'It applies to new gates, but not to your own runs.',
     openPolicy: 'Open the policy',
     openRequest: 'Open the request',
-    notTaken: 'Couldn’t save the rule',
-    changed:
-      'The suggestion has changed, so nothing was saved. Here is the new one.',
-    gone: 'This rule is no longer suggested, so nothing was saved.',
     failed: 'Couldn’t check for a suggested rule: {{why}}',
     late: 'Still checking for a suggested rule. Reload the page later.',
   },
@@ -287,6 +276,7 @@ export const gateMessages = {
   actions: {
     title: 'Proposed actions',
     confidence: 'Confidence {{value}}',
+    kind: 'Agent-reported kind: {{kind}}',
     completeness: 'Data {{value}} complete',
     destructive: 'Can’t be undone',
     maybeDestructive: 'This may not be reversible.',

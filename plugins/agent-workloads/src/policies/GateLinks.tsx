@@ -16,35 +16,35 @@ const useStyles = makeStyles(theme => ({
     margin: theme.spacing(0.5, 0),
     padding: 0,
     overflowWrap: 'anywhere',
+    color: theme.palette.text.secondary,
   },
-  quiet: { color: theme.palette.text.secondary },
 }));
 
+/** One with a label opens in a new tab, so that the form around it keeps its input. */
+type PastGate = Omit<GateLink, 'nodeId'> & { nodeId?: string; label?: string };
+type Props = { environment: EnvironmentRef };
+
+export const PastGateLink = (props: Props & { gate: PastGate }) => {
+  const { workload: name, uid, attempt, nodeId: gate, label } = props.gate;
+  const workload = { ...props.environment, name, uid };
+  const to = useLinks().workload(workload, 'gate', { attempt, gate });
+  return (
+    <Link underline="always" target={label && '_blank'} to={to}>
+      {label ?? name}
+    </Link>
+  );
+};
+
 /** Links to past gates of a pipeline. */
-export const GateLinks = (props: {
-  environment: EnvironmentRef;
-  gates: readonly GateLink[];
-}) => {
-  const { environment, gates } = props;
+export const GateLinks = (props: Props & { gates?: readonly PastGate[] }) => {
   const classes = useStyles();
-  const links = useLinks();
-  if (gates.length === 0) return null;
+  if (!props.gates?.length) return null;
   return (
     <ul className={classes.list}>
-      {gates.map(({ workload: name, uid, attempt, nodeId, at }) => (
-        <li key={[uid ?? name, attempt, nodeId].join('/')}>
-          <Link
-            underline="always"
-            to={links.workload({ ...environment, name, uid }, 'gate', {
-              attempt,
-              gate: nodeId,
-            })}
-          >
-            {name}
-          </Link>{' '}
-          <span className={classes.quiet}>
-            <Moment at={at} />
-          </span>
+      {props.gates.map((gate, index) => (
+        <li key={index}>
+          <PastGateLink environment={props.environment} gate={gate} />{' '}
+          <Moment at={gate.at} />
         </li>
       ))}
     </ul>

@@ -1,23 +1,10 @@
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import type { PipelinePolicy } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Section } from '../shared/components/Section';
 import { Moment } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
-
-const useStyles = makeStyles(theme => ({
-  list: { listStyle: 'none', margin: 0, padding: 0 },
-  item: {
-    padding: theme.spacing(0.75, 0),
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
-  },
-  quiet: {
-    color: theme.palette.text.secondary,
-    fontSize: '0.8125rem',
-    overflowWrap: 'anywhere',
-  },
-}));
+import { useListStyles } from './useListStyles';
 
 /** Who changed a policy and when. */
 export const PolicyChanges = (props: {
@@ -28,7 +15,7 @@ export const PolicyChanges = (props: {
   const { policy: saved, onLoad } = props;
   const { changes, revision: current } = saved;
   const t = useText();
-  const classes = useStyles();
+  const classes = useListStyles();
   return (
     <Section title={t('policy.changes.title')}>
       {current && current !== changes[0]?.revision && (

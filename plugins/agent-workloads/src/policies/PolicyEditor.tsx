@@ -148,6 +148,7 @@ export const PolicyEditor = (props: {
         pipeline={pipeline}
         rules={rules}
         context={props.context}
+        version={saved.version}
         hasDraft={isChanged}
         onDiscard={() => setDraft(draftOf(saved))}
         onChanged={onRuleChanged}

@@ -1,41 +1,25 @@
 import { type ReactNode, useId } from 'react';
-import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import type {
   EnvironmentRef,
   PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLinks } from '../shared/hooks/useLinks';
+import { PastGateLink } from './GateLinks';
 import { placeOfProblem, type TextPlace } from './policyProblem';
 import { PolicyWarnings } from './PolicyWarnings';
 import { VERDICT_TONES } from '../shared/theme/tone';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { Moment } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
+import { useListStyles } from './useListStyles';
 
 type Replay = NonNullable<PolicyTrial['past']>;
-type ChangedGate = Replay['changed'][number];
 type Verdict = keyof Replay['verdicts'];
 
 const sumOf = ({ Approved, Rejected, TimedOut }: Replay['verdicts'][Verdict]) =>
   Approved + Rejected + TimedOut;
-
-const useStyles = makeStyles(theme => ({
-  part: { marginTop: theme.spacing(2) },
-  title: { margin: theme.spacing(0, 0, 0.5), fontSize: '0.875rem' },
-  list: { listStyle: 'none', margin: theme.spacing(1, 0, 0), padding: 0 },
-  item: {
-    padding: theme.spacing(0.75, 0),
-    overflowWrap: 'anywhere',
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
-  },
-  changed: { marginTop: theme.spacing(1), fontWeight: 600 },
-  quiet: { color: theme.palette.text.secondary },
-  problem: { overflowWrap: 'anywhere' },
-}));
 
 /** An error in the policy or its tests. */
 export const PolicyProblem = (props: {
@@ -44,11 +28,11 @@ export const PolicyProblem = (props: {
 }) => {
   const { message, onShow } = props;
   const t = useText();
-  const classes = useStyles();
+  const classes = useListStyles();
   const place = placeOfProblem(message);
   return (
     <Alert severity="error" className={classes.part}>
-      <div className={classes.problem}>{message}</div>
+      <div>{message}</div>
       {place && (
         <Button color="inherit" size="small" onClick={() => onShow(place)}>
           {t('policy.trial.show', { line: String(place.line) })}
@@ -66,7 +50,7 @@ export const PolicyTrialView = (props: {
 }) => {
   const { trial, environment, onShow } = props;
   const { problem, warnings, tests, past, proposed } = trial;
-  const classes = useStyles();
+  const classes = useListStyles();
   if (problem !== undefined) {
     return <PolicyProblem message={problem} onShow={onShow} />;
   }
@@ -81,10 +65,10 @@ export const PolicyTrialView = (props: {
 };
 
 function Part({ title, children }: { title: string; children: ReactNode }) {
-  const classes = useStyles();
+  const classes = useListStyles();
   return (
     <div className={classes.part}>
-      <Typography variant="subtitle2" component="h3" className={classes.title}>
+      <Typography variant="subtitle2" component="h3" gutterBottom>
         {title}
       </Typography>
       {children}
@@ -94,7 +78,7 @@ function Part({ title, children }: { title: string; children: ReactNode }) {
 
 function Tests({ tests }: Pick<PolicyTrial, 'tests'>) {
   const t = useText();
-  const classes = useStyles();
+  const classes = useListStyles();
   const failed = tests.filter(({ passed }) => !passed);
   const count = tests.length;
   if (count === 0) {
@@ -120,16 +104,10 @@ function Tests({ tests }: Pick<PolicyTrial, 'tests'>) {
 
 function Past(props: { past: Replay; environment: EnvironmentRef }) {
   const { past, environment } = props;
-  const links = useLinks();
   const { gates, automatic, verdicts, changed } = past;
   const t = useText();
-  const classes = useStyles();
+  const classes = useListStyles();
   const title = useId();
-  const addressOf = ({ workload: name, uid, attempt, nodeId }: ChangedGate) =>
-    links.workload({ ...environment, name, uid }, 'gate', {
-      attempt,
-      gate: nodeId,
-    });
   if (gates === 0) {
     return (
       <Part title={t('policy.trial.past')}>{t('policy.trial.noGates')}</Part>
@@ -154,7 +132,7 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
       <Typography role="status">
         {sentences.filter(Boolean).join(' ')}
       </Typography>
-      <Typography id={title} className={classes.changed}>
+      <Typography id={title} className={classes.lead}>
         {t(`policy.trial.${changed.length > 0 ? 'changed' : 'unchanged'}`)}
       </Typography>
       <ul className={classes.list} aria-labelledby={title}>
@@ -163,7 +141,7 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
             key={`${gate.workload}/${gate.attempt}/${gate.at}`}
             className={classes.item}
           >
-            <Link to={addressOf(gate)}>{gate.workload}</Link>{' '}
+            <PastGateLink environment={environment} gate={gate} />{' '}
             <span className={classes.quiet}>
               {t(`common.gateState.${gate.outcome}`)} <Moment at={gate.at} />
             </span>
@@ -185,7 +163,7 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
 function Proposed(props: { proposed: NonNullable<PolicyTrial['proposed']> }) {
   const { verdict, actionVerdicts, reasons, notes = [] } = props.proposed;
   const t = useText();
-  const classes = useStyles();
+  const classes = useListStyles();
   const count = (letter: string) =>
     String([...actionVerdicts].filter(each => each === letter).length);
   return (

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import type {
   EnvironmentRef,
@@ -17,15 +16,16 @@ import {
 } from './groupRules';
 import { type Rule, sayLimits, sayPassed, sayRule } from './sayRules';
 import { TeamRuleItem } from './TeamRuleItem';
+import { useListStyles } from './useListStyles';
 
 const GROUPS = ['allow', 'review', 'deny', 'other'] as const;
 
 const useStyles = makeStyles(theme => ({
-  all: { display: 'grid', gap: theme.spacing(1.5), overflowWrap: 'anywhere' },
-  title: {
-    margin: theme.spacing(0, 0, 0.5),
-    fontSize: '0.875rem',
-    fontWeight: 700,
+  all: {
+    display: 'grid',
+    gap: theme.spacing(1.5),
+    overflowWrap: 'anywhere',
+    '& h3': { margin: theme.spacing(0, 0, 0.5), fontSize: '0.875rem' },
   },
   list: {
     display: 'grid',
@@ -33,9 +33,7 @@ const useStyles = makeStyles(theme => ({
     margin: 0,
     paddingLeft: theme.spacing(2.5),
   },
-  team: { listStyle: 'none', margin: 0, padding: 0 },
   stopped: { fontWeight: 600 },
-  quiet: { color: theme.palette.text.secondary },
 }));
 
 /** A pipeline's rules as sentences: its team rules, then the others by what they decide. */
@@ -46,6 +44,8 @@ export const RuleList = (
     /** Says what a rule stopped at a gate. Such rules come first. */
     sayStopped?(rule: Rule): string | undefined;
     buttonsOf?(rule: TeamRule): ReactNode;
+    /** Stands below the team rules. */
+    children?: ReactNode;
   },
 ) => {
   const { environment, sayStopped, buttonsOf } = props;
@@ -53,23 +53,19 @@ export const RuleList = (
   const { mode, threshold, opaPolicy = 'strict' } = props.terms ?? {};
   const t = useText();
   const classes = useStyles();
+  const { list, quiet } = useListStyles();
   const all = rules.map(rule => {
     const stopped = sayStopped?.(rule);
     const group = stopped ? 'stopped' : getRuleGroup(rule, props);
     return { rule: withThreshold(rule, props), stopped, group };
   });
   const unlikely = all.filter(({ group }) => group === 'unlikely');
-  const renderHeading = (text: string) => (
-    <Typography component="h3" className={classes.title}>
-      {text}
-    </Typography>
-  );
   const renderList = (items: typeof all) => (
     <ul className={classes.list}>
       {items.map(({ rule, stopped }, index) => (
         <li key={index}>
           <span dir="auto">{sayRule(t, rule)}</span>{' '}
-          <span className={classes.quiet}>
+          <span className={quiet}>
             {[
               (stopped || rule.source === 'pipeline') &&
                 t(`policy.rules.source.${rule.source}`),
@@ -89,7 +85,7 @@ export const RuleList = (
     return (
       items.length > 0 && (
         <div key={name}>
-          {renderHeading(t(`policy.rules.parts.${name}`))}
+          <h3>{t(`policy.rules.parts.${name}`)}</h3>
           {renderList(items)}
         </div>
       )
@@ -112,9 +108,9 @@ export const RuleList = (
       )}
       {renderGroup('stopped')}
       <div>
-        {renderHeading(t('policy.team.title'))}
+        <h3>{t('policy.team.title')}</h3>
         {teamRules.length > 0 && (
-          <ul className={classes.team}>
+          <ul className={list}>
             {teamRules.map(rule => (
               <TeamRuleItem
                 key={rule.name}
@@ -125,11 +121,13 @@ export const RuleList = (
             ))}
           </ul>
         )}
-        <div className={classes.quiet}>
+        <div className={quiet}>
           {teamRules.length === 0 && `${t('policy.team.none')} `}
+          {teamRules.length > 1 && `${t('policy.team.overlap')} `}
           {formatFrame(t, props.rules)}
         </div>
       </div>
+      {props.children}
       {server && <div>{t('policy.rules.server', { server })}</div>}
       {GROUPS.map(renderGroup)}
       {unlikely.length > 0 && (

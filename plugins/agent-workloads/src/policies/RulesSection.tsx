@@ -1,5 +1,4 @@
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import type {
   PipelinePolicy,
@@ -14,17 +13,16 @@ import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import type { RuleContext } from './groupRules';
 import { RuleList } from './RuleList';
+import { SuggestedRules } from './SuggestedRules';
 import { type RuleChange, useChangeRule } from './useRules';
+import { useListStyles } from './useListStyles';
 
-const useStyles = makeStyles(theme => ({
-  alert: { marginTop: theme.spacing(1.5), overflowWrap: 'anywhere' },
-}));
-
-/** The rules of a pipeline in words. Permitted people renew and remove team rules. */
+/** The rules of a pipeline in words. Permitted people add and change team rules. */
 export const RulesSection = (props: {
   pipeline: PipelineRef;
   rules: ServerQuery<PipelineRules>;
   context: RuleContext;
+  version: string;
   /** True if the editor has changes that are not saved. A change of a rule would replace them. */
   hasDraft: boolean;
   onDiscard(): void;
@@ -32,14 +30,15 @@ export const RulesSection = (props: {
 }) => {
   const { pipeline, rules, hasDraft, onDiscard, onChanged } = props;
   const t = useText();
-  const classes = useStyles();
+  const classes = useListStyles();
   const changing = useChangeRule(pipeline, onChanged);
   const changed = changing.data;
-  const button = ({ name }: TeamRule, change: RuleChange['change']) => (
+  const disabled = hasDraft || changing.isPending;
+  const button = ({ name }: TeamRule, change: RuleChange) => (
     <Button
       size="small"
       variant="outlined"
-      disabled={hasDraft || changing.isPending}
+      disabled={disabled}
       onClick={() => changing.mutate({ rule: name, change })}
     >
       {t(`policy.team.${change}`)}
@@ -47,6 +46,8 @@ export const RulesSection = (props: {
   );
   const buttonsOf = (rule: TeamRule) => (
     <>
+      {rule.state === 'paused' && button(rule, 'resume')}
+      {rule.needsReview && button(rule, 'keep')}
       {rule.until && button(rule, 'renew')}
       {button(rule, 'remove')}
     </>
@@ -61,9 +62,16 @@ export const RulesSection = (props: {
               rules={loaded}
               {...props.context}
               buttonsOf={loaded.mayEdit ? buttonsOf : undefined}
-            />
-            {hasDraft && loaded.mayEdit && loaded.teamRules.length > 0 && (
-              <div className={classes.alert}>
+            >
+              <SuggestedRules
+                pipeline={pipeline}
+                version={props.version}
+                disabled={disabled}
+                onAdded={rule => changing.mutate({ rule, change: 'add' })}
+              />
+            </RuleList>
+            {hasDraft && loaded.mayEdit && (
+              <div className={classes.part}>
                 {t('policy.team.hasDraft')}{' '}
                 <Button size="small" color="primary" onClick={onDiscard}>
                   {t('policy.team.discard')}
@@ -77,13 +85,13 @@ export const RulesSection = (props: {
         <Failure
           title={t('policy.team.failed')}
           error={changing.error}
-          className={classes.alert}
+          className={classes.part}
         />
       )}
       {changed && (
         <Alert
           severity={changed.isTextOld ? 'warning' : 'success'}
-          className={classes.alert}
+          className={classes.part}
         >
           {t(`policy.team.done.${changed.change}`, { name: changed.rule })}{' '}
           {changed.isTextOld && t('policy.team.textIsOld')}

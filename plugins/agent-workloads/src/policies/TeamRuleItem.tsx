@@ -1,39 +1,28 @@
 import { Fragment, type ReactNode } from 'react';
-import { makeStyles } from '@material-ui/core/styles';
+import Box from '@material-ui/core/Box';
+import Alert from '@material-ui/lab/Alert';
 import type {
   EnvironmentRef,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EntityLink } from '../shared/components/EntityLink';
+import { LazyDetails } from '../shared/components/LazyDetails';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import type { Tone } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { GateLinks } from './GateLinks';
-import { sayDay, sayLimits, sayPassed } from './sayRules';
+import { formatSpotChecks, sayDay, sayLimits, sayPassed } from './sayRules';
+import { useListStyles } from './useListStyles';
 
 const TONES: Record<TeamRule['state'], Tone> = {
   counts: 'ok',
   ended: 'skipped',
   unknownAuthor: 'waiting',
   noFrame: 'waiting',
+  paused: 'failed',
 };
 
-const useStyles = makeStyles(theme => ({
-  item: {
-    display: 'grid',
-    gap: theme.spacing(0.5),
-    padding: theme.spacing(1, 0),
-    overflowWrap: 'anywhere',
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
-  },
-  head: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(0.5, 1.5),
-  },
-  summary: { cursor: 'pointer' },
-}));
+const ROW = { display: 'flex', flexWrap: 'wrap', gridGap: '4px 12px' };
 
 /** A rule that lets actions pass alone: its limits, its people, and what it passed. */
 export const TeamRuleItem = (props: {
@@ -42,9 +31,9 @@ export const TeamRuleItem = (props: {
   buttons?: ReactNode;
 }) => {
   const { environment, rule, buttons } = props;
-  const { state, until, people, week, examples, gates } = rule;
+  const { state, until, people, week, examples, gates, spotChecks } = rule;
   const t = useText();
-  const classes = useStyles();
+  const classes = useListStyles();
   const limits = sayLimits(t, rule);
   const sentences = [
     state !== 'counts' && t(`policy.team.advice.${state}`),
@@ -52,13 +41,16 @@ export const TeamRuleItem = (props: {
     until && t('policy.team.until', { day: sayDay(t, until) }),
   ];
   return (
-    <li className={classes.item}>
-      <div className={classes.head}>
+    <li className={classes.item} style={{ display: 'grid', gap: 4 }}>
+      <Box {...ROW} alignItems="center">
         <strong dir="auto">{rule.title || rule.name}</strong>
         <StatusLabel tone={TONES[state]}>
           {t(`policy.team.state.${state}`)}
         </StatusLabel>
-      </div>
+      </Box>
+      {rule.needsReview && (
+        <Alert severity="warning">{t('policy.team.needsReview')}</Alert>
+      )}
       <div>{sentences.filter(Boolean).join(' ')}</div>
       {people.length > 0 && (
         <div>
@@ -79,15 +71,16 @@ export const TeamRuleItem = (props: {
         {examples.length > 0 && t('policy.team.examples')}
         <GateLinks environment={environment} gates={examples} />
       </div>
+      <div>
+        {state !== 'unknownAuthor' && formatSpotChecks(t, rule)}
+        <GateLinks environment={environment} gates={spotChecks?.examples} />
+      </div>
       {gates.length > 0 && (
-        <details>
-          <summary className={classes.summary}>
-            {t('policy.team.gates')}
-          </summary>
+        <LazyDetails summary={t('policy.team.gates')}>
           <GateLinks environment={environment} gates={gates} />
-        </details>
+        </LazyDetails>
       )}
-      {buttons && <div className={classes.head}>{buttons}</div>}
+      {buttons && <Box {...ROW}>{buttons}</Box>}
     </li>
   );
 };

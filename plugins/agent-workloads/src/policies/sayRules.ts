@@ -50,6 +50,15 @@ export function sayPassed(
     .join(', ');
 }
 
+export function formatSpotChecks(t: Text, { spotChecks }: TeamRule): string {
+  if (!spotChecks) return t('policy.team.neverChecked');
+  const { gates: count, rejected, acceptedRate } = spotChecks;
+  if (count === 0) return t('policy.team.notChecked');
+  const actions = t('policy.rules.actions', { count: spotChecks.actions });
+  const rate = `${Number((acceptedRate * 100).toFixed(1))}%`;
+  return t('policy.team.spotChecks', { count, rejected, actions, rate });
+}
+
 /** E.g. "26 March 2027". It is a day of the portal, so the time zone of the browser must not move it. */
 export function sayDay(t: Text, day: string): string {
   const date = new Date(`${day}T00:00:00Z`);

@@ -92,8 +92,11 @@ export const policyMessages = {
       ended: 'Expired',
       unknownAuthor: 'Not active yet',
       noFrame: 'Inactive',
+      paused: 'Paused',
     },
     advice: {
+      paused:
+        'People rejected too many of its spot checks, so it approves nothing.',
       ended: 'It approves nothing until it’s renewed.',
       unknownAuthor:
         'Its author is unknown. It takes effect when someone saves the policy in Backstage.',
@@ -110,14 +113,76 @@ export const policyMessages = {
     gates: 'Based on these approvals',
     renew: 'Renew for 90 days',
     remove: 'Remove',
-    hasDraft: 'To renew or remove a rule, first save or discard your changes.',
+    resume: 'Resume',
+    keep: 'Keep',
+    needsReview:
+      'An earlier version suggested this rule, and it may approve more than people did. Check its Rego, then keep or remove it.',
+    spotChecks_one:
+      'Last spot check: people rejected {{rejected, number}} of {{actions}}. Accepted rate: {{rate}}.',
+    spotChecks_other:
+      'Last {{count}} spot checks: people rejected {{rejected, number}} of {{actions}}. Accepted rate: {{rate}}.',
+    notChecked: 'No spot checks yet.',
+    neverChecked:
+      'It has no spot checks, because it’s from an earlier version.',
+    overlap: 'Where rules overlap, their daily limits add up.',
+    hasDraft: 'To change rules here, first save or discard your changes.',
     discard: 'Discard my changes',
     failed: 'Couldn’t change the rule',
     done: {
       renew: 'You renewed the rule “{{name}}” for 90 days.',
       remove: 'You removed the rule “{{name}}”.',
+      resume: 'You resumed the rule “{{name}}”.',
+      keep: 'You kept the rule “{{name}}”.',
+      add: 'You added a rule for “{{name}}”.',
     },
     textIsOld: 'Couldn’t load the updated policy. Reload the page.',
+  },
+  suggested: {
+    title: 'Suggested rules',
+    failed: 'Couldn’t load the suggestions',
+    decided: '({{number, number}} decided).',
+    atGate: 'Approvers are offered a rule when they approve one.',
+    create: 'Create a rule',
+  },
+  form: {
+    title: 'Auto-approve actions like this',
+    failed: 'Couldn’t preview the rule',
+    kind: {
+      use: 'Actions that Backstage runs with',
+      kind: 'Actions that the agent reports as',
+      title: 'Actions with this title, where # is any number:',
+    },
+    parameters: 'Parameters that must match',
+    combinations: 'Values to auto-approve',
+    noValues: 'None of these parameters',
+    counts: '{{approved, number}} approved, {{rejected, number}} rejected',
+    limit: 'Amount limit ({{unit}})',
+    dailyLimit: 'Daily limit ({{unit}})',
+    actions: 'actions',
+    approved_one: 'Would have approved {{count}} action{{sum}}.',
+    approved_other: 'Would have approved {{count}} actions{{sum}}.',
+    rejected: 'People rejected {{rejected, number}} of them:',
+    noneRejected: 'People rejected none.',
+    hidden: '{{hidden, number}} not shown.',
+    spared:
+      'That would have saved {{spared, number}} of {{gates, number}} reviews in the last {{days}}, not counting spot checks.',
+    days_one: 'day',
+    days_other: '{{count}} days',
+    free: 'The rule allows {{free}}.',
+    unlimited: 'The rule allows {{free}}, and has no amount limit.',
+    replaces: 'It replaces the rule “{{replaces}}”.',
+    people:
+      'Every approval counts, also from the list ({{fromList, number}} here) or by a single person (approvers: {{people, number}}).',
+    spotChecks:
+      'One gate in ten still goes to people as a spot check. The Policy mode has none.',
+    terms:
+      'Up to {{limits}} a day, through {{day}}. It never applies to your own runs.',
+    readable:
+      'The values become part of the policy, which everyone who sees the pipeline can read.',
+    rego: 'Show the Rego',
+    add: 'Add auto-approval rule',
+    request: 'Request this rule',
+    conflict: 'Nothing was saved. Check the updated preview. {{why}}',
   },
   waiting: {
     trying: 'Trying your draft on past gates…',
@@ -126,7 +191,7 @@ export const policyMessages = {
     none: 'No past gate would need approval.',
     some_one: 'The last gate would still need approval, because of:',
     some_other:
-      '{{number}} of the last {{count}} gates would still need approval, because of:',
+      '{{number, number}} of the last {{count}} gates would still need approval, because of:',
     gates_one: 'Triggered at {{count}} gate.',
     gates_other: 'Triggered at {{count}} gates.',
   },

@@ -15,18 +15,21 @@ export function useRules(pipeline: PipelineRef) {
   );
 }
 
-export type RuleChange = { rule: string; change: 'renew' | 'remove' };
+export type RuleChange = 'renew' | 'remove' | 'resume' | 'keep';
 
-/** Renews or removes a team rule. `onChanged` gets the new policy, or nothing if the page could not load it. */
+/** The form has already saved a rule that is added. */
+type Input = { rule: string; change: RuleChange | 'add' };
+
+/** Changes a team rule. `onChanged` gets the new policy, or nothing if the page could not load it. */
 export function useChangeRule(
   pipeline: PipelineRef,
   onChanged: (policy?: PipelinePolicy) => void,
 ) {
-  return useServerMutation(async (api, input: RuleChange) => {
-    await api.changeRule(pipeline, input);
+  return useServerMutation(async (api, { rule, change }: Input) => {
+    if (change !== 'add') await api.changeRule(pipeline, { rule, change });
     // The change counts, also if this fails.
     const policy = await api.getPolicy(pipeline).catch(() => undefined);
     onChanged(policy);
-    return { ...input, isTextOld: !policy };
+    return { rule, change, isTextOld: !policy };
   });
 }

@@ -1,4 +1,4 @@
-import type { Ref } from 'react';
+import type { ReactNode, Ref } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
@@ -12,7 +12,6 @@ import { Section } from '../../shared/components/Section';
 import { type Text, useText } from '../../shared/hooks/useText';
 import { SignedRecordButton } from '../outcome/SignedRecordButton';
 import { isRequest } from '../request';
-import { OfferedRule } from '../rules/OfferedRule';
 import { gateMessages } from '../texts';
 import { DecisionForm } from './DecisionForm';
 import { DecisionList } from './DecisionList';
@@ -20,7 +19,6 @@ import { DecisionResult, NextGate } from './DecisionResult';
 import { DraftNotice } from './DraftNotice';
 import { NotSaved } from './NotSaved';
 import { RemindButton } from './RemindButton';
-import { hasApproved } from './selection';
 import { ShareDecision } from './ShareDecision';
 import { UnsentText } from './UnsentText';
 import type { Decision } from './useDecision';
@@ -47,10 +45,11 @@ export const DecisionCard = (props: {
   unseen?: readonly string[];
   diffProblems: readonly string[];
   headingRef: Ref<HTMLHeadingElement>;
+  offer: ReactNode;
   onChanged(): void;
 }) => {
   const { workload, gate, proposal, decision } = props;
-  const { me, name, decide, saved, mayDecide } = decision;
+  const { name, decide, saved, mayDecide } = decision;
   const t = useText();
   const classes = useStyles();
   const isStopped = useActiveStops(workload).length > 0;
@@ -118,9 +117,7 @@ export const DecisionCard = (props: {
           <div className={classes.quiet}>{formatRefusal(t, gate.viewer)}</div>
         )}
         {isOpen && gate.escalatedAt && <div>{t('gate.escalated')}</div>}
-        {me && gate.state === 'Approved' && hasApproved(gate.decisions, me) && (
-          <OfferedRule workload={workload} gate={gate} />
-        )}
+        {props.offer}
         {saved && <NextGate uid={workload.uid} nodeId={gate.nodeId} />}
         <RemindButton workload={workload} gate={gate} />
         {isOpen && !(saved && gate.viewer.mayDecide) && (

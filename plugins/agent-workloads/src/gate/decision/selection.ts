@@ -47,19 +47,6 @@ export function getReplacedApprovals(
   );
 }
 
-/** True if the approval of this person still stands. */
-export function hasApproved(
-  decisions: readonly DecisionView[],
-  person: string,
-): boolean {
-  const own = decisions.filter(
-    ({ by, decision }) =>
-      by.toLowerCase() === person.toLowerCase() &&
-      ['approve', 'withdraw'].includes(decision),
-  );
-  return own.at(-1)?.decision === 'approve';
-}
-
 /** What earlier attempts did is excluded, unless an approver includes it. */
 export function draftOf(
   selection: Selection = {},

@@ -35,7 +35,14 @@ const useStyles = makeStyles(theme => ({
     overflowWrap: 'anywhere',
   },
   // Browsers skip the layout of rows that are not visible, so 1,000 rows stay fast.
-  oneOfMany: { contentVisibility: 'auto', containIntrinsicSize: 'auto 64px' },
+  oneOfMany: {
+    contentVisibility: 'auto',
+    containIntrinsicSize: 'auto 64px',
+    '@media (hover: hover)': {
+      '&:not(:hover):not(:focus-within) $like': { opacity: 0 },
+    },
+  },
+  like: { marginLeft: 'auto', padding: '0 4px', textTransform: 'none' },
   line: {
     display: 'flex',
     flexWrap: 'wrap',
@@ -87,6 +94,7 @@ export type RowContext = {
   hasCheckboxes: boolean;
   /** Undefined if the user can't select actions. */
   select?: SelectActions;
+  ruleForm: { actionIds: ReadonlySet<string>; open(actionId: string): void };
 };
 
 type Props = {
@@ -106,7 +114,7 @@ type Props = {
 /** One proposed action with all values that the next step would get. `memo`, because there can be a thousand. */
 export const ActionItem = memo((props: Props) => {
   const { action, context, isExcluded, edited, earlier, requested } = props;
-  const { shared, isOpen, select } = context;
+  const { shared, isOpen, select, ruleForm } = context;
   const { title, confidence, objection, portal } = action;
   const t = useText();
   const classes = useStyles();
@@ -211,12 +219,28 @@ export const ActionItem = memo((props: Props) => {
             pairs={pairs}
             earlier={shown.of(earlier?.parameters)}
           />
+          {action.kind && !action.use && (
+            <span className={classes.quiet}>
+              {t('gate.actions.kind', { kind: action.kind })}
+            </span>
+          )}
           {showsConfidence && (
             <span className={classes.quiet}>
               {t(`gate.actions.${shared.confidenceBasis ?? 'confidence'}`, {
                 value: percent,
               })}
             </span>
+          )}
+          {ruleForm.actionIds.has(action.id) && (
+            <Button
+              size="small"
+              color="primary"
+              className={classes.like}
+              aria-label={`${t('gate.offer.like')} ${title}`}
+              onClick={() => ruleForm.open(action.id)}
+            >
+              {t('gate.offer.like')}
+            </Button>
           )}
         </div>
         {requested && !isRequestInObjection && (

@@ -81,10 +81,12 @@ export const ProposalSection = (props: {
   requested?: RequestedChanges['byAction'];
   /** Undefined if the user can't select actions. */
   onSelect?: OnSelect;
+  ruleForm: RowContext['ruleForm'];
   /** Moves to the evidence, if there is any. */
   onEvidence?(): void;
 }) => {
-  const { gate, draft, changes, requested, onSelect, onEvidence } = props;
+  const { gate, draft, changes, requested, ruleForm, onSelect, onEvidence } =
+    props;
   const { summary, confidence, confidenceBasis } = props.dossier;
   const t = useText();
   const classes = useStyles();
@@ -134,9 +136,10 @@ export const ProposalSection = (props: {
       isOpen: state === 'Waiting',
       marksReview,
       hasCheckboxes,
+      ruleForm,
       select: onSelect && { ...onSelect, startEdit: setEditing },
     }),
-    [shared, state, marksReview, hasCheckboxes, onSelect],
+    [shared, state, marksReview, hasCheckboxes, ruleForm, onSelect],
   );
   // What the policy denies never runs.
   const allowed = matches.filter(({ verdict }) => verdict !== 'deny');

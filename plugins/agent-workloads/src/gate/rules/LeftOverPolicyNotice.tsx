@@ -4,12 +4,12 @@ import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-wor
 import { LeftOverPolicies } from '../../policies/LeftOverPolicies';
 import { usePolicy } from '../../policies/usePolicy';
 import { useText } from '../../shared/hooks/useText';
+import { pipelineOf } from './pipelineOf';
 
 /** Asks at the gate whether the policy of a pipeline that is gone is for this one. */
 export const LeftOverPolicyNotice = (props: { workload: WorkloadDetail }) => {
-  const { cluster, namespace, pipeline } = props.workload;
   const t = useText();
-  const ref = { cluster, namespace, name: pipeline.name };
+  const ref = pipelineOf(props.workload);
   const policy = usePolicy(ref).data;
   const [isSaved, setSaved] = useState(false);
   if (isSaved)

@@ -1,129 +1,79 @@
+import { useState } from 'react';
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import type {
   AskedApproval,
-  GateView,
-  RuleOffer,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from '../../shared/components/Failure';
-import { LazyDetails } from '../../shared/components/LazyDetails';
+import { RuleDialog } from '../../policies/RuleDialog';
 import { useLinks, usePolicyLink } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
-import { pipelineOf } from './pipelineOf';
-import { formatBounds, formatQuestion } from './formatOffer';
 import { useFocusOnMount } from '../decision/useFocusOnMount';
-import { useOffer } from './useOffer';
+import { pipelineOf } from './pipelineOf';
+import type { GateOffer } from './useOffer';
 
-const useStyles = makeStyles(theme => ({
-  offer: {
-    display: 'grid',
-    gridTemplateColumns: 'minmax(0, 1fr)',
-    gap: theme.spacing(1),
-    overflowWrap: 'anywhere',
-    padding: theme.spacing(1.5),
-    borderRadius: theme.shape.borderRadius,
-    background: theme.palette.action.hover,
-  },
-  question: { fontWeight: 600 },
-  text: { margin: 0, fontSize: '0.75rem', whiteSpace: 'pre-wrap' },
-}));
+type Props = { workload: WorkloadDetail };
+type Saved = { request?: AskedApproval };
 
-/** After the user's approval: a rule that would auto-approve such actions. Nothing if the backend offers none. */
-export const OfferedRule = (props: {
-  workload: WorkloadDetail;
-  gate: GateView;
-}) => {
-  const { workload, gate } = props;
+/** The rule that the backend suggests after an approval, the form for any rule, and where a saved one went. */
+export const OfferedRule = (props: Props & GateOffer) => {
+  const { workload, offer, error, isLate, action, form } = props;
   const t = useText();
-  const classes = useStyles();
-  const { offer, error, isLate, wasOld, take } = useOffer(
-    pipelineOf(workload),
-    gate,
-  );
-  if (!(take.data || offer || error || isLate || wasOld)) return null;
-  const quiet = (line: string) => (
-    <Typography variant="body2" color="textSecondary">
-      {line}
-    </Typography>
-  );
+  const [saved, setSaved] = useState<Saved>();
   return (
-    <div className={classes.offer}>
-      {take.data ? (
-        <Taken workload={workload} {...take.data} />
-      ) : (
+    <>
+      {error && <div>{t('gate.offer.failed', { why: error.message })}</div>}
+      {isLate && <div>{t('gate.offer.late')}</div>}
+      {saved && !action && <SavedRule workload={workload} {...saved} />}
+      {offer && !saved && (
         <>
-          {error && quiet(t('gate.offer.failed', { why: error.message }))}
-          {isLate && quiet(t('gate.offer.late'))}
-          {wasOld && (
-            <Alert severity="info">
-              {t(offer ? 'gate.offer.changed' : 'gate.offer.gone')}
-            </Alert>
-          )}
-          {offer && (
-            <>
-              <div role="status" className={classes.question}>
-                {formatQuestion(t, offer)}
-              </div>
-              <div>
-                {t('gate.offer.spared', {
-                  count: offer.gates,
-                  spared: String(offer.spared),
-                })}{' '}
-                {formatBounds(t, offer)}
-              </div>
-              <LazyDetails summary={t('gate.offer.text')}>
-                <pre className={classes.text}>{offer.text}</pre>
-              </LazyDetails>
-              {take.error && (
-                <Failure title={t('gate.offer.notTaken')} error={take.error} />
-              )}
-              <Button
-                variant="contained"
-                color="primary"
-                disabled={take.isPending}
-                onClick={() => take.mutate(offer)}
-              >
-                {t(offer.mayTake ? 'gate.offer.take' : 'gate.offer.request')}
-              </Button>
-            </>
-          )}
+          <div role="status">
+            {t(`gate.offer.${offer.rejected ? 'ask' : 'askAll'}`, {
+              kind: offer.kind,
+              approved: offer.approved,
+              rejected: offer.rejected,
+            })}
+          </div>
+          <Button
+            variant="outlined"
+            color="primary"
+            onClick={() => form.open(offer.actionId)}
+          >
+            {t('gate.offer.review')}
+          </Button>
         </>
       )}
-    </div>
+      {action && (
+        <RuleDialog
+          pipeline={pipelineOf(workload)}
+          action={action}
+          onSaved={result => {
+            setSaved(result);
+            form.open(undefined);
+          }}
+          onClose={() => form.open(undefined)}
+        />
+      )}
+    </>
   );
 };
 
 /** Takes the focus, because the button that had it is gone. */
-function Taken(props: {
-  workload: WorkloadDetail;
-  offer: RuleOffer;
-  request?: AskedApproval;
-}) {
-  const { workload, offer, request } = props;
+function SavedRule({ workload, request }: Props & Saved) {
   const t = useText();
-  const classes = useStyles();
   const links = useLinks();
-  const policyOf = usePolicyLink();
-  const sentence = useFocusOnMount<HTMLDivElement>();
+  const policyLink = usePolicyLink()(workload);
   return (
-    <>
-      <div ref={sentence} tabIndex={-1} className={classes.question}>
-        {t(request ? 'gate.offer.requested' : 'gate.offer.taken')}
-      </div>
-      <div>
-        {t('gate.offer.later')} {formatBounds(t, offer)}
-      </div>
-      {request ? (
-        <Link to={links.workload(request.workload, 'gate')}>
-          {t('gate.offer.openRequest')}
-        </Link>
-      ) : (
-        <Link to={policyOf(workload)}>{t('gate.offer.openPolicy')}</Link>
-      )}
-    </>
+    <Alert ref={useFocusOnMount()} tabIndex={-1} severity="success">
+      {t(request ? 'gate.offer.requested' : 'gate.offer.taken')}{' '}
+      <Link
+        underline="always"
+        color="inherit"
+        to={request ? links.workload(request.workload, 'gate') : policyLink}
+      >
+        {t(request ? 'gate.offer.openRequest' : 'gate.offer.openPolicy')}
+      </Link>
+    </Alert>
   );
 }

@@ -1,12 +1,11 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
-  ApiError,
   type GateView,
   type PortalResult,
-  type RuleOffer,
+  SPOT_CHECK_REASON_CODE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ADAM, aGate, aWorkload, RITA } from '../../../dev/examples';
+import { ADAM, aGate, anOffer, aWorkload, RITA } from '../../../dev/examples';
 import type { Changes } from '../../../dev/RecordedPortal';
 import { renderPages } from '../../__testUtils__';
 
@@ -36,6 +35,8 @@ function renderGate(
   const actions = judged.map((_, place) => ({
     id: `r${place}`,
     title: `Refund ${place}`,
+    kind: 'refund',
+    ...(judged[place]?.portal && { use: 'shop:refund' }),
     parameters: { amount: 10, currency: 'EUR' },
   }));
   const gate = aGate(NOW, { policy: undefined, ...change });
@@ -74,68 +75,85 @@ it('loads the rules when somebody opens them, and begins with those that stopped
   );
 });
 
-describe('the offer of a rule', () => {
-  const offer: RuleOffer = {
-    ...{ id: 'first', kind: 'Refund …', text: 'rule', until: '2027-03-26' },
-    ...{ approved: 23, people: 2, days: 30, gates: 40, spared: 21 },
-    limit: { value: '100', currency: 'EUR' },
-    amountPerDay: [{ value: '500', currency: 'EUR' }],
-    mayTake: true,
-  };
-  const approvedBy = (by: string): Partial<GateView> => ({
-    state: 'Approved',
-    viewer: { mayDecide: false },
-    decisions: [
-      { id: 'd', by, decision: 'approve', at: new Date(NOW).toISOString() },
-    ],
-  });
+it('shows the kind as the agent’s claim, unless Backstage runs the action', async () => {
+  await renderGate([early('done'), REVIEW]);
+  const claim = await screen.findByText('Agent-reported kind: refund');
+  expect(claim.closest('li')).toHaveTextContent('Refund 1');
+});
 
-  it('comes when the portal knows the end of the gate, and takes one click', async () => {
-    const { api } = await renderGate([REVIEW], {}, { offer });
+it('says once that a gate is a spot check', async () => {
+  const reason = { code: SPOT_CHECK_REASON_CODE, message: 'Drawn.' };
+  const policy = {
+    inputDigest: 'sha256:1',
+    engine: 'opa',
+    evaluatedAt: new Date(NOW).toISOString(),
+    verdict: 'review' as const,
+    reasons: [reason],
+  };
+  await renderGate([{ verdict: 'review', reason }], { policy });
+  await screen.findByRole('checkbox', { name: 'Refund 0' });
+  expect(screen.getByText(/^Spot check: a rule would have/)).toBeVisible();
+  expect(screen.queryByText('Drawn.')).toBeNull();
+});
+
+describe('a rule from a gate', () => {
+  const decidedBy = (
+    by: string,
+    decision: 'approve' | 'reject',
+  ): Partial<GateView> => ({
+    state: decision === 'approve' ? 'Approved' : 'Rejected',
+    viewer: { mayDecide: false },
+    decisions: [{ id: 'd', by, decision, at: new Date(NOW).toISOString() }],
+  });
+  const { workflowUid, nodeId } = aGate(NOW);
+
+  it('is offered with its rejections when the backend knows the end of the gate', async () => {
+    const { api } = await renderGate([REVIEW], {}, { offer: anOffer() });
     jest.spyOn(api, 'getOffer').mockResolvedValueOnce({ isKnown: false });
     await press('Approve');
     await screen.findByText(
-      'All 23 “Refund …” actions up to 100.00 EUR in the last 30 days were approved. Auto-approve them?',
+      'People approved 94 “refund” actions that a rule could auto-approve, and rejected 3.',
       {},
       { timeout: 5_000 },
     );
-    expect(
-      screen.getByText(
-        'That would have saved 21 of 40 reviews. At most 500.00 EUR a day, until March 26, 2027.',
-      ),
-    ).toBeVisible();
+    await press('Review suggested rule');
     await press('Add auto-approval rule');
-    expect(
-      await screen.findByText('The rule was added to the policy.'),
-    ).toHaveFocus();
-    const { workflowUid, nodeId } = aGate(NOW);
-    expect(api.sent('/rules')).toEqual([{ workflowUid, nodeId, id: 'first' }]);
+    const link = await screen.findByRole('link', { name: 'Open the policy' });
+    expect(link.closest('[role=alert]')).toHaveFocus();
+    expect(screen.queryByText('Review suggested rule')).toBeNull();
+    expect(api.sent('/rules')).toEqual([
+      { workflowUid, nodeId, actionId: 'r0', choices: {}, id: 'first' },
+    ]);
     expect(api.sent('/decisions')).toMatchObject([{ onPage: true }]);
   });
 
-  it('is there after a reload, loads again after a conflict, and becomes a request', async () => {
-    const asked = { ...offer, mayTake: false };
-    const { api } = await renderGate([REVIEW], approvedBy(RITA), {
-      offer: asked,
-    });
-    await screen.findByRole('button', { name: 'Request this rule' });
-    jest
-      .spyOn(api, 'takeOffer')
-      .mockRejectedValueOnce(new ApiError(409, 'Old.'));
-    jest
-      .spyOn(api, 'getOffer')
-      .mockResolvedValue({ isKnown: true, offer: { ...asked, id: 'second' } });
-    await press('Request this rule');
-    await screen.findByText(/The suggestion has changed/);
+  it('can be requested for each action that the backend lists, also after a rejection', async () => {
+    const offer = anOffer({ actionId: 'r1', mayTake: false });
+    const { api } = await renderGate(
+      [REVIEW, REVIEW],
+      decidedBy(ADAM, 'reject'),
+      { offer },
+    );
+    await press('Auto-approve actions like this… Refund 1');
+    expect(screen.getAllByText('Auto-approve actions like this…')).toHaveLength(
+      1,
+    );
     await press('Request this rule');
     expect(
       await screen.findByRole('link', { name: 'Open the request' }),
     ).toHaveAttribute('href', expect.stringContaining('/new-rule/gate'));
-    expect(api.sent('/rules')).toMatchObject([{ id: 'second' }]);
+    expect(api.sent('/rules')).toMatchObject([{ actionId: 'r1' }]);
+    expect(
+      api.asked.filter(({ path }) => path.endsWith('/offer')),
+    ).toHaveLength(1);
   });
 
-  it('is only for those who approved', async () => {
-    const { api } = await renderGate([REVIEW], approvedBy(ADAM), { offer });
+  it('is not asked for while the gate waits', async () => {
+    const waiting = {
+      ...decidedBy(RITA, 'approve'),
+      state: 'Waiting' as const,
+    };
+    const { api } = await renderGate([REVIEW], waiting, { offer: anOffer() });
     await screen.findByRole('region', { name: '1 proposed action' });
     expect(api.asked.filter(({ path }) => path.endsWith('/offer'))).toEqual([]);
   });

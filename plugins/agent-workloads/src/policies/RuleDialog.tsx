@@ -1,0 +1,193 @@
+import { useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import Box from '@material-ui/core/Box';
+import Checkbox from '@material-ui/core/Checkbox';
+import FormControlLabel from '@material-ui/core/FormControlLabel';
+import { makeStyles } from '@material-ui/core/styles';
+import {
+  ApiError,
+  type AskedApproval,
+  type PipelineRef,
+  type RuleChoices,
+  type RuleOffer,
+  type RuleRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadsApiRef } from '../api';
+import { VisibleText } from '../files/diff/DiffLines';
+import { FormField } from '../form/FormField';
+import { sayProblem } from '../form/sayProblem';
+import { numberProblem, typedNumber } from '../form/typedNumber';
+import { Await } from '../shared/components/Await';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useSettled } from '../shared/hooks/useSettled';
+import { useText } from '../shared/hooks/useText';
+import { RuleReplay } from './RuleReplay';
+
+const useStyles = makeStyles(theme => ({
+  group: {
+    border: 0,
+    margin: 0,
+    padding: 0,
+    '& > legend': { padding: 0, fontWeight: 600 },
+    '& > div': { maxHeight: 180, overflowY: 'auto', paddingLeft: 8 },
+    '& label': { whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' },
+    '& small': { color: theme.palette.text.secondary },
+  },
+  box: { padding: 4, marginRight: 4 },
+  row: { display: 'flex' },
+}));
+
+/** The form for a rule that auto-approves actions like one that people decided. */
+export const RuleDialog = (props: {
+  pipeline: PipelineRef;
+  action: RuleRequest;
+  onSaved(saved: { offer: RuleOffer; request?: AskedApproval }): void;
+  onClose(): void;
+}) => {
+  const { pipeline, action } = props;
+  const t = useText();
+  const api = useApi(agentWorkloadsApiRef);
+  const [choices, setChoices] = useState<RuleChoices>({});
+  const [typed, setTyped] = useState<Record<string, string>>({});
+  const { data, error, refetch } = useServerQuery(
+    ['rule preview', action, choices],
+    (_, options) => api.previewRule(pipeline, { ...action, choices }, options),
+    { enabled: useSettled(choices) === choices },
+  );
+  // The form keeps the last preview while the next one loads.
+  const [{ offer, free }, setLast] = useState({ ...choices, offer: data });
+  if (data && data !== offer) setLast({ ...choices, offer: data });
+  const { parameters = [], combinations = [], limit } = offer ?? {};
+  const query = { data: offer, error, refetch };
+  const findProblem = (text?: string) =>
+    text === undefined ? undefined : numberProblem(text, { whole: !limit });
+  const isCurrent = data && !Object.values(typed).some(findProblem);
+  const save = async () => {
+    if (!offer) return;
+    try {
+      const body = { ...action, choices, id: offer.id };
+      props.onSaved({ offer, ...(await api.takeOffer(pipeline, body)) });
+    } catch (cause) {
+      if (!(cause instanceof ApiError && cause.status === 409)) throw cause;
+      refetch();
+      throw new Error(t('policy.form.conflict', { why: cause.message }));
+    }
+  };
+  const field = (name: 'limit' | 'dailyLimit', suggested: string | number) => (
+    <FormField
+      label={t(`policy.form.${name}`, {
+        unit: limit?.currency ?? t('policy.form.actions'),
+      })}
+      inputMode="decimal"
+      value={typed[name] ?? String(suggested)}
+      problem={sayProblem(t, findProblem(typed[name]))}
+      onChange={text => {
+        setTyped({ ...typed, [name]: text });
+        if (!findProblem(text))
+          setChoices({ ...choices, [name]: typedNumber(text) });
+      }}
+    />
+  );
+  return (
+    <ConfirmDialog
+      title={t('policy.form.title')}
+      action={offer && t(`policy.form.${offer.mayTake ? 'add' : 'request'}`)}
+      disabled={!isCurrent || Boolean(offer?.problem)}
+      onConfirm={save}
+      onClose={props.onClose}
+    >
+      <Await query={query} failed={t('policy.form.failed')} skeleton={320}>
+        {loaded => (
+          <>
+            <div style={{ overflowWrap: 'anywhere' }}>
+              {t(`policy.form.kind.${loaded.kindSource}`)}{' '}
+              <strong>
+                <VisibleText text={loaded.kind} />
+              </strong>
+            </div>
+            <Checkboxes
+              legend={t('policy.form.parameters')}
+              options={parameters.map(({ name, isFree }) => ({
+                id: name,
+                text: name,
+                isChecked: !(choices.free?.includes(name) ?? isFree),
+              }))}
+              onChange={(_, unchecked) =>
+                setChoices({
+                  ...choices,
+                  free: unchecked,
+                  combinations: undefined,
+                })
+              }
+            />
+            {combinations.some(({ values }) => values.length > 0) && (
+              <Checkboxes
+                legend={t('policy.form.combinations')}
+                // Their IDs depend on the free parameters.
+                disabled={!data && free !== choices.free}
+                options={combinations.map(
+                  ({ id, approved, rejected, ...one }) => ({
+                    id,
+                    text: one.values.join(', ') || t('policy.form.noValues'),
+                    note: t('policy.form.counts', { approved, rejected }),
+                    isChecked:
+                      choices.combinations?.includes(id) ?? one.isSelected,
+                  }),
+                )}
+                onChange={ids => setChoices({ ...choices, combinations: ids })}
+              />
+            )}
+            <Box display="flex" gridGap={16}>
+              {limit && field('limit', limit.value)}
+              {field('dailyLimit', loaded.dailyLimit)}
+            </Box>
+            <RuleReplay pipeline={pipeline} offer={loaded} isOld={!isCurrent} />
+          </>
+        )}
+      </Await>
+    </ConfirmDialog>
+  );
+};
+
+function Checkboxes(props: {
+  legend: string;
+  options: { id: string; text: string; note?: string; isChecked: boolean }[];
+  disabled?: boolean;
+  onChange(checked: string[], unchecked: string[]): void;
+}) {
+  const { options, onChange } = props;
+  const classes = useStyles();
+  const toggle = (id: string) => {
+    const checked = options.filter(one => one.isChecked !== (one.id === id));
+    const rest = options.filter(one => !checked.includes(one));
+    onChange(
+      checked.map(one => one.id),
+      rest.map(one => one.id),
+    );
+  };
+  return (
+    <fieldset className={classes.group} hidden={options.length === 0}>
+      <legend>{props.legend}</legend>
+      <div>
+        {options.map(({ id, text, note, isChecked }) => (
+          <FormControlLabel
+            key={id}
+            className={note && classes.row}
+            checked={isChecked}
+            disabled={props.disabled}
+            onChange={() => toggle(id)}
+            control={
+              <Checkbox size="small" color="primary" className={classes.box} />
+            }
+            label={
+              <>
+                <VisibleText text={text} /> <small>{note}</small>
+              </>
+            }
+          />
+        ))}
+      </div>
+    </fieldset>
+  );
+}

@@ -1,0 +1,83 @@
+import Box from '@material-ui/core/Box';
+import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
+import type {
+  PipelineRef,
+  RuleOffer,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { VisibleText } from '../files/diff/DiffLines';
+import { LazyDetails } from '../shared/components/LazyDetails';
+import { saySum } from '../shared/format/saySum';
+import { useText } from '../shared/hooks/useText';
+import { GateLinks } from './GateLinks';
+import { sayDay, sayLimits } from './sayRules';
+
+/** What a rule would have done, and what people should know before they save it. */
+export const RuleReplay = (props: {
+  pipeline: PipelineRef;
+  offer: RuleOffer;
+  /** True if the form has changed since this preview. */
+  isOld: boolean;
+}) => {
+  const { pipeline, offer, isOld } = props;
+  const { rejected, rejections, spared, gates, people, fromList } = offer;
+  const { limit, replaces } = offer;
+  const t = useText();
+  if (offer.problem) return <Alert severity="error">{offer.problem}</Alert>;
+  const sum = saySum(t, offer.sums);
+  const free = offer.free?.join(', ');
+  const days = t('policy.form.days', { count: offer.days });
+  const hidden = rejected - rejections.length;
+  return (
+    <Box display="grid" gridGap={8} style={{ overflowWrap: 'anywhere' }}>
+      <Box
+        role="status"
+        aria-busy={isOld}
+        color={isOld ? 'text.secondary' : undefined}
+      >
+        <strong>
+          {t('policy.form.approved', {
+            count: offer.approved + rejected,
+            sum: sum && ` (${sum})`,
+          })}{' '}
+          {t(`policy.form.${rejected ? 'rejected' : 'noneRejected'}`, {
+            rejected,
+          })}
+        </strong>
+        <GateLinks
+          environment={pipeline}
+          gates={rejections.map(({ gate, title, amount }) => ({
+            ...gate,
+            label: amount ? `${title} (${saySum(t, [amount])})` : title,
+          }))}
+        />
+        {hidden > 0 && <div>{t('policy.form.hidden', { hidden })}</div>}
+        {t('policy.form.spared', { spared, gates, days })}
+      </Box>
+      {free && (
+        <Alert severity={limit ? 'info' : 'warning'}>
+          <VisibleText
+            text={t(`policy.form.${limit ? 'free' : 'unlimited'}`, { free })}
+          />
+        </Alert>
+      )}
+      {replaces && <div>{t('policy.form.replaces', { replaces })}</div>}
+      <Typography variant="caption" color="textSecondary" component="div">
+        <div>{t('policy.form.people', { people, fromList })}</div>
+        <div>{t('policy.form.spotChecks')}</div>
+        <div>
+          {t('policy.form.terms', {
+            limits: sayLimits(t, offer),
+            day: sayDay(t, offer.until),
+          })}
+        </div>
+        <div>{t('policy.form.readable')}</div>
+      </Typography>
+      <LazyDetails summary={t('policy.form.rego')}>
+        <Box component="pre" m={0} fontSize={12} whiteSpace="pre-wrap">
+          {offer.text}
+        </Box>
+      </LazyDetails>
+    </Box>
+  );
+};
