@@ -3,6 +3,7 @@
  * `npm run bench [-- NAME…]`: runs the benchmarks of `e2e/bench`, one after the other. Each compares its numbers with a
  * reference from the same run, because machines differ. It takes some minutes and is not part of `npm test`.
  * `npm run bench -- pages FOLDER` scores the extraction on saved shop pages.
+ * `npm run bench -- rules FILE` plays a history of decisions with the suggested team rules.
  */
 const { spawnSync } = require('node:child_process');
 const { resolve } = require('node:path');
@@ -10,24 +11,35 @@ const { inRoot, readSettings, root } = require('./lib/settings');
 const { isRunning } = require('./lib/testCluster');
 const { install } = require('./lib/toolchain');
 
-const ALL = ['list', 'start', 'memory', 'launch', 'replay', 'insights', 'stop'];
+const ALL = [
+  'list',
+  'start',
+  'memory',
+  'launch',
+  'replay',
+  'insights',
+  'stop',
+  'rules',
+];
 /** It needs the cluster of `npm run cluster:up`. */
 const ON_CLUSTER = ['cluster'];
 /** These need `CHROME_PATH`, the path of a Chromium. */
 const IN_BROWSER = ['graph', 'log'];
 
-async function benchPages([folder, ...rest]) {
-  if (!folder || rest.length > 0)
-    throw new Error('Name one folder: npm run bench -- pages FOLDER');
+async function benchPath(name, what, [given, ...rest]) {
+  if (!given || rest.length > 0)
+    throw new Error(
+      `Name one ${what.toLowerCase()}: npm run bench -- ${name} ${what}`,
+    );
   const { node, env } = await install(
     readSettings(),
     new AbortController().signal,
   );
   // npm runs scripts in the project's root, and keeps the user's folder in INIT_CWD.
-  const path = resolve(process.env.INIT_CWD ?? '.', folder);
+  const path = resolve(process.env.INIT_CWD ?? '.', given);
   const { status } = spawnSync(
     node,
-    ['--import', 'tsx', inRoot('e2e/bench/pages.ts'), path],
+    ['--import', 'tsx', inRoot('e2e/bench', `${name}.ts`), path],
     { cwd: root, env, stdio: 'inherit' },
   );
   if (status !== 0) process.exitCode = 1;
@@ -36,11 +48,15 @@ async function benchPages([folder, ...rest]) {
 async function main() {
   const names = process.argv.slice(2);
   if (names[0] === 'pages') {
-    await benchPages(names.slice(1));
+    await benchPath('pages', 'FOLDER', names.slice(1));
     return;
   }
   const known = [...ALL, ...ON_CLUSTER, ...IN_BROWSER];
   const unknown = names.filter(name => !known.includes(name));
+  if (names[0] === 'rules' && unknown.length > 0) {
+    await benchPath('rules', 'FILE', names.slice(1));
+    return;
+  }
   if (unknown.length > 0)
     throw new Error(
       `There is no benchmark ${unknown.join(', ')}. Use ${known.join(

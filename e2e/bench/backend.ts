@@ -42,3 +42,12 @@ export { ActionStore } from '@agent-workloads/backstage-plugin-agent-workloads-b
 export { emergencyStopFeature } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/emergencyStop/feature';
 export { StopRegistry } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/emergencyStop/StopRegistry';
 export { InMemoryLeaseNote } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryLeaseNote';
+export {
+  playHistory,
+  type PlayResult,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/__testUtils__/playHistory';
+export {
+  simulateHistory,
+  type HistoryGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/__testUtils__/simulateHistory';
+export { countPauses } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/__testUtils__/simulatePause';

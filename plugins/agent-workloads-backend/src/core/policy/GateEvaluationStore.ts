@@ -175,12 +175,7 @@ export class GateEvaluationStore {
   }
 
   /** The ids of those approvals that people gave on the page of their gate. */
-  async listUiApprovalIds(
-    evaluations: readonly GateEvaluation[],
-  ): Promise<Set<string>> {
-    const ids = evaluations.flatMap(({ approvals = [] }) =>
-      approvals.map(approval => approval.id),
-    );
+  async listUiApprovalIds(ids: string[]): Promise<Set<string>> {
     return new Set(
       await this.#db('page_approvals')
         .whereIn('decision_id', ids)

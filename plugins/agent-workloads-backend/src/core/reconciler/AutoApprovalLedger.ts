@@ -1,5 +1,6 @@
 import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { DailyUsage } from '../domain/rules/dailyLimits';
+import type { SpotCheck } from '../domain/rules/spotChecks';
 import type { AutoApproval } from '../domain/rules/teamRule';
 import type { PipelineKey } from '../policy/findPolicy';
 import type { GateId } from '../storage/ActionStore';
@@ -25,8 +26,35 @@ export interface AutoApprovalUsage {
   restoredAt?: string;
 }
 
+export interface SpotCheckState {
+  isSpotCheck: boolean;
+  /** The names of the pipeline's paused rules. */
+  paused: Pick<ReadonlySet<string>, 'has'>;
+}
+
+export interface SpotCheckOpening {
+  checks: readonly SpotCheck[];
+  requester: string | undefined;
+  /** If false, the gate is checked only in place of an earlier check of this requester that ended undecided. */
+  isDrawn: boolean;
+  isWaiting(gate: GateLink): boolean;
+}
+
+/** Remembers which gates are spot checks, and how they went. */
+export interface SpotCheckLedger {
+  getState(scope: AutoApprovalScope): Promise<SpotCheckState>;
+  /** Returns whether the gate is a spot check now. */
+  open(scope: AutoApprovalScope, opening: SpotCheckOpening): Promise<boolean>;
+  /** Records what people decided at a gate, if it is a spot check. */
+  settle(
+    scope: AutoApprovalScope,
+    decision: { at: string; isRejected(actionId: string): boolean },
+  ): Promise<void>;
+}
+
 /** Counts what team rules approve, so that daily limits hold across restarts and replicas. */
 export interface AutoApprovalLedger {
+  readonly spotChecks: SpotCheckLedger;
   getUsage(scope: AutoApprovalScope): Promise<AutoApprovalUsage>;
   /** Returns false and records nothing unless `stillFit` accepts the usage, which is locked during the check. */
   record(

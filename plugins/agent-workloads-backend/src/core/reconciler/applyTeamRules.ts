@@ -28,10 +28,12 @@ import type { ObservedWorkload } from '../domain/workload/observed';
 import type {
   AutoApprovalUsage,
   AutoApprovalScope,
+  SpotCheckState,
 } from './AutoApprovalLedger';
 import type { ReconcilerPorts } from './ports';
+import { startSpotCheck } from './startSpotCheck';
 
-interface TeamRulesInput {
+export interface TeamRulesInput {
   gate: GateWithDecisions & Omit<WorkloadGate, 'decisions'>;
   input: PolicyInput;
   platform: PolicyVerdict;
@@ -58,27 +60,39 @@ const MAX_TRIES = 5;
 
 /** Computes the verdict with the team rules. Their auto-approvals are counted before the verdict is published. */
 export async function applyTeamRules(
-  { autoApprovalLedger }: ReconcilerPorts,
+  ports: ReconcilerPorts,
   observed: ObservedWorkload,
   rulesInput: TeamRulesInput,
 ): Promise<TeamRulesResult> {
+  const { autoApprovalLedger } = ports;
   const { gate, platform, pipelineVerdict } = rulesInput;
+  let checks: SpotCheckState | undefined;
   const apply = (usage: AutoApprovalUsage) => {
-    const result = evaluateTeamRules(observed, rulesInput, usage);
+    const checked = { ...rulesInput, ...checks };
+    const result = evaluateTeamRules(observed, checked, usage);
     if (!isToday(usage.restoredAt, observed)) return result;
     const ids = result.autoApprovals.flatMap(
       ({ index }) => rulesInput.input.actions[index]?.id ?? [],
     );
-    const paused = { ...rulesInput, platform: pauseTeamRules(platform, ids) };
-    return evaluateTeamRules(observed, paused, usage);
+    const held = { ...checked, platform: pauseTeamRules(platform, ids) };
+    return evaluateTeamRules(observed, held, usage);
   };
   if (!platform.teamsMayOverrule || !pipelineVerdict?.rules?.length)
     return apply({ usage: new Map(), counted: new Set() });
   if (!autoApprovalLedger)
     throw new Error("this backend doesn't track daily limits");
   const { scope, link } = getAutoApprovalScope(observed, gate);
+  const { spotChecks } = autoApprovalLedger;
+  checks = await spotChecks.getState(scope);
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-    const result = apply(await autoApprovalLedger.getUsage(scope));
+    const current = await autoApprovalLedger.getUsage(scope);
+    // What is counted already has taken effect, so it can't be checked any more.
+    if (!checks.isSpotCheck && current.counted.size === 0)
+      checks.isSpotCheck = await startSpotCheck(ports, spotChecks, observed, {
+        ...{ ...rulesInput, scope, link },
+        autoApprovals: apply(current).autoApprovals,
+      });
+    const result = apply(current);
     const { due: autoApprovals } = result;
     const isSame = (usage: AutoApprovalUsage) =>
       canonicalJson(apply(usage).autoApprovals) ===
@@ -122,7 +136,7 @@ export function getAutoApprovalScope(
 
 function evaluateTeamRules(
   { settings, now }: ObservedWorkload,
-  rulesInput: TeamRulesInput,
+  rulesInput: TeamRulesInput & Partial<SpotCheckState>,
   { usage, counted }: AutoApprovalUsage,
 ): TeamRulesResult {
   const { gate, input, reviewReasons } = rulesInput;
@@ -140,7 +154,7 @@ function evaluateTeamRules(
     !rulesInput.isDenied &&
     !isGateClosed(gate, now);
   const early =
-    isUndecided && finalVerdict.verdict === 'review'
+    isUndecided && finalVerdict.verdict === 'review' && !rulesInput.isSpotCheck
       ? findEarlyActionIndexes({
           ...{ gate, reviewReasons, actions: input.actions },
           actionVerdicts: finalVerdict.actionVerdicts,

@@ -59,6 +59,17 @@ export async function recordGateEvaluations(
         continue;
       }
       await settleAutoApprovals(ports, observed, { record, input, ...verdict });
+      const objected = [...new Set(decisions.flatMap(listObjectedIds))];
+      const byPolicy = outcome.by.includes(POLICY_ACTOR);
+      if (!byPolicy && outcome.state !== 'TimedOut')
+        await ports.autoApprovalLedger?.spotChecks.settle(
+          getAutoApprovalScope(observed, record).scope,
+          {
+            at: outcome.at,
+            isRejected: id =>
+              outcome.state === 'Rejected' || objected.includes(id),
+          },
+        );
       const gateWithDecisions = { ...record, decisions };
       await clearObjections(ports, observed, gateWithDecisions, [
         ...input.actions,
@@ -73,14 +84,14 @@ export async function recordGateEvaluations(
         by: outcome.by,
         rule: verdict.report.reasons?.[0]?.code ?? '',
         outcome: outcome.state,
-        byPolicy: outcome.by.includes(POLICY_ACTOR),
+        byPolicy,
         pipelineDigest: record.pipelineDigest,
         input,
         platform,
         forPeople,
         actionVerdicts: verdict.report.actionVerdicts,
         approvals: approvals.map(({ id, by }) => ({ id, by })),
-        objected: [...new Set(decisions.flatMap(listObjectedIds))],
+        objected,
       });
     } catch (error) {
       // A failure here must not block the gate.

@@ -60,7 +60,7 @@ export interface CoreOptions {
   notifications: NotificationService;
   permissions: PermissionsService;
   permissionsRegistry: PermissionsRegistryService;
-  scheduler: Pick<SchedulerService, 'scheduleTask'>;
+  scheduler: Pick<SchedulerService, 'scheduleTask' | 'triggerTask'>;
   signals: SignalsService;
   userInfo: UserInfoService;
 

@@ -62,7 +62,7 @@ export interface PolicyOptions extends PipelineAccessOptions {
   policyChanges: PolicyChangeStore;
   autoApprovalStore: Pick<
     AutoApprovalStore,
-    'getSpentBetween' | 'listExamples'
+    'getSpentBetween' | 'listExamples' | 'spotChecks'
   >;
   orphanedPolicies: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
   /** Has its own thread, so that a trial never delays a gate. */
@@ -229,12 +229,9 @@ export class AuthorizedPolicies {
   }
 
   /** The context that a draft's team rules would have if the caller saved it. Undefined if none would apply. */
-  async loadTeamRuleContext(
+  async #loadTeamRuleContext(
     ref: PipelineRef,
-    {
-      text,
-      changedRule,
-    }: Pick<PolicyDraft, 'text'> & Pick<PolicyEdit, 'changedRule'>,
+    { text }: PolicyDraft,
     {
       store,
       credentials,
@@ -259,12 +256,7 @@ export class AuthorizedPolicies {
     const origins = updateRuleOrigins(
       await policyChanges.getLatest(store.clusterUid, toPipelineKey(ref)),
       {
-        ...{
-          names,
-          changedRule,
-          before: getPolicyDraft(files, ref).text,
-          after: text,
-        },
+        ...{ names, before: getPolicyDraft(files, ref).text, after: text },
         people: [person.userEntityRef],
         at: now.toISOString(),
       },
@@ -321,7 +313,7 @@ export class AuthorizedPolicies {
     const tests = { name: keys.tests, text: draft.tests };
     try {
       const decision = await rego.check(policy, signal);
-      const team = await this.loadTeamRuleContext(ref, draft, {
+      const team = await this.#loadTeamRuleContext(ref, draft, {
         ...options,
         store,
       });

@@ -17,16 +17,21 @@ import {
 } from '../../core/domain/rules/dailyLimits';
 import { toLocalDay, addDays } from '../../core/domain/rules/days';
 import { setRuleExpiry, removeTeamRule } from './domain/editRules';
-import { findRuleOrigin } from '../../core/domain/rules/origins';
+import { findRuleOrigin, needsReview } from '../../core/domain/rules/origins';
 import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
 import { describePolicyRules } from './domain/describePolicyRules';
 import { splitRulesByUsage } from './domain/ruleUsage';
+import {
+  summarizeSpotChecks,
+  type SpotCheck,
+} from '../../core/domain/rules/spotChecks';
 import type { TeamRule } from '../../core/domain/rules/teamRule';
 import { RULE_LIFETIME_DAYS } from './domain/generateTeamRule';
 import { getErrorMessage } from '../../core/domain/text';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
 import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
 import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
 import { readPolicy } from '../../core/policy/findPolicy';
 import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
 import { reevaluateGates } from './reevaluateGates';
@@ -46,7 +51,7 @@ interface Options extends PolicyOptions {
 /** How many recent gates supply the reasons that describe untitled rules. */
 const MAX_RECENT_GATES = 50;
 
-/** Describes the rules of a pipeline, and renews and removes team rules. */
+/** Describes the rules of a pipeline, and changes its team rules. */
 export class AuthorizedRules {
   readonly #options: Options;
 
@@ -134,10 +139,13 @@ export class AuthorizedRules {
 
   async change(
     ref: PipelineRef,
-    { rule, change }: { rule: string; change: 'renew' | 'remove' },
+    {
+      rule,
+      change,
+    }: { rule: string; change: 'renew' | 'remove' | 'resume' | 'keep' },
     options: PolicyCallOptions,
   ): Promise<PipelineRules> {
-    const { policies } = this.#options;
+    const { policies, autoApprovalStore, clusters } = this.#options;
     const saved = await policies.read(ref, options);
     const { teamRules } = await this.read(ref, options);
     const { state, until = '' } =
@@ -151,17 +159,22 @@ export class AuthorizedRules {
       throw new ConflictError(
         `The rule ${rule} counts until ${until}, which is more than ${RULE_LIFETIME_DAYS} days from now. Nothing was changed`,
       );
-    const draft =
-      change === 'remove'
-        ? removeTeamRule(saved, rule)
-        : setRuleExpiry(saved, rule, lastDay);
+    if (change === 'resume' && state !== 'paused')
+      throw new ConflictError(`The rule ${rule} isn't paused. Reload the page`);
+    // Saving the same text makes the caller responsible for the rule.
+    const draft = {
+      remove: removeTeamRule(saved, rule),
+      renew: setRuleExpiry(saved, rule, lastDay),
+      resume: saved,
+      keep: saved,
+    }[change];
     const isInPolicyText = parseRegoRules(saved.text).some(
       parsed => parsed.teamRule === rule,
     );
     if (
       !draft ||
-      !isInPolicyText ||
-      (change === 'renew' && state === 'unknownAuthor')
+      (!isInPolicyText && draft !== saved) ||
+      (change !== 'remove' && state === 'unknownAuthor')
     )
       throw new ConflictError(
         `Can't ${change} ${rule} automatically. Edit the policy and save it`,
@@ -169,6 +182,10 @@ export class AuthorizedRules {
     await policies.write(ref, { ...draft, version: saved.version }, options, {
       changedRule: { name: rule },
     });
+    const { clusterUid } = getClusterOrThrow(clusters, ref.cluster);
+    const id = { clusterUid, ...toPipelineKey(ref) };
+    if (change === 'resume' || change === 'remove')
+      await autoApprovalStore.spotChecks.reset(id, rule);
     return this.read(ref, options);
   }
 
@@ -233,16 +250,29 @@ export class AuthorizedRules {
     const today = this.#today();
     const days: [string, string] = [addDays(today, -6), today];
     const weeklyUsage = await autoApprovalStore.getSpentBetween(id, days);
+    const { spotChecks } = autoApprovalStore;
+    const paused = await spotChecks.listPaused(id);
     return Promise.all(
       rules.map(async rule => {
         const { name, title, until } = rule;
         const origin = findRuleOrigin(last, policy.text, name);
-        const { people = [], gates = [], since } = origin ?? {};
+        const { people = [], gates = [], since, acceptedRate } = origin ?? {};
+        const state = getTeamRuleState({ ...rule, origin }, frame, today);
         const maySee = editable.includes(ref) || people.includes(viewer);
         return {
           ...{ name, title, until, since, people: [...people] },
           ...toLimitsView(clampToPlatformLimits(rule, frame)),
-          state: getTeamRuleState({ ...rule, origin }, frame, today),
+          state: state === 'counts' && paused.has(name) ? 'paused' : state,
+          ...(needsReview(origin) && { needsReview: true }),
+          ...(acceptedRate !== undefined && {
+            spotChecks: {
+              acceptedRate,
+              ...toSpotChecksView(
+                await spotChecks.listRecent(id, name),
+                maySee,
+              ),
+            },
+          }),
           week: weeklyUsage.get(name) ?? EMPTY_TOTALS,
           examples: maySee
             ? await autoApprovalStore.listExamples(id, days, name)
@@ -252,6 +282,12 @@ export class AuthorizedRules {
       }),
     );
   }
+}
+
+function toSpotChecksView(checks: readonly SpotCheck[], maySee: boolean) {
+  const { failed, ...counts } = summarizeSpotChecks(checks);
+  const examples = maySee ? failed.map(({ link }) => link) : [];
+  return { ...counts, gates: checks.length, examples };
 }
 
 function getTeamRuleState(

@@ -1,6 +1,5 @@
 import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import { computeDigest } from '../../core/domain/digest';
 import {
   addAutoApprovals,
   type DailyUsage,
@@ -14,6 +13,7 @@ import type {
   AutoApprovalScope,
   PipelineId,
 } from '../../core/reconciler/AutoApprovalLedger';
+import { computePipelineKey, SpotCheckStore } from './SpotCheckStore';
 
 type Restores = Pick<RestoreGuard, 'detectRestore' | 'record' | 'restoredAt'>;
 
@@ -32,15 +32,14 @@ const MAX_EXAMPLES = 5;
 /** SQLite limits the number of variables in a statement. */
 const INSERT_BATCH_SIZE = 50;
 
-const computePipelineKey = ({ clusterUid, namespace, pipeline }: PipelineId) =>
-  computeDigest([clusterUid, namespace, pipeline]);
-
 /** Records auto-approvals by team rules in the plugin's database, so that limits hold across restarts and replicas. */
 export class AutoApprovalStore implements AutoApprovalLedger {
+  readonly spotChecks: SpotCheckStore;
   readonly #db: Knex;
   readonly #restores: Restores | undefined;
 
   constructor(db: Knex, restores?: Restores) {
+    this.spotChecks = new SpotCheckStore(db);
     this.#db = db;
     this.#restores = restores;
   }
@@ -150,6 +149,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
     await this.#db('rule_passes')
       .where('day', '<', before.toISOString().slice(0, 10))
       .delete();
+    await this.spotChecks.prune(before);
   }
 
   /** Excludes actions that the action runner provably never started. */

@@ -17,6 +17,11 @@ import {
   addDays,
   getWeekStart,
 } from '../../core/domain/rules/days';
+import {
+  needsReview,
+  type LastPolicyChange,
+} from '../../core/domain/rules/origins';
+import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
 import type { TeamRule } from '../../core/domain/rules/teamRule';
 import { truncate } from '../../core/domain/text';
 import type { Clusters } from '../../core/kube/Clusters';
@@ -27,6 +32,7 @@ import {
 } from '../../core/policy/findPolicy';
 import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import type { RegoEngine } from '../../core/policy/RegoEngine';
+import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
 import type { AutoApprovalStore } from './AutoApprovalStore';
 import {
   neutralizeMarkup,
@@ -43,7 +49,7 @@ interface Options {
   >;
   autoApprovalStore: Pick<
     AutoApprovalStore,
-    'getSpentBetween' | 'listExamples'
+    'getSpentBetween' | 'listExamples' | 'spotChecks'
   >;
   rego: Pick<RegoEngine, 'evaluateTeamRules'>;
   notifications: NotificationService;
@@ -55,7 +61,22 @@ interface Options {
 /** Two weeks, so that two digests announce a rule's expiry. */
 const EXPIRY_WARNING_DAYS = 14;
 
-/** Sends the authors of each team rule a digest on Monday: what it auto-approved last week, and when it expires. */
+/** The title continues “A rule in PIPELINE”. */
+type Notice = { title: string; description: string };
+type Notify = (rule: string, occasion: string, notice: Notice) => Promise<void>;
+
+const PAUSE_NOTICE: Notice = {
+  title: 'is paused',
+  description:
+    'People rejected too many of its spot checks. Its actions need approval until somebody resumes it.',
+};
+const REVIEW_NOTICE: Notice = {
+  title: 'needs a review',
+  description:
+    'An earlier version suggested it, and it may approve more than people did. Keep it, or replace it with a new one.',
+};
+
+/** Tells the authors of each team rule when it needs them, and on Monday what it auto-approved last week. */
 export class RuleDigests {
   readonly #options: Options;
 
@@ -80,30 +101,64 @@ export class RuleDigests {
   }
 
   async #sendFor(store: ClusterStore, key: PipelineKey): Promise<void> {
-    const { db, policyChanges, autoApprovalStore, rego, clock, settings } =
-      this.#options;
+    const { policyChanges, autoApprovalStore, notifications } = this.#options;
     const { clusterUid } = store;
-    const today = toLocalDay(clock.now(), settings.timeZone ?? 'UTC');
-    const week = getWeekStart(today);
+    const id = { clusterUid, ...key };
     const pipeline = computeDigest([clusterUid, key]);
     const last = await policyChanges.getLatest(clusterUid, key);
-    const alreadySent = await db('rule_digests')
-      .where({ pipeline, week })
-      .first();
-    if (!last || alreadySent) return;
-    const policy = {
-      name: getPolicyFileNames(key.pipeline).text,
-      text: last.policy,
-    };
+    if (!last) return;
+    const notify: Notify = (name, occasion, { title, description }) =>
+      notifications.send({
+        recipients: {
+          type: 'entity',
+          entityRef: [...(last.origins[name]?.people ?? [])],
+        },
+        payload: {
+          // If two replicas send it, Backstage keeps one.
+          scope: buildNotificationScope('rule', pipeline, name, occasion),
+          topic: TOPICS.rules,
+          link: buildPolicyPageLink(store, key),
+          title: neutralizeMarkup(`A rule in ${key.pipeline} ${title}`),
+          description: neutralizeMarkup(description),
+        },
+      });
+    const paused = await autoApprovalStore.spotChecks.listPaused(id);
+    for (const [name, origin] of Object.entries(last.origins)) {
+      // The occasion has to fit into the column for a week.
+      const pause = paused.get(name)?.slice(-10);
+      const occasion = pause ?? (needsReview(origin) && 'review');
+      if (!occasion || !origin.since) continue;
+      const parsed = parseRegoRules(last.policy);
+      const { title = name } = parsed.find(one => one.teamRule === name) ?? {};
+      const notice = pause ? PAUSE_NOTICE : REVIEW_NOTICE;
+      const description = `${title.replace(/\.$/, '')}. ${notice.description}`;
+      await this.#once(computeDigest([pipeline, name]), occasion, () =>
+        notify(name, occasion, { ...notice, description }),
+      );
+    }
+    const { clock, settings } = this.#options;
+    const today = toLocalDay(clock.now(), settings.timeZone ?? 'UTC');
+    await this.#once(pipeline, getWeekStart(today), () =>
+      this.#sendWeekly(id, last, today, notify),
+    );
+  }
+
+  async #sendWeekly(
+    id: PipelineId,
+    last: LastPolicyChange,
+    today: string,
+    notify: Notify,
+  ): Promise<void> {
+    const { autoApprovalStore, rego } = this.#options;
     const rules = await rego.evaluateTeamRules(
-      policy,
+      { name: getPolicyFileNames(id.pipeline).text, text: last.policy },
       {},
       new AbortController().signal,
     );
+    const week = getWeekStart(today);
     const days: [string, string] = [addDays(week, -7), addDays(week, -1)];
-    const id = { clusterUid, ...key };
     const spent = await autoApprovalStore.getSpentBetween(id, days);
-    for (const [name, { people }] of Object.entries(last.origins)) {
+    for (const name of Object.keys(last.origins)) {
       const rule = rules.find(candidate => candidate.name === name);
       const usage = spent.get(name) ?? EMPTY_TOTALS;
       const { until = '' } = rule ?? {};
@@ -111,31 +166,23 @@ export class RuleDigests {
         until >= today && until <= addDays(today, EXPIRY_WARNING_DAYS);
       if (usage.actions === 0 && !endsSoon) continue;
       const examples = await autoApprovalStore.listExamples(id, days, name);
-      await this.#options.notifications.send({
-        recipients: { type: 'entity', entityRef: [...people] },
-        payload: {
-          // If two replicas send it, Backstage keeps one.
-          scope: buildNotificationScope('rule', pipeline, name, week),
-          topic: TOPICS.rules,
-          link: buildPolicyPageLink(store, key),
-          title: neutralizeMarkup(
-            `A rule in ${key.pipeline} auto-approved ${formatUsage(
-              usage,
-            )} last week`,
-          ),
-          description: neutralizeMarkup(
-            formatDigestText(
-              rule ?? { name },
-              examples.map(({ workload }) => workload),
-            ),
-          ),
-        },
+      await notify(name, week, {
+        title: `auto-approved ${formatUsage(usage)} last week`,
+        description: formatDigestText(
+          rule ?? { name },
+          examples.map(({ workload }) => workload),
+        ),
       });
     }
-    await db('rule_digests')
-      .insert({ pipeline, week })
-      .onConflict('pipeline')
-      .merge();
+  }
+
+  /** Sends unless this occasion is the last one that was sent under the key. */
+  async #once(key: string, occasion: string, send: () => Promise<void>) {
+    const { db } = this.#options;
+    const row = { pipeline: key, week: occasion };
+    if (await db('rule_digests').where(row).first()) return;
+    await send();
+    await db('rule_digests').insert(row).onConflict('pipeline').merge();
   }
 }
 

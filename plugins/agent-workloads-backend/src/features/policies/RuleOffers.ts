@@ -1,57 +1,51 @@
-import type {
-  AskedApproval,
-  RuleOffer,
+import {
+  agentWorkloadReadPermission,
+  type AskedApproval,
+  type RuleOffer,
+  type RuleRequest,
+  type RuleSuggestions,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type {
-  PolicyAction,
-  TeamFrame,
-} from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { ConflictError } from '@backstage/errors';
-import { canonicalJson, computeDigest } from '../../core/domain/digest';
-import { getActionVerdict } from '../../core/domain/gate/actionVerdicts';
-import { toLimitsView } from '../../core/domain/rules/dailyLimits';
-import { toLocalDay, addDays, daysBetween } from '../../core/domain/rules/days';
-import { upsertTeamRule } from './domain/editRules';
 import {
-  inferTeamRule,
-  listDistinctApprovers,
-  type DecidedAction,
-  type InferredRule,
-} from './domain/inferTeamRule';
+  ConflictError,
+  InputError,
+  NotAllowedError,
+  NotFoundError,
+} from '@backstage/errors';
+import { toLocalDay, addDays } from '../../core/domain/rules/days';
 import { findRuleOrigin } from '../../core/domain/rules/origins';
-import {
-  RULE_LIFETIME_DAYS,
-  generateTeamRule,
-  type GeneratedRule,
-} from './domain/generateTeamRule';
-import { readTeamRuleLimits } from './platformPolicy';
-import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
 import { getPolicyFileNames } from '../../core/policy/findPolicy';
 import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
-import { reevaluateGates } from './reevaluateGates';
+import type { GateId } from '../../core/storage/ActionStore';
+import { addRule, type NewRule } from './addRule';
+import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
 import {
   toPipelineKey,
   authorizePipelineRead,
   type PolicyCallOptions,
   type PipelineRef,
-  type PipelineAccess,
 } from './authorizePipelineRead';
-import type { GateId } from '../../core/storage/ActionStore';
-import { addRule, type NewRule } from './addRule';
-import { listDecidedActions, getActionShapeKey } from './listDecidedActions';
+import { getActionKind } from './domain/actionKind';
+import {
+  listDecidedActions,
+  type DecidedAction,
+} from './domain/decidedActions';
+import { readTeamRuleLimits } from './platformPolicy';
+import { previewRule, suggestRule } from './proposeRule';
+import { loadDecisions, type RuleHistory } from './ruleHistory';
 import type { RuleRequests } from './RuleRequests';
 
 interface Options extends PolicyOptions {
-  policies: Pick<AuthorizedPolicies, 'read' | 'write' | 'loadTeamRuleContext'>;
+  policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
   ruleRequests: Pick<RuleRequests, 'submit'>;
 }
 
-/** A search for a rule, at the gate that somebody approved. */
-interface OfferSearch extends PolicyCallOptions, PipelineAccess {
-  ref: PipelineRef;
-  gate: GateEvaluation;
-  frame: TeamFrame;
-  today: string;
+/** A pipeline as a caller sees it. `history` is a text if no rule can be added, and says why. */
+interface Access {
+  history: RuleHistory | string;
+  mayTake: boolean;
+  /** Undefined until the gate has ended. */
+  gate?: GateEvaluation;
+  hasDecided: boolean;
 }
 
 interface PreparedOffer {
@@ -59,16 +53,12 @@ interface PreparedOffer {
   rule: NewRule;
 }
 
-/** How far back the search for a rule looks. */
 export const LOOKBACK_DAYS = 90;
-const MAX_GATES = 2_000;
-const MAX_ACTIONS = 10_000;
-/** How many kinds of action at the gate are considered. */
-const MAX_ACTION_KINDS = 4;
-/** How many gates a rule links to as its origin. */
-const MAX_ORIGIN_LINKS = 25;
+export const MAX_GATES = 2_000;
+/** Each kind can cost a replay. */
+const MAX_KINDS = 5;
 
-/** Offers an approver a team rule that is consistent with past decisions. */
+/** Suggests team rules, previews the ones that people make, and adds them. */
 export class RuleOffers {
   readonly #options: Options;
 
@@ -80,27 +70,45 @@ export class RuleOffers {
     ref: PipelineRef,
     gateId: GateId,
     options: PolicyCallOptions,
-  ): Promise<{ isKnown: boolean; offer?: RuleOffer }> {
-    const { isKnown, prepared } = await this.#prepareOffer(
-      ref,
-      gateId,
-      options,
-    );
-    return { isKnown, offer: prepared?.offer };
+  ): Promise<{ isKnown: boolean; offer?: RuleOffer; actionIds?: string[] }> {
+    const access = await this.#open(ref, options, gateId);
+    const { gate, history, mayTake, hasDecided } = access;
+    if (!gate) return { isKnown: false };
+    const mayPreview = typeof history !== 'string' && (mayTake || hasDecided);
+    const decided = mayPreview ? listDecidedActions(gate) : [];
+    return {
+      isKnown: true,
+      offer: (await suggestAtGate(access))?.offer,
+      actionIds: decided.map(({ action }) => action.id),
+    };
+  }
+
+  async preview(
+    ref: PipelineRef,
+    request: RuleRequest,
+    options: PolicyCallOptions,
+  ): Promise<RuleOffer> {
+    const access = await this.#open(ref, options, request);
+    return (await previewAtGate(access, request)).offer;
   }
 
   async accept(
     ref: PipelineRef,
-    { id, ...gateId }: GateId & { id: string },
+    request: Omit<RuleRequest, 'actionId'> & { id: string; actionId?: string },
     options: PolicyCallOptions,
   ): Promise<{ request?: AskedApproval }> {
     const { policies, ruleRequests } = this.#options;
-    const { prepared } = await this.#prepareOffer(ref, gateId, options);
+    const { id, actionId } = request;
+    const access = await this.#open(ref, options, request);
+    const prepared = await (actionId === undefined
+      ? suggestAtGate(access)
+      : previewAtGate(access, { ...request, actionId }));
+    if (prepared?.offer.problem) throw new InputError(prepared.offer.problem);
     if (prepared?.offer.id !== id)
       throw new ConflictError(
-        'This rule is no longer suggested, because of newer decisions or a policy change',
+        'Newer decisions or a policy change have changed this rule. Check it again',
       );
-    if (!prepared.offer.mayTake)
+    if (!access.mayTake)
       return {
         request: await ruleRequests.submit({ ref, ...prepared }, options),
       };
@@ -108,223 +116,168 @@ export class RuleOffers {
     return {};
   }
 
-  async #prepareOffer(
+  async listSuggestions(
     ref: PipelineRef,
-    gateId: GateId,
     options: PolicyCallOptions,
-  ): Promise<{ isKnown: boolean; prepared?: PreparedOffer }> {
-    const { callers, gateEvaluations, platform, clock, settings } =
-      this.#options;
+  ): Promise<RuleSuggestions> {
+    const { history, mayTake } = await this.#open(ref, options);
+    if (typeof history === 'string') return { kinds: [], reason: history };
+    const decisions = await loadDecisions(history);
+    const frequent = [...decisions.kinds.values()]
+      .sort((a, b) => b.decided.length - a.decided.length)
+      .slice(0, MAX_KINDS);
+    const kinds: RuleSuggestions['kinds'] = [];
+    for (const past of frequent) {
+      const { name, currency, fields } = past.kind;
+      const details = [currency, fields.destructive && "can't be undone"];
+      const kind = [name, ...details.filter(Boolean)].join(', ');
+      const entry = { kind, decided: past.decided.length };
+      const found = await suggestRule(history, decisions, past);
+      if ('reason' in found) kinds.push({ ...entry, ...found });
+      else {
+        const { gate, action } = found.example;
+        const start = { ...gate, actionId: action.id };
+        kinds.push({ ...entry, ...(mayTake && { action: start }) });
+      }
+    }
+    const reason = `People have decided no actions of this pipeline in the last ${LOOKBACK_DAYS} days.`;
+    return { kinds, ...(kinds.length === 0 && { reason }) };
+  }
+
+  async #open(
+    ref: PipelineRef,
+    options: PolicyCallOptions,
+    gateId?: GateId,
+  ): Promise<Access> {
+    const { callers, gateEvaluations, policies, policyChanges } = this.#options;
+    const { rego, platform, clock, settings } = this.#options;
     const { credentials, signal } = options;
-    const access = await authorizePipelineRead(this.#options, ref, credentials);
+    const { store, editable } = await authorizePipelineRead(
+      this.#options,
+      ref,
+      credentials,
+    );
     const person = await callers.assertPerson(
       credentials,
       'Only users get rule suggestions',
     );
-    const gate = await gateEvaluations.get(
-      access.store.clusterUid,
-      toPipelineKey(ref),
-      gateId,
+    const { readable } = await callers.resolve(
+      credentials,
+      { readable: agentWorkloadReadPermission },
+      { person },
     );
-    if (!gate) return { isKnown: false };
-    const viewer = person.userEntityRef.toLowerCase();
-    if (
-      gate.outcome !== 'Approved' ||
-      gate.by.every(by => by.toLowerCase() !== viewer)
-    )
-      return { isKnown: true };
-    const { timeZone = 'UTC' } = settings;
+    const author = person.userEntityRef.toLowerCase();
+    const hasDecided = (gate?: GateEvaluation) =>
+      gate?.by.some(by => by.toLowerCase() === author) ?? false;
+    const isReadable = (gate: GateEvaluation) => {
+      const { workload, requester } = gate.input;
+      const resource = { ...workload, cluster: ref.cluster, requester };
+      return hasDecided(gate) || readable.includes(resource);
+    };
+    const [{ clusterUid }, key] = [store, toPipelineKey(ref)];
+    const gate = gateId && (await gateEvaluations.get(clusterUid, key, gateId));
+    const access = {
+      gate: gate && isReadable(gate) ? gate : undefined,
+      hasDecided: hasDecided(gate),
+      mayTake: editable.includes(ref),
+    };
+    const { timeZone = 'UTC', unknownRequester } = settings;
     const now = clock.now();
-    const frame = await readTeamRuleLimits(platform, ref, {
-      now,
-      timeZone,
-      signal,
-    });
-    const today = toLocalDay(now, timeZone);
-    const prepared =
-      frame &&
-      (await this.#search({ ...options, ...access, ref, gate, frame, today }));
-    return { isKnown: true, prepared };
-  }
-
-  async #search(search: OfferSearch): Promise<PreparedOffer | undefined> {
-    const { frame, today } = search;
-    const saved = await this.#options.policies.read(search.ref, search);
+    const [frame, saved, last] = await Promise.all([
+      readTeamRuleLimits(platform, ref, { now, timeZone, signal }),
+      policies.read(ref, options),
+      policyChanges.getLatest(clusterUid, key),
+    ]);
+    if (!frame)
+      return {
+        ...access,
+        history: "The platform doesn't allow auto-approval rules here.",
+      };
     // Saving a new version would hide a problem with the current policy.
     if (saved.problem || saved.leftOvers?.some(({ isAsked }) => isAsked))
-      return undefined;
-    const open = await this.#listUncoveredActions(search, saved.text);
-    const kinds = new Map(
-      open.map(action => [
-        `${getActionShapeKey({ action })} ${action.title.split(' ')[0]}`,
-        action,
-      ]),
+      return {
+        ...access,
+        history: "Resolve the problem with the pipeline's policy first.",
+      };
+    const today = toLocalDay(now, timeZone);
+    const policy = { ...saved, name: getPolicyFileNames(ref.name).text };
+    const rules = await rego.evaluateTeamRules(policy, {}, signal);
+    const origins = Object.fromEntries(
+      rules.flatMap(({ name, until = today }) => {
+        const origin = findRuleOrigin(last, saved.text, name);
+        return origin && until >= today ? [[name, origin]] : [];
+      }),
     );
-    const actions = [...kinds.values()].slice(0, MAX_ACTION_KINDS);
-    if (actions.length === 0) return undefined;
-    const { past, gates } = await this.#loadPastDecisions(search, actions);
-    for (const action of actions) {
-      const found = inferTeamRule(action, past);
-      if (!found) continue;
-      const until = addDays(today, RULE_LIFETIME_DAYS);
-      const rule = generateTeamRule(found, { frame, until });
-      const { text } = upsertTeamRule(saved, rule);
-      const effect = await this.#simulateRule(
-        search,
-        { ...rule, text },
-        { gates, open },
-      );
-      if (effect)
-        return toPreparedOffer(search, found, { ...rule, until }, effect);
-    }
-    return undefined;
-  }
-
-  /** The actions that people had to decide, and that no rule covers yet. */
-  async #listUncoveredActions(
-    { ref, gate, store, today, signal }: OfferSearch,
-    text: string,
-  ): Promise<PolicyAction[]> {
-    const { rego, policyChanges } = this.#options;
-    const { input, actionVerdicts, objected = [] } = gate;
-    const policy = { name: getPolicyFileNames(ref.name).text, text };
-    const last = await policyChanges.getLatest(
-      store.clusterUid,
-      toPipelineKey(ref),
-    );
-    const covered = (await rego.evaluateTeamRules(policy, input, signal))
-      .filter(
-        ({ name, until = today }) =>
-          until >= today && findRuleOrigin(last, text, name),
-      )
-      .flatMap(({ actions }) => actions);
-    return input.actions.filter(
-      ({ id }, index) =>
-        getActionVerdict(actionVerdicts, index) === 'review' &&
-        !covered.includes(id) &&
-        !objected.includes(id),
-    );
-  }
-
-  /** Past decisions on actions of the same shape, and how many recent gates were scanned. */
-  async #loadPastDecisions(
-    { ref, store, today }: OfferSearch,
-    actions: readonly PolicyAction[],
-  ): Promise<{ past: DecidedAction[]; gates: number }> {
-    const { gateEvaluations } = this.#options;
-    const wanted = new Set(
-      actions.map(action => getActionShapeKey({ action })),
-    );
+    const allowUnknownRequester = unknownRequester === 'allow';
     const first = addDays(today, -LOOKBACK_DAYS);
-    const past: DecidedAction[] = [];
-    let gates = 0;
-    for await (const page of gateEvaluations.listRecent(
-      store.clusterUid,
-      toPipelineKey(ref),
-      MAX_GATES,
-    )) {
-      const uiApprovalIds = await gateEvaluations.listUiApprovalIds(page);
-      for (const evaluation of page) {
-        if (
-          toLocalDay(evaluation.at, evaluation.input.now.timeZone) <= first ||
-          past.length >= MAX_ACTIONS
-        )
-          return { past, gates };
-        gates += 1;
-        past.push(
-          ...listDecidedActions(evaluation, uiApprovalIds).filter(decided =>
-            wanted.has(getActionShapeKey(decided)),
-          ),
-        );
-      }
-    }
-    return { past, gates };
-  }
-
-  /**
-   * Replays past gates with the new rule. Undefined if it would not have helped at this gate, or spared no gate a
-   * review.
-   */
-  async #simulateRule(
-    search: OfferSearch,
-    { name, text }: Pick<GeneratedRule, 'name' | 'text'>,
-    { gates, open }: { gates: number; open: readonly PolicyAction[] },
-  ): Promise<RuleImpact | undefined> {
-    const { rego, gateEvaluations, policies } = this.#options;
-    const { ref, store, gate, signal } = search;
-    const team = await policies.loadTeamRuleContext(
-      ref,
-      { text, changedRule: { name } },
-      search,
-    );
-    const policy = { name: getPolicyFileNames(ref.name).text, text };
-    const { value: current } = await reevaluateGates(rego, policy, [[gate]], {
-      signal,
-      team,
-    }).next();
-    const helps = current?.autoApprovals.some(
-      ({ rule, index }) =>
-        rule === name &&
-        open.some(action => action === gate.input.actions[index]),
-    );
-    if (!helps) return undefined;
-    const pages = gateEvaluations.listRecent(
-      store.clusterUid,
-      toPipelineKey(ref),
-      gates,
-    );
-    const effect = { gates: 0, spared: 0, first: search.today };
-    for await (const {
-      evaluation,
-      finalVerdict,
-      autoApprovals,
-    } of reevaluateGates(rego, policy, pages, { signal, team })) {
-      if (evaluation.byPolicy) continue;
-      effect.gates += 1;
-      effect.first = toLocalDay(evaluation.at, evaluation.input.now.timeZone);
-      if (
-        finalVerdict.verdict === 'allow' &&
-        autoApprovals.some(({ rule }) => rule === name)
-      )
-        effect.spared += 1;
-    }
-    return effect.spared > 0 ? effect : undefined;
+    const history: RuleHistory = {
+      ...{ rego, signal, today, author, policy, rules, isReadable },
+      team: { frame, origins, allowUnknownRequester },
+      listUiApprovalIds: ids => gateEvaluations.listUiApprovalIds(ids),
+      async *listGates() {
+        const pages = gateEvaluations.listRecent(clusterUid, key, MAX_GATES);
+        for await (const page of pages) {
+          const recent = page.filter(
+            ({ at }) => toLocalDay(at, timeZone) > first,
+          );
+          yield recent;
+          if (recent.length < page.length) return;
+        }
+      },
+    };
+    return { ...access, history };
   }
 }
 
-/** The gates that people decided since the first day, and how many of them a rule would have spared. */
-interface RuleImpact {
-  gates: number;
-  spared: number;
-  first: string;
+function isAt({ workflowUid, nodeId }: GateId, { gate }: DecidedAction) {
+  return gate.workflowUid === workflowUid && gate.nodeId === nodeId;
 }
 
-function toPreparedOffer(
-  { ref, editable, today }: OfferSearch,
-  { approved, limit, conditions, free }: InferredRule,
-  generated: GeneratedRule & { until: string },
-  { gates, spared, first }: RuleImpact,
-): PreparedOffer {
-  const { name, title, kind, limits, until, text, tests } = generated;
-  const links = new Map(
-    approved.map(({ gate }) => [canonicalJson(gate), gate]),
-  );
-  return {
-    rule: {
-      name,
-      title,
-      text,
-      tests,
-      gates: [...links.values()].slice(0, MAX_ORIGIN_LINKS),
-    },
-    offer: {
-      id: computeDigest({ conditions, limits, until }),
-      ...{ kind, free, gates, spared, until, text, ...toLimitsView(limits) },
-      limit: limit && { ...limit, value: String(limit.value) },
-      approved: approved.length,
-      people: listDistinctApprovers(approved).length,
-      days: daysBetween(first, today) + 1,
-      mayTake: editable.includes(ref),
-    },
-  };
+/** Only for those who approved at the gate. */
+async function suggestAtGate({
+  gate,
+  history,
+  hasDecided,
+  mayTake,
+}: Access): Promise<PreparedOffer | undefined> {
+  if (typeof history === 'string' || !hasDecided) return undefined;
+  if (gate?.outcome !== 'Approved') return undefined;
+  const keys = listDecidedActions(gate)
+    .filter(({ isApproved }) => isApproved)
+    .map(({ action }) => getActionKind(action).key);
+  if (keys.length === 0) return undefined;
+  const kindKeys = [...new Set(keys)].slice(0, MAX_KINDS);
+  const decisions = await loadDecisions(history, kindKeys);
+  for (const past of decisions.kinds.values()) {
+    const own = past.decided.filter(one => isAt(gate, one));
+    const found = await suggestRule(history, decisions, past, own);
+    if ('reason' in found) continue;
+    const actionId = found.example.action.id;
+    return { rule: found.rule, offer: { ...found.offer, actionId, mayTake } };
+  }
+  return undefined;
+}
+
+async function previewAtGate(
+  { gate, history, hasDecided, mayTake }: Access,
+  { actionId, choices }: RuleRequest,
+): Promise<PreparedOffer> {
+  if (typeof history === 'string') throw new InputError(history);
+  const isOwn = ({ action }: DecidedAction) => action.id === actionId;
+  const { action } = (gate && listDecidedActions(gate).find(isOwn)) ?? {};
+  if (!gate || !action)
+    throw new NotFoundError(
+      `People haven't decided an action ${actionId} at this gate`,
+    );
+  if (!hasDecided && !mayTake)
+    throw new NotAllowedError(
+      'Only people who decided this gate or may govern the pipeline can make a rule from it',
+    );
+  const kind = getActionKind(action);
+  const { kinds } = await loadDecisions(history, [kind.key]);
+  const { decided = [] } = kinds.get(kind.key) ?? {};
+  const example = decided.find(one => isAt(gate, one) && isOwn(one));
+  const past = { kind, decided, example };
+  const { rule, offer } = await previewRule(history, past, choices);
+  return { rule, offer: { ...offer, actionId, mayTake } };
 }

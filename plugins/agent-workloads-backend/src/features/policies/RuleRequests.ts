@@ -86,13 +86,19 @@ export class RuleRequests {
       .onConflict('id')
       .ignore();
     const first = await this.#getStored(id);
-    const { approved, people, days, spared, gates } = first.offer;
+    const { approved, rejected, people, days, spared, gates } = first.offer;
     return requests.submit(
       {
         title: `New rule for ${ref.name}: ${rule.title}`,
-        description: `${people} people approved all ${approved} similar actions in ${
-          days === 1 ? 'one day' : `${days} days`
-        }. The rule would have auto-approved ${spared} of ${gates} gates. It never applies to runs requested by anyone who proposed or approved it.`,
+        description: `In ${formatCount(
+          days,
+          'day',
+        )}, the rule would have approved ${formatCount(
+          approved + rejected,
+          'action',
+        )} and spared ${spared} of ${gates} gates. People rejected ${rejected} of these actions, and ${
+          people === 1 ? 'one person' : `${people} people`
+        } approved the others. It never applies to runs requested by anyone who proposed or approved it.`,
         approvers: governors.length > 0 ? [...governors] : undefined,
         actions: [
           {
@@ -168,9 +174,15 @@ export class RuleRequests {
   }
 }
 
+function formatCount(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
+
 function formatDailyLimit({
   amountPerDay: [amount],
-  actionsPerDay,
+  actionsPerDay = 0,
 }: RuleOffer): string {
-  return amount ? formatMoney(amount, 'en') : `${actionsPerDay} actions`;
+  return amount
+    ? formatMoney(amount, 'en')
+    : formatCount(actionsPerDay, 'action');
 }

@@ -11,6 +11,8 @@ export interface NewRule extends PolicyDraft {
   name: string;
   title: string;
   gates: GateLink[];
+  /** Absent in requests that an earlier version stored. */
+  acceptedRate?: number;
 }
 
 /** Adds the rule to the policy and saves it with the caller's permissions. */
@@ -22,13 +24,14 @@ export async function addRule(
 ): Promise<void> {
   const saved = await policies.read(ref, options);
   const { version, problem } = saved;
+  const { name, gates, acceptedRate } = rule;
   if (problem) throw new Error(problem);
   await policies.write(
     ref,
     { ...upsertTeamRule(saved, rule), version },
     options,
     {
-      changedRule: { name: rule.name, gates: rule.gates },
+      changedRule: { name, gates, acceptedRate },
       proposedBy,
     },
   );

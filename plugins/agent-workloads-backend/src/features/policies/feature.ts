@@ -9,6 +9,8 @@ import { RuleOffers } from './RuleOffers';
 import { AutoApprovalStore } from './AutoApprovalStore';
 import { RuleRequests } from './RuleRequests';
 
+const DIGEST_TASK = 'send-team-rule-digests';
+
 /** The policy editor with its trials, and team rules. `rego` is an engine of its own, so that no trial delays a gate. */
 export function policiesFeature(rego: RegoEngine): Feature {
   return createFeature({
@@ -42,15 +44,9 @@ export function policiesFeature(rego: RegoEngine): Feature {
       const autoApprovals = new AutoApprovalStore(db, execution.restores);
       const base = {
         ...services,
-        ...{
-          rego,
-          autoApprovalStore: autoApprovals,
-          platform: services.policy,
-        },
-        ...{
-          gateEvaluations: services.gateEvaluations,
-          policyChanges: services.policyChanges,
-        },
+        rego,
+        autoApprovalStore: autoApprovals,
+        platform: services.policy,
       };
       const options = { ...base, policies: new AuthorizedPolicies(base) };
       const ruleRequests = new RuleRequests({
@@ -73,10 +69,13 @@ export function policiesFeature(rego: RegoEngine): Feature {
         }),
       );
       const digests = new RuleDigests(options);
+      // If the task is running already, the next run tells the authors.
+      autoApprovals.spotChecks.onPause = () =>
+        void scheduler.triggerTask(DIGEST_TASK).catch(() => {});
       extensions.addService({
         start: () =>
           scheduler.scheduleTask({
-            id: 'send-team-rule-digests',
+            id: DIGEST_TASK,
             // A digest is due once a week. The task runs more often to retry what failed.
             frequency: { minutes: 15 },
             timeout: { minutes: 10 },

@@ -58,6 +58,20 @@ export function addPolicyRoutes(
     }),
   );
 
+  router.get(
+    `${RULES_PATH}/suggestions`,
+    readAsUser((req, caller) =>
+      offers.listSuggestions(parseObjectRefParams(req), caller),
+    ),
+  );
+
+  router.post(
+    `${RULES_PATH}/previews`,
+    read((req, caller) =>
+      offers.preview(parseObjectRefParams(req), req.body, caller),
+    ),
+  );
+
   router.post(
     RULES_PATH,
     mutate(req => ({

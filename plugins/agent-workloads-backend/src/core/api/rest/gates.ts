@@ -73,8 +73,8 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
         act: async caller => {
           const request = { ...body, idempotencyKey };
           const decision = await approvals.decide(gate, request, caller);
-          // The decision is already recorded. Without the mark, it just can't serve as an example
-          // for a rule.
+          // The decision is already recorded. Without the mark, a rule's form counts it as given
+          // from the list.
           if (body.onPage && body.decision === 'approve')
             await gateEvaluations.markApprovedInUi(decision).catch(() => {});
           return toDecisionView(decision);

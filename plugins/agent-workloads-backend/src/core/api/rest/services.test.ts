@@ -23,6 +23,7 @@ const OWN_REQUESTS = ['withdrawApproval'];
 /** A valid body for each route that changes something. */
 const BODIES: Record<string, object> = {
   putPolicy: { text: '', tests: '', version: '1' },
+  previewRule: { workflowUid: 'u', nodeId: 'n', actionId: 'a' },
   takeOffer: { workflowUid: 'u', nodeId: 'n', id: '1' },
   changeRule: { rule: 'small', change: 'remove' },
   planManifests: MANIFESTS,

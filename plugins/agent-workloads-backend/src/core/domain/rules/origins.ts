@@ -21,6 +21,12 @@ export function findRuleOrigin(
   return origin?.since === undefined ? undefined : origin;
 }
 
+/** True for a rule that was suggested by a version that went by the words of titles, so it may be too wide. */
+export function needsReview(origin: RuleOrigin | undefined): boolean {
+  const { gates = [], acceptedRate, isReviewed } = origin ?? {};
+  return gates.length > 0 && acceptedRate === undefined && !isReviewed;
+}
+
 /** A change of the text of a policy. */
 export interface PolicyEdit {
   before: string;
@@ -31,7 +37,7 @@ export interface PolicyEdit {
   people: readonly string[];
   at: string;
   /** Set if the backend changed only this rule. Otherwise, any line of the text can affect every rule. */
-  changedRule?: { name: string; gates?: RuleOrigin['gates'] };
+  changedRule?: { name: string } & Pick<RuleOrigin, 'gates' | 'acceptedRate'>;
 }
 
 /** The authors of each rule after a change. */
@@ -48,7 +54,8 @@ export function updateRuleOrigins(
     )
     .flatMap(([, { people }]) => people);
   const next = (name: string): RuleOrigin => {
-    const { people = [], gates } = old.get(name) ?? {};
+    const previous = old.get(name);
+    const { people = [], gates, isReviewed } = previous ?? {};
     const known = findRuleOrigin(last, before, name);
     const isTouched = changedRule
       ? changedRule.name === name
@@ -60,6 +67,11 @@ export function updateRuleOrigins(
       people: [...new Set(all.map(ref => ref.toLowerCase()))],
       since: at,
       gates: changedRule?.gates ?? gates,
+      // Only a new rule gets spot checks, so that an edit doesn't change how the others behave.
+      acceptedRate:
+        changedRule?.acceptedRate ??
+        (previous?.since ? previous.acceptedRate : 0),
+      isReviewed: changedRule ? true : isReviewed,
     };
   };
   return Object.fromEntries(

@@ -1,5 +1,6 @@
 import {
   addAmounts,
+  SPOT_CHECK_REASON_CODE,
   type Money,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type {
@@ -39,7 +40,16 @@ export interface OverruleContext {
   isExempt?(index: number): boolean;
   /** True if the config lets team rules apply when the requester is unknown. */
   allowUnknownRequester: boolean;
+  /** True if people decide at this gate what the rules with spot checks would approve. */
+  isSpotCheck?: boolean;
+  paused?: { has(rule: string): boolean };
 }
+
+const SPOT_CHECK_REASON = {
+  code: SPOT_CHECK_REASON_CODE,
+  message:
+    'Spot check: an auto-approval rule matches, but one gate in ten still needs approval.',
+};
 
 /** Stands for reasons that did not fit into a verdict, and are therefore unknown. */
 const TRUNCATED_REASONS_CODE = 'more';
@@ -77,18 +87,19 @@ export function overruleWithTeamRules(facts: OverruleContext): {
     if (!mayOverrule(platform, id, frame) || !allowsAction(pipelineVerdict, id))
       continue;
     const match = findMatchingRule(action, index, { ...facts, usage, frame });
-    if (match?.reason)
-      blocked.push({ id, verdict: 'review', reasons: [match.reason] });
-    else if (match) {
-      autoApproved.set(id, {
-        id,
-        verdict: 'allow',
-        reasons: [buildAutoApprovalReason(match.rule)],
-      });
-      autoApprovals.push(match.autoApproval);
-      if (!isExempt?.(index))
-        usage = addAutoApprovals(usage, [match.autoApproval]);
+    if (!match) continue;
+    const { rule, autoApproval } = match;
+    const isChecked =
+      facts.isSpotCheck && rule.origin?.acceptedRate !== undefined;
+    const reason = match.reason ?? (isChecked && SPOT_CHECK_REASON);
+    if (reason) {
+      blocked.push({ id, verdict: 'review', reasons: [reason] });
+      continue;
     }
+    const reasons = [buildAutoApprovalReason(rule)];
+    autoApproved.set(id, { id, verdict: 'allow', reasons });
+    autoApprovals.push(autoApproval);
+    if (!isExempt?.(index)) usage = addAutoApprovals(usage, [autoApproval]);
   }
   const others = (platform.actions ?? []).filter(
     ({ id }) => !autoApproved.has(id),
@@ -244,10 +255,15 @@ function buildBlockedReason(code: string, why: string): PolicyReason {
 
 /** Why a rule auto-approves nothing at this gate. */
 function findRuleBlocker(
-  { origin, until }: TeamRule,
-  { input, openedAt, allowUnknownRequester }: OverruleContext,
+  { name, origin, until }: TeamRule,
+  { input, openedAt, allowUnknownRequester, paused }: OverruleContext,
 ): PolicyReason | undefined {
   const requester = input.requester?.toLowerCase();
+  if (paused?.has(name))
+    return buildBlockedReason(
+      'paused',
+      "it's paused, because people rejected too many of its spot checks",
+    );
   if (input.modelReadsInternet)
     return buildBlockedReason(
       'internet',

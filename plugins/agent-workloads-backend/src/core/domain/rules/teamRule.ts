@@ -21,7 +21,7 @@ export interface TeamRule {
   amountPerDay?: Readonly<Record<string, number>>;
   actionsPerDay?: number;
   /** Undefined if its author is unknown. */
-  origin?: Pick<RuleOrigin, 'people' | 'since'>;
+  origin?: Pick<RuleOrigin, 'people' | 'since' | 'acceptedRate'>;
 }
 
 /** Who created or changed a rule, when, and from which gates. */
@@ -32,6 +32,10 @@ export interface RuleOrigin {
   since?: string;
   /** The newest of the gates that it was made from. */
   gates?: readonly GateLink[];
+  /** The share of rejections that its authors accepted. A rule from a version without spot checks has none. */
+  acceptedRate?: number;
+  /** True once somebody has kept or renewed it. */
+  isReviewed?: boolean;
 }
 
 /** An action that only a team rule allows. */

@@ -20,6 +20,7 @@ export type SealKind =
   | 'extension'
   | 'resolution'
   | 'nothing-found'
+  | 'spot-check'
   | 'node-message';
 
 /** Seals records with an HMAC over their content and scope. The config sets the key. */

@@ -1,12 +1,17 @@
 import type {
   PolicyInput,
   PolicyVerdict,
+  TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
   toLocalTime,
   toPolicyActions,
 } from '../../../core/domain/gate/buildPolicyInput';
 import type { GateEvaluation } from '../../../core/policy/GateEvaluationStore';
+import type { RegoEngine } from '../../../core/policy/RegoEngine';
+import type { RuleOrigins } from '../../../core/domain/rules/origins';
+import { EMPTY_POLICY } from '../domain/editRules';
+import type { RuleHistory } from '../ruleHistory';
 
 /** The example of the guide. */
 export const FRAME = {
@@ -53,5 +58,42 @@ export function aPastGate(gate: {
     outcome: isRejected ? 'Rejected' : 'Approved',
     actionVerdicts: 'r'.repeat(actions.length),
     approvals: isRejected ? [] : [{ id: name, by }],
+  };
+}
+
+/** A pipeline with these gates, newest first, as somebody sees it who may read them all. */
+export async function aHistory(
+  rego: RegoEngine,
+  gates: readonly GateEvaluation[],
+  {
+    today = '2026-12-01',
+    policy: draft = EMPTY_POLICY,
+    frame = FRAME as TeamFrame,
+    origins = {} as RuleOrigins,
+  } = {},
+): Promise<RuleHistory> {
+  const { signal } = new AbortController();
+  const policy = { ...draft, name: 'pipeline.rego' };
+  const rules = (await rego.evaluateTeamRules(policy, {}, signal)).map(
+    rule => ({
+      ...rule,
+      origin: (rule.until ?? today) >= today ? origins[rule.name] : undefined,
+    }),
+  );
+  const active = rules.flatMap(({ name, origin }) =>
+    origin ? [[name, origin]] : [],
+  );
+  return {
+    ...{ rego, signal, today, policy, rules, author: 'user:default/petra' },
+    team: {
+      frame,
+      origins: Object.fromEntries(active),
+      allowUnknownRequester: false,
+    },
+    isReadable: () => true,
+    listUiApprovalIds: async () => new Set(),
+    async *listGates() {
+      yield gates;
+    },
   };
 }

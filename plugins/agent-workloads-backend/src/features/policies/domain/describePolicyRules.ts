@@ -43,7 +43,7 @@ export function describePolicyRules(facts: {
     .map(rule => ({ ...rule, verdict: inferVerdict(rule, source) }));
   const named = new Set(titled.flatMap(({ codes }) => codes));
   const others = new Set([
-    ...parsedRules.flatMap(({ codes }) => codes),
+    ...parsedRules.flatMap(({ codes, teamRule }) => (teamRule ? [] : codes)),
     ...reasons.map(({ code }) => code),
   ]);
   const untitled = [...others]

@@ -6,7 +6,7 @@ import {
 } from '../../../core/domain/rules/parseRegoRules';
 
 /** A policy needs a decision. This one leaves everything to the platform's policy. */
-const EMPTY_POLICY: PolicyDraft = {
+export const EMPTY_POLICY: PolicyDraft = {
   text: 'package agent_workloads.gate\n\ndecision := {"verdict": "allow"}',
   tests: 'package agent_workloads.gate_test',
 };

@@ -2,146 +2,227 @@ import {
   formatMoney,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type {
-  PolicyAction,
-  TeamFrame,
-} from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { canonicalJson, computeDigest } from '../../../core/domain/digest';
-import { truncate } from '../../../core/domain/text';
+import { computeDigest } from '../../../core/domain/digest';
 import type { TeamRuleLimits } from '../../../core/domain/rules/dailyLimits';
-import { getRuleTestPrefix } from './editRules';
-import { toNumberWildcardPattern } from './featureCondition';
-import { listRoundNumbers, type InferredRule } from './inferTeamRule';
 import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
+import { isRecord } from '../../../core/domain/run/nodeShape';
+import { truncate } from '../../../core/domain/text';
+import { NUMBER_PATTERN, type ActionKind } from './actionKind';
+import {
+  AMOUNT_PATHS,
+  describeCombination,
+  type Combination,
+  type Parameter,
+} from './combinations';
+import type { RuleDraft } from './draftRule';
+import { getRuleTestPrefix } from './editRules';
 
 /** A rule expires after this many days unless it is renewed. */
 export const RULE_LIFETIME_DAYS = 90;
 
-/** An inferred rule as Rego, with its tests. */
+/** A draft as Rego, with its tests. */
 export interface GeneratedRule extends PolicyDraft {
-  /** The same for the same kind of action, so that a higher limit replaces the old one. */
   name: string;
   title: string;
-  /** The display name of the kind of action. */
-  kind: string;
+  /** What it accepts beyond the approved values, so that people are told. */
+  free: string[];
   limits: TeamRuleLimits;
 }
 
-const MAX_KIND_LENGTH = 80;
+/** The engine refuses lines of more than 1,024 columns. */
+const MAX_LINE_BYTES = 1_000;
+/** The policies of an environment share one ConfigMap. */
+const MAX_RULE_BYTES = 100_000;
+const MAX_TITLE_LENGTH = 200;
+
+/** With an amount there is one rule for a kind, so that a new limit replaces the old one and doesn't add to it. */
+export function getRuleName(
+  { name, key, currency }: ActionKind,
+  selected: readonly Combination[],
+  free: readonly Parameter[],
+): string {
+  const words = name.toLowerCase().match(/[a-z0-9]+/g) ?? ['rule'];
+  const scope = [...selected.map(one => one.id), ...free.map(one => one.name)];
+  const digest = computeDigest([key, currency ?? scope.sort()]);
+  return `${words.join('-').slice(0, 32)}-${digest.slice(-8)}`;
+}
+
+export function fitsPolicy({ values, ranges }: Combination): boolean {
+  // The rest of a line is for the indentation.
+  return fits(formatRego({ values, ranges }), 4_000, MAX_LINE_BYTES - 100);
+}
+
+export function findSizeProblem(rule: PolicyDraft): string | undefined {
+  return fits(`${rule.text}\n${rule.tests}`, MAX_RULE_BYTES, MAX_LINE_BYTES)
+    ? undefined
+    : 'The rule is too large for a policy: it can have 100 kB, and 1,000 bytes in a line. Select fewer values.';
+}
+
+function fits(text: string, bytes: number, lineBytes: number): boolean {
+  return (
+    Buffer.byteLength(text) <= bytes &&
+    text.split('\n').every(line => Buffer.byteLength(line) <= lineBytes)
+  );
+}
 
 export function generateTeamRule(
-  inferred: InferredRule,
-  { frame, until }: { frame: TeamFrame; until: string },
+  draft: RuleDraft,
+  until: string,
 ): GeneratedRule {
-  const { limit, word, approved, free } = inferred;
-  const action = approved[0]?.action ?? { id: '', title: '' };
-  const kind = truncate(describeActionKind(action, word), MAX_KIND_LENGTH);
-  const slug = kind.toLowerCase().match(/[a-z0-9]+/g) ?? ['rule'];
-  const name = `${slug.join('-').slice(0, 32)}-${computeDigest(
-    inferred.kind,
-  ).slice(-6)}`;
-  const upTo = limit
-    ? ` up to ${formatMoney({ ...limit, value: String(limit.value) }, 'en')}`
-    : '';
-  const anything = free.length > 0 ? `, with ${free.join(', ')}` : '';
-  const title = `Auto-approve “${kind}” actions${upTo}${anything}`;
-  const limits = inferDailyLimits(inferred, frame);
-  const fields = Object.entries({ until, ...limits }).map(
-    ([field, value]) => `\t"${field}": ${formatRegoValue(value)},`,
-  );
+  const { name, kind, dailyLimit } = draft;
+  const free = [
+    ...draft.free.map(parameter => `any ${parameter.name}`),
+    ...(kind.title && kind.title.length > 1 ? ['any number in the title'] : []),
+  ];
+  const title = formatTitle(draft, free);
+  const limits = kind.currency
+    ? { amountPerDay: { [kind.currency]: dailyLimit } }
+    : { actionsPerDay: dailyLimit };
   const text = [
     '# METADATA',
-    `# title: ${JSON.stringify(title)}`,
+    `# title: ${formatRego(title)}`,
     `${TEAM_RULES_ENTRYPOINT}["${name}"] := {`,
-    ...fields,
+    ...Object.entries({ until, ...limits }).map(
+      ([field, value]) => `\t"${field}": ${formatRego(value)},`,
+    ),
     '\t"actions": [action.id |',
-    '\t\tsome action in input.actions',
-    ...inferred.conditions.map(line => `\t\t${line}`),
+    indent(indent(listConditions(draft).join('\n'))),
     '\t],',
     '}',
   ].join('\n');
-  return {
-    name,
-    title,
-    kind,
-    limits,
-    text,
-    tests: generateRuleTests(name, inferred),
-  };
+  return { name, title, free, limits, text, tests: generateTests(draft) };
 }
 
-function formatRegoValue(value: unknown): string {
-  return JSON.stringify(value).replace('":', '": ');
-}
-
-function describeActionKind(
-  action: PolicyAction,
-  word: string | undefined,
+function formatTitle(
+  { kind: { name, currency }, selected, limit }: RuleDraft,
+  free: readonly string[],
 ): string {
-  const { template, use, group, parameters = {} } = action;
-  const fields = `with ${Object.keys(parameters).join(', ') || 'no values'}`;
-  const named = word && (word === action.title ? word : `${word} …`);
-  return [template ?? use ?? group, named].filter(Boolean).join(': ') || fields;
+  const [values = [], ...others] = selected.map(describeCombination);
+  const upTo = currency
+    ? ` up to ${formatMoney({ value: String(limit), currency }, 'en')}`
+    : '';
+  const parts = [
+    ...free,
+    ...(others.length > 0
+      ? [`one of ${selected.length} approved combinations of values`]
+      : values),
+  ];
+  const what = `Auto-approve “${truncate(name, 80)}” actions${upTo}`;
+  return truncate(
+    parts.length > 0 ? `${what} with ${parts.join(', ')}` : what,
+    MAX_TITLE_LENGTH,
+  );
 }
 
-/** The usage of the busiest day, rounded up and capped at the platform's limits. */
-function inferDailyLimits(
-  { limit, approved }: InferredRule,
-  frame: TeamFrame,
-): TeamRuleLimits {
-  const byDay = new Map<string, number>();
-  for (const { day, action } of approved)
-    byDay.set(day, (byDay.get(day) ?? 0) + (action.amount?.value ?? 1));
-  const busiest = Math.max(limit?.value ?? 1, ...byDay.values());
-  const dailyLimit =
-    listRoundNumbers(busiest).find(round => round >= busiest) ?? busiest;
-  if (!limit)
-    return {
-      actionsPerDay: Math.min(Math.ceil(dailyLimit), frame.actionsPerDay ?? 0),
-    };
-  const allowed = frame.amountPerDay?.[limit.currency] ?? 0;
-  return { amountPerDay: { [limit.currency]: Math.min(dailyLimit, allowed) } };
-}
-
-/**
- * Everyone who can see the pipeline can read the tests, so the example contains no strings from a real action except
- * those in the rule itself.
- */
-function generateRuleTests(name: string, inferred: InferredRule): string {
-  const { limit, word = 'Example', conditions, approved } = inferred;
-  const { use, template, group, destructive, parameters } =
-    approved[0]?.action ?? {};
-  const isNamed = (text: string) =>
-    conditions.some(line => line.includes(text));
-  const anonymize = (text: string) => {
-    if (isNamed(canonicalJson(text))) return text;
-    const pattern = canonicalJson(toNumberWildcardPattern(text)).slice(1, -1);
-    return isNamed(pattern) ? text.replace(/\d+/g, '1') : 'example';
-  };
-  const example = {
-    ...{ id: 'a', title: word, use, template, group, destructive },
-    parameters: JSON.parse(
-      JSON.stringify(parameters ?? {}, (_, value) =>
-        typeof value === 'string' ? anonymize(value) : value,
-      ),
+function listConditions({ kind, selected, free, limit }: RuleDraft): string[] {
+  const { fields, title, currency } = kind;
+  const ignored = [
+    ...(currency ? AMOUNT_PATHS : []),
+    ...free.map(({ path }) => path),
+  ];
+  const ranged = selected.flatMap(one => one.ranges.map(({ path }) => path));
+  const hasRanges = ranged.length > 0;
+  const parents = [...ignored, ...ranged].flatMap(path =>
+    path.slice(1).map((_, index) => formatRego(path.slice(0, index + 1))),
+  );
+  const combinations = [...selected]
+    .sort((a, b) => a.id.localeCompare(b.id))
+    .map(({ values, ranges, maxAmount }) => ({
+      values,
+      ...(hasRanges && { ranges }),
+      ...(currency && { maxAmount: Math.min(maxAmount, limit) }),
+    }));
+  const removed = hasRanges
+    ? 'array.concat(free, [range.path | some range in approved.ranges])'
+    : 'free';
+  return [
+    'some action in input.actions',
+    ...Object.entries(fields).map(
+      ([field, value]) =>
+        `object.get(action, "${field}", null) == ${formatRego(value)}`,
     ),
-    amount: limit,
+    title &&
+      `regex.split(\`${NUMBER_PATTERN}\`, action.title) == ${formatRego(
+        title,
+      )}`,
+    currency && `action.amount.currency == ${formatRego(currency)}`,
+    'parameters := object.get(action, "parameters", {})',
+    // The engine's json.remove would also remove a text that stands in place of the object.
+    ...[...new Set(parents)].map(
+      path => `is_object(object.get(parameters, ${path}, {}))`,
+    ),
+    `free := ${formatRego(ignored)}`,
+    `some approved in ${formatRego(combinations)}`,
+    currency && 'action.amount.value <= approved.maxAmount',
+    hasRanges &&
+      [
+        'every range in approved.ranges {',
+        '\tvalue := object.get(parameters, range.path, null)',
+        '\tis_number(value)',
+        '\tvalue >= range.min',
+        '\tvalue <= range.max',
+        '}',
+      ].join('\n'),
+    `json.remove(parameters, ${removed}) == approved.values`,
+  ].filter(line => typeof line === 'string');
+}
+
+/** Everyone who can see the pipeline can read the tests, so they have no values but those in the rule. */
+function generateTests({ name, kind, selected, limit }: RuleDraft): string {
+  const [{ values = {}, ranges = [], maxAmount = 0 } = {}] = selected;
+  const { fields, title, currency } = kind;
+  const value = Math.min(maxAmount, limit);
+  const example = {
+    ...{ id: 'a', title: title?.join('1') ?? 'Example', ...fields },
+    parameters: ranges.reduce<unknown>(
+      (object, { path, max }) => setPath(object, path, max),
+      values,
+    ),
+    ...(currency && { amount: { value, currency } }),
   };
   const test = (what: string, action: object, ids: string) =>
     [
       `${getRuleTestPrefix(name)}${what} if {`,
-      `\taction := ${JSON.stringify(action)}`,
+      indent(`action := ${formatRego(action)}`),
       `\tdata.agent_workloads.gate.${TEAM_RULES_ENTRYPOINT}["${name}"].actions == ${ids} with input as {"actions": [action]}`,
       '}',
     ].join('\n');
-  const more = limit && { ...limit, value: limit.value + 1 };
+  const more = { ...example, amount: { value: value * 2 + 1, currency } };
   return [
     test('passes', example, '["a"]'),
-    test(
-      'not_another_kind',
-      { ...example, group: `other ${group ?? 'group'}` },
-      '[]',
-    ),
-    ...(more ? [test('not_more', { ...example, amount: more }, '[]')] : []),
+    test('not_another_kind', { ...example, use: 'example:other' }, '[]'),
+    ...(currency ? [test('not_more', more, '[]')] : []),
   ].join('\n\n');
+}
+
+function setPath(object: unknown, path: string[], value: number): unknown {
+  const [key, ...rest] = path;
+  if (key === undefined) return value;
+  const parent = isRecord(object) ? object : {};
+  return { ...parent, [key]: setPath(parent[key], rest, value) };
+}
+
+/** Breaks long values into lines, and escapes characters that nobody could see. */
+function formatRego(value: unknown): string {
+  if (typeof value !== 'object' || value === null)
+    return JSON.stringify(value).replace(/[\p{C}\u2028\u2029]/gu, character =>
+      character.replace(
+        /[^]/g,
+        unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+      ),
+    );
+  const [open, close] = Array.isArray(value) ? '[]' : '{}';
+  const items = Array.isArray(value)
+    ? value.map(formatRego)
+    : Object.entries(value).map(
+        ([key, inner]) => `${formatRego(key)}: ${formatRego(inner)}`,
+      );
+  const line = items.join(', ');
+  return line.length <= 90 && !line.includes('\n')
+    ? `${open}${line}${close}`
+    : `${open}\n${indent(items.join(',\n'))},\n${close}`;
+}
+
+function indent(text: string): string {
+  return text.replace(/^/gm, '\t');
 }

@@ -1,0 +1,51 @@
+import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Sealer, SealScope } from '../seals/Sealer';
+
+/** The actions of one rule at a gate that people decide instead of the rule. */
+export interface SpotCheck {
+  rule: string;
+  acceptedRate: number;
+  link: GateLink;
+  actionIds: readonly string[];
+  /** How many of them people rejected, sent back, excluded or edited. */
+  rejected: number;
+}
+
+const GATES_PER_SPOT_CHECK = 10;
+/** A rule is judged by this many of its newest spot checks. */
+export const SPOT_CHECK_WINDOW = 30;
+/** At a steady 2%, one or two of 30 fail by chance too often to mean anything. */
+const MIN_FAILED_CHECKS = 3;
+
+/** The same for each evaluation of a gate, and unpredictable without the backend's key. */
+export function isDrawnForSpotCheck(
+  sealer: Pick<Sealer, 'seal'>,
+  scope: SealScope,
+  { workflowUid, nodeId }: { workflowUid: string; nodeId: string },
+): boolean {
+  const hash = sealer.seal('spot-check', scope, { workflowUid, nodeId });
+  return parseInt(hash.slice(0, 12), 16) % GATES_PER_SPOT_CHECK === 0;
+}
+
+export function summarizeSpotChecks(checks: readonly SpotCheck[]): {
+  actions: number;
+  rejected: number;
+  failed: SpotCheck[];
+} {
+  return {
+    actions: checks.reduce((sum, check) => sum + check.actionIds.length, 0),
+    rejected: checks.reduce((sum, check) => sum + check.rejected, 0),
+    failed: checks.filter(check => check.rejected > 0),
+  };
+}
+
+/** True if people object clearly more often than the rule's authors accepted. */
+export function shouldPause(
+  checks: readonly SpotCheck[],
+  acceptedRate: number,
+): boolean {
+  const { actions, rejected, failed } = summarizeSpotChecks(checks);
+  // Three times a high rate could never be reached.
+  const tolerated = Math.min(3 * acceptedRate, (1 + acceptedRate) / 2);
+  return failed.length >= MIN_FAILED_CHECKS && rejected >= tolerated * actions;
+}

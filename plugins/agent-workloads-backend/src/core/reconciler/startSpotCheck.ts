@@ -1,0 +1,44 @@
+import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isDrawnForSpotCheck } from '../domain/rules/spotChecks';
+import type { AutoApproval } from '../domain/rules/teamRule';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import type { TeamRulesInput } from './applyTeamRules';
+import type { AutoApprovalScope, SpotCheckLedger } from './AutoApprovalLedger';
+import type { ReconcilerPorts } from './ports';
+
+/** Makes the gate a spot check if it is drawn, or if its requester has one that nobody decided. Returns whether it did. */
+export async function startSpotCheck(
+  { store, sealer }: ReconcilerPorts,
+  ledger: SpotCheckLedger,
+  { seals }: ObservedWorkload,
+  facts: TeamRulesInput & {
+    scope: AutoApprovalScope;
+    link: GateLink;
+    autoApprovals: readonly AutoApproval[];
+  },
+): Promise<boolean> {
+  const { gate, input, pipelineVerdict, scope, link, autoApprovals } = facts;
+  const checks = (pipelineVerdict?.rules ?? []).flatMap(({ name, origin }) => {
+    const acceptedRate = origin?.acceptedRate;
+    const actionIds = autoApprovals
+      .filter(({ rule }) => rule === name)
+      .flatMap(({ index }) => input.actions[index]?.id ?? []);
+    return acceptedRate === undefined || actionIds.length === 0
+      ? []
+      : [{ rule: name, acceptedRate, link, actionIds, rejected: 0 }];
+  });
+  // In Policy mode there are no approvers.
+  if (checks.length === 0 || gate.terms.mode === 'Policy') return false;
+  const isDrawn = isDrawnForSpotCheck(sealer, seals.scope, gate);
+  // A gate that was waiting already is not the requester's next one.
+  if (!isDrawn && gate.policy) return false;
+  // The cluster says what became of a check, because a deleted workload isn't reconciled again.
+  const isWaiting = ({ workload: name, uid, nodeId }: GateLink) => {
+    const { metadata, status } =
+      store.workloads.get({ namespace: scope.namespace, name }) ?? {};
+    const found = status?.gates?.find(other => other.nodeId === nodeId);
+    return metadata?.uid === uid && found?.state === 'Waiting';
+  };
+  const { requester } = input;
+  return ledger.open(scope, { checks, requester, isDrawn, isWaiting });
+}

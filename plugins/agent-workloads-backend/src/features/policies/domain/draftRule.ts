@@ -1,0 +1,200 @@
+import {
+  formatMoney,
+  type RuleChoices,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { RuleOrigins } from '../../../core/domain/rules/origins';
+import type { TeamRule } from '../../../core/domain/rules/teamRule';
+import type { ActionKind } from './actionKind';
+import {
+  groupCombinations,
+  listParameters,
+  type Combination,
+  type Parameter,
+} from './combinations';
+import { getAmount, type DecidedAction } from './decidedActions';
+import { fitsPolicy, getRuleName } from './generateTeamRule';
+import {
+  inferFreeParameters,
+  inferLimit,
+  isRoutine,
+  MAX_COMBINATIONS,
+  roundDown,
+} from './inferChoices';
+
+/** The form for a rule, filled in. */
+export interface RuleDraft {
+  name: string;
+  kind: ActionKind;
+  parameters: Parameter[];
+  free: Parameter[];
+  /** What people can choose from, the selected ones first. */
+  combinations: Combination[];
+  selected: Combination[];
+  /** The highest amount of an action. 0 if the actions have none. */
+  limit: number;
+  dailyLimit: number;
+  replaces?: TeamRule;
+  /** Why it can't be saved. */
+  problem?: string;
+}
+
+interface DraftFacts {
+  kind: ActionKind;
+  /** The actions of this kind, newest first. */
+  decided: readonly DecidedAction[];
+  /** The action that a person started from. */
+  example?: DecidedAction;
+  frame: TeamFrame;
+  rules: readonly TeamRule[];
+  /** Of the rules that are active or paused. */
+  origins: RuleOrigins;
+}
+
+/** Keeps the work for a draft small. */
+const MAX_PARAMETERS = 100;
+
+/** Fills in what a person hasn't chosen, and checks the result against what people approved. */
+export function draftRule(
+  facts: DraftFacts,
+  choices: RuleChoices = {},
+): RuleDraft {
+  const { kind, decided, example, rules } = facts;
+  const approved = decided.filter(({ isApproved }) => isApproved);
+  const parameters = listParameters(approved).slice(0, MAX_PARAMETERS);
+  // An amount limits the harm. Without one, a text can be all that the action does.
+  const free =
+    kind.currency && !choices.free
+      ? inferFreeParameters(approved, parameters)
+      : parameters.filter(({ name }) => choices.free?.includes(name));
+  const all = groupCombinations(decided, parameters, free)
+    .filter(fitsPolicy)
+    .sort((a, b) => b.decided.length - a.decided.length);
+  const { selected, limit } = select(all, { kind, example }, choices);
+  const name = getRuleName(kind, selected, free);
+  const replaces = rules.find(rule => rule.name === name);
+  const others = all.filter(one => !selected.includes(one));
+  const draft = {
+    ...{ name, kind, parameters, free, selected, limit, replaces },
+    combinations: [...selected, ...others].slice(0, MAX_COMBINATIONS),
+  };
+  const daily = getDailyLimits(draft, facts);
+  const dailyLimit = choices.dailyLimit ?? daily.suggested;
+  const problem = findProblem({ ...draft, dailyLimit }, daily);
+  return { ...draft, dailyLimit, problem };
+}
+
+function select(
+  all: Combination[],
+  { kind, example }: Pick<DraftFacts, 'kind' | 'example'>,
+  choices: RuleChoices,
+): Pick<RuleDraft, 'selected' | 'limit'> {
+  const listRoutine = (limit: number) =>
+    all.filter(({ decided }) =>
+      // A rule with an amount replaces the last one. Other rules only add what isn't covered yet.
+      [decided, decided.filter(one => kind.currency || !one.isCovered)].every(
+        some => isRoutine({ decided: some }, limit),
+      ),
+    );
+  const getLimit = (combinations: Combination[]) =>
+    choices.limit ?? inferLimit(combinations.flatMap(one => one.decided));
+  const choose = (limit: number) => {
+    const { combinations: ids } = choices;
+    if (ids) return all.filter(({ id }) => ids.includes(id));
+    const routine = listRoutine(limit).slice(0, MAX_COMBINATIONS);
+    const own = all.filter(({ decided }) => decided.some(o => o === example));
+    return own.every(one => routine.includes(one)) && routine.length > 0
+      ? routine
+      : own;
+  };
+  if (!kind.currency) return { selected: choose(0), limit: 0 };
+  // Small amounts show which values people object to. Those must not pull down the limit of the others.
+  const amounts = all
+    .flatMap(({ decided }) => decided.map(getAmount))
+    .sort((a, b) => a - b);
+  const median = amounts[Math.floor(amounts.length / 2)] ?? 0;
+  const selected = choose(getLimit(choose(median)));
+  return { selected, limit: getLimit(selected) };
+}
+
+interface DailyLimits {
+  suggested: number;
+  approved: number;
+  platform: number;
+}
+
+function getDailyLimits(
+  { kind, selected, limit, replaces }: Omit<RuleDraft, 'dailyLimit'>,
+  { frame, origins }: DraftFacts,
+): DailyLimits {
+  const { currency } = kind;
+  const read = (limits: TeamFrame | TeamRule | undefined) =>
+    (currency ? limits?.amountPerDay?.[currency] : limits?.actionsPerDay) ?? 0;
+  const getBusiestDay = (upTo: number) => {
+    const byDay = new Map<string, number>();
+    for (const one of selected.flatMap(({ decided }) => decided)) {
+      const share = currency ? getAmount(one) : 1;
+      if (one.isApproved && getAmount(one) <= upTo)
+        byDay.set(one.day, (byDay.get(one.day) ?? 0) + share);
+    }
+    // Drops the error of adding binary fractions.
+    return Number(Math.max(0, ...byDay.values()).toPrecision(15));
+  };
+  const busiest = getBusiestDay(limit);
+  // While a rule applies, people see too few of its actions to know the busiest day.
+  const current = replaces && origins[replaces.name] ? read(replaces) : 0;
+  const suggested = Math.max(
+    currency ? roundDown(busiest) : busiest,
+    limit,
+    current,
+  );
+  return {
+    suggested: Math.min(suggested, read(frame)),
+    approved: Math.max(getBusiestDay(Infinity), current),
+    platform: read(frame),
+  };
+}
+
+function findProblem(
+  { kind, limit, dailyLimit, ...draft }: RuleDraft,
+  daily: DailyLimits,
+): string | undefined {
+  const { parameters, free, combinations, selected } = draft;
+  const { currency } = kind;
+  const format = (value: number) =>
+    currency
+      ? formatMoney({ value: String(value), currency }, 'en')
+      : `${value} ${value === 1 ? 'action' : 'actions'}`;
+  if (daily.platform === 0)
+    return `The platform's limits don't let rules approve ${
+      currency ? `amounts in ${currency}` : 'actions without an amount'
+    }.`;
+  if (selected.length === 0)
+    return combinations.length > 0
+      ? 'Select at least one combination of values.'
+      : "In the last 90 days, people approved no such action that a rule can cover. A rule can't have a negative amount, or a value of more than 900 bytes.";
+  // An ID is one word. A command is several, or a list.
+  const phrases = parameters.filter(({ values }) =>
+    values.some(value => /\s|^[[{]/.test(JSON.stringify(value))),
+  );
+  const [phrase] = phrases;
+  if (!currency && phrase && phrases.every(one => free.includes(one)))
+    return `Without an amount to limit it, a rule with any ${phrase.name} could approve anything. Let ${phrase.name} match.`;
+  const highest = Math.max(...selected.map(({ maxAmount }) => maxAmount));
+  if (limit > highest)
+    return `The highest amount that people approved is ${format(
+      highest,
+    )}. Lower the amount limit.`;
+  const isCount = Boolean(currency) || Number.isInteger(dailyLimit);
+  if (dailyLimit <= 0 || !isCount || (currency && limit <= 0))
+    return `Enter ${currency ? 'limits' : 'a whole number'} above 0.`;
+  if (dailyLimit > daily.platform)
+    return `The platform allows ${format(
+      daily.platform,
+    )} a day. Lower the daily limit.`;
+  return dailyLimit > daily.approved
+    ? `People approved at most ${format(
+        daily.approved,
+      )} on one day. Lower the daily limit.`
+    : undefined;
+}
