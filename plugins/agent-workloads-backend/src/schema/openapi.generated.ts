@@ -5535,7 +5535,7 @@ export const spec = {
                 },
                 "before": {
                   "type": "object",
-                  "description": "What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters.",
+                  "description": "What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters or another kind.",
                   "required": [
                     "attempt",
                     "kind"
@@ -7448,6 +7448,10 @@ export const spec = {
               "type": "string",
               "maxLength": 80
             }
+          },
+          "suggested": {
+            "type": "boolean",
+            "description": "Without `combinations`, selects those of the suggested rule. Otherwise a rule without an amount has only the action's own values."
           },
           "limit": {
             "type": "number",

@@ -1259,7 +1259,7 @@ components:
               reason: { type: object, required: [code, message], properties: { code: { type: string }, message: { type: string }, wouldPass: { type: string } } }
               before:
                 type: object
-                description: 'What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters.'
+                description: 'What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters or another kind.'
                 required: [attempt, kind]
                 properties: { attempt: { type: integer }, kind: { type: string, enum: [done, unclear, same, changed] } }
               objection: { $ref: '#/components/schemas/Objection' }
@@ -1686,6 +1686,7 @@ components:
       properties:
         free: { type: array, description: Names of the parameters that may have any value., maxItems: 100, items: { type: string, maxLength: 1024 } }
         combinations: { type: array, description: IDs of the combinations to approve. They change with `free`., maxItems: 100, items: { type: string, maxLength: 80 } }
+        suggested: { type: boolean, description: "Without `combinations`, selects those of the suggested rule. Otherwise a rule without an amount has only the action's own values." }
         limit: { type: number, description: The highest amount of one action. }
         dailyLimit: { type: number, description: 'An amount, or a number of actions if they have no amount.' }
     RuleSuggestions:

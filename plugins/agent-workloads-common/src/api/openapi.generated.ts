@@ -1672,7 +1672,7 @@ export interface components {
                     message: string;
                     wouldPass?: string;
                 };
-                /** @description What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters. */
+                /** @description What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters or another kind. */
                 before?: {
                     attempt: number;
                     /** @enum {string} */
@@ -2258,6 +2258,8 @@ export interface components {
             free?: string[];
             /** @description IDs of the combinations to approve. They change with `free`. */
             combinations?: string[];
+            /** @description Without `combinations`, selects those of the suggested rule. Otherwise a rule without an amount has only the action's own values. */
+            suggested?: boolean;
             /** @description The highest amount of one action. */
             limit?: number;
             /** @description An amount, or a number of actions if they have no amount. */

@@ -72,7 +72,7 @@ export async function suggestRule(
     }. So far there ${gates === 1 ? 'is 1' : `are ${gates}`}.`,
   });
   if (open < MIN_GATES) return tooFew(open, 'such actions');
-  const draft = draftRule({ ...past, ...team, rules });
+  const draft = draftRule({ ...past, ...team, rules }, { suggested: true });
   if (draft.selected.length === 0)
     return {
       reason:

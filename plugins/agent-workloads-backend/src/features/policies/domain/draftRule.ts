@@ -103,9 +103,10 @@ function select(
     if (ids) return all.filter(({ id }) => ids.includes(id));
     const routine = listRoutine(limit).slice(0, MAX_COMBINATIONS);
     const own = all.filter(({ decided }) => decided.some(o => o === example));
-    return own.every(one => routine.includes(one)) && routine.length > 0
-      ? routine
-      : own;
+    // Somebody who starts from one command expects a rule for that command.
+    const isWide = kind.currency ?? choices.suggested;
+    const hasOwn = own.every(one => routine.includes(one));
+    return isWide && hasOwn && routine.length > 0 ? routine : own;
   };
   if (!kind.currency) return { selected: choose(0), limit: 0 };
   // Small amounts show which values people object to. Those must not pull down the limit of the others.

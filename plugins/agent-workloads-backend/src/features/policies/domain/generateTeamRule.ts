@@ -104,12 +104,12 @@ function formatTitle(
   const parts = [
     ...free,
     ...(others.length > 0
-      ? [`one of ${selected.length} approved combinations of values`]
+      ? [`${selected.length} approved combinations of values`]
       : values),
   ];
   const what = `Auto-approve “${truncate(name, 80)}” actions${upTo}`;
   return truncate(
-    parts.length > 0 ? `${what} with ${parts.join(', ')}` : what,
+    parts.length > 0 ? `${what} with ${new Intl.ListFormat('en-GB').format(parts)}` : what,
     MAX_TITLE_LENGTH,
   );
 }
@@ -125,8 +125,9 @@ function listConditions({ kind, selected, free, limit }: RuleDraft): string[] {
   const parents = [...ignored, ...ranged].flatMap(path =>
     path.slice(1).map((_, index) => formatRego(path.slice(0, index + 1))),
   );
+  const describe = (one: Combination) => describeCombination(one).join();
   const combinations = [...selected]
-    .sort((a, b) => a.id.localeCompare(b.id))
+    .sort((a, b) => describe(a).localeCompare(describe(b), 'en'))
     .map(({ values, ranges, maxAmount }) => ({
       values,
       ...(hasRanges && { ranges }),
@@ -136,6 +137,8 @@ function listConditions({ kind, selected, free, limit }: RuleDraft): string[] {
     ? 'array.concat(free, [range.path | some range in approved.ranges])'
     : 'free';
   return [
+    `combinations := ${formatRego(combinations)}`,
+    `free := ${formatRego(ignored)}`,
     'some action in input.actions',
     ...Object.entries(fields).map(
       ([field, value]) =>
@@ -151,8 +154,7 @@ function listConditions({ kind, selected, free, limit }: RuleDraft): string[] {
     ...[...new Set(parents)].map(
       path => `is_object(object.get(parameters, ${path}, {}))`,
     ),
-    `free := ${formatRego(ignored)}`,
-    `some approved in ${formatRego(combinations)}`,
+    'some approved in combinations',
     currency && 'action.amount.value <= approved.maxAmount',
     hasRanges &&
       [
