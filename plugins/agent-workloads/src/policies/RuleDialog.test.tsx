@@ -86,6 +86,17 @@ it('sends the chosen values, and forgets them when other parameters must match',
     combinations: [combination('a', 'npm test'), combination('b', 'ls\u202e')],
   });
   expect(dialog).toHaveTextContent('any folder, and has no amount limit.');
+  const reordered = [
+    combination('b', 'ls\u202e'),
+    combination('a', 'npm test'),
+  ];
+  const preview = api.previewRule.bind(api);
+  jest
+    .spyOn(api, 'previewRule')
+    .mockImplementation(async (...call) => ({
+      ...(await preview(...call)),
+      combinations: reordered,
+    }));
   await userEvent.click(box(/^ls ?<U\+202E> ?9 approved, 1 rejected/));
   expect(save).toBeDisabled();
   await untilReady();
@@ -93,6 +104,7 @@ it('sends the chosen values, and forgets them when other parameters must match',
     ...ACTION,
     choices: { combinations: ['a'] },
   });
+  expect(dialog).toHaveTextContent(/npm test.*ls/);
   await userEvent.click(box('folder'));
   expect(box(/^npm test/)).toBeDisabled();
   await untilReady();

@@ -123,13 +123,14 @@ export const RuleDialog = (props: {
             />
             {combinations.some(({ values }) => values.length > 0) && (
               <Checkboxes
+                key={String(free)}
                 legend={t('policy.form.combinations')}
                 // Their IDs depend on the free parameters.
                 disabled={!data && free !== choices.free}
                 options={combinations.map(
                   ({ id, approved, rejected, ...one }) => ({
                     id,
-                    text: one.values.join(', ') || t('policy.form.noValues'),
+                    text: one.values.join(', '),
                     note: t('policy.form.counts', { approved, rejected }),
                     isChecked:
                       choices.combinations?.includes(id) ?? one.isSelected,
@@ -156,12 +157,16 @@ function Checkboxes(props: {
   disabled?: boolean;
   onChange(checked: string[], unchecked: string[]): void;
 }) {
-  const { options, onChange } = props;
+  // The backend lists the selected ones first, but no row may jump after a click.
+  const [order] = useState(props.options.map(({ id }) => id));
+  const options = [...props.options].sort(
+    (a, b) => order.indexOf(a.id) - order.indexOf(b.id),
+  );
   const classes = useStyles();
   const toggle = (id: string) => {
     const checked = options.filter(one => one.isChecked !== (one.id === id));
     const rest = options.filter(one => !checked.includes(one));
-    onChange(
+    props.onChange(
       checked.map(one => one.id),
       rest.map(one => one.id),
     );

@@ -154,7 +154,6 @@ export const policyMessages = {
     },
     parameters: 'Parameters that must match',
     combinations: 'Values to auto-approve',
-    noValues: 'None of these parameters',
     counts: '{{approved, number}} approved, {{rejected, number}} rejected',
     limit: 'Amount limit ({{unit}})',
     dailyLimit: 'Daily limit ({{unit}})',
@@ -182,7 +181,7 @@ export const policyMessages = {
     rego: 'Show the Rego',
     add: 'Add auto-approval rule',
     request: 'Request this rule',
-    conflict: 'Nothing was saved. Check the updated preview. {{why}}',
+    conflict: 'Nothing was saved. {{why}}',
   },
   waiting: {
     trying: 'Trying your draft on past gates…',
