@@ -20,7 +20,12 @@ const volumes = [
   },
 ];
 export const ACTIONS = [
-  { id: 'T-1', title: 'Refund {{20}} €', parameters: { amount: 20 } },
+  {
+    id: 'T-1',
+    kind: 'refund',
+    title: 'Refund {{20}} €',
+    parameters: { amount: 20 },
+  },
   { id: 'T-2', title: 'Refund 900 €', destructive: true, confidence: 0.8 },
 ];
 export const DOM: string[] = [NODE_IDS.dom];

@@ -60,7 +60,12 @@ it('gives the steps after the gate exactly the actions that people approved', as
   expect(cluster.asked[0]).toMatchObject({
     confidence: 0.96,
     actions: [
-      { id: 'T-1', title: 'Refund {{20}} €', parameters: { amount: 20 } },
+      {
+        id: 'T-1',
+        kind: 'refund',
+        title: 'Refund {{20}} €',
+        parameters: { amount: 20 },
+      },
       { id: 'T-2', confidence: 0.8, destructive: true },
     ],
   });
@@ -238,6 +243,9 @@ it('does not take a gate for changed if only a newer version can read its propos
       "proposal.json couldn't be read when the gate opened. Run the workload again",
   });
   expect(cluster.gate()?.evidenceChanged).toBeFalsy();
+  await cluster.decide({ decision: 'reject' });
+  await cluster.settle();
+  expect(cluster.gate()?.state).toBe('Rejected');
 });
 
 const REPEAT = 'Correct the program of the step, and run the workload again';
@@ -528,6 +536,35 @@ describe('what an earlier attempt did', () => {
       doneBefore: 'AA-',
       policy: { verdict: 'review', reasons: [{ code: 'same-done' }] },
     });
+  });
+
+  it.each([
+    [{ kind: 'refund' }, { kind: 'refund' }, '1'],
+    [{ kind: 'refund' }, { kind: 'charge' }, 'R'],
+    [{ kind: 'refund' }, { kind: 'charge', id: 'b' }, '-'],
+    [{ kind: 'refund' }, { kind: 'refund', id: 'b' }, 'A'],
+    [{}, { kind: 'refund' }, '1'],
+    [{ kind: 'refund' }, {}, '1'],
+  ])('is compared by kind: %j, then %j', async (first, second, want) => {
+    const write = (more: object) =>
+      JSON.stringify({
+        actions: [{ id: 'a', title: 'A', parameters: { order: 7 }, ...more }],
+      });
+    const cluster = await proposing(write(first));
+    await cluster.decide();
+    await cluster.settle();
+    cluster.stored.result = '{"done":[{"id":"a","ok":true}]}';
+    const files = [[NODE_IDS.dom, 'proposal'] as const];
+    cluster.write('succeeded', [...files, [NODE_IDS.synthesis, 'result']]);
+    await cluster.settle();
+    const { uid } = cluster.store.workflows.get(RUN)?.metadata ?? {};
+    cluster.stored.earlier.set(uid ?? '', write(first));
+    cluster.stored.proposal = write(second);
+    await runAgain(cluster);
+    await cluster.settle();
+    cluster.write('waiting', files, { ...RUN, name: 'competitors-2' });
+    await cluster.settle();
+    expect(cluster.gate()?.doneBefore).toBe(want);
   });
 
   it('runs again if a person includes it', async () => {

@@ -23,6 +23,7 @@ type CurrentAttempt = Pick<
   ObservedWorkload,
   'attempt' | 'seals' | 'cluster' | 'workload'
 >;
+type ActionContent = Pick<PriorAction, 'kind' | 'contentDigests'>;
 
 /** What the steps of an earlier attempt reported. */
 export interface EarlierAttempt {
@@ -76,31 +77,25 @@ export async function readPriorActions(
     const perhapsDone = reports.flatMap(report => report.perhapsDone ?? []);
     if (succeededIds.size + perhapsDone.length === 0 && !hasIncompleteReports)
       continue;
-    const { contentDigests, approved, isProposalLost } =
-      await readAttemptActions(record, files);
+    const { contents, approved, isProposalLost } = await readAttemptActions(
+      record,
+      files,
+    );
     // An action whose content is unreadable may match any action that is proposed now.
-    const add = (action: Omit<PriorAction, 'attempt'>) => {
-      const key = JSON.stringify([action.id, ...action.contentDigests]);
-      if (!done.has(key)) done.set(key, { attempt, ...action });
+    const add = (id: string | undefined, isOutcomeUnknown: boolean) => {
+      const { kind, contentDigests = new Set<string>() } =
+        contents.get(id ?? '') ?? {};
+      const key = JSON.stringify([id, kind, ...contentDigests]);
+      if (!done.has(key))
+        done.set(key, { attempt, id, kind, contentDigests, isOutcomeUnknown });
     };
-    for (const id of succeededIds)
-      add({
-        id,
-        contentDigests: contentDigests.get(id) ?? new Set(),
-        isOutcomeUnknown: false,
-      });
+    for (const id of succeededIds) add(id, false);
     for (const id of [
       ...perhapsDone,
       ...(hasIncompleteReports ? approved : []),
     ])
-      if (!reportedIds.has(id))
-        add({
-          id,
-          contentDigests: contentDigests.get(id) ?? new Set(),
-          isOutcomeUnknown: true,
-        });
-    if (isProposalLost)
-      add({ contentDigests: new Set(), isOutcomeUnknown: true });
+      if (!reportedIds.has(id)) add(id, true);
+    if (isProposalLost) add(undefined, true);
   }
   const lost = await findLostAttempt(ports, current);
   return [
@@ -181,13 +176,13 @@ async function readAttemptActions(
   { status: { gates = [] } }: AttemptRecord,
   files: RunFiles,
 ): Promise<{
-  /** Content digests by action id: as the agent proposed it, and as approvers edited it. */
-  contentDigests: ReadonlyMap<string, ReadonlySet<string>>;
+  /** By action id: as the agent proposed it, and as approvers edited it. */
+  contents: ReadonlyMap<string, ActionContent>;
   approved: ReadonlySet<string>;
   /** True if an approved proposal is no longer readable. */
   isProposalLost: boolean;
 }> {
-  const contentDigests = new Map<string, Set<string>>();
+  const contents = new Map<string, ActionContent>();
   const approved = new Set<string>();
   let isProposalLost = false;
   for (const gate of gates) {
@@ -197,16 +192,14 @@ async function readAttemptActions(
     isProposalLost ||= isApproved && !!gate.proposalDigest && !dossier.proposal;
     const { edited = {} } = readSelection(gate.resolution ?? {});
     for (const { proposed, effective } of dossier.actions) {
-      const { id } = proposed;
+      const { id, use, kind } = proposed;
       const changed = Object.hasOwn(edited, id)
         ? [{ ...proposed, parameters: edited[id] }]
         : [];
-      const digests = [proposed, ...changed].map(action =>
-        computeActionDigest(action),
-      );
-      contentDigests.set(id, new Set(digests));
+      const digests = [proposed, ...changed].map(computeActionDigest);
+      contents.set(id, { kind: use ?? kind, contentDigests: new Set(digests) });
       if (isApproved && effective) approved.add(id);
     }
   }
-  return { contentDigests, approved, isProposalLost };
+  return { contents, approved, isProposalLost };
 }

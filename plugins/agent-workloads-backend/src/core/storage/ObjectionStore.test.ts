@@ -1,9 +1,12 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { computeObjectionKey } from '../domain/gate/objections';
 import { DatabaseHistory } from './history';
 import { ObjectionStore } from './ObjectionStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
-const KEYS = Array.from({ length: 1000 }, (_, index) => `action-${index}`);
+const KEYS = Array.from({ length: 1000 }, (_, index) =>
+  computeObjectionKey({ id: 'a', title: `${index}`, kind: 'refund' }),
+);
 const at = (minute: number) => `2026-11-23T12:${minute}:00Z`;
 const gateOf = (run: string, minute: number, more: object = {}) => ({
   ...{ clusterUid: 'c', namespace: 'demo', pipeline: 'refunds' },

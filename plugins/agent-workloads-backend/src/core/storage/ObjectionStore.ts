@@ -25,6 +25,10 @@ interface Row {
   record: string;
 }
 
+/** The part of a key that doesn't depend on the kind. An agent could escape an objection by claiming another kind. */
+const CONTENT_LENGTH = computeDigest('').length;
+const withoutKind = (key: string): string => key.slice(0, CONTENT_LENGTH);
+
 const DAY_MS = 24 * 60 * 60_000;
 /** Longer than objections last, because a gate applies them as of its opening time and can wait for days. */
 const RETENTION_DAYS = 2 * OBJECTION_DAYS;
@@ -86,8 +90,12 @@ export class ObjectionStore {
       .orderBy('at');
     if (until !== undefined) query.where('at', '<=', until);
     const rows = await query.select('action', 'record');
+    const latest = new Map(rows.map(row => [withoutKind(row.action), row]));
     return new Map(
-      rows.map(({ action, record }) => [action, JSON.parse(record)]),
+      keys.flatMap(key => {
+        const row = latest.get(withoutKind(key));
+        return row ? [[key, JSON.parse(row.record)]] : [];
+      }),
     );
   }
 
@@ -98,6 +106,8 @@ export class ObjectionStore {
     approvedAt: string,
   ): Promise<void> {
     await this.#selectByActions(scope, keys)
+      // Approving a charge says nothing about a rejected refund with the same parameters.
+      .whereIn('action', [...keys, ...keys.map(withoutKind)])
       .whereNull('cleared_at')
       .where('at', '<=', approvedAt)
       .where(rows =>
@@ -109,9 +119,10 @@ export class ObjectionStore {
   }
 
   #selectByActions(scope: ObjectionScope, keys: readonly string[]) {
+    const content = this.#db.raw(`substr(action, 1, ${CONTENT_LENGTH})`);
     return this.#rows()
       .where({ pipeline: pipelineKey(scope) })
-      .whereIn('action', keys);
+      .where(content, 'in', keys.map(withoutKind));
   }
 
   #rows() {

@@ -39,6 +39,7 @@ const PROPOSAL = {
     {
       id: 'T-1',
       title: 'Refund 20 EUR',
+      kind: 'refund',
       // Programs write these numbers and signs in different ways.
       parameters: { z: 1, a: 'é 🦊\n</script>\u007f', b: 0.00002, c: 1e21 },
     },
@@ -191,6 +192,7 @@ describe('the signed record of a gate', () => {
       'approved.json': file?.text,
       'evidence.json': canonicalJson(predicate.evidence),
     });
+    expect(file?.text).toContain('"kind":"refund"');
     // The guide of older versions builds both files from these fields.
     expect(JSON.stringify(predicate.approved)).toBe(file?.text);
     expect(`sha256:${sha256(canonicalJson(predicate.evidence))}`).toBe(

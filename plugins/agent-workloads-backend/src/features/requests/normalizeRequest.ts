@@ -58,7 +58,8 @@ function isDeeperThan(value: unknown, levels: number): boolean {
 function normalizeAction(
   action: Record<string, unknown>,
 ): Record<string, unknown> {
-  const { use, parameters } = action;
+  const { kind, use, parameters } = action;
+  if (kind === '') return normalizeAction({ ...action, kind: undefined });
   if (use === '') return { ...action, use: undefined };
   if (!use || !isRecord(parameters)) return action;
   // In other parameters, null and an empty text are values.

@@ -58,6 +58,10 @@ function registerRequestApproval({
                 .object({
                   id: z.string(),
                   title: z.string().describe('What happens, in a few words'),
+                  kind: z
+                    .string()
+                    .nullish()
+                    .describe('Without "use": the tool that you will call'),
                   use: z
                     .string()
                     .nullish()

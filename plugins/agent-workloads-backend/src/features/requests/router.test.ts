@@ -384,7 +384,7 @@ describe('the body of a request', () => {
       ...{ timeout: '', approvers: [''], metadata: null },
       files: [{ name: 'a', text: '', base64: 'YQ==' }],
       actions: [
-        { ...ACTION, use: '' },
+        { ...ACTION, use: '', kind: '' },
         { ...database, parameters: { ...database.parameters, secrets: null } },
       ],
     };
@@ -401,6 +401,20 @@ describe('the body of a request', () => {
       { isNew: true },
     );
   });
+});
+
+it('keeps the kind of an action, also over MCP', async () => {
+  const body = { title: 'Logs', actions: [{ ...ACTION, kind: 'delete' }] };
+  const overMcp = { ...body, idempotencyKey: 'one-call' };
+  for (const { id } of [
+    (await ask(body)).body,
+    await invoke('request-approval', overMcp),
+  ]) {
+    const stored = await knex('requests').where({ id }).first();
+    expect(JSON.parse(JSON.parse(stored.content).proposal)).toMatchObject({
+      actions: body.actions,
+    });
+  }
 });
 
 it('returns metadata, and keeps it out of the workload', async () => {

@@ -110,6 +110,31 @@ it('is cleared by a later approval of the unchanged action, for gates that open 
   ]);
 });
 
+it('holds an objection under every kind, until people approve the kind that they objected to', async () => {
+  const [refund, charge] = [{ kind: 'refund' }, { kind: 'charge' }];
+  portal.policy.verdict = 'review';
+  const first = portal.launch(TASKS, [{ ...SMALL, ...refund }]);
+  await portal.settle();
+  await first.decide('gate', REJECT);
+  for (const action of [charge, SMALL, refund]) {
+    const run = await proposedAgain(action);
+    const [shown] = (await run.dossier('gate')).actions;
+    expect(shown?.proposed).toMatchObject(action);
+    expect(shown?.reason?.code).toBe('objected');
+    expect(await run.decide('gate')).toBe(201);
+  }
+  expect((await proposedAgain(refund)).gate('gate')?.state).toBe('Approved');
+});
+
+it('applies and clears an objection from before the agent named kinds', async () => {
+  await decided(REJECT);
+  const run = await proposedAgain({ kind: 'refund' });
+  expect(run.gate('gate')?.state).toBe('Waiting');
+  await run.decide('gate');
+  const later = await proposedAgain({ kind: 'refund' });
+  expect(later.gate('gate')?.state).toBe('Approved');
+});
+
 it('leaves the mode Policy as it is', async () => {
   await decided(REJECT);
   const run = await proposedAgain(SMALL, { mode: 'Policy' });

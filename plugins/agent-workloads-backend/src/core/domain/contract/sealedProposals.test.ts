@@ -49,6 +49,7 @@ const PROPOSALS: Recorded[] = [
         confidence: null,
         destructive: null,
         group: null,
+        kind: null,
       }),
     },
   ],

@@ -4,6 +4,8 @@ import { computeDigest } from '../digest';
 export interface ActionIdentity {
   id: string;
   title?: string;
+  kind?: string;
+  use?: string;
   parameters?: Record<string, unknown>;
 }
 
@@ -14,6 +16,8 @@ export interface PriorAction {
   isOutcomeUnknown: boolean;
   /** Undefined if the attempt's results are unreadable, in which case it may have been any action. */
   id?: string;
+  /** Its `use`, or else its `kind`. */
+  kind?: string;
   /** Digests of its content, as proposed and as edited by approvers. Empty if the content is no longer readable. */
   contentDigests: ReadonlySet<string>;
 }
@@ -30,7 +34,7 @@ export type PriorActionMatch = {
     | 'unclear'
     /** The attempt did an action with the same parameters and another id. */
     | 'same'
-    /** The attempt did an action with this id and other parameters. It runs unless somebody excludes it. */
+    /** The attempt did an action with this id and other parameters or another kind. It runs unless somebody excludes it. */
     | 'changed';
 };
 
@@ -48,6 +52,16 @@ export function computeActionDigest({
   return computeDigest(
     Object.keys(parameters).length > 0 ? parameters : { title },
   );
+}
+
+/** An action without a kind can be of any kind. Otherwise it would run again once its agent starts to name kinds. */
+function matchContent(action: ActionIdentity): (prior: PriorAction) => boolean {
+  const [own, digest] = [
+    action.use ?? action.kind,
+    computeActionDigest(action),
+  ];
+  return ({ kind = own, contentDigests }) =>
+    (!own || kind === own) && contentDigests.has(digest);
 }
 
 /**
@@ -70,11 +84,11 @@ export function encodeDoneBefore(
     return found;
   };
   const exact = actions.map(action => {
-    const content = computeActionDigest(action);
+    const hasSameContent = matchContent(action);
     return take(
-      ({ id, contentDigests }) =>
-        id === action.id &&
-        (contentDigests.size === 0 || contentDigests.has(content)),
+      prior =>
+        prior.id === action.id &&
+        (prior.contentDigests.size === 0 || hasSameContent(prior)),
     );
   });
   const codes = actions.map((action, index) => {
@@ -86,8 +100,7 @@ export function encodeDoneBefore(
           ? 'unclear'
           : 'done',
       );
-    const content = computeActionDigest(action);
-    const same = take(({ contentDigests }) => contentDigests.has(content));
+    const same = take(matchContent(action));
     if (same) return encodePriorMatch(attempt - same.attempt, 'same');
     const changed = take(({ id }) => id === action.id);
     if (changed) return encodePriorMatch(attempt - changed.attempt, 'changed');

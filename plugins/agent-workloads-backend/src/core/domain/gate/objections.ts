@@ -24,8 +24,6 @@ export const OBJECTIONS_UNREADABLE_REASON: PolicyReason = {
     'Needs approval: earlier objections could not be read from the database.',
 };
 
-type Action = Pick<ProposedAction, 'id' | 'title' | 'use' | 'parameters'>;
-
 /** The actions of a gate that can't be auto-approved, and why. */
 export interface ObjectedActions {
   ids: readonly string[];
@@ -35,13 +33,15 @@ export interface ObjectedActions {
 /** Identifies an action across runs. Ids don't count, because agents make up new ones. Expects filled-in defaults. */
 export function computeObjectionKey({
   title,
+  kind,
   use,
   parameters = {},
-}: Action): string {
+}: ProposedAction): string {
+  // The key's column has room for nine more characters.
+  const suffix = kind ? computeDigest(kind).slice(-9) : '';
+  const hasParameters = Object.keys(parameters).length > 0;
   if (use === undefined)
-    return computeDigest(
-      Object.keys(parameters).length > 0 ? { parameters } : { title },
-    );
+    return computeDigest(hasParameters ? { parameters } : { title }) + suffix;
   // `database` and `template:default/database` are the same template.
   const templateRef =
     normalizeTemplateRef(parameters.templateRef) ?? parameters.templateRef;
@@ -57,7 +57,7 @@ export function hasObjection(decision: GateDecision): boolean {
 /** The latest objection to each action of a gate, by its key. */
 export function findObjections(
   decisions: readonly GateDecision[],
-  actions: readonly Action[],
+  actions: readonly ProposedAction[],
 ): Map<string, Objection> {
   const objections = new Map<string, Objection>();
   for (const decision of decisions) {

@@ -13,7 +13,7 @@ export interface OtherGate {
   items: readonly ActionRecord[];
 }
 
-/** Finds the actions with `use` that both proposals contain. Compares what the agent wrote, because defaults can change between gates. */
+/** Finds the actions with `use` that both proposals contain. Compares what the agent wrote, because defaults can change between gates. `kind` doesn't change what runs. */
 export function mapSharedActionIndexes(
   own: Proposal,
   other: Proposal,
