@@ -175,6 +175,30 @@ asyncio.run(main())`),
   expect((await approver.client.getApproval(id)).isStopped).toBe(true);
 });
 
+test('run_if_approved resumes a request that was made without a kind', async ({
+  start,
+  approver,
+  folder,
+}) => {
+  const program = (setup: string) =>
+    python(`
+import approved_call
+${setup}
+async def pay(arguments):
+    print("Paid")
+asyncio.run(approved_call.run_if_approved("job", "pay", {"order": 1}, {}, pay))`);
+  const withoutKind = `ask = approved_call.ask_approval_async
+approved_call.ask_approval_async = lambda title, actions, **more: ask(title, actions=[{k: v for k, v in actions[0].items() if k != "kind"}], **more)`;
+  const env = { APPROVED_CALLS_DB: join(folder, 'calls.db') };
+  const crashed = start('python3', program(withoutKind), env);
+  const [id = ''] = await crashed.waitForRequests(1);
+  crashed.kill('SIGKILL');
+  await approver.decide(id, { decision: 'approve' });
+  const resumed = start('python3', program(''), env);
+  expect(await resumed.exit, resumed.stderr).toBe(0);
+  expect(resumed.stdout).toBe('Paid\n');
+});
+
 test('run_if_approved runs only approved calls, with their edits, and only once', async ({
   start,
   approver,
@@ -204,6 +228,9 @@ asyncio.run(main())`);
   }
   expect(await first.exit, first.stderr).toBe(0);
   expect(first.stdout.match(/^Paid.*/gm)).toEqual(['Paid 5']);
+  const [paid = ''] = await first.waitForRequests(4);
+  const { actions } = await approver.client.getApproval(paid);
+  expect(actions).toMatchObject([{ kind: 'pay', parameters: { amount: 5 } }]);
   expect(first.stdout).toMatch(
     /Excluded.*\n.*Rejected.*It arrived.*\n.*SentBack.*Too much/,
   );

@@ -116,6 +116,7 @@ async function runRecipe(
   folder: string,
   recipe: string,
   changes: Array<[from: RegExp, to: string]>,
+  tamper = (proposal: string) => proposal,
 ) {
   const file = join(folder, 'recipe.py');
   let source = readFileSync(join(EXAMPLES, 'agents', recipe), 'utf8');
@@ -134,7 +135,10 @@ async function runRecipe(
     pythonEnv(folder),
   );
   expect(await propose.exit, propose.stderr).toBe(0);
-  writeFileSync(join(folder, 'in/approved.json'), read('out/proposal.json'));
+  writeFileSync(
+    join(folder, 'in/approved.json'),
+    tamper(read('out/proposal.json')),
+  );
   const act = new ClientProcess(PYTHON, [file, 'act'], pythonEnv(folder));
   const code = await act.exit;
   return { act, code, done: JSON.parse(read('out/result.json')).done };
@@ -154,6 +158,21 @@ test('the OpenAI recipe awaits an async tool, and reports a failing one', async 
   ]);
   expect(code).toBe(1);
 });
+
+for (const recipe of ['openai_agent.py', 'langgraph_agent.py'])
+  for (const [what, field, ok] of [
+    ['runs its own kind', '$&', true],
+    ['runs an approval from before it named kinds', '', true],
+    ['refuses another kind', '"kind": "lookup",', false],
+  ] as const)
+    test(`${recipe} ${what}`, async ({ folder }) => {
+      const { act, done } = await runRecipe(folder, recipe, [], proposal => {
+        expect(proposal).toContain('"kind": "refund",');
+        return proposal.replaceAll('"kind": "refund",', field);
+      });
+      expect(done[0].ok).toBe(ok);
+      expect(payments(act) !== null).toBe(ok);
+    });
 
 test('the LangGraph recipe continues each parallel interrupt, and fails at a later one', async ({
   folder,

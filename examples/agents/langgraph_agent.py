@@ -19,7 +19,7 @@ class State(TypedDict):
 
 def find(state: State):
     # Your model finds them here.
-    refund = {"id": "T-1", "title": "Refund 20 EUR to Noor", "destructive": False, "parameters": {"customer": "Noor", "amount": 20}}
+    refund = {"id": "T-1", "kind": "refund", "title": "Refund 20 EUR to Noor", "destructive": False, "parameters": {"customer": "Noor", "amount": 20}}
     return {"refunds": [refund]}
 
 
@@ -33,6 +33,8 @@ def pay(state: State):
 
 
 graph = StateGraph(State).add_sequence([find, review, pay]).set_entry_point("find").compile(checkpointer=InMemorySaver())
+# For each kind of action, the node that asks for its approval.
+nodes = {"refund": "review"}
 agent = pathlib.Path(os.environ["AGENT_DIR"])
 
 
@@ -46,7 +48,6 @@ async def propose():
         for pause in task.interrupts:
             if not isinstance(pause.value, list):
                 sys.exit(f"The node {task.name} must pass a list of actions to interrupt().")
-            # The group tells `act` at which node to continue.
             actions += [{**action, "group": task.name} for action in pause.value]
     (agent / "out/proposal.json").write_text(json.dumps({"confidence": 0.9, "actions": actions}))
 
@@ -54,7 +55,10 @@ async def propose():
 async def resume(action: dict):
     """Continues the graph at the node that proposed the action. The graph knows only this action."""
     config = {"configurable": {"thread_id": f"act-{action['id']}"}}
-    node = action.get("group", "review")
+    # Rules approve by kind, so nothing else may choose the node. Earlier versions of this recipe proposed no kind.
+    node = nodes.get(action["kind"]) if "kind" in action else action.get("group", "review")
+    if not node:
+        raise ValueError(f"Unknown kind {action['kind']}")
     # A new thread would also run from the start, and call the model again. One that has ended does not.
     await graph.aupdate_state(config, {"refunds": []}, as_node=START)
     await graph.aupdate_state(config, None, as_node=END)

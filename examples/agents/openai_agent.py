@@ -38,8 +38,12 @@ async def act():
     for action in json.loads((agent / "in/approved.json").read_bytes())["actions"]:
         try:
             name, arguments = action["parameters"]["tool"], json.dumps(action["parameters"]["arguments"])
+            # Rules approve by kind, so no other tool may run. Earlier versions of this recipe proposed no kind.
+            kind = action.get("kind", name)
+            if kind not in tools or kind != name:
+                raise ValueError(f"The kind {kind} is unknown, or is not the tool {name}")
             # The SDK parses the arguments and awaits async tools. By default, it would return an error as a result.
-            tool = function_tool(tools[name], failure_error_function=None)
+            tool = function_tool(tools[kind], failure_error_function=None)
             context = ToolContext(None, tool_name=name, tool_call_id=action["id"], tool_arguments=arguments)
             await tool.on_invoke_tool(context, arguments)
             done.append({"id": action["id"], "ok": True})
@@ -64,7 +68,7 @@ if sys.argv[1] == "propose":
     asked = Runner.run_sync(support, request["objective"]).interruptions
     calls = [{"tool": call.name, "arguments": json.loads(call.arguments)} for call in asked]
     actions = [
-        {"id": id, "title": f"{call['tool']} {json.dumps(call['arguments'])}"[:256], "parameters": call}
+        {"id": id, "kind": call["tool"], "title": f"{call['tool']} {json.dumps(call['arguments'])}"[:256], "parameters": call}
         for id, call in zip(ids(calls), calls)
     ]
     (agent / "out/proposal.json").write_text(json.dumps({"actions": actions}))

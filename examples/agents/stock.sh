@@ -6,10 +6,12 @@ if [ "$1" = propose ]; then
   printf '%s\n' 'bolts 3' 'nuts 120' 'screws 8' | jq -nR --argjson minimum "$minimum" '
     [inputs / " " | {item: .[0], left: (.[1] | tonumber)} | select(.left < ($minimum | tonumber))]
     | {confidence: 0.97, actions: map({
-        id: .item, title: "Order 100 \(.item)", description: "\(.left) are left.",
+        id: .item, kind: "order", title: "Order 100 \(.item)", description: "\(.left) are left.",
         destructive: false, parameters: {item, amount: 100}
       })}' >"$AGENT_DIR/out/proposal.json"
 else
-  jq -r '.actions[].parameters | "Ordered \(.amount) \(.item)"' "$AGENT_DIR/in/approved.json"
-  jq '{done: .actions | map({id, ok: true})}' "$AGENT_DIR/in/approved.json" >"$AGENT_DIR/out/result.json"
+  # Rules approve by kind, so no other kind may order. Earlier versions of this script proposed no kind.
+  check='.actions | map(.ok = ((.kind // "order") == "order"))'
+  jq -r "$check"' | .[] | select(.ok).parameters | "Ordered \(.amount) \(.item)"' "$AGENT_DIR/in/approved.json"
+  jq "$check"' | {done: map({id, ok} + if .ok then {} else {message: "Unknown kind \(.kind)"} end)}' "$AGENT_DIR/in/approved.json" >"$AGENT_DIR/out/result.json"
 fi

@@ -9,7 +9,7 @@ import uuid
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from ask_approval import ask_approval_async
+from ask_approval import ApprovalError, ask_approval_async
 
 STARTED = "This call has already started, and its outcome is unknown. Do not repeat it."
 
@@ -42,7 +42,13 @@ async def run_if_approved(
     title = f"{tool} {text}" if len(text) <= 120 and text.isprintable() else tool
     action = {"id": "call", "title": tool, "parameters": json.loads(text), "schema": schema}
     try:
-        answer = await ask_approval_async(title, actions=[action], key=key, metadata={"job": job})
+        try:
+            answer = await ask_approval_async(title, actions=[{**action, "kind": tool}], key=key, metadata={"job": job})
+        except ApprovalError as error:
+            if error.status != 409:
+                raise
+            # An earlier version of this file asked with this key, and without a kind.
+            answer = await ask_approval_async(title, actions=[action], key=key, metadata={"job": job})
     except asyncio.CancelledError:
         # The request is withdrawn, so the next run has to ask with a new key.
         _execute("DELETE FROM calls WHERE key = ? AND result IS NULL", key)

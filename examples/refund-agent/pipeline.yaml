@@ -105,6 +105,7 @@ spec:
           const questions = [{ id: 'voucher', text: 'Add a voucher to each refund?', type: 'boolean', default: false }];
           const actions = proposed.map(({ id, customer, amount, reason }) => ({
             id,
+            kind: 'refund',
             title: `Refund ${amount} EUR to ${customer}`,
             description: reason,
             parameters: { customer, amount, currency: 'EUR' },
@@ -135,10 +136,12 @@ spec:
         source: |
           const fs = require('fs');
           const { actions, answers } = JSON.parse(fs.readFileSync(`${process.env.AGENT_DIR}/in/approved.json`));
-          for (const { id, parameters } of actions) {
+          // Rules approve by kind, so no other kind may pay. Earlier versions of this agent proposed no kind.
+          const done = actions.map(({ id, kind = 'refund', parameters }) => {
+            if (kind !== 'refund') return { id, ok: false, message: `Unknown kind ${kind}` };
             // The id makes repeats safe.
             const more = answers?.voucher ? ' and a voucher' : '';
             console.log(`Paid ${parameters.amount} EUR${more} to ${parameters.customer} for ${id}`);
-          }
-          const done = actions.map(({ id }) => ({ id, ok: true }));
+            return { id, ok: true };
+          });
           fs.writeFileSync(`${process.env.AGENT_DIR}/out/result.json`, JSON.stringify({ done }));

@@ -39,6 +39,7 @@ spec:
         title: New database ${{ parameters.name }}
         actions:
           - id: create
+            kind: create-database
             title: Create a ${{ parameters.size }} PostgreSQL
         approvers: [group:default/platform]
         timeout: ${{ parameters.seconds | default(86400) }}

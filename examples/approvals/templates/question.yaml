@@ -33,6 +33,7 @@ spec:
         title: New database ${{ parameters.name }}
         actions:
           - id: create
+            kind: create-database
             title: Create a PostgreSQL
             parameters: { gigabytes: '${{ parameters.gigabytes }}' }
             # Approvers can change what has a schema.

@@ -33,6 +33,7 @@ spec:
         title: New database ${{ parameters.name }}
         actions:
           - id: create
+            kind: create-database
             title: Create a PostgreSQL for ${{ parameters.amount }} EUR a month
             # The policy of the pipeline reads this.
             parameters: { amount: '${{ parameters.amount }}', currency: EUR }

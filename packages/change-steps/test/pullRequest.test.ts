@@ -332,6 +332,7 @@ describe('the pull request step', () => {
       expect(await run(input)).toMatchObject(failure(cause));
 
     expect(await run({ patch: Buffer.alloc(0) })).toEqual({});
+    await expectFailure(/expected "open-pull-request"/, { kind: 'comment' });
     await expectFailure(/SHA-256 differs/, {
       approved: { patchSha256: '0'.repeat(64) },
     });

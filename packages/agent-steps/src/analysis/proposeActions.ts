@@ -7,6 +7,7 @@ import type { FactsFile, Listing } from '../model/facts';
 import { countChanges } from './describeFindings';
 import { shopUrl } from './shops';
 
+/** The kinds of actions. A proposal has at most one of each, so they are also the ids. */
 export const ACTIONS = {
   publish: 'publish-comparison',
   notify: 'notify-price-changes',
@@ -33,7 +34,8 @@ export function proposeActions(
   const confidence = Number(facts.confidence.value);
   return [proposePublish, proposeNotify, proposeRemove].flatMap(propose => {
     const action = propose(facts, options);
-    return action ? { destructive: false, ...action, confidence } : [];
+    if (!action) return [];
+    return { destructive: false, ...action, kind: action.id, confidence };
   });
 }
 

@@ -21,7 +21,8 @@ export function applyActions(
   run: ApprovedRun,
   earlier: EarlierBaselines,
 ): { result: ActionResults; baseline?: Baseline } {
-  const approved = new Map(actions.map(action => [action.id, action]));
+  // Earlier versions proposed no kind.
+  const approved = new Map(actions.map(one => [one.kind ?? one.id, one]));
   const messages = new Map<string, string>();
   const [previous] = earlier.baselines;
   const { isSuperseded } = earlier;
@@ -53,8 +54,10 @@ export function applyActions(
     messages.set(ACTIONS.notify, 'The owner is notified when the run ends.');
   }
 
-  const done = actions.map(({ id }) => {
-    const message = messages.get(id);
+  const done = actions.map(({ id, kind = id }) => {
+    if (!Object.values<string>(ACTIONS).includes(kind))
+      return { id, ok: false, message: `Not run: unknown kind "${kind}".` };
+    const message = approved.get(kind)?.id === id && messages.get(kind);
     if (message) return { id, ok: true, message };
     const reason = isSuperseded ? SUPERSEDED : 'There was nothing to act on.';
     return { id, ok: false, message: reason };

@@ -56,6 +56,22 @@ beforeEach(async () => {
   await (await reachGate(1, { Tent: 100, Stove: 40 })).approve();
 });
 
+it.each([
+  [{ id: 'any' }, true],
+  [{ kind: undefined }, true],
+  [{ kind: 'look-around' }, false],
+  [{ kind: ACTIONS.remove }, false],
+])('chooses by kind whether %j publishes', async (change, isPublished) => {
+  const { facts, actions } = await reachGate(2, { Tent: 90 });
+  const { result, baseline } = applyActions(
+    actions.slice(0, 1).map(action => ({ ...action, ...change })),
+    { ...facts, observedAt: timeOf(2), targetUrls: [A], thresholdPercent: 0 },
+    { baselines: [], isSuperseded: false },
+  );
+  expect(baseline !== undefined).toBe(isPublished);
+  expect(result.done).toMatchObject([{ ok: isPublished }]);
+});
+
 describe('the run after a published one', () => {
   it('says what changed, and notifies of it', async () => {
     const run = await reachGate(2, { Tent: 90, Mug: 5 });

@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import type { Request } from '../files';
 import type { Diff } from '../git/diffIndex';
 import type { Previous } from '../previous';
+import { ACTION_ID, ACTION_KIND } from '../pullRequest/ApprovedChange';
 import type { Source } from '../source/source';
 
-const ID = 'pull-request';
 /** GitLab's limit, the lowest of the providers. */
 const MAX_TITLE = 255;
 
@@ -36,7 +36,7 @@ export function buildProposal(input: {
   // The last proposal holds the edits of the rounds before it.
   const last = {
     ...previous?.proposal?.actions[0]?.parameters,
-    ...previous?.changes?.edited?.[ID],
+    ...previous?.changes?.edited?.[ACTION_ID],
   };
   // Otherwise the pull requests of a monorepo's components would look alike.
   const suffix =
@@ -48,7 +48,8 @@ export function buildProposal(input: {
     summary: `${diff.counts}. ${checkResult}${repeated}`,
     actions: [
       {
-        id: ID,
+        id: ACTION_ID,
+        kind: ACTION_KIND,
         title: 'Open a pull request',
         destructive: false,
         parameters: {

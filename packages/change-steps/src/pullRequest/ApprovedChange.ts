@@ -7,6 +7,7 @@ import { StepError } from '../StepError';
 import { identifyChange, type Identity } from './identity';
 
 export const ACTION_ID = 'pull-request';
+export const ACTION_KIND = 'open-pull-request';
 
 const parametersSchema = z.object({
   title: z
@@ -20,11 +21,16 @@ const parametersSchema = z.object({
   patchSha256: z.string(),
 });
 
+const actionSchema = z.object({
+  id: z.literal(ACTION_ID),
+  // Earlier versions proposed no kind.
+  kind: z.literal(ACTION_KIND).optional(),
+  parameters: parametersSchema,
+});
+
 const approvedSchema = z.object({
   by: z.array(z.string()),
-  actions: z
-    .array(z.object({ id: z.literal(ACTION_ID), parameters: parametersSchema }))
-    .max(1),
+  actions: z.array(actionSchema).max(1),
 });
 
 export interface ApprovedChange

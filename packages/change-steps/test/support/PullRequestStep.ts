@@ -18,6 +18,8 @@ export interface StepInput {
   request?: object;
   /** Replaces parameters of the approved action. */
   approved?: object;
+  /** Earlier versions proposed none. */
+  kind?: string;
   killAfterMs?: number;
 }
 
@@ -45,7 +47,7 @@ function writeInput(folder: string, input: StepInput): void {
     patchSha256: createHash('sha256').update(patch).digest('hex'),
     ...input.approved,
   };
-  const actions = [{ id: 'pull-request', parameters }];
+  const actions = [{ id: 'pull-request', kind: input.kind, parameters }];
   const approved = { by: ['user:default/adam'], actions };
   fs.mkdirSync(join(folder, 'in'));
   fs.writeFileSync(join(folder, 'in/request.json'), JSON.stringify(request));

@@ -2,6 +2,7 @@ import { examplesOf } from '../support';
 
 const create = {
   id: 'create',
+  kind: 'create-database',
   title: 'Create a large PostgreSQL',
   parameters: { amount: 240 },
 };
