@@ -66,7 +66,7 @@ it.each([
   const { result, baseline } = applyActions(
     actions.slice(0, 1).map(action => ({ ...action, ...change })),
     { ...facts, observedAt: timeOf(2), targetUrls: [A], thresholdPercent: 0 },
-    { baselines: [], isSuperseded: false },
+    { baselines: [], unreadable: [], isSuperseded: false },
   );
   expect(baseline !== undefined).toBe(isPublished);
   expect(result.done).toMatchObject([{ ok: isPublished }]);

@@ -115,7 +115,7 @@ it('holds an objection under every kind, until people approve the kind that they
   portal.policy.verdict = 'review';
   const first = portal.launch(TASKS, [{ ...SMALL, ...refund }]);
   await portal.settle();
-  await first.decide('gate', REJECT);
+  await first.decide('gate', { decision: 'reject', comment });
   for (const action of [charge, SMALL, refund]) {
     const run = await proposedAgain(action);
     const [shown] = (await run.dossier('gate')).actions;

@@ -1,13 +1,5 @@
+import type { ProposedAction } from '../contract/proposal';
 import { computeDigest } from '../digest';
-
-/** What makes an action the same in another attempt. */
-export interface ActionIdentity {
-  id: string;
-  title?: string;
-  kind?: string;
-  use?: string;
-  parameters?: Record<string, unknown>;
-}
 
 /** An action that an earlier attempt did, or may have done. */
 export interface PriorAction {
@@ -48,14 +40,14 @@ const UPPERCASE_CODE_RANGES = [
 export function computeActionDigest({
   title,
   parameters = {},
-}: ActionIdentity): string {
+}: ProposedAction): string {
   return computeDigest(
     Object.keys(parameters).length > 0 ? parameters : { title },
   );
 }
 
 /** An action without a kind can be of any kind. Otherwise it would run again once its agent starts to name kinds. */
-function matchContent(action: ActionIdentity): (prior: PriorAction) => boolean {
+function matchContent(action: ProposedAction): (prior: PriorAction) => boolean {
   const [own, digest] = [
     action.use ?? action.kind,
     computeActionDigest(action),
@@ -72,7 +64,7 @@ function matchContent(action: ActionIdentity): (prior: PriorAction) => boolean {
  * Each done action counts once. So if one of two equal refunds is paid, the other one is new.
  */
 export function encodeDoneBefore(
-  actions: readonly ActionIdentity[],
+  actions: readonly ProposedAction[],
   done: readonly PriorAction[],
   attempt: number,
 ): string {
