@@ -56,7 +56,10 @@ export function readHistory(path: string): Map<string, HistoryGate[]> {
 
 function parseGate(line: string, where: string): z.infer<typeof gateSchema> {
   try {
-    return gateSchema.parse(JSON.parse(line));
+    // The backend repairs half a surrogate pair in the same way.
+    const repair = (_: string, value: unknown) =>
+      typeof value === 'string' ? value.replace(/\p{Cs}/gu, '\ufffd') : value;
+    return gateSchema.parse(JSON.parse(line, repair));
   } catch (error) {
     throw new Error(
       error instanceof z.ZodError

@@ -44,11 +44,16 @@ async function aGate({
   since = '2026-11-01T00:00:00.000Z',
   spent = [] as Array<[day: string, value: string]>,
   timeZone = 'UTC',
+  acceptedRate = undefined as number | undefined,
+  isDrawn = false,
+  mode = 'PolicyThenManual',
+  /** Earlier spot checks of the rule, at gates that are gone. */
+  checks = [] as Array<{ requester?: string; isRejected?: boolean }>,
 } = {}) {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
   const written = JSON.stringify({ confidence: 0.9, actions, ...proposal });
-  const options = { mode: 'PolicyThenManual' as const, settings: { timeZone } };
+  const options = { mode: mode as never, settings: { timeZone } };
   const cluster = await proposing(written, DOM, 1, undefined, options);
   const { store, ports, clock } = cluster;
   const { version } = await store.readPolicies(KEY.namespace);
@@ -67,7 +72,7 @@ async function aGate({
       revision: '',
       policy: saved ?? text,
     },
-    { all: { people, since } },
+    { all: { people, since, acceptedRate } },
   );
   const autoApprovalStore = new AutoApprovalStore(knex);
   const pipeline = { ...KEY, clusterUid: store.clusterUid };
@@ -81,6 +86,40 @@ async function aGate({
         link: { workload: 'other', attempt: 1, nodeId: 'gate', at: day },
       },
     );
+  const { spotChecks } = autoApprovalStore;
+  for (const [index, { requester, isRejected }] of checks.entries()) {
+    const scope = { ...pipeline, workflowUid: `${index}`, nodeId: 'gate' };
+    const link = { workload: 'gone', attempt: 1, nodeId: 'gate', at: since };
+    await spotChecks.open(scope, {
+      checks: [
+        { rule: 'all', link, acceptedRate: 0, actionIds: ['a'], rejected: 0 },
+      ],
+      ...{ requester, isDrawn: true, isWaiting: () => true },
+    });
+    if (isRejected !== undefined)
+      await spotChecks.settle(scope, {
+        at: since,
+        isRejected: () => isRejected,
+      });
+  }
+  const draw = { isDrawn };
+  const { sealer } = ports;
+  ports.sealer = {
+    verify: (...all) => sealer.verify(...all),
+    seal: (kind, ...rest) =>
+      kind === 'spot-check'
+        ? `${Number(!draw.isDrawn)}`
+        : sealer.seal(kind, ...rest),
+  };
+  // The rule is there before the policy first sees the gate.
+  const workload = store.workloads.get({
+    namespace: 'demo',
+    name: 'competitors',
+  })!;
+  const gates = workload.status?.gates?.map(
+    ({ policy: _policy, ...gate }) => gate,
+  );
+  store.put({ ...workload, status: { ...workload.status, gates } });
   const timeoutMs = 30_000;
   const settings = frame ? { teams_may_overrule: frame } : {};
   const shipped = new RegoPolicyEvaluator({ settings, timeoutMs });
@@ -98,7 +137,12 @@ async function aGate({
   ports.policyTimeoutMs = timeoutMs;
   await cluster.settle();
   return {
-    ...cluster,
+    ...{ ...cluster, draw },
+    checks: async () =>
+      (await knex('spot_checks').orderBy('at')).map(row => [
+        row.state,
+        JSON.parse(row.record).rejected,
+      ]),
     codes: () => cluster.gate()?.policy?.reasons?.map(({ code }) => code),
     counted: async (days = DAY) =>
       (await autoApprovalStore.getSpentBetween(pipeline, days))
@@ -266,3 +310,72 @@ it.each([
     expect(await counted()).toEqual(sums);
   },
 );
+
+describe('spot checks', () => {
+  const checked = { acceptedRate: 0, isDrawn: true };
+  const ADA = 'user:default/ada';
+
+  it.each([
+    ['approve', undefined, 0],
+    ['approve', '{"excluded":["refund-5"]}', 1],
+    ['reject', undefined, 2],
+  ] as const)(
+    'leave a drawn gate to people, and record that they %s with %s',
+    async (decision, selection, rejected) => {
+      const { gate, codes, counted, checks, draw, pass, decide, settle } =
+        await aGate({ ...checked, actions: [refund(5), refund(12)] });
+      // Another key would draw differently.
+      draw.isDrawn = false;
+      await pass(6 * 60_000);
+      await settle();
+      expect(gate()).toMatchObject({
+        state: 'Waiting',
+        policy: { actionVerdicts: 'rr' },
+      });
+      expect(codes()).toContain('spot-check');
+      await decide({ decision, selection, comment: 'Seen' });
+      await settle();
+      expect(await checks()).toEqual([['decided', rejected]]);
+      expect(await counted()).toEqual([]);
+    },
+  );
+
+  it('leave an expired one open, so that the next gate replaces it', async () => {
+    const { expire, gate, checks } = await aGate(checked);
+    await expire();
+    expect(gate()?.state).toBe('TimedOut');
+    expect(await checks()).toEqual([['open', 0]]);
+    const next = await aGate({ acceptedRate: 0, checks: [{ requester: ADA }] });
+    expect(next.codes()).toContain('spot-check');
+    expect(await next.checks()).toEqual([
+      ['replaced', 0],
+      ['open', 0],
+    ]);
+  });
+
+  it.each([
+    ['that is not drawn', { acceptedRate: 0 }],
+    ['of a rule from a released version', { isDrawn: true }],
+    ['in Policy mode', { ...checked, mode: 'Policy' }],
+    [
+      'after another requester withdrew one',
+      { acceptedRate: 0, checks: [{ requester: 'user:default/eve' }] },
+    ],
+    [
+      'after people decided the last one',
+      { acceptedRate: 0, checks: [{ requester: ADA, isRejected: true }] },
+    ],
+  ])('spare a gate %s', async (_, facts) => {
+    expect((await aGate(facts)).gate()?.state).toBe('Approved');
+  });
+
+  it.each(['PolicyThenManual', 'Policy'])(
+    'pause a rule that fails three of them, also in the mode %s',
+    async mode => {
+      const checks = Array(3).fill({ isRejected: true });
+      const { gate, codes } = await aGate({ acceptedRate: 0, checks, mode });
+      expect(gate()?.state).toBe('Waiting');
+      expect(codes()).toContain('team-paused');
+    },
+  );
+});

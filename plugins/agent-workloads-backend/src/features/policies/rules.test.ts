@@ -101,6 +101,16 @@ const offer = async (as?: string) =>
 const take = async () =>
   call('post', '/rules').send({ ...LAST, id: (await offer()).id });
 
+const preview = (choices?: object, as?: string) =>
+  call('post', '/rules/previews', as).send({ ...LAST, actionId: 'a', choices });
+const sendNotifications = () =>
+  new RuleDigests({
+    ...{ ...api, rego, settings: {} },
+    autoApprovalStore: new AutoApprovalStore(api.db),
+    clusters: new Map([[api.store.name, api.store]]),
+    logger: mockServices.logger.mock(),
+  }).send();
+
 async function save(text: string, as?: string) {
   const { version } = (await call('get', '/policy')).body;
   await call('put', '/policy', as)
@@ -118,7 +128,7 @@ async function withKubectl(text: string) {
 }
 
 /** Twelve refunds from 120 down to 10 EUR, one on each day. */
-async function decided({ onPage = true, rejected = -1 } = {}) {
+async function decided({ rejected = -1 } = {}) {
   for (let place = 0; place < 12; place += 1) {
     const name = `refund-${place}`;
     const at = `2026-11-${10 + place}T09:00:00Z`;
@@ -127,7 +137,8 @@ async function decided({ onPage = true, rejected = -1 } = {}) {
       amount: 120 - 10 * place,
       currency: 'EUR',
     };
-    const actions = [{ id: 'a', title: `Refund "${place}"`, parameters }];
+    const title = `Refund "${place}"`;
+    const actions = [{ id: 'a', kind: 'refund', title, parameters }];
     const by = place % 2 ? ADA : GRACE;
     const gate = aPastGate({
       name,
@@ -137,7 +148,7 @@ async function decided({ onPage = true, rejected = -1 } = {}) {
       isRejected: place === rejected,
     });
     await api.gateEvaluations.add(api.store.clusterUid, KEY, gate);
-    if (onPage) await api.gateEvaluations.markApprovedInUi({ id: name, at });
+    if (place % 3) await api.gateEvaluations.markApprovedInUi({ id: name, at });
   }
 }
 
@@ -398,7 +409,8 @@ it('offers a rule, adds it with its tests, and says who made it from which gates
   await decided();
   expect(await offer()).toMatchObject({
     ...{
-      kind: 'Refund …',
+      kind: 'refund',
+      fromList: 3,
       approved: 10,
       people: 2,
       days: 14,
@@ -412,8 +424,7 @@ it('offers a rule, adds it with its tests, and says who made it from which gates
   expect((await take()).status).toBe(200);
   const [rule] = (await rules()).teamRules;
   expect(rule).toMatchObject({
-    title:
-      'Auto-approve “Refund …” actions up to 100.00 EUR, with any customer',
+    title: 'Auto-approve “refund” actions up to 100.00 EUR with any customer',
     ...{ state: 'counts', people: [ADA] },
   });
   expect(rule.gates).toHaveLength(10);
@@ -423,12 +434,146 @@ it('offers a rule, adds it with its tests, and says who made it from which gates
   expect(await offer()).toBeUndefined();
 });
 
-it.each([
-  ['approvals in a list', { onPage: false }],
-  ['a rejection of a small amount', { rejected: 9 }],
-])('offers nothing after %s', async (_, facts) => {
-  await decided(facts);
-  expect(await offer()).toBeUndefined();
+it('lets a person make a rule within what people approved, and replaces it with the next one', async () => {
+  await decided({ rejected: 9 });
+  const add = async (choices: object) => {
+    const { id } = (await preview(choices).expect(200)).body;
+    return call('post', '/rules').send({ ...LAST, actionId: 'a', id, choices });
+  };
+  const refused = await add({ limit: 121 });
+  expect([refused.status, refused.body.error.message]).toEqual([
+    400,
+    expect.stringContaining('120.00 EUR'),
+  ]);
+  expect((await add({ limit: 40, dailyLimit: 50 })).status).toBe(200);
+  expect((await rules()).teamRules).toMatchObject([
+    {
+      amountPerDay: [{ value: '50' }],
+      spotChecks: { acceptedRate: 0.25, gates: 0 },
+    },
+  ]);
+  expect((await preview({ limit: 120 })).body.replaces).toContain('40.00 EUR');
+  await add({ limit: 120 });
+  expect((await rules()).teamRules).toMatchObject([
+    { title: expect.stringContaining('120.00 EUR') },
+  ]);
+});
+
+it('previews rules only for those who decided or may govern, and only from gates that they may read', async () => {
+  await decided({ rejected: 8 });
+  const eve = 'user:default/eve';
+  await preview({}, eve).expect(200);
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  await preview({}, eve).expect(403);
+  expect(
+    (await call('get', '/rules/offer', eve).query(LAST)).body.actionIds,
+  ).toEqual([]);
+  api.decisions['agentworkload.read'] = { result: AuthorizeResult.DENY };
+  await preview({}, eve).expect(404);
+  const { body } = await preview({ limit: 110, free: ['customer'] });
+  expect(body).toMatchObject({ rejected: 1, rejections: [] });
+  expect(JSON.stringify((await preview({ free: [] })).body)).not.toContain(
+    'Secret c',
+  );
+});
+
+it('says on the policy page which rules it suggests, and why not', async () => {
+  const suggestions = async () =>
+    (await call('get', '/rules/suggestions').expect(200)).body;
+  expect((await suggestions()).reason).toContain('decided no actions');
+  await decided();
+  expect((await suggestions()).kinds).toEqual([
+    { kind: 'refund, EUR', decided: 12, action: { ...LAST, actionId: 'a' } },
+  ]);
+  await take();
+  expect((await suggestions()).kinds[0].reason).toContain(
+    'that no rule covers',
+  );
+});
+
+it('shows spot checks, tells the authors of a pause once, and resumes', async () => {
+  await save(example('policies/amount-limit.rego'));
+  const rule = 'small-amounts';
+  const { spotChecks } = new AutoApprovalStore(api.db);
+  for (const [index, isRejected] of [false, true, true, true].entries()) {
+    const at = `2026-11-23T10:0${index}:00Z`;
+    const scope = {
+      ...KEY,
+      ...LAST,
+      clusterUid: api.store.clusterUid,
+      nodeId: `${index}`,
+    };
+    const link = { workload: `w-${index}`, attempt: 1, nodeId: 'gate', at };
+    await spotChecks.open(scope, {
+      checks: [{ rule, link, acceptedRate: 0, actionIds: ['a'], rejected: 0 }],
+      ...{ requester: undefined, isDrawn: true, isWaiting: () => true },
+    });
+    expect((await rules()).teamRules[0].state).toBe('counts');
+    await spotChecks.settle(scope, { at, isRejected: () => isRejected });
+  }
+  await save(`${example('policies/amount-limit.rego')}# An edit ends no pause`);
+  expect((await rules()).teamRules).toMatchObject([
+    {
+      state: 'paused',
+      spotChecks: { gates: 4, rejected: 3, examples: { length: 3 } },
+    },
+  ]);
+  await sendNotifications();
+  await sendNotifications();
+  expect(api.notifications.send.mock.calls).toMatchObject([
+    [
+      {
+        recipients: { entityRef: [ADA] },
+        payload: { title: expect.stringContaining('is paused') },
+      },
+    ],
+  ]);
+  const resume = () =>
+    call('post', '/rules/changes', GRACE).send({ rule, change: 'resume' });
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  await resume().expect(403);
+  delete api.decisions[GOVERN];
+  expect((await resume()).body.teamRules).toMatchObject([
+    { state: 'counts', people: [ADA, GRACE], spotChecks: { gates: 0 } },
+  ]);
+});
+
+it('gives released rules no spot checks, and flags the suggested ones once', async () => {
+  const text = `${example(
+    'policies/amount-limit.rego',
+  )}\npass_alone["suggested"] := {"actions": []}\n`;
+  await withKubectl(text);
+  const at = '2026-11-01T00:00:00Z';
+  const origin = { people: [ADA], since: at };
+  const gates = [{ workload: 'w', attempt: 1, nodeId: 'gate', at }];
+  await api.policyChanges.add(
+    api.store.clusterUid,
+    KEY,
+    { at, author: ADA, revision: '', policy: text },
+    { 'small-amounts': origin, suggested: { ...origin, gates } },
+  );
+  await save(`${text}pass_alone["written-today"] := {"actions": []}`);
+  const list = async () =>
+    (await rules()).teamRules.map((rule: Record<string, unknown>) => [
+      rule.state,
+      !!rule.spotChecks,
+      !!rule.needsReview,
+    ]);
+  expect(await list()).toEqual([
+    ['counts', false, false],
+    ['counts', false, true],
+    ['counts', true, false],
+  ]);
+  await sendNotifications();
+  await api.clock.advance(8 * 86_400_000);
+  await sendNotifications();
+  expect(api.notifications.send.mock.calls).toMatchObject([
+    [{ payload: { title: expect.stringContaining('needs a review') } }],
+  ]);
+  await call('post', '/rules/changes')
+    .send({ rule: 'suggested', change: 'keep' })
+    .expect(200);
+  expect((await list())[1]).toEqual(['counts', false, false]);
 });
 
 it('refuses an offer that a later rejection has outdated', async () => {
@@ -512,7 +657,7 @@ it('tells the people behind a rule once a week what it passed', async () => {
   await decided();
   await take();
   const [{ name: rule }] = (await rules()).teamRules;
-  const { db, store, policyChanges, clock, notifications } = api;
+  const { db, store, clock, notifications } = api;
   const autoApprovalStore = new AutoApprovalStore(db);
   await autoApprovalStore.record(
     { ...KEY, ...LAST, clusterUid: store.clusterUid, day: '2026-11-24' },
@@ -530,24 +675,10 @@ it('tells the people behind a rule once a week what it passed', async () => {
       },
     },
   );
-  const send = () =>
-    new RuleDigests({
-      ...{
-        db,
-        policyChanges,
-        autoApprovalStore,
-        rego,
-        clock,
-        notifications,
-        settings: {},
-      },
-      clusters: new Map([[store.name, store]]),
-      logger: mockServices.logger.mock(),
-    }).send();
-  await send();
+  await sendNotifications();
   await clock.advance(7 * 86_400_000);
-  await send();
-  await send();
+  await sendNotifications();
+  await sendNotifications();
   expect(notifications.send.mock.calls).toMatchObject([
     [
       {

@@ -19,7 +19,6 @@ import {
   inferLimit,
   isRoutine,
   MAX_COMBINATIONS,
-  roundDown,
 } from './inferChoices';
 
 /** The form for a rule, filled in. */
@@ -141,14 +140,9 @@ function getDailyLimits(
     // Drops the error of adding binary fractions.
     return Number(Math.max(0, ...byDay.values()).toPrecision(15));
   };
-  const busiest = getBusiestDay(limit);
   // While a rule applies, people see too few of its actions to know the busiest day.
   const current = replaces && origins[replaces.name] ? read(replaces) : 0;
-  const suggested = Math.max(
-    currency ? roundDown(busiest) : busiest,
-    limit,
-    current,
-  );
+  const suggested = Math.max(getBusiestDay(limit), limit, current);
   return {
     suggested: Math.min(suggested, read(frame)),
     approved: Math.max(getBusiestDay(Infinity), current),

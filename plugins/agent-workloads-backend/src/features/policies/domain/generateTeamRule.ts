@@ -109,7 +109,9 @@ function formatTitle(
   ];
   const what = `Auto-approve “${truncate(name, 80)}” actions${upTo}`;
   return truncate(
-    parts.length > 0 ? `${what} with ${new Intl.ListFormat('en-GB').format(parts)}` : what,
+    parts.length > 0
+      ? `${what} with ${new Intl.ListFormat('en-GB').format(parts)}`
+      : what,
     MAX_TITLE_LENGTH,
   );
 }

@@ -78,7 +78,7 @@ export function inferLimit(decided: readonly DecidedAction[]): number {
 }
 
 /** E.g. 64 becomes 60, and 170 becomes 150. */
-export function roundDown(value: number): number {
+function roundDown(value: number): number {
   const power = Math.floor(Math.log10(value));
   return (
     [9, 8, 7, 6, 5, 4, 3, 2.5, 2, 1.5, 1]
