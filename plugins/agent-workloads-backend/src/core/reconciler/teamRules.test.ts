@@ -326,8 +326,7 @@ describe('spot checks', () => {
         await aGate({ ...checked, actions: [refund(5), refund(12)] });
       // Another key would draw differently.
       draw.isDrawn = false;
-      await pass(6 * 60_000);
-      await settle();
+      await pass();
       expect(gate()).toMatchObject({
         state: 'Waiting',
         policy: { actionVerdicts: 'rr' },
