@@ -14,7 +14,7 @@ const TOPICS = {
   'run-message': 'Messages from your workloads',
   'environment-given': 'New environments for your team',
   'environment-removed': 'Removed environments that had your runs',
-  'rules-weekly': 'Weekly summary of auto-approvals',
+  'rules-weekly': 'Your auto-approval rules',
   'budget-warning': 'Budget warnings',
 };
 

@@ -6466,7 +6466,7 @@ export const spec = {
           },
           "onPage": {
             "type": "boolean",
-            "description": "True if the person decides on the page of the gate, and not in a list. The portal offers rules only from such approvals."
+            "description": "True if the person decides on the page of the gate, and not in a list. The form for a team rule says how many approvals came from a list."
           }
         }
       },

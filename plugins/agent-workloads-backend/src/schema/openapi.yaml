@@ -1479,7 +1479,7 @@ components:
         assignee: { type: string, maxLength: 191, pattern: '^user:[^/]+/[^/]+$', description: 'Only with claim: somebody else who should decide. They must be able to.' }
         comment: { type: string, maxLength: 1024, description: At most 1 KiB of UTF-8. }
         evidenceDigest: { type: string, pattern: '^sha256:[0-9a-f]{64}$', description: The evidence the caller has seen; another digest than the gate's is a conflict. }
-        onPage: { type: boolean, description: 'True if the person decides on the page of the gate, and not in a list. The portal offers rules only from such approvals.' }
+        onPage: { type: boolean, description: 'True if the person decides on the page of the gate, and not in a list. The form for a team rule says how many approvals came from a list.' }
     Selection:
       type: object
       additionalProperties: false

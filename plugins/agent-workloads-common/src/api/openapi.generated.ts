@@ -1969,7 +1969,7 @@ export interface components {
             comment?: string;
             /** @description The evidence the caller has seen; another digest than the gate's is a conflict. */
             evidenceDigest: string;
-            /** @description True if the person decides on the page of the gate, and not in a list. The portal offers rules only from such approvals. */
+            /** @description True if the person decides on the page of the gate, and not in a list. The form for a team rule says how many approvals came from a list. */
             onPage?: boolean;
         };
         /** @description What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. With `sendBack`, the agent gets it as a request for changes. */
