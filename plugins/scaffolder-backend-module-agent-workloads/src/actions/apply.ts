@@ -18,11 +18,11 @@ import {
   asInitiator,
   clusterInput,
   clusterOf,
-  DEFAULT_PACE,
   plainly,
   type Pace,
   type Portal,
 } from '../support';
+import { toJsonObject } from '../support/jsonObject';
 import { examples } from './apply.examples';
 import { applyManifests, keyOf } from './applyManifests';
 import { checkBasis } from './checkBasis';
@@ -145,7 +145,6 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
               () => claim(ctx, options, cluster, request),
             );
           const objects = await applyManifests(ctx, {
-            pace: DEFAULT_PACE,
             ...options,
             cluster,
             request,
@@ -184,7 +183,7 @@ async function claim(
 ): Promise<void> {
   const needed = manifests.filter(({ kind, metadata }) =>
     kind === 'ConfigMap'
-      ? (metadata as { name?: unknown }).name === ENVIRONMENT_CONFIGMAP
+      ? toJsonObject(metadata).name === ENVIRONMENT_CONFIGMAP
       : kind === 'Namespace' || kind === 'RoleBinding',
   );
   const result = await portal.api.applyManifests(
@@ -301,10 +300,7 @@ function assertNamespace(
   namespace: string,
   source: string,
 ): void {
-  const own =
-    typeof metadata === 'object' && metadata && 'namespace' in metadata
-      ? metadata.namespace
-      : undefined;
+  const own = toJsonObject(metadata).namespace;
   if (own !== undefined && own !== namespace)
     throw new InputError(
       `${source}: ${kind} names the namespace ${own}, but the kustomization says ${namespace}; correct one of them`,

@@ -33,7 +33,7 @@ export type ApplyContext = Pick<
 >;
 
 export interface ApplyOptions extends Portal {
-  pace: Pace;
+  pace?: Pace;
   cluster: string;
   request: ManifestRequest;
   /** Plan only, change nothing. */
@@ -106,7 +106,7 @@ async function waitForReady(
   options: ApplyOptions & { wait: number },
   outcomes: readonly ManifestOutcome[],
 ): Promise<void> {
-  const { logger, signal } = ctx;
+  const { logger } = ctx;
   const { api, pace, cluster, request, wait } = options;
   const keys = outcomes
     .filter(({ outcome }) => outcome !== 'pruned')
@@ -130,7 +130,7 @@ async function waitForReady(
       // Something failed or went away before this try of the task. Applying makes it anew.
       const result = await api.applyManifests(cluster, request, call);
       if (!result.complete) throw applyFailure(result, cluster);
-      return { waiting: true } as const;
+      return undefined;
     }
     if (failed.length > 0)
       throw new ManifestsFailedError(
@@ -141,14 +141,14 @@ async function waitForReady(
           )}\nCorrect the reason and start the task again, or remove what was applied.`,
       );
     const unready = last.filter(({ state }) => state !== 'Ready');
-    if (unready.length === 0) return { done: true };
+    if (unready.length === 0) return true;
     const status = unready.map(describe).join('; ');
     if (status !== lastStatus)
       logger.info(`Waiting for ${unready.length}: ${status}`);
     lastStatus = status;
-    return { waiting: true } as const;
+    return undefined;
   };
-  const ready = await poll(readStatus, { seconds: wait, pace, logger, signal });
+  const ready = await poll(readStatus, ctx, { seconds: wait, pace });
   if (!ready)
     throw new TimedOutError(
       `Everything is applied, but after ${wait} seconds not everything is ready.\n${last

@@ -1,6 +1,5 @@
 import { InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
-import type { JsonObject } from '@backstage/types';
 import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   parseManifests,
@@ -14,10 +13,10 @@ import {
   asInitiator,
   clusterInput,
   clusterOf,
-  DEFAULT_PACE,
   plainly,
   type Portal,
 } from '../support';
+import { toJsonObject } from '../support/jsonObject';
 import { examples } from './applyTemplate.examples';
 import { applyManifests } from './applyManifests';
 import { checkBasis } from './checkBasis';
@@ -135,7 +134,6 @@ export const createApplyTemplateAction = (portal: Portal) =>
           }
           const [applied] = await applyManifests(ctx, {
             ...portal,
-            pace: DEFAULT_PACE,
             cluster,
             request: {
               manifests: [manifest.object],
@@ -183,7 +181,7 @@ function assertTemplate(
     throw new InputError(
       `${source}: a WorkflowTemplate is expected, not a ${object.kind}; use kubernetes:apply for other kinds`,
     );
-  const { name, namespace } = metadataOf(object);
+  const { name, namespace } = toJsonObject(object.metadata);
   if (typeof name !== 'string' || name === '')
     throw new InputError(
       `${source}: metadata.name is missing; name the pipeline`,
@@ -193,14 +191,6 @@ function assertTemplate(
       `${source}: metadata.namespace is ${namespace}, but the step's namespace is ${wanted}; leave one of them out`,
     );
   return { name };
-}
-
-function metadataOf({ metadata }: JsonObject): JsonObject {
-  return typeof metadata === 'object' &&
-    metadata !== null &&
-    !Array.isArray(metadata)
-    ? metadata
-    : {};
 }
 
 function assertClean(

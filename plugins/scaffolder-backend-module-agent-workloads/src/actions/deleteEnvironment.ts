@@ -5,7 +5,6 @@ import {
   asInitiator,
   clusterInput,
   clusterOf,
-  DEFAULT_PACE,
   plainly,
   poll,
   TimedOutError,
@@ -103,15 +102,11 @@ export const createDeleteEnvironmentAction = (
                 const status = describe(removal);
                 if (status !== lastStatus) ctx.logger.info(status);
                 lastStatus = status;
-                return removal.state === 'Removed'
-                  ? { done: true }
-                  : ({ waiting: true } as const);
+                return removal.state === 'Removed' ? removal : undefined;
               };
-              const removed = await poll(continueRemoval, {
+              const removed = await poll(continueRemoval, ctx, {
+                ...options,
                 seconds,
-                pace: options.pace ?? DEFAULT_PACE,
-                logger: ctx.logger,
-                signal: ctx.signal,
               });
               if (!removed)
                 throw new TimedOutError(

@@ -40,22 +40,13 @@ export function tableOf(objects: readonly ManifestOutcome[]): string[] {
 
 /** The number of objects per outcome, in words. */
 export function summaryOf(objects: readonly ManifestOutcome[]): string {
-  const counts = countsOf(objects);
-  const order: Outcome[] = [
-    'created',
-    'configured',
-    'unchanged',
-    'pruned',
-    'failed',
-    'skipped',
-  ];
-  const words = order
-    .filter(outcome => counts[outcome] > 0)
-    .map(outcome => `${counts[outcome]} ${outcome}`);
+  const words = Object.entries(countsOf(objects))
+    .filter(([, count]) => count > 0)
+    .map(([outcome, count]) => `${count} ${outcome}`);
   return words.join(', ') || 'nothing';
 }
 
-/** The number of objects per outcome. */
+/** The number of objects per outcome, in the order of the summary. */
 export function countsOf(
   objects: readonly ManifestOutcome[],
 ): Record<Outcome, number> {

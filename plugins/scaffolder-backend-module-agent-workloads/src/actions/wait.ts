@@ -8,7 +8,6 @@ import {
   asInitiator,
   clusterInput,
   clusterOf,
-  DEFAULT_PACE,
   plainly,
   poll,
   readable,
@@ -86,7 +85,7 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
         ctx.signal,
         'The workload keeps running. Follow it on its page.',
         async () => {
-          const { input, logger, signal } = ctx;
+          const { input, logger } = ctx;
           const ref: WorkloadRef = {
             cluster: clusterOf(input),
             namespace: input.namespace,
@@ -122,15 +121,11 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
               logger.info(shownStatus);
             }
             lastStatus = status;
-            return isAwaited(workload, until)
-              ? { done: workload }
-              : ({ waiting: true } as const);
+            return isAwaited(workload, until) ? workload : undefined;
           };
-          const workload = await poll(readWorkload, {
+          const workload = await poll(readWorkload, ctx, {
+            ...options,
             seconds,
-            pace: options.pace ?? DEFAULT_PACE,
-            logger,
-            signal,
           });
           if (!workload)
             throw new TimedOutError(

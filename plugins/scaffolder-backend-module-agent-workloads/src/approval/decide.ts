@@ -13,7 +13,6 @@ import type {
 import { keyOf, withoutProblems, workloadPath } from '../actions/launch';
 import {
   asInitiator,
-  DEFAULT_PACE,
   poll,
   readable,
   UndecidedError,
@@ -117,21 +116,12 @@ async function ask(options: ApprovalOptions, ctx: Context) {
 
 /** How the request stands as soon as only people can change it. Undefined if that takes too long. */
 function follow(options: ApprovalOptions, ctx: Context, workload: WorkloadRef) {
-  return poll(
-    async () => {
-      const call = await asInitiator(options, ctx);
-      const approval = await options.api.getApproval(workload, call);
-      return approval.state === 'Pending'
-        ? { waiting: true }
-        : { done: approval };
-    },
-    {
-      seconds: options.patience ?? 60,
-      pace: options.pace ?? DEFAULT_PACE,
-      logger: ctx.logger,
-      signal: ctx.signal,
-    },
-  );
+  const read = async () => {
+    const call = await asInitiator(options, ctx);
+    const approval = await options.api.getApproval(workload, call);
+    return approval.state === 'Pending' ? undefined : approval;
+  };
+  return poll(read, ctx, { ...options, seconds: options.patience ?? 60 });
 }
 
 function requestOf(

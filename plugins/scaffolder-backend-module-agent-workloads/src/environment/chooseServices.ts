@@ -1,5 +1,6 @@
 import { InputError } from '@backstage/errors';
 import type { JsonObject, JsonValue } from '@backstage/types';
+import { toJsonObject } from '../support/jsonObject';
 
 /**
  * Where an environment gets a service: shared by the platform, brought by the user, or installed in the environment.
@@ -47,9 +48,6 @@ export const SERVICES = {
 /** Name of a service in templates. */
 export type ServiceName = keyof typeof SERVICES;
 
-const isRecord = (value: JsonValue | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Forms send empty values for fields that nobody filled in. */
 const isFilled = (value: JsonValue | undefined): boolean =>
   value !== undefined &&
@@ -71,11 +69,9 @@ export function chooseServices(options: {
   shared: JsonObject | undefined;
 }): JsonObject {
   const { cluster, answers, sources, shared = {} } = options;
-  const sharedSecrets = isRecord(shared.secrets) ? shared.secrets : {};
+  const sharedSecrets = toJsonObject(shared.secrets);
   const values = { ...withoutServices(shared), ...withoutEmpty(answers) };
-  const secrets: JsonObject = isRecord(answers.secrets)
-    ? withoutEmpty(answers.secrets)
-    : {};
+  const secrets = withoutEmpty(toJsonObject(answers.secrets));
   for (const [name, service] of entries()) {
     const source = sources[name] ?? 'bring';
     values[service.install] = source === 'install';

@@ -1,4 +1,5 @@
 import { InputError } from '@backstage/errors';
+import { toJsonObject } from '../support/jsonObject';
 import { parseObject, type Manifest } from './parseManifests';
 
 /** File names that kustomize accepts for a kustomization. */
@@ -81,21 +82,15 @@ export function withLabels(
   labels: Readonly<Record<string, string>>,
 ): Manifest {
   if (Object.keys(labels).length === 0) return { object, source };
-  const metadata = fields(object.metadata);
+  const metadata = toJsonObject(object.metadata);
   return {
     source,
     object: {
       ...object,
       metadata: {
         ...metadata,
-        labels: { ...fields(metadata.labels), ...labels },
+        labels: { ...toJsonObject(metadata.labels), ...labels },
       },
     },
   };
-}
-
-function fields<T>(value: T | undefined) {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Exclude<T & object, unknown[]>)
-    : ({} as Exclude<T & object, unknown[]>);
 }

@@ -8,6 +8,7 @@ import {
   type Document,
   type Tags,
 } from 'yaml';
+import { isJsonObject } from '../support/jsonObject';
 import { withIndentedQuotes } from './indentQuotes';
 import { MAX_ALIASES, MAX_BYTES, MAX_OBJECTS } from './limits';
 
@@ -42,7 +43,7 @@ export function parseObject(
   const [first, ...more] = parseDocuments(text, source, lines)
     .map(document => readDocument(document, source, lines))
     .filter(read => read !== undefined);
-  if (!first || more.length > 0 || !isObject(first.value))
+  if (!first || more.length > 0 || !isJsonObject(first.value))
     throw new InputError(`${source}: one YAML object is expected here`);
   return first.value;
 }
@@ -179,7 +180,7 @@ function attempt<T>(where: string, read: () => T): T {
 
 /** The object itself, or the items of a list. */
 export function objectsOf(value: unknown, where: string): Manifest[] {
-  if (!isObject(value))
+  if (!isJsonObject(value))
     throw new InputError(
       `${where}: there is no object; a manifest begins with apiVersion and kind`,
     );
@@ -193,13 +194,9 @@ export function objectsOf(value: unknown, where: string): Manifest[] {
       `${where}: kind is missing; name it, e.g. kind: Deployment`,
     );
   if (kind !== 'List' || apiVersion !== 'v1')
-    return [{ object: value as JsonObject, source: where }];
+    return [{ object: value, source: where }];
   const items: unknown[] = Array.isArray(value.items) ? value.items : [];
   return items.flatMap((item, index) =>
     objectsOf(item, `${where}, items[${index}]`),
   );
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -9,46 +9,29 @@ export interface Pace {
 }
 
 /** Short pauses for fast results, long ones to save requests while something takes hours. */
-export const DEFAULT_PACE: Pace = { first: 500, most: 10_000 };
-
-/** Result of a request: a final result, or not yet. */
-export type PollResult<T> = { done: T } | { waiting: true };
+const DEFAULT_PACE: Pace = { first: 500, most: 10_000 };
 
 /**
- * Repeats `request` until there is a result; undefined after `seconds`. Keeps waiting if the API does not answer for a
+ * Repeats `request` until it returns a value; undefined after `seconds`. Keeps waiting if the API does not answer for a
  * while. The signal stops it at once.
  */
 export async function poll<T>(
-  request: () => Promise<PollResult<T>>,
-  options: {
-    seconds: number;
-    pace: Pace;
-    logger: LoggerService;
-    signal?: AbortSignal;
-  },
+  request: () => Promise<T | undefined>,
+  { logger, signal }: { logger: LoggerService; signal?: AbortSignal },
+  { seconds, pace = DEFAULT_PACE }: { seconds: number; pace?: Pace },
 ): Promise<T | undefined> {
-  const { signal, pace, logger } = options;
-  const end = performance.now() + options.seconds * 1000;
+  const end = performance.now() + seconds * 1000;
   let delay = pace.first;
   for (;;) {
-    const result = await whenAvailable(request, logger);
-    if ('done' in result) return result.done;
+    const result = await request().catch(error => {
+      if (!ServiceUnavailableError.is(error)) throw error;
+      logger.warn(`${error.message} (still waiting)`);
+      return undefined;
+    });
+    if (result !== undefined) return result;
     const remaining = end - performance.now();
     if (remaining <= 0) return undefined;
     await pause(Math.min(delay, remaining), undefined, { signal });
     delay = Math.min(delay * 1.5, pace.most);
-  }
-}
-
-async function whenAvailable<T>(
-  request: () => Promise<PollResult<T>>,
-  logger: LoggerService,
-): Promise<PollResult<T>> {
-  try {
-    return await request();
-  } catch (error) {
-    if (!ServiceUnavailableError.is(error)) throw error;
-    logger.warn(`${error.message} (still waiting)`);
-    return { waiting: true };
   }
 }
