@@ -18,7 +18,7 @@ export const OWN_DIRECTION = {
  * and fields look the same on pages, in dialogs and in forms of libraries.
  */
 export function readableTheme(theme: Theme): Theme {
-  const { palette, overrides, props } = theme;
+  const { palette, overrides = {}, props } = theme;
   const dark = palette.type === 'dark';
   const error = dark ? DARK.error : LIGHT.error;
   // Backstage lights up the tab under the mouse, also in the dark theme. There, nobody can read its light text.
@@ -28,7 +28,14 @@ export function readableTheme(theme: Theme): Theme {
   const outside = { '&:focus-visible': { outline, outlineOffset: 2 } };
   // The frame around these elements would cut off an outer outline.
   const inside = { '&:focus-visible': { outline, outlineOffset: -3 } };
-  const tab = { ...overrides?.MuiTab?.root, ...inside, '&:hover': hover };
+  const extend = (
+    name: keyof typeof overrides,
+    styles: object,
+    rule = 'root',
+  ) => {
+    const rules: Record<string, object | undefined> = { ...overrides[name] };
+    return { [name]: { ...rules, [rule]: { ...rules[rule], ...styles } } };
+  };
   return {
     ...theme,
     props: {
@@ -37,41 +44,20 @@ export function readableTheme(theme: Theme): Theme {
     },
     overrides: {
       ...overrides,
-      MuiButtonBase: {
-        ...overrides?.MuiButtonBase,
-        root: { ...overrides?.MuiButtonBase?.root, ...outside },
-      },
+      ...extend('MuiButtonBase', outside),
       // Material writes their labels in capitals.
-      MuiButton: {
-        ...overrides?.MuiButton,
-        root: { ...overrides?.MuiButton?.root, textTransform: 'none' },
-      },
-      MuiCardActionArea: {
-        ...overrides?.MuiCardActionArea,
-        root: { ...overrides?.MuiCardActionArea?.root, ...inside },
-      },
-      MuiTab: { ...overrides?.MuiTab, root: tab },
+      ...extend('MuiButton', { textTransform: 'none' }),
+      ...extend('MuiCardActionArea', inside),
+      ...extend('MuiTab', { ...inside, '&:hover': hover }),
       // Starts below the edge of the field, as Backstage's own.
       MuiFormHelperText: {
-        ...overrides?.MuiFormHelperText,
+        ...overrides.MuiFormHelperText,
         contained: { marginLeft: 0 },
       },
-      MuiFormLabel: {
-        ...overrides?.MuiFormLabel,
-        root: { ...overrides?.MuiFormLabel?.root, ...OWN_DIRECTION },
-      },
-      MuiInputBase: {
-        ...overrides?.MuiInputBase,
-        input: { ...overrides?.MuiInputBase?.input, ...OWN_DIRECTION },
-      },
-      MuiTableCell: {
-        ...overrides?.MuiTableCell,
-        root: { ...overrides?.MuiTableCell?.root, ...OWN_DIRECTION },
-      },
-      MuiTypography: {
-        ...overrides?.MuiTypography,
-        root: { ...overrides?.MuiTypography?.root, ...OWN_DIRECTION },
-      },
+      ...extend('MuiFormLabel', OWN_DIRECTION),
+      ...extend('MuiInputBase', OWN_DIRECTION, 'input'),
+      ...extend('MuiTableCell', OWN_DIRECTION),
+      ...extend('MuiTypography', OWN_DIRECTION),
     },
     palette: {
       ...palette,
