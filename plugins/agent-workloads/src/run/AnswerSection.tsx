@@ -1,6 +1,5 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { reportOf } from '../files/artifacts';
 import { ReportView } from '../files/ReportView';
 import { useArtifacts } from '../files/useStoredFile';
@@ -9,6 +8,7 @@ import { Section } from '../shared/components/Section';
 import { attemptIn, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
+import type { AttemptProps } from './AttemptProps';
 
 const useStyles = makeStyles(theme => ({
   answer: {
@@ -20,11 +20,7 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** The first paragraph of the report of a completed attempt. Nothing if it has no report. */
-export const AnswerSection = (props: {
-  workload: WorkloadDetail;
-  attempt: number;
-}) => {
-  const { workload, attempt } = props;
+export const AnswerSection = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   const classes = useStyles();
   const links = useLinks();

@@ -1,7 +1,4 @@
-import {
-  isFinalPhase,
-  type WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ArtifactTable } from '../files/ArtifactTable';
 import { ArtifactViewer } from '../files/ArtifactViewer';
 import { Await } from '../shared/components/Await';
@@ -21,16 +18,14 @@ import {
   reportOf,
   withClearTitles,
 } from '../files/artifacts';
+import type { AttemptProps } from './AttemptProps';
 
 /** The report, the images and all files of an attempt. */
-export const ArtifactsTab = (props: {
-  workload: WorkloadDetail;
-  attempt: number;
-}) => {
-  const { workload, attempt } = props;
+export const ArtifactsTab = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   const query = useArtifacts(workload, attempt);
   const ended = attempt !== workload.attempt || isFinalPhase(workload.phase);
+  const none = ended ? 'never' : 'empty';
   return (
     <Await query={query} failed={t('workload.artifacts.failed')} skeleton={360}>
       {items =>
@@ -38,16 +33,8 @@ export const ArtifactsTab = (props: {
           <Stored items={items} workload={workload} attempt={attempt} />
         ) : (
           <Nothing
-            title={t(
-              ended
-                ? 'workload.artifacts.neverTitle'
-                : 'workload.artifacts.emptyTitle',
-            )}
-            text={t(
-              ended
-                ? 'workload.artifacts.neverText'
-                : 'workload.artifacts.emptyText',
-            )}
+            title={t(`workload.artifacts.${none}Title`)}
+            text={t(`workload.artifacts.${none}Text`)}
           />
         )
       }
@@ -55,11 +42,7 @@ export const ArtifactsTab = (props: {
   );
 };
 
-function Stored(props: {
-  items: Artifact[];
-  workload: WorkloadDetail;
-  attempt: number;
-}) {
+function Stored(props: AttemptProps & { items: Artifact[] }) {
   const { items, workload, attempt } = props;
   const t = useText();
   const record = useRecord(workload, attempt).data;

@@ -1,8 +1,6 @@
-import type {
-  RunEvent,
-  WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
+import type { AttemptProps } from './AttemptProps';
 import { EventList } from './EventList';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
@@ -10,10 +8,8 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { useEvents } from '../shared/hooks/useWorkload';
 import { splitEvents } from './events';
 
-type Props = { workload: WorkloadDetail; attempt: number };
-
 /** What Kubernetes and Argo reported about an attempt. Nothing once the cluster has deleted it. */
-export const EventsSection = ({ workload, attempt }: Props) => {
+export const EventsSection = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   return (
     <Await
@@ -28,7 +24,7 @@ export const EventsSection = ({ workload, attempt }: Props) => {
   );
 };
 
-function Events(props: Props & { events: readonly RunEvent[] }) {
+function Events(props: AttemptProps & { events: readonly RunEvent[] }) {
   const { workload, attempt, events } = props;
   const t = useText();
   const links = useLinks();

@@ -1,22 +1,16 @@
-import {
-  isFinalPhase,
-  type WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { OutcomeSection } from '../gate/outcome/OutcomeSection';
 import { Await } from '../shared/components/Await';
 import { AnswerSection } from './AnswerSection';
 import { Nothing } from '../shared/components/Nothing';
+import type { AttemptProps } from './AttemptProps';
 import { StepsSection } from './steps/StepsSection';
 import { shownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { useAttempt, useRecord } from '../shared/hooks/useWorkload';
 
 /** The result of an attempt, and its steps with details of the chosen one. */
-export const OverviewTab = (props: {
-  workload: WorkloadDetail;
-  attempt: number;
-}) => {
-  const { workload, attempt } = props;
+export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   const query = useAttempt(workload, attempt);
   const record = useRecord(workload, attempt).data;

@@ -14,6 +14,7 @@ import { PageContent } from '../shared/components/PageContent';
 import { RunSkeleton } from '../shared/components/RunSkeleton';
 import { TabTitle } from '../shared/components/TabTitle';
 import { useText } from '../shared/hooks/useText';
+import type { AttemptProps } from './AttemptProps';
 import { NewestAttempt } from './NewestAttempt';
 import { RunNotices } from './RunNotices';
 import { WorkloadHeader } from './WorkloadHeader';
@@ -180,7 +181,7 @@ function TabContent(props: {
 }
 
 /** The gates of an earlier attempt. Nobody can decide there any more. */
-function EarlierGates(props: { workload: WorkloadDetail; attempt: number }) {
+function EarlierGates(props: AttemptProps) {
   const t = useText();
   const query = useRecord(props.workload, props.attempt);
   return (
@@ -201,15 +202,8 @@ function attemptOf(
   workload: WorkloadDetail,
   attemptInUrl: string | undefined,
 ): AttemptSummary {
-  const { attempt, phase, state, standing, startedAt, finishedAt } = workload;
   return (
-    workload.attempts.find(each => String(each.attempt) === attemptInUrl) ?? {
-      attempt,
-      phase,
-      state,
-      standing,
-      startedAt,
-      finishedAt,
-    }
+    workload.attempts.find(each => String(each.attempt) === attemptInUrl) ??
+    workload
   );
 }

@@ -6,6 +6,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../../shared/components/Await';
 import { Choice } from '../../shared/components/Choice';
+import type { AttemptProps } from '../AttemptProps';
 import { LogPanel } from './LogPanel';
 import { Nothing } from '../../shared/components/Nothing';
 import { Section } from '../../shared/components/Section';
@@ -18,11 +19,7 @@ import { isAtWork, mainStep, stepsWithLogs } from './logSteps';
 const CONTAINERS = ['main', 'init', 'wait'] as const;
 
 /** The logs of an attempt's steps. */
-export const LogsTab = (props: {
-  workload: WorkloadDetail;
-  attempt: number;
-}) => {
-  const { workload, attempt } = props;
+export const LogsTab = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   return (
     <Await

@@ -7,9 +7,10 @@ import {
 } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import { useKept } from '../../shared/hooks/useKept';
+import { isEqual } from '../../shared/isEqual';
 import { useMouseMoves } from './useMouseMoves';
 import { useViewport, type Viewport } from './useViewport';
-import { layOut, type Line } from './layeredLayout';
+import { layOut } from './layeredLayout';
 import type { StepBox, StepBoxes } from './stepBoxes';
 import {
   boxAt,
@@ -56,9 +57,6 @@ type Props = {
   onChoose(id: string): void;
 };
 
-const areEqual = (a: readonly boolean[], b: readonly boolean[]) =>
-  a.length === b.length && a.every((each, i) => each === b[i]);
-
 /** Draws all steps of a run with their live states. */
 export const StepGraphView = (props: Props) => {
   const { steps, gates, direction, chosen, onChoose } = props;
@@ -78,7 +76,7 @@ export const StepGraphView = (props: Props) => {
     steps.boxes.map(({ steps: all }) =>
       all.some(({ phase }) => phase === 'Running'),
     ),
-    areEqual,
+    isEqual,
   );
   const isLive = useCallback((line: Drawn) => live[line.to] ?? false, [live]);
   const { width, height } = drawing;
@@ -122,12 +120,7 @@ export const StepGraphView = (props: Props) => {
 
 /** Positions of all boxes. They change only if the steps or lines change, not with each new state. */
 function useDrawing(steps: StepBoxes, direction: Direction): Drawing {
-  const lines = useKept<readonly Line[]>(
-    steps.lines,
-    (a, b) =>
-      a.length === b.length &&
-      a.every(([from, to], i) => from === b[i]?.[0] && to === b[i]?.[1]),
-  );
+  const lines = useKept(steps.lines, isEqual);
   const count = steps.boxes.length;
   const layout = useMemo(() => layOut(count, lines), [count, lines]);
   return useMemo(() => draw(layout, direction), [layout, direction]);

@@ -2,6 +2,7 @@ import type {
   AttemptView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AttemptProps } from '../AttemptProps';
 import { AttemptComparison } from './AttemptComparison';
 import { Await } from '../../shared/components/Await';
 import { Choice } from '../../shared/components/Choice';
@@ -17,10 +18,8 @@ import { getStateText } from '../../shared/theme/tone';
 /** Not empty, because the label would cover an empty value. */
 const NONE = 'none';
 
-type Props = { workload: WorkloadDetail; attempt: number };
-
 /** When each step of an attempt ran, alone or next to another attempt. */
-export const TimelineSection = ({ workload, attempt }: Props) => {
+export const TimelineSection = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   return (
     <Await
@@ -83,7 +82,7 @@ function Steps(props: { workload: WorkloadDetail; view: AttemptView }) {
 }
 
 /** Loads the other attempt. */
-function Compared(props: Props & { shown: AttemptView }) {
+function Compared(props: AttemptProps & { shown: AttemptView }) {
   const { workload, attempt, shown } = props;
   const t = useText();
   return (
