@@ -50,4 +50,4 @@ export {
   joinLegacyPages,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/legacyForm';
 export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/TemplateForm';
-export { ScheduleController } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/ScheduleController';
+export { createScheduleController } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/createScheduleController';

@@ -3,7 +3,7 @@ import {
   InMemoryGateEvaluationStore,
   InMemoryHistory,
   createControllerManager,
-  ScheduleController,
+  createScheduleController,
   systemClock,
   type Clock,
   type ClusterConnection,
@@ -48,7 +48,7 @@ export async function startOperator(
     settings,
     clusterControllers: [
       () =>
-        new ScheduleController({
+        createScheduleController({
           ...{ store, sealer, settings, clock, logger: SILENT },
           approverValidator: { check: async () => [] },
         }),

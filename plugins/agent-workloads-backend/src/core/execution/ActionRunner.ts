@@ -79,11 +79,9 @@ export class ActionRunner {
       clock: options.clock,
       concurrency: CONCURRENCY,
       timeoutMs: 60 * 60_000,
-      isConflict: () => false,
       onError: (_gate, error) => this.#logError(error),
       reconcile: async (gate, signal) => {
         while (!signal.aborted && (await this.reconcileGate(gate)));
-        return {};
       },
     });
   }

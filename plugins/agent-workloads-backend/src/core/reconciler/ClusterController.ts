@@ -205,15 +205,10 @@ export class ClusterController {
         }),
       reconcile: async (key, signal) => {
         const ref = parseQueueKey(key);
-        switch (getNamespaceState(store, ref.namespace)) {
-          case 'unwatched':
-            await this.#reconcileUnwatched(key);
-            return {};
-          case 'syncing':
-            return { requeueAt: new Date(clock.now().getTime() + 1000) };
-          default:
-            break;
-        }
+        const state = getNamespaceState(store, ref.namespace);
+        if (state === 'unwatched') return this.#reconcileUnwatched(key);
+        if (state === 'syncing')
+          return { requeueAt: new Date(clock.now().getTime() + 1000) };
         return reconcile(this.#buildPorts(key), ref, signal);
       },
     });

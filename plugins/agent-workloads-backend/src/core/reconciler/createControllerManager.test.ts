@@ -19,7 +19,7 @@ import {
   SILENT_LOGGER,
 } from '../../testUtils/reconcilerHarness';
 import { createControllerManager } from './createControllerManager';
-import { ScheduleController } from '../../features/schedules/ScheduleController';
+import { createScheduleController } from '../../features/schedules/createScheduleController';
 
 const KEY = { namespace: 'demo', name: 'competitors' };
 
@@ -43,7 +43,7 @@ function anOperator(
     settings: SETTINGS,
     clusterControllers: [
       () =>
-        new ScheduleController({
+        createScheduleController({
           ...{ store, clock, logger, sealer: TEST_SEALER, settings: SETTINGS },
           approverValidator: { check: async () => [] },
         }),

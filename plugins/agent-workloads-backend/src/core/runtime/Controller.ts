@@ -6,7 +6,7 @@ import { WorkQueue } from './WorkQueue';
 export type Reconcile = (
   key: string,
   signal: AbortSignal,
-) => Promise<{ requeueAt?: Date }>;
+) => Promise<{ requeueAt?: Date } | void>;
 
 export interface ControllerOptions {
   reconcile: Reconcile;
@@ -16,7 +16,7 @@ export interface ControllerOptions {
   /** The controller aborts a reconcile that takes longer. */
   timeoutMs: number;
   /** True if another writer was faster. The controller then retries without `onError`. */
-  isConflict(error: unknown): boolean;
+  isConflict?(error: unknown): boolean;
   onError(key: string, error: unknown, retryInMs: number): void;
 }
 
@@ -74,12 +74,12 @@ export class Controller {
     }, timeoutMs);
     const signal = AbortSignal.any([this.#abort.signal, timeout.signal]);
     try {
-      const { requeueAt } = await reconcile(key, signal);
+      const { requeueAt } = (await reconcile(key, signal)) ?? {};
       this.#queue.forget(key);
       if (requeueAt) this.#queue.addAt(key, requeueAt);
     } catch (error) {
       const retryInMs = this.#queue.addRateLimited(key);
-      if (!isConflict(error) && !this.#abort.signal.aborted)
+      if (!isConflict?.(error) && !this.#abort.signal.aborted)
         onError(key, error, retryInMs);
     } finally {
       cancel();

@@ -8,7 +8,7 @@ import type {
   StartHold,
   WakeWorkloads,
 } from '../../core/reconciler/startGuards';
-import { Controller } from '../../core/runtime/Controller';
+import { createControllerService } from '../../core/runtime/createControllerService';
 import type { Service } from '../../core/runtime/Service';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { BatchReader } from './BatchReader';
@@ -57,34 +57,26 @@ export class BatchQueue {
   /** Wakes queued workloads when their batch has free slots. */
   createController(store: ClusterStore, wake: WakeWorkloads): Service {
     const { clock, logger } = this.#options;
-    let controller: Controller | undefined;
-    let unsubscribe = () => {};
-    return {
-      start: () => {
-        controller = new Controller({
-          clock,
-          concurrency: 1,
-          timeoutMs: 60_000,
-          isConflict: () => false,
-          onError: (batch, error) =>
-            logger.warn('Failed to start the next workloads of a batch', {
-              batch,
-              error: stringifyError(error),
-            }),
-          reconcile: id => this.#wakeNext(id, wake).then(() => ({})),
-        });
-        unsubscribe = store.workloads.onChange(({ metadata }, deleted) => {
+    return createControllerService(
+      {
+        clock,
+        concurrency: 1,
+        timeoutMs: 60_000,
+        onError: (batch, error) =>
+          logger.warn('Failed to start the next workloads of a batch', {
+            batch,
+            error: stringifyError(error),
+          }),
+        reconcile: id => this.#wakeNext(id, wake),
+      },
+      enqueue => [
+        store.workloads.onChange(({ metadata }, deleted) => {
           if (deleted) this.#admitted.delete(metadata.uid);
           const id = metadata.labels?.[LABELS.batch];
-          if (id) controller?.enqueue(id);
-        });
-        controller.start();
-      },
-      stop: async () => {
-        unsubscribe();
-        await controller?.stop();
-      },
-    };
+          if (id) enqueue(id);
+        }),
+      ],
+    );
   }
 
   async #wakeNext(id: string, wake: WakeWorkloads): Promise<void> {

@@ -2,7 +2,7 @@ import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-work
 import { stringifyError } from '@backstage/errors';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { WakeWorkloads } from '../../core/reconciler/startGuards';
-import { Controller } from '../../core/runtime/Controller';
+import { createControllerService } from '../../core/runtime/createControllerService';
 import type { Service } from '../../core/runtime/Service';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { BudgetStore } from './BudgetStore';
@@ -72,20 +72,11 @@ export function createBudgetController(
     }
     return { requeueAt: new Date(clock.now().getTime() + CHECK_INTERVAL_MS) };
   }
-  let controller: Controller | undefined;
-  return {
-    start() {
-      const limits = { concurrency: 1, timeoutMs: 300_000 };
-      controller = new Controller({
-        ...limits,
-        clock,
-        reconcile,
-        onError,
-        isConflict: () => false,
-      });
-      controller.enqueue(store.name);
-      controller.start();
+  return createControllerService(
+    { clock, reconcile, onError, concurrency: 1, timeoutMs: 300_000 },
+    enqueue => {
+      enqueue(store.name);
+      return [];
     },
-    stop: () => controller?.stop(),
-  };
+  );
 }

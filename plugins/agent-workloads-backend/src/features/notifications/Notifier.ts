@@ -106,7 +106,6 @@ export class Notifier {
       clock: this.#options.clock,
       concurrency: CONCURRENCY,
       timeoutMs: RECONCILE_TIMEOUT_MS,
-      isConflict: () => false,
       onError: (_key, error) => this.#logFailureOnce(error),
       reconcile: (key, signal) => this.#reconcile(key, signal),
     });

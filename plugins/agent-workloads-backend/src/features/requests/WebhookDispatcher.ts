@@ -63,12 +63,8 @@ export class WebhookDispatcher {
       clock: options.clock,
       concurrency: 16,
       timeoutMs: 4 * REQUEST_TIMEOUT_MS,
-      isConflict: () => false,
       onError: (_id, error) => this.#logFailure(error),
-      reconcile: async (id, signal) => {
-        await this.reconcile(id, signal);
-        return {};
-      },
+      reconcile: (id, signal) => this.reconcile(id, signal),
     });
   }
 

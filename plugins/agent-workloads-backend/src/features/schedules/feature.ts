@@ -1,9 +1,9 @@
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { AuthorizedSchedules } from './AuthorizedSchedules';
+import { createScheduleController } from './createScheduleController';
 import { describeBrokenSchedules } from './describeBrokenSchedules';
 import { addScheduleRoutes } from './router';
 import { ScheduleWriter } from './ScheduleWriter';
-import { ScheduleController } from './ScheduleController';
 import { ScheduleRunner } from './ScheduleRunner';
 
 /** Launches workloads at set times. */
@@ -34,8 +34,8 @@ export function schedulesFeature(): Feature {
           scheduleRunner: new ScheduleRunner(services),
         }),
       );
-      extensions.addClusterController(
-        store => new ScheduleController({ ...services, store }),
+      extensions.addClusterController(store =>
+        createScheduleController({ ...services, store }),
       );
       extensions.addPipelineCheck({
         rule: 'breaks-schedule',
