@@ -3,7 +3,7 @@ import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloa
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { Clock } from '../runtime/Clock';
 import type { NewEvent } from './storedObjects';
-import { KubeApiError } from './errors';
+import { hasStatus } from './errors';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';
 
@@ -62,9 +62,7 @@ export class EventRecorder {
         body,
       });
     } catch (error) {
-      const alreadyExists =
-        error instanceof KubeApiError && error.statusCode === 409;
-      if (!alreadyExists) throw error;
+      if (!hasStatus(error, 409)) throw error;
       const path = buildResourcePath(KINDS.events, { namespace, name });
       const existing = await this.#http.request<KubeEvent>({ path });
       await this.#http.request({

@@ -1,6 +1,6 @@
 import type { ObjectRef } from './storedObjects';
 import type { NewObject, WriteOptions } from './ClusterObjects';
-import { KubeApiError, translateError } from './errors';
+import { hasStatus, KubeApiError, translateError } from './errors';
 import type { KubeHttp, KubeRequest } from './KubeHttp';
 import { KINDS, buildResourcePath, type KindInfo } from './kinds';
 
@@ -175,10 +175,6 @@ export class KubeApi {
       !(await this.namespaceExists(namespace))
     );
   }
-}
-
-export function hasStatus(error: unknown, ...codes: number[]): boolean {
-  return error instanceof KubeApiError && codes.includes(error.statusCode);
 }
 
 /** The query of a write. Writes with a field manager use strict field validation. */

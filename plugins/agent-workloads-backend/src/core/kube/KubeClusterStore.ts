@@ -13,9 +13,7 @@ import {
   POLICIES_CONFIGMAP,
   KIND,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
-import type { Clock } from '../runtime/Clock';
 import type { KubeEvent } from '../domain/pods/KubeEvent';
 import type { RunFile } from '../domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
@@ -35,7 +33,7 @@ import type {
   PolicyCopy,
   PolicyFiles,
 } from './storedObjects';
-import { ClusterWatches } from './ClusterWatches';
+import { ClusterWatches, type ClusterWatchesOptions } from './ClusterWatches';
 import { EventRecorder } from './EventRecorder';
 import { describeFetchError } from '../domain/text';
 import { isFailedPatchTest, translateError } from './errors';
@@ -55,19 +53,12 @@ import { toPodLogError } from './toPodLogError';
 import { decodePolicyFiles } from './decodePolicyFiles';
 import { withDecision } from './withDecision';
 
-export interface ClusterStoreOptions {
+export interface ClusterStoreOptions extends ClusterWatchesOptions {
   name: string;
-  /** Empty means all, unless `namespaceSelector` is set. */
-  namespaces: readonly string[];
-  /** Label selector of the namespaces. */
-  namespaceSelector?: string;
   clusterTemplates: boolean;
-  http: KubeHttp;
   lease: { readonly problem: string | undefined };
   /** Reads runs whose nodes are not in their Workflow. */
   readHydrated?: ReadHydrated;
-  clock: Clock;
-  logger: LoggerService;
 }
 
 /** Kustomize makes a new one for each change, and does not delete the old ones. */

@@ -6,7 +6,7 @@ import {
   RequestContext,
   type KubeConfig,
 } from '@kubernetes/client-node';
-import { KubeApiError, readStatus } from './errors';
+import { hasStatus, KubeApiError, readStatus } from './errors';
 
 export interface KubeRequest {
   method?: keyof typeof HttpMethod;
@@ -113,10 +113,8 @@ export class KubeHttp {
     try {
       return await this.#sendOnce(request);
     } catch (error) {
-      const isUnauthorized =
-        error instanceof KubeApiError && error.statusCode === 401;
       if (
-        !isUnauthorized ||
+        !hasStatus(error, 401) ||
         Date.now() - this.#reloadedAt < MIN_RELOAD_INTERVAL_MS
       )
         throw error;

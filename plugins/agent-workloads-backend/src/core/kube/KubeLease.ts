@@ -1,7 +1,7 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ServiceUnavailableError } from '@backstage/errors';
 import type { LeaseLock, LeaseRecord } from '../runtime/LeaderElector';
-import { KubeApiError } from './errors';
+import { hasStatus, KubeApiError } from './errors';
 import type { KubeHttp, KubeRequest } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';
 import {
@@ -120,8 +120,7 @@ export class KubeLease implements LeaseLock {
       this.#accessProblem = undefined;
       return true;
     } catch (error) {
-      if (error instanceof KubeApiError && error.statusCode === 409)
-        return false;
+      if (hasStatus(error, 409)) return false;
       throw error;
     }
   }

@@ -1,4 +1,4 @@
-import { KubeApiError, translateError } from './errors';
+import { hasStatus, translateError } from './errors';
 import type { KubeHttp, KubeRequest } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';
 import type { Lease } from './InstanceIdentity';
@@ -60,8 +60,7 @@ export class KubeLeaseNote {
       });
       return true;
     } catch (error) {
-      if (error instanceof KubeApiError && error.statusCode === 409)
-        return false;
+      if (hasStatus(error, 409)) return false;
       throw translateError(error, `writing the Lease ${namespace}/${name}`);
     }
   }

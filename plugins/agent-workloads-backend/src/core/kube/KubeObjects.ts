@@ -6,8 +6,8 @@ import type {
   NewObject,
   WriteOptions,
 } from './ClusterObjects';
-import { KubeApiError } from './errors';
-import { hasStatus, KubeApi, toWriteQuery } from './KubeApi';
+import { hasStatus, KubeApiError } from './errors';
+import { KubeApi, toWriteQuery } from './KubeApi';
 import type { KubeHttp, KubeRequest } from './KubeHttp';
 import { buildResourcePath, type KindInfo } from './kinds';
 
@@ -55,10 +55,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
   async discoverKind({
     apiVersion,
     kind,
-  }: {
-    apiVersion: string;
-    kind: string;
-  }): Promise<KindInfo | undefined> {
+  }: Pick<KindInfo, 'apiVersion' | 'kind'>): Promise<KindInfo | undefined> {
     const kinds = await this.#discover(apiVersion);
     return kinds.find(info => info.kind === kind);
   }

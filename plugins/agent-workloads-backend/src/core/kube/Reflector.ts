@@ -2,7 +2,7 @@ import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloa
 import { stringifyError } from '@backstage/errors';
 import type { Clock } from '../runtime/Clock';
 import type { ObjectCache, ObjectRef } from './storedObjects';
-import { KubeApiError } from './errors';
+import { hasStatus, KubeApiError } from './errors';
 
 /** Lists and watches one kind, e.g. in one namespace. */
 export interface ListWatch<T> {
@@ -186,7 +186,7 @@ export class Reflector<T extends { metadata: ObjectMeta }>
 }
 
 function isGone(error: unknown) {
-  return error instanceof KubeApiError && error.statusCode === 410;
+  return hasStatus(error, 410);
 }
 
 function toCacheKey({ metadata }: { metadata: ObjectMeta }) {

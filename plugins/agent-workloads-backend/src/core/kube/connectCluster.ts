@@ -1,8 +1,7 @@
 import type { GateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { ClusterConfig } from '../config/readConfig';
-import type { Clock } from '../runtime/Clock';
 import { ArgoServerGateResolver, connectArgoServer } from './argoServer';
+import type { ClusterWatchesOptions } from './ClusterWatches';
 import { createApiServerFetch } from './createApiServerFetch';
 import { KubeClusterStore } from './KubeClusterStore';
 import { KubeHttp } from './KubeHttp';
@@ -25,12 +24,8 @@ export interface ClusterConnection {
   ask: ReturnType<typeof createApiServerFetch>;
 }
 
-export interface ConnectOptions {
+export interface ConnectOptions extends Omit<ClusterWatchesOptions, 'http'> {
   cluster: ClusterConfig;
-  /** Empty means all, unless `namespaceSelector` is set. */
-  namespaces: readonly string[];
-  /** Label selector of the namespaces. */
-  namespaceSelector?: string;
   clusterTemplates: boolean;
   /** Name and namespace of the Lease. */
   lease: { namespace: string; name: string };
@@ -39,8 +34,6 @@ export interface ConnectOptions {
    * such check.
    */
   identity?: Omit<InstanceIdentity, 'watches'>;
-  clock: Clock;
-  logger: LoggerService;
 }
 
 /**

@@ -5,6 +5,7 @@ import {
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
+import { parseJson } from '../domain/parseJson';
 
 /** The parts of the API server's `Status` that explain an error. */
 export interface KubeStatus {
@@ -13,7 +14,6 @@ export interface KubeStatus {
   details?: {
     kind?: string;
     causes?: Array<{ field?: string; message?: string; reason?: string }>;
-    retryAfterSeconds?: number;
   };
 }
 
@@ -37,14 +37,14 @@ export class KubeApiError extends Error {
   }
 }
 
+export function hasStatus(error: unknown, ...codes: number[]): boolean {
+  return error instanceof KubeApiError && codes.includes(error.statusCode);
+}
+
 /** Reads the body of an error. It is a Status, unless e.g. a proxy answered. */
 export function readStatus(text: string): KubeStatus {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (typeof value === 'object' && value !== null) return value;
-  } catch {
-    // Not JSON, e.g. the page of a proxy.
-  }
+  const value = parseJson(text);
+  if (typeof value === 'object' && value !== null) return value;
   return { message: text.slice(0, 300) || undefined };
 }
 

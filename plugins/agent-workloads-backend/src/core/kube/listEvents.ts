@@ -1,6 +1,6 @@
 import type { KubeEvent } from '../domain/pods/KubeEvent';
 import type { EventTarget } from './storedObjects';
-import { KubeApiError, translateError } from './errors';
+import { hasStatus, translateError } from './errors';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';
 import { createRbacError } from './createRbacError';
@@ -50,7 +50,7 @@ export async function listEvents(
     );
     return pages.flatMap(({ items }) => items);
   } catch (error) {
-    if (error instanceof KubeApiError && error.statusCode === 403)
+    if (hasStatus(error, 403))
       throw createRbacError(REQUIRED_PERMISSION, namespace, error);
     throw translateError(error, `reading events in ${namespace}`);
   }

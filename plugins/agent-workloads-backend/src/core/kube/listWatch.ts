@@ -1,5 +1,5 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { KubeApiError, type KubeStatus } from './errors';
+import { hasStatus, KubeApiError, type KubeStatus } from './errors';
 import type { KubeHttp } from './KubeHttp';
 import { buildResourcePath, type KindInfo } from './kinds';
 import type { ListWatch, WatchEvent } from './Reflector';
@@ -85,9 +85,7 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
 
 /** A new kind needs the CRD and the roles of the current `install/base`. */
 function explainOldInstall(error: unknown, { kind }: KindInfo): unknown {
-  const isOld =
-    error instanceof KubeApiError && [403, 404].includes(error.statusCode);
-  return isOld
+  return hasStatus(error, 403, 404)
     ? new Error(
         `The cluster does not offer the resource ${kind} yet. Ask a cluster administrator to apply install/base again`,
       )

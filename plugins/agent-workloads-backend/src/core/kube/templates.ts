@@ -1,7 +1,10 @@
-import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type AgentWorkload,
+  ENVIRONMENT_CONFIGMAP,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../domain/run/argo';
 import type { TemplateLookup } from '../domain/pipeline/walkPipeline';
-import type { ClusterStore } from './ClusterStore';
+import type { ClusterStore, ConfigMap } from './ClusterStore';
 
 /** Finds the templates that a workload in this namespace may use. */
 export function createTemplateLookup(
@@ -25,4 +28,12 @@ export function findWorkloadTemplate(
   const { name, kind } = workload.spec.orchestration.workflowTemplateRef;
   const lookup = createTemplateLookup(store, workload.metadata.namespace);
   return lookup(name, kind === 'ClusterWorkflowTemplate');
+}
+
+/** The cached ConfigMap that makes a namespace an environment. */
+export function findEnvironment(
+  { environments }: Pick<ClusterStore, 'environments'>,
+  namespace: string,
+): ConfigMap | undefined {
+  return environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP });
 }

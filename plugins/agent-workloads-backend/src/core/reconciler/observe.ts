@@ -1,7 +1,6 @@
 import {
   ANNOTATIONS,
   ARCHIVE_FINALIZER,
-  ENVIRONMENT_CONFIGMAP,
   runPrefix,
   type AgentWorkload,
   type GateTerms,
@@ -27,7 +26,11 @@ import {
   getStopIntent,
   checkStoppedBeforeStart,
 } from '../domain/workload/stop';
-import { createTemplateLookup, findWorkloadTemplate } from '../kube/templates';
+import {
+  createTemplateLookup,
+  findEnvironment,
+  findWorkloadTemplate,
+} from '../kube/templates';
 import type { ObjectRef } from '../kube/ClusterStore';
 import { checkResults } from './checkResults';
 import { findUnrecordedAttempt, findRun, listOwnedWorkflows } from './findRun';
@@ -90,10 +93,7 @@ export async function observe(
     attempt,
     run,
   });
-  const environment = store.environments.get({
-    namespace: key.namespace,
-    name: ENVIRONMENT_CONFIGMAP,
-  });
+  const environment = findEnvironment(store, key.namespace);
   const annotations = environment?.metadata.annotations;
   const stops = await ports.stops?.getCached(toStopTarget(store.name, started));
   const observed = applyEmergencyStops({

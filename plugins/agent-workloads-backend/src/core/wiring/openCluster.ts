@@ -45,14 +45,7 @@ export function openCluster(
   },
 ): OpenCluster {
   const { clock, logger } = options;
-  const {
-    store,
-    lease,
-    marker,
-    stopNote,
-    resolver,
-    ask: apiFetch,
-  } = connectCluster({
+  const { ask: apiFetch, ...connection } = connectCluster({
     cluster,
     namespaces: config.namespaces,
     namespaceSelector: config.namespaceSelector,
@@ -66,21 +59,16 @@ export function openCluster(
     clock,
     logger,
   });
+  const { store, lease } = connection;
   const { settings } = config.policy;
   const pipelinePolicies = new PipelinePolicies({
+    ...options,
     store,
-    orphanedPolicies: options.orphanedPolicies,
-    policyChanges: options.policyChanges,
     openEngine: () =>
       new RegoEngine({ settings, timeoutMs: PIPELINE_POLICY_MS }),
-    clock,
   });
   return {
-    store,
-    lease,
-    marker,
-    stopNote,
-    resolver,
+    ...connection,
     apiFetch,
     pipelinePolicies,
     provisioner: connectProvisioner(cluster, { store, lease, clock }),

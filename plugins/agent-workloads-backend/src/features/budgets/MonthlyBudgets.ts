@@ -1,11 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import {
-  ENVIRONMENT_CONFIGMAP,
   pipelineEntityName,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
-import { InputError, NotFoundError } from '@backstage/errors';
+import { InputError } from '@backstage/errors';
 import { readCatalogMetadata } from '../../core/api/inventory/readCatalogMetadata';
 import { readBudget } from '../../core/domain/pipeline/budget';
 import { toLocalDay } from '../../core/domain/rules/days';
@@ -15,9 +14,11 @@ import { assertCacheSynced } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
   createTemplateLookup,
+  findEnvironment,
   findWorkloadTemplate,
 } from '../../core/kube/templates';
 import type { StartHold } from '../../core/reconciler/startGuards';
+import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { UsageStore } from '../cost';
 import { buildNotificationScope, TOPICS } from '../notifications';
@@ -102,10 +103,7 @@ export class MonthlyBudgets {
     if (record.request?.id) {
       const answer = await answers
         .getById(record.request.id, caller)
-        .catch(error => {
-          if (NotFoundError.is(error)) return undefined;
-          throw error;
-        });
+        .catch(ignoreNotFound);
       if (!answer || !isUndecided(answer))
         record = await records.save(key, applyAnswer(record, answer, today));
     }
@@ -221,10 +219,7 @@ export class MonthlyBudgets {
     { cluster, namespace, pipeline: name }: BudgetKey,
     template: WorkflowTemplate,
   ): Parties {
-    const environment = store.environments.get({
-      namespace,
-      name: ENVIRONMENT_CONFIGMAP,
-    });
+    const environment = findEnvironment(store, namespace);
     const [owner] = [template, environment].flatMap(
       object => readCatalogMetadata(object?.metadata ?? {}).owner ?? [],
     );

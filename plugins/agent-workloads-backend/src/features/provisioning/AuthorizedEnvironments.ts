@@ -21,6 +21,7 @@ import type {
   NamespacePermissions,
   NamespaceRef,
 } from '../../core/api/permissions';
+import { findEnvironment } from '../../core/kube/templates';
 import type { ClusterProvisioning } from './AuthorizedProvisioning';
 import { checkEnvironment } from './checkEnvironment';
 import {
@@ -91,7 +92,7 @@ export class AuthorizedEnvironments {
     const objects = reading && 'value' in reading ? reading.value : undefined;
     const configMap =
       find(objects, 'ConfigMap', ENVIRONMENT_CONFIGMAP) ??
-      store.environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP });
+      findEnvironment(store, namespace);
     if (!configMap) throw environmentNotFoundError(ref);
 
     const mayChange = allowed.changeable.includes(ref);

@@ -1,20 +1,14 @@
-import type { LoggerService } from '@backstage/backend-plugin-api';
-import {
-  ENVIRONMENT_CONFIGMAP,
-  isFinalPhase,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
-import type { NotificationService } from '@backstage/plugin-notifications-node';
-import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import { truncate } from '../../core/domain/text';
-import type { Sealer } from '../../core/domain/seals/Sealer';
-import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
 import { toEnvironmentView } from '../../core/api/inventory/Environments';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { NamespaceRef } from '../../core/api/permissions';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
+import { findEnvironment } from '../../core/kube/templates';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { toLiveSchedule } from '../schedules';
-import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import {
   MAX_NOTIFICATION_RECIPIENTS,
   neutralizeMarkup,
@@ -22,14 +16,15 @@ import {
   TOPICS,
 } from '../notifications';
 
-interface Options {
-  clusters: Clusters;
-  liveWorkloads: Pick<LiveWorkloads, 'getSnapshot'>;
-  sealer: Sealer;
-  members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
-  notifications: NotificationService;
-  logger: LoggerService;
-}
+type Options = Pick<
+  CoreServices,
+  | 'clusters'
+  | 'liveWorkloads'
+  | 'logger'
+  | 'members'
+  | 'notifications'
+  | 'sealer'
+>;
 
 /** A run or schedule that ends when its environment is removed. */
 interface AffectedResource extends WorkloadResource {
@@ -125,8 +120,7 @@ export class EnvironmentNotifier {
     by: string,
   ): Promise<void> {
     const { members, notifications } = this.#options;
-    const configMapRef = { namespace, name: ENVIRONMENT_CONFIGMAP };
-    const configMap = store.environments.get(configMapRef);
+    const configMap = findEnvironment(store, namespace);
     const { title = namespace, owner: team } = configMap
       ? toEnvironmentView(store, configMap)
       : {};

@@ -1,6 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import {
-  ENVIRONMENT_CONFIGMAP,
   LABELS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -9,7 +8,10 @@ import { findLocalS3Service } from '../../core/domain/pipeline/findLocalS3Servic
 import type { WorkflowTemplate } from '../../core/domain/run/argo';
 import { getErrorMessage } from '../../core/domain/text';
 import { assertCacheSynced } from '../../core/kube/Clusters';
-import { createTemplateLookup } from '../../core/kube/templates';
+import {
+  createTemplateLookup,
+  findEnvironment,
+} from '../../core/kube/templates';
 import type {
   ClusterObjects,
   KubeObject,
@@ -86,7 +88,7 @@ export function checkEnvironment(
       }),
     );
     const missing = findMissingObjects(
-      store.environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP }),
+      findEnvironment(store, namespace),
       Object.entries(found).flatMap(([kind, list = []]) =>
         list.map(object => ({ ...object, kind })),
       ),

@@ -1,11 +1,11 @@
 import {
-  ENVIRONMENT_CONFIGMAP,
   type AgentWorkloadSchedule,
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { checkParameters } from '../../core/domain/pipeline/preflightParameters';
 import type { WorkflowTemplate } from '../../core/domain/run/argo';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { findEnvironment } from '../../core/kube/templates';
 import { summarizeWorkloadTemplate } from './LiveSchedule';
 
 type Store = Pick<ClusterStore, 'schedules' | 'environments'>;
@@ -14,10 +14,9 @@ type Store = Pick<ClusterStore, 'schedules' | 'environments'>;
 export function findParameterProblem(
   { metadata, spec }: AgentWorkloadSchedule,
   template: WorkflowTemplate,
-  { environments }: Store,
+  store: Store,
 ): string | undefined {
-  const ref = { namespace: metadata.namespace, name: ENVIRONMENT_CONFIGMAP };
-  const environment = environments.get(ref)?.data;
+  const environment = findEnvironment(store, metadata.namespace)?.data;
   const workload = {
     metadata,
     spec: spec.workloadTemplate.spec as AgentWorkloadSpec,

@@ -3,6 +3,7 @@ import {
   type PipelineParameter,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
+import { parseJson } from '../../domain/parseJson';
 import type { WorkflowTemplate } from '../../domain/run/argo';
 
 type ParameterType = NonNullable<PipelineParameter['type']>;
@@ -15,7 +16,7 @@ export function readParameterTypes({
   metadata,
 }: WorkflowTemplate): Map<string, ParameterType> {
   const types = typesSchema.safeParse(
-    readJson(metadata.annotations?.[ANNOTATIONS.parameterTypes]),
+    parseJson(metadata.annotations?.[ANNOTATIONS.parameterTypes]),
   );
   const validTypes = new Map<string, ParameterType>();
   for (const [name, value] of Object.entries(types.data ?? {})) {
@@ -23,13 +24,4 @@ export function readParameterTypes({
     if (type.success) validTypes.set(name, type.data);
   }
   return validTypes;
-}
-
-function readJson(text: string | undefined): unknown {
-  if (text === undefined) return undefined;
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

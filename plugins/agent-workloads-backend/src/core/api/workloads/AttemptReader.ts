@@ -1,12 +1,11 @@
 import {
   DEFAULT_PREFIX,
-  ENVIRONMENT_CONFIGMAP,
   runPrefix,
   type AttemptSummary,
   type AttemptView,
   type NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow, WorkflowTemplate } from '../../domain/run/argo';
+import type { Workflow } from '../../domain/run/argo';
 import { planSteps } from '../../domain/pipeline/plannedSteps';
 import { withBlockedStep } from '../../domain/run/blockedStep';
 import { readWorkflow } from '../../domain/run/readWorkflow';
@@ -15,12 +14,13 @@ import {
   getRequestKey,
   type RequestKey,
 } from '../../domain/request/requestKey';
+import type { RunArtifact } from '../../domain/run/RunArtifact';
 import { REQUEST_BUCKET } from '../../storage/runFiles/RequestFiles';
 import { computeStanding } from '../../domain/workload/standing';
 import { buildStepGraph } from '../../domain/run/buildStepGraph';
 import { createWorkloadSeals } from '../../domain/seals/WorkloadSeals';
 import type {
-  ArchivedArtifact,
+  AttemptKey,
   AttemptRecord,
   History,
 } from '../../storage/history/History';
@@ -32,7 +32,7 @@ import {
   toGateSnapshots,
   type GateSnapshot,
 } from './WorkloadSnapshot';
-import { findWorkloadTemplate } from '../../kube/templates';
+import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 
 /** The location of a run's files. Computed by the backend, never read from the run. */
 export interface RunFolder {
@@ -40,7 +40,7 @@ export interface RunFolder {
   bucket: string | undefined;
   /** All keys start with it. It ends with a slash. */
   prefix: string;
-  artifacts: ArchivedArtifact[];
+  artifacts: RunArtifact[];
   /** Set if the backend stores the files itself. */
   request?: RequestKey;
 }
@@ -75,19 +75,16 @@ export class AttemptReader {
     if (isCurrent && workflow) {
       return buildLiveAttempt(live, workflow, attempt);
     }
-    const record = await this.#history.get({
-      clusterUid,
-      workloadUid,
+    const archived = await this.getArchived(
+      { clusterUid, workloadUid },
       attempt,
-    });
-    if (record) {
-      return buildArchivedAttempt(record, this.#sealer);
-    }
+    );
+    if (archived) return archived;
     return isCurrent ? buildPlannedAttempt(live, attempt) : undefined;
   }
 
   async getArchived(
-    { clusterUid, workloadUid }: AttemptRecord,
+    { clusterUid, workloadUid }: Omit<AttemptKey, 'attempt'>,
     attempt: number,
   ): Promise<AttemptSnapshot | undefined> {
     const record = await this.#history.get({
@@ -160,10 +157,7 @@ function buildLiveAttempt(
   const template = findWorkloadTemplate(store, workload)?.spec;
   const request = getRequestKey({ name, workloadUid: uid, spec });
   const run = readWorkflow(workflow, { template, prefix, request });
-  const environment = store.environments.get({
-    namespace,
-    name: ENVIRONMENT_CONFIGMAP,
-  });
+  const environment = findEnvironment(store, namespace);
   return {
     resource: live.resource,
     workloadUid: uid,
@@ -231,10 +225,7 @@ function buildPlannedAttempt(
   attempt: number,
 ): AttemptSnapshot {
   const { store, workload } = live;
-  const template: WorkflowTemplate | undefined = findWorkloadTemplate(
-    store,
-    workload,
-  );
+  const template = findWorkloadTemplate(store, workload);
   return {
     resource: live.resource,
     workloadUid: live.uid,

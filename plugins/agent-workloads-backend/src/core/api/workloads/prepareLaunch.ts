@@ -8,7 +8,6 @@ import {
 import {
   ANNOTATIONS,
   agentWorkloadCreatePermission,
-  ENVIRONMENT_CONFIGMAP,
   validateObjectName,
   type LaunchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -21,10 +20,11 @@ import {
   getClusterOrThrow,
   type Clusters,
 } from '../../kube/Clusters';
-import { findWorkloadTemplate } from '../../kube/templates';
+import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { NamespacePermissions } from '../permissions';
+import { includesRef } from '../permissions/refs';
 import type { ApproverValidator } from './ApproverValidator';
 import type { CallerResolver, Person } from './CallerResolver';
 import { validateRunStart, type RunStartValidation } from './validateRunStart';
@@ -96,10 +96,7 @@ function resolveOwner(
 ): string {
   const owner = requestedOwner || userEntityRef;
   const ownRefs = [userEntityRef, ...ownershipEntityRefs];
-  const isOwnRef = ownRefs.some(
-    ref => ref.toLowerCase() === owner.toLowerCase(),
-  );
-  if (!isOwnRef) {
+  if (!includesRef(ownRefs, owner)) {
     throw new NotAllowedError(
       `You can't launch workloads for ${owner}. Choose yourself or one of your groups as owner: ${ownRefs.join(
         ', ',
@@ -114,10 +111,7 @@ export function assertNotBeingRemoved(
   store: ClusterStore,
   namespace: string,
 ): void {
-  const environment = store.environments.get({
-    namespace,
-    name: ENVIRONMENT_CONFIGMAP,
-  });
+  const environment = findEnvironment(store, namespace);
   const since = environment?.metadata.annotations?.[ANNOTATIONS.removing];
   if (since) {
     throw new ConflictError(

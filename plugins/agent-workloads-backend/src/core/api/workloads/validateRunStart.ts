@@ -1,8 +1,5 @@
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
-import {
-  ENVIRONMENT_CONFIGMAP,
-  type GateTerms,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { type GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { readPipelineApproval } from '../../domain/gate/floor';
 import {
@@ -16,7 +13,7 @@ import { listPipelineGates } from '../../domain/pipeline/preflightPipeline';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import type { TemplateLookup } from '../../domain/pipeline/walkPipeline';
 import type { WorkflowTemplate } from '../../domain/run/argo';
-import { createTemplateLookup } from '../../kube/templates';
+import { createTemplateLookup, findEnvironment } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import {
   CATALOG_UNAVAILABLE,
@@ -65,10 +62,7 @@ export async function validateRunStart(
   const { metadata, spec } = workload;
   const { namespace } = metadata;
   const lookup = createTemplateLookup(store, namespace);
-  const environment = store.environments.get({
-    namespace,
-    name: ENVIRONMENT_CONFIGMAP,
-  })?.data;
+  const environment = findEnvironment(store, namespace)?.data;
   const termsOptions = {
     spec: applySpecDefaults(spec),
     pipelineFloor: readPipelineApproval(template).floor,

@@ -1,5 +1,6 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
+import { parseJson } from '../parseJson';
 
 const USD = 'must be a number of US dollars above 0';
 const TOKENS = 'must be an integer above 0';
@@ -22,14 +23,10 @@ export function readBudget(pipeline?: Annotated): {
   budget: Budget;
   problem?: string;
 } {
-  let value: unknown;
-  try {
-    value = JSON.parse(
-      pipeline?.metadata.annotations?.[ANNOTATIONS.budget] ?? '{}',
-    );
-  } catch {
-    return { budget: {}, problem: 'it is not JSON' };
-  }
+  const value = parseJson(
+    pipeline?.metadata.annotations?.[ANNOTATIONS.budget] ?? '{}',
+  );
+  if (value === undefined) return { budget: {}, problem: 'it is not JSON' };
   const { data = {}, error } = budgetSchema.safeParse(value);
   const problem = error?.issues
     .map(({ path, message }) => `${path.join('.') || 'it'} ${message}`)

@@ -4,6 +4,7 @@ import {
   type AgentWorkloadSpec,
   type RunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parseJson } from '../parseJson';
 import type { Sealer } from './Sealer';
 import { describeRunRequester } from '../workload/runAgain';
 import { computeSpecDigest, applyRunChanges } from '../workload/spec';
@@ -134,12 +135,8 @@ function toForgedRequester(reason: string): Requester {
 function parseAnnotation(
   text: string,
 ): { version: unknown; by: string; at: string; mac: string } | undefined {
-  try {
-    const { version, by, at, mac } = JSON.parse(text) ?? {};
-    return [by, at, mac].every(part => typeof part === 'string')
-      ? { version, by, at, mac }
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  const { version, by, at, mac } = Object(parseJson(text));
+  return [by, at, mac].every(part => typeof part === 'string')
+    ? { version, by, at, mac }
+    : undefined;
 }

@@ -2,6 +2,7 @@ import {
   ANNOTATIONS,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parseJson } from '../parseJson';
 import type { SealScope, Sealer } from './Sealer';
 import { computeDigest } from '../digest';
 import { isRecord } from '../run/nodeShape';
@@ -122,17 +123,13 @@ export function verifyScheduleRequester(
 function parseAnnotation(
   text = '',
 ): (ScheduleRequester & { generation: number; mac: string }) | undefined {
-  try {
-    const parsed: unknown = JSON.parse(text);
-    if (!isRecord(parsed)) return undefined;
-    const { by, at, generation, mac } = parsed;
-    return typeof by === 'string' &&
-      typeof at === 'string' &&
-      typeof generation === 'number' &&
-      typeof mac === 'string'
-      ? { by, at, generation, mac }
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  const parsed = parseJson(text);
+  if (!isRecord(parsed)) return undefined;
+  const { by, at, generation, mac } = parsed;
+  return typeof by === 'string' &&
+    typeof at === 'string' &&
+    typeof generation === 'number' &&
+    typeof mac === 'string'
+    ? { by, at, generation, mac }
+    : undefined;
 }

@@ -4,6 +4,7 @@ import {
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
+import { parseJson } from '../parseJson';
 import type { SealScope, Sealer } from './Sealer';
 import { computeSpecDigest } from '../workload/spec';
 import { MAX_LAUNCH_AGE_MS } from './launch';
@@ -44,9 +45,9 @@ export function verifyScheduledBy(
   clusterUid: string,
   { metadata, spec }: AgentWorkload,
 ): string | undefined {
-  const claim = parseAnnotation(
-    metadata.annotations?.[ANNOTATIONS.scheduledBy],
-  );
+  const claim = annotationSchema.safeParse(
+    parseJson(metadata.annotations?.[ANNOTATIONS.scheduledBy]),
+  ).data;
   if (!claim) return undefined;
   const { uid: scheduleUid, at, mac } = claim;
   const launch = { ...metadata, clusterUid, spec, scheduleUid, at };
@@ -73,14 +74,4 @@ function toSealedContent({
   at,
 }: ScheduledLaunch): object {
   return { name, spec: computeSpecDigest(spec), scheduleUid, at };
-}
-
-function parseAnnotation(
-  text = '',
-): z.infer<typeof annotationSchema> | undefined {
-  try {
-    return annotationSchema.parse(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,3 @@
-import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
   ForwardedError,
@@ -8,6 +7,7 @@ import {
 import { findLocalS3Service } from '../../domain/pipeline/findLocalS3Service';
 import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { findEnvironment } from '../../kube/templates';
 import { S3ArtifactStore } from './S3ArtifactStore';
 
 /** The AWS SDK reads credentials again five minutes before they expire. Those of a Secret can change at any time. */
@@ -93,10 +93,7 @@ export class ArtifactStores {
 
 /** Where an environment stores its files. `service` only if it has its own object store. */
 function getStoreLocation(cluster: ClusterStore, namespace: string) {
-  const environment = cluster.environments.get({
-    namespace,
-    name: ENVIRONMENT_CONFIGMAP,
-  });
+  const environment = findEnvironment(cluster, namespace);
   const { s3_endpoint: endpoint, s3_region: region } = environment?.data ?? {};
   return { service: findLocalS3Service(endpoint, namespace), region };
 }

@@ -1,5 +1,6 @@
 import type { ManifestEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
+import { parseJson } from '../../domain/parseJson';
 
 /** The output artifact in which a step can describe its files. Agents use the name for other files, too. */
 export const FILE_LIST_ARTIFACT = 'manifest';
@@ -43,12 +44,4 @@ function isEntry(value: unknown): value is ManifestEntry {
     typeof entry.sha256 === 'string' &&
     (entry.file === undefined || typeof entry.file === 'string')
   );
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

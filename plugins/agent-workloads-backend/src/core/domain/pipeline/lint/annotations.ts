@@ -1,5 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readPipelineApproval } from '../../gate/floor';
+import { parseJson } from '../../parseJson';
+import { isRecord } from '../../run/nodeShape';
 import { getTargetParameter } from '../../target/target';
 import { splitCommaList } from '../../text';
 import {
@@ -107,13 +109,8 @@ function checkTypes(
 ): LintFinding[] {
   if (text === undefined) return [];
   const path = toAnnotationPath(ANNOTATIONS.parameterTypes);
-  let types: unknown;
-  try {
-    types = JSON.parse(text);
-  } catch {
-    types = undefined;
-  }
-  if (typeof types !== 'object' || types === null || Array.isArray(types))
+  const types = parseJson(text);
+  if (!isRecord(types))
     return [
       error(
         'parameter-types',

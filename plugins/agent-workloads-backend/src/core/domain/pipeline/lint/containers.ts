@@ -1,3 +1,4 @@
+import { isRecord } from '../../run/nodeShape';
 import { error, warning, type LintFinding } from './finding';
 import {
   listContainers,
@@ -38,13 +39,9 @@ function withDefaults(
 function mergeDefaults<T extends Fields>(own: T, defaults: Fields): T {
   const merged: Fields = { ...defaults, ...own };
   for (const [key, value] of Object.entries(defaults))
-    if (isFields(value) && isFields(own[key]))
+    if (isRecord(value) && isRecord(own[key]))
       merged[key] = mergeDefaults(own[key], value);
   return merged as T;
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function checkTemplate(
@@ -183,7 +180,7 @@ function checkSecurity(
 ): LintFinding[] {
   const own: Fields = container.securityContext ?? {};
   const inherited = (field: string) => own[field] ?? pod[field];
-  const fields = (value: unknown): Fields => (isFields(value) ? value : {});
+  const fields = (value: unknown): Fields => (isRecord(value) ? value : {});
   const capabilities = fields(own.capabilities);
   const list = (value: unknown): unknown[] =>
     Array.isArray(value) ? value : [];
@@ -201,58 +198,40 @@ function checkSecurity(
       : ['seccompProfile.type: RuntimeDefault'],
   ].flat();
   const contextPath = `${path}.securityContext`;
-  const rules: Array<[boolean, () => LintFinding]> = [
-    [
-      own.privileged === true,
-      () =>
-        error(
-          'privileged',
-          `${contextPath}.privileged`,
-          'A privileged container controls the node, and environments do not allow this. Remove the field',
-        ),
-    ],
-    [
-      inherited('runAsUser') === 0,
-      () =>
-        error(
-          'root-user',
-          `${contextPath}.runAsUser`,
-          'The container runs as root, and environments do not allow this. Use another user, e.g. 65532',
-        ),
-    ],
-    [
-      added.length > 0,
-      () =>
-        error(
-          'capabilities',
-          `${contextPath}.capabilities.add`,
-          `Environments do not allow the capabilities ${added.join(
-            ', ',
-          )}. Remove them`,
-        ),
-    ],
-    [
-      missing.length > 0,
-      () =>
-        error(
-          'security-context',
-          contextPath,
-          `Pod Security "restricted" refuses the container. Set ${missing.join(
-            ', ',
-          )}`,
-        ),
-    ],
-    [
-      own.readOnlyRootFilesystem !== true,
-      () =>
-        warning(
-          'writable-root',
-          contextPath,
-          'The container can change its own files. Set readOnlyRootFilesystem: true, and mount emptyDir volumes where it writes',
-        ),
-    ],
-  ];
-  return rules.flatMap(([isViolated, finding]) =>
-    isViolated ? [finding()] : [],
-  );
+  return [
+    own.privileged === true &&
+      error(
+        'privileged',
+        `${contextPath}.privileged`,
+        'A privileged container controls the node, and environments do not allow this. Remove the field',
+      ),
+    inherited('runAsUser') === 0 &&
+      error(
+        'root-user',
+        `${contextPath}.runAsUser`,
+        'The container runs as root, and environments do not allow this. Use another user, e.g. 65532',
+      ),
+    added.length > 0 &&
+      error(
+        'capabilities',
+        `${contextPath}.capabilities.add`,
+        `Environments do not allow the capabilities ${added.join(
+          ', ',
+        )}. Remove them`,
+      ),
+    missing.length > 0 &&
+      error(
+        'security-context',
+        contextPath,
+        `Pod Security "restricted" refuses the container. Set ${missing.join(
+          ', ',
+        )}`,
+      ),
+    own.readOnlyRootFilesystem !== true &&
+      warning(
+        'writable-root',
+        contextPath,
+        'The container can change its own files. Set readOnlyRootFilesystem: true, and mount emptyDir volumes where it writes',
+      ),
+  ].filter(finding => finding !== false);
 }
