@@ -96,25 +96,17 @@ function apiOf({ connection, history, sealer }: PortalTarget) {
   const liveWorkloads = new LiveWorkloads({ clusters, sealer, history });
   const all = { includes: () => true };
   const caller = async () => ({ readable: all, decidable: all });
-  const permissions = { authorize: caller } as unknown as ConstructorParameters<
-    typeof AuthorizedEvents
-  >[0]['permissions'];
   const workloads = new AuthorizedWorkloads({
     liveWorkloads,
     history,
     clock: systemClock,
     attempts: new AttemptReader({ history, sealer }),
     callers: { resolve: caller },
-    permissions,
+    permissions: { authorize: caller },
     audience: { add: () => {} },
   } as unknown as ConstructorParameters<typeof AuthorizedWorkloads>[0]);
   const getSecrets = async () => [];
-  const events = new AuthorizedEvents({
-    workloads,
-    permissions,
-    clusters,
-    getSecrets,
-  });
+  const events = new AuthorizedEvents({ workloads, clusters, getSecrets });
   return { workloads, events };
 }
 

@@ -99,13 +99,8 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           disable(reason);
           return;
         }
-        const {
-          config,
-          integrityKey,
-          policy,
-          unknown: unknownKeys,
-          features,
-        } = prepared;
+        const { config, integrityKey, policy, unknownKeys, features } =
+          prepared;
         for (const key of unknownKeys)
           logger.warn(
             `Ignoring unknown config key ${CONFIG_ROOT_KEY}.${key}. Correct the name, or remove it`,
@@ -251,7 +246,7 @@ function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
   return {
     config,
     integrityKey,
-    unknown: unknownKeys,
+    unknownKeys,
     features: createFeatures(config, unknownKeys),
     policy: policyEngines.open(config.policy),
   };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { file, flag, httpUrl, strict, text } from './configValues';
+import { DNS_LABEL, file, flag, httpUrl, strict, text } from './configValues';
 
 export type ClusterAccess =
   | { kind: 'kubeconfig'; path: string; context?: string }
@@ -96,10 +96,7 @@ const provisionerSchema = strict({
 
 export const clusterSchema = z
   .object({
-    name: text.regex(
-      /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/,
-      'must be a DNS label',
-    ),
+    name: text.regex(DNS_LABEL, 'must be a DNS label'),
     kubeconfig: file.optional(),
     context: text.optional(),
     inCluster: flag.unwrap().refine(Boolean, 'can only be true').optional(),

@@ -7,6 +7,8 @@ export const CONFIG_ROOT_KEY = 'agentWorkloads';
 /** Backstage's own key for the plugins whose actions it lists. */
 export const PLUGIN_SOURCES_KEY = 'backend.actions.pluginSources';
 
+export const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+
 export const text = z
   .string({
     error: ({ input }) =>

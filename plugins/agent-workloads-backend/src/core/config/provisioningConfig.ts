@@ -1,8 +1,7 @@
 import { z } from 'zod';
-import { strict, text } from './configValues';
+import { DNS_LABEL, strict, text } from './configValues';
 
 const KIND = /^(?:([a-z0-9.-]+)\/)?(v[a-z0-9]+)\/([A-Z][A-Za-z0-9]*)$/;
-const NAME = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 /** The API server's rule for the keys of a Secret. */
 const SECRET_KEY = /^[-._a-zA-Z0-9]{1,253}$/;
 
@@ -50,7 +49,7 @@ export const provisioningSchema = strict({
     )
     .default([]),
 }).superRefine(({ secrets, secretNamespaces = {} }, { addIssue }) => {
-  for (const name of Object.keys(secrets).filter(key => !NAME.test(key)))
+  for (const name of Object.keys(secrets).filter(key => !DNS_LABEL.test(key)))
     addIssue({
       code: 'custom',
       path: ['secrets', name],

@@ -14,13 +14,14 @@ import { MIN_KEY_LENGTH } from './integrity/HmacSealer';
 import { approvalsSchema } from './approvalsConfig';
 import { clusterSchema } from './clusterConfig';
 import {
+  CONFIG_ROOT_KEY,
+  DNS_LABEL,
   file,
   flag,
   httpUrl,
   isHttpUrl,
   numberInRange,
   PLUGIN_SOURCES_KEY,
-  CONFIG_ROOT_KEY,
   text,
 } from './configValues';
 import { policySchema } from './policyConfig';
@@ -29,7 +30,6 @@ import { provisioningSchema } from './provisioningConfig';
 export type { ClusterConfig } from './clusterConfig';
 
 const DAY_SECONDS = 24 * 60 * 60;
-const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 /** A key, or the file that has it. */
 export type KeyConfig =

@@ -23,6 +23,7 @@ import type {
   ObservedWorkload,
 } from '../domain/workload/observed';
 import type { Problem } from '../domain/pipeline/problem';
+import { ignoreNotFound } from '../runtime/ignoreNotFound';
 import type { History } from '../storage/history/History';
 import { stopWorkflow } from '../kube/stopWorkflow';
 import { toGateKey } from '../storage/ActionStore';
@@ -84,13 +85,13 @@ export async function applyEffect(
       );
       return undefined;
     case 'removeFinalizer':
-      await ignoreNotFound(
-        store.setFinalizers(
+      await store
+        .setFinalizers(
           effect.kind,
           effect.object,
           withoutFinalizer(effect.object.metadata),
-        ),
-      );
+        )
+        .catch(ignoreNotFound);
       return undefined;
     default:
       return assertNever(effect);
@@ -236,16 +237,6 @@ export function withoutFinalizer({ finalizers = [] }: ObjectMeta) {
 
 function withFinalizer(metadata: ObjectMeta) {
   return [...withoutFinalizer(metadata), ARCHIVE_FINALIZER];
-}
-
-export async function ignoreNotFound(
-  operation: Promise<unknown>,
-): Promise<void> {
-  try {
-    await operation;
-  } catch (error) {
-    if (!NotFoundError.is(error)) throw error;
-  }
 }
 
 function createProblem(code: string, message: string): Problem {

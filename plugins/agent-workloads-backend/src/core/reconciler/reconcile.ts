@@ -14,8 +14,9 @@ import { buildWorkloadStatus } from '../domain/workload/buildWorkloadStatus';
 import { listStatusTransitions } from '../domain/workload/transitions';
 import type { ObjectRef } from '../kube/ClusterStore';
 import { listByLabel } from '../kube/listByLabel';
+import { ignoreNotFound } from '../runtime/ignoreNotFound';
 import { failOrphanedAttempts } from './failOrphanedAttempts';
-import { applyEffect, ignoreNotFound, withoutFinalizer } from './applyEffect';
+import { applyEffect, withoutFinalizer } from './applyEffect';
 import { observe } from './observe';
 import { recordGateEvaluations } from './recordGateEvaluations';
 import type { ReconcilerPorts } from './ports';
@@ -133,11 +134,7 @@ async function releaseOrphans(
   const live = await store.readWorkload(key);
   if (live?.metadata.uid !== uid) return;
   for (const workflow of orphans)
-    await ignoreNotFound(
-      store.setFinalizers(
-        'Workflow',
-        workflow,
-        withoutFinalizer(workflow.metadata),
-      ),
-    );
+    await store
+      .setFinalizers('Workflow', workflow, withoutFinalizer(workflow.metadata))
+      .catch(ignoreNotFound);
 }

@@ -1,7 +1,4 @@
-import {
-  agentWorkloadReadPermission,
-  type RunEvent,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { type RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AttemptRef } from '../../core/api/artifacts/AuthorizedArtifacts';
 import { getLastEventTime } from '../../core/domain/pods/KubeEvent';
 import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
@@ -10,14 +7,12 @@ import type { Clusters } from '../../core/kube/Clusters';
 import { createSecretMask } from './createSecretMask';
 import type { EventTarget } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
 import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 
 interface Options {
   workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
-  permissions: Pick<WorkloadPermissions, 'authorize'>;
   clusters: Clusters;
   getSecrets(ref: WorkloadRef): Promise<string[]>;
 }
@@ -34,10 +29,8 @@ export class AuthorizedEvents {
     ref: AttemptRef,
     { credentials, signal }: CallOptions & { signal: AbortSignal },
   ): Promise<RunEvent[]> {
-    const { workloads, permissions, clusters, getSecrets } = this.#options;
-    const permission = { readable: agentWorkloadReadPermission };
-    const { readable } = await permissions.authorize(credentials, permission);
-    const attempt = await workloads.loadAttempt(ref, { credentials, readable });
+    const { workloads, clusters, getSecrets } = this.#options;
+    const attempt = await workloads.loadAttempt(ref, { credentials });
     const store = clusters.get(ref.cluster);
     // The archive also has runs of clusters that are no longer in the config.
     if (!store) return [];

@@ -7,14 +7,11 @@ import {
   agentWorkloadReadPermission,
   isSafeKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { AttemptRef } from '../../core/api/artifacts/AuthorizedArtifacts';
 import { findTry, type StepTry } from '../../core/domain/run/stepLog';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
 import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
-import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
+import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { LogMask } from './LogMask';
 import { readPodLog } from './readPodLog';
 import { openStoredLog } from './openStoredLog';
@@ -35,13 +32,10 @@ export interface LogOptions {
   tail?: number;
 }
 
-interface Options {
-  workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
-  permissions: Pick<WorkloadPermissions, 'authorize'>;
-  clusters: ReadonlyMap<string, ClusterStore>;
-  getArtifactStore(ref: WorkloadRef): ArtifactStore | undefined;
-  getSecrets(ref: WorkloadRef): Promise<string[]>;
-}
+type Options = Pick<
+  CoreServices,
+  'clusters' | 'getArtifactStore' | 'getSecrets' | 'permissions' | 'workloads'
+>;
 
 type LogOpener = () => Promise<Readable>;
 
@@ -158,14 +152,12 @@ export class AuthorizedLogs {
       log,
       signal,
       podExists: async () => {
-        try {
-          const end = { ...readOptions, follow: false, tail: 1 };
-          (await cluster.openPodLog(podRef, end)).destroy();
-          return true;
-        } catch (error) {
-          if (NotFoundError.is(error)) return false;
-          throw error;
-        }
+        const end = { ...readOptions, follow: false, tail: 1 };
+        const probe = await cluster
+          .openPodLog(podRef, end)
+          .catch(ignoreNotFound);
+        probe?.destroy();
+        return probe !== undefined;
       },
       openStored: async () => {
         const { snapshot, step } = await this.#loadAuthorizedStep(

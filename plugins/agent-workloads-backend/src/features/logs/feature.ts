@@ -1,7 +1,6 @@
 import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { AuthorizedEvents } from './AuthorizedEvents';
 import { AuthorizedLogs } from './AuthorizedLogs';
-import { addEventRoutes } from './eventsRouter';
 import { addLogRoutes } from './router';
 
 /** Serves the logs of steps and the Kubernetes events of runs, without secrets. */
@@ -15,16 +14,11 @@ export function logsFeature(): Feature {
       'workloads',
     ],
     init(services, extensions) {
-      extensions.addRoutes((router, helpers) => {
-        addLogRoutes(router, {
-          ...helpers,
-          logs: new AuthorizedLogs(services),
-        });
-        addEventRoutes(router, {
-          ...helpers,
-          runEvents: new AuthorizedEvents(services),
-        });
-      });
+      const logs = new AuthorizedLogs(services);
+      const events = new AuthorizedEvents(services);
+      extensions.addRoutes((router, helpers) =>
+        addLogRoutes(router, { ...helpers, logs, events }),
+      );
     },
   });
 }

@@ -6,10 +6,12 @@ import {
   parseAttemptParams,
   getValidatedQuery,
 } from '../../core/api/rest/requestParams';
+import type { AuthorizedEvents } from './AuthorizedEvents';
 import type { AuthorizedLogs } from './AuthorizedLogs';
 
 interface Options extends RouteHelpers {
   logs: AuthorizedLogs;
+  events: AuthorizedEvents;
 }
 
 /** A step may be silent for a long time. Browsers that leave close their connection sooner. */
@@ -24,8 +26,15 @@ interface LogQuery {
 
 export function addLogRoutes(
   router: Router,
-  { logs, openAudited }: Options,
+  { logs, events, openAudited, read }: Options,
 ): void {
+  router.get(
+    '/workloads/:cluster/:namespace/:name/attempts/:attempt/events',
+    read(async (req, caller) => ({
+      items: await events.list(parseAttemptParams(req), caller),
+    })),
+  );
+
   // People leave logs open, and an open log needs little memory.
   const readers = new DownloadLimiter({ maxTotal: 1000 });
   router.get(

@@ -15,6 +15,7 @@ import {
   type ObjectReadiness,
   type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 import { isRecord } from '../../core/domain/run/nodeShape';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { EnvironmentNotifier } from './EnvironmentNotifier';
@@ -57,10 +58,6 @@ type ProvisionedClusters = ReadonlyMap<
   }
 >;
 
-interface CallerOptions {
-  credentials: BackstageCredentials;
-}
-
 interface UserCallerOptions {
   credentials: BackstageCredentials<BackstageUserPrincipal>;
 }
@@ -92,11 +89,7 @@ export class AuthorizedProvisioning {
     request: ManifestRequest,
     by: UserCallerOptions,
   ): Promise<ManifestResult> {
-    const author = await this.#authorizeAuthor(
-      cluster,
-      listManifestTargets(request),
-      by,
-    );
+    const author = await this.#authorizeAuthor(cluster, request, by);
     return this.#getProvisioning(cluster).provisioner.plan(request, author);
   }
 
@@ -105,11 +98,7 @@ export class AuthorizedProvisioning {
     request: ManifestRequest,
     by: UserCallerOptions,
   ): Promise<ManifestResult> {
-    const author = await this.#authorizeAuthor(
-      cluster,
-      listManifestTargets(request),
-      by,
-    );
+    const author = await this.#authorizeAuthor(cluster, request, by);
     const { environments } = getClusterOrThrow(this.#clusters, cluster).store;
     const ownerChanges = findOwnerChanges(
       request,
@@ -131,7 +120,7 @@ export class AuthorizedProvisioning {
   async status(
     cluster: string,
     objects: readonly ObjectKey[],
-    by: CallerOptions,
+    by: CallOptions,
   ): Promise<ObjectReadiness[]> {
     const targets = objects.map(toManifestTarget);
     getClusterOrThrow(this.#clusters, cluster);
@@ -146,11 +135,7 @@ export class AuthorizedProvisioning {
 
   async remove(
     ref: NamespaceRef,
-    {
-      credentials,
-      dryRun,
-      by,
-    }: CallerOptions & { dryRun: boolean; by: string },
+    { credentials, dryRun, by }: CallOptions & { dryRun: boolean; by: string },
   ): Promise<EnvironmentRemoval> {
     const { store } = getClusterOrThrow(this.#clusters, ref.cluster);
     await this.#permissions.assertAllowed(
@@ -179,7 +164,7 @@ export class AuthorizedProvisioning {
   /** Checks the bucket and the database of an environment again. */
   async prepare(
     ref: NamespaceRef,
-    { credentials }: CallerOptions,
+    { credentials }: CallOptions,
   ): Promise<RequestResult> {
     getClusterOrThrow(this.#clusters, ref.cluster);
     await this.#permissions.assertAllowed(
@@ -194,10 +179,11 @@ export class AuthorizedProvisioning {
   /** Checks what the caller may apply. Platform engineers share a field manager. All others have their own. */
   async #authorizeAuthor(
     cluster: string,
-    targets: readonly ManifestTarget[],
+    request: ManifestRequest,
     { credentials }: UserCallerOptions,
   ): Promise<ManifestAuthor> {
     getClusterOrThrow(this.#clusters, cluster);
+    const targets = listManifestTargets(request);
     const permission = getRequiredPermission(targets);
     const namespaces = listTargetNamespaces(cluster, targets);
     const { allowed, platform, governed } = await this.#permissions.authorize(

@@ -24,6 +24,7 @@ import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import { WorkloadControl } from '../../core/api/workloads/WorkloadControl';
+import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
 import { toApprovalView, hasResult, isUndecided } from './toApprovalView';
 import { mergeApprovals } from './mergeApprovals';
 import type { RequestStore, StoredRequest } from './RequestStore';
@@ -134,11 +135,8 @@ export class ApprovalAnswers {
     if (before.mayProceed) return before;
     const stoppedBy = await this.#control
       .withdraw(workload, { credentials, service })
-      .catch(error => {
-        // Only the archive has it, so it has ended.
-        if (NotFoundError.is(error)) return undefined;
-        throw error;
-      });
+      // Only the archive has it, so it has ended.
+      .catch(ignoreNotFound);
     await requestStore.close(id);
     return this.#read(workload, request, caller, stoppedBy);
   }

@@ -7,7 +7,6 @@ import {
   type AgentWorkload,
   type ScheduleChange,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Clock } from '../../core/runtime/Clock';
 import { isRunning } from './planSchedule';
 import {
   getNextMinute,
@@ -15,36 +14,26 @@ import {
   getScheduledWorkloadName,
 } from '../../core/domain/schedule/scheduledNames';
 import { toKubeTimestamp } from '../../core/domain/time';
-import type { Sealer } from '../../core/domain/seals/Sealer';
 import { listByLabel } from '../../core/kube/listByLabel';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
 import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 import type { LaunchedWorkload } from '../../core/api/workloads/Launcher';
 import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
-import {
-  assertNotBeingRemoved,
-  type LaunchOptions,
-} from '../../core/api/workloads/prepareLaunch';
+import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
 import { createScheduledWorkload } from './launchScheduled';
 import {
   assertGenerationMatches,
   readSchedule,
+  type ScheduleOptions,
   type StoredSchedule,
 } from './readSchedule';
 import { USER_REQUIRED_MESSAGE } from './getScheduleDenials';
 
-interface Options extends LaunchOptions {
-  permissions: Pick<WorkloadPermissions, 'authorize'>;
-  sealer: Sealer;
-  clock: Clock;
-}
-
 /** Launches a schedule's workload on demand, outside its scheduled times. */
 export class ScheduleRunner {
-  readonly #options: Options;
+  readonly #options: ScheduleOptions;
 
-  constructor(options: Options) {
+  constructor(options: ScheduleOptions) {
     this.#options = options;
   }
 

@@ -16,16 +16,13 @@ import {
   type ScheduleChange,
   type ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Clock } from '../../core/runtime/Clock';
 import { findTimingProblem } from './planSchedule';
 import {
   computeScheduleDigest,
   sealScheduleRequester,
 } from '../../core/domain/seals/schedule';
-import type { Sealer } from '../../core/domain/seals/Sealer';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
 import type {
   CallOptions,
   Person,
@@ -35,23 +32,15 @@ import {
   generateWorkloadName,
   computeLaunchId,
 } from '../../core/api/workloads/buildLaunchSpec';
-import {
-  prepareLaunch,
-  type LaunchOptions,
-} from '../../core/api/workloads/prepareLaunch';
+import { prepareLaunch } from '../../core/api/workloads/prepareLaunch';
 import { USER_REQUIRED_MESSAGE } from './getScheduleDenials';
 import {
   assertGenerationMatches,
   readSchedule,
+  type ScheduleOptions,
   type StoredSchedule,
 } from './readSchedule';
 import { toLiveSchedule } from './LiveSchedule';
-
-interface Options extends LaunchOptions {
-  permissions: Pick<WorkloadPermissions, 'authorize'>;
-  sealer: Sealer;
-  clock: Clock;
-}
 
 /** The controller writes the status of a schedule rarely. More conflicts in a row have another cause. */
 const MAX_CONFLICT_ATTEMPTS = 4;
@@ -70,9 +59,9 @@ function generateDryRunName(schedule: string): string {
  * workloads.
  */
 export class ScheduleWriter {
-  readonly #options: Options;
+  readonly #options: ScheduleOptions;
 
-  constructor(options: Options) {
+  constructor(options: ScheduleOptions) {
     this.#options = options;
   }
 
@@ -85,12 +74,9 @@ export class ScheduleWriter {
     { credentials }: CallOptions,
     key: string = randomUUID(),
   ): Promise<StoredSchedule> {
-    const { callers, sealer, clock } = this.#options;
+    const { sealer, clock } = this.#options;
     await this.#assertMaySchedule(credentials, launch);
-    const person = await callers.assertPerson(
-      credentials,
-      USER_REQUIRED_MESSAGE,
-    );
+    const person = await this.#assertPerson(credentials);
     const { userEntityRef: by } = person;
     const { cluster, namespace, pipeline } = launch;
     const id = computeLaunchId({ by, cluster, namespace, key });
@@ -164,10 +150,7 @@ export class ScheduleWriter {
     { generation, timing, launch }: ScheduleChange,
     { credentials }: CallOptions,
   ): Promise<StoredSchedule> {
-    const person = await this.#options.callers.assertPerson(
-      credentials,
-      USER_REQUIRED_MESSAGE,
-    );
+    const person = await this.#assertPerson(credentials);
     for (let tries = 1; ; tries += 1) {
       const { store, schedule } = await readSchedule(
         this.#options,
@@ -207,7 +190,7 @@ export class ScheduleWriter {
     uid: string,
     { credentials }: CallOptions,
   ): Promise<RequestResult> {
-    await this.#requireUserRef(credentials);
+    await this.#assertPerson(credentials);
     const { store, schedule } = await readSchedule(
       this.#options,
       ref,
@@ -290,10 +273,9 @@ export class ScheduleWriter {
     );
   }
 
-  async #requireUserRef(credentials: BackstageCredentials): Promise<string> {
+  #assertPerson(credentials: BackstageCredentials): Promise<Person> {
     const { callers } = this.#options;
-    return (await callers.assertPerson(credentials, USER_REQUIRED_MESSAGE))
-      .userEntityRef;
+    return callers.assertPerson(credentials, USER_REQUIRED_MESSAGE);
   }
 }
 

@@ -4,12 +4,20 @@ import {
   agentWorkloadReadPermission,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LaunchOptions } from '../../core/api/workloads/prepareLaunch';
 import type { Sealer } from '../../core/domain/seals/Sealer';
-import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
+import type { Clock } from '../../core/runtime/Clock';
 import { scheduleNotFoundError, toLiveSchedule } from './LiveSchedule';
+
+export interface ScheduleOptions extends LaunchOptions {
+  permissions: Pick<WorkloadPermissions, 'authorize'>;
+  sealer: Sealer;
+  clock: Clock;
+}
 
 /** A schedule as the cluster has it now. */
 export interface StoredSchedule {
@@ -19,15 +27,10 @@ export interface StoredSchedule {
 
 /** Reads live, not from the cache: people must act on the version that was checked. */
 export async function readSchedule(
-  options: {
-    clusters: Clusters;
-    permissions: Pick<WorkloadPermissions, 'authorize'>;
-    sealer: Sealer;
-  },
+  { clusters, permissions, sealer }: ScheduleOptions,
   ref: WorkloadRef,
   credentials: BackstageCredentials,
 ): Promise<StoredSchedule> {
-  const { clusters, permissions, sealer } = options;
   const store = getClusterOrThrow(clusters, ref.cluster);
   if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
   const schedule = store.watches(ref.namespace)

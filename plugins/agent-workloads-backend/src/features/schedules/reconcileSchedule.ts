@@ -82,14 +82,10 @@ async function handleDueRun(
     case 'launch':
       return launchScheduled(ports, schedule, due.name);
     case 'skip':
-      return {
-        condition: notLaunchedCondition(due.reason, due.message),
-        handled: true,
-      };
     case 'invalid':
       return {
         condition: notLaunchedCondition(due.reason, due.message),
-        handled: false,
+        handled: due.kind === 'skip',
       };
     default:
       return undefined;

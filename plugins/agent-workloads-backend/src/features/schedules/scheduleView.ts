@@ -1,7 +1,5 @@
 import {
   listTimes,
-  type AgentWorkloadSchedule,
-  type ScheduleTiming,
   type ScheduleView,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -33,6 +31,7 @@ export function toScheduleSummary(
 ): ScheduleView {
   const { schedule, resource } = live;
   const { metadata, spec } = schedule;
+  const { workloadTemplate: _workloadTemplate, ...timing } = spec;
   const { objective, pipeline, isClusterWide } =
     summarizeWorkloadTemplate(schedule);
   const title = context.getTitle({ ...resource, pipeline });
@@ -52,7 +51,7 @@ export function toScheduleSummary(
       kind: isClusterWide ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate',
       ...(title !== undefined && { title }),
     },
-    timing: getTiming(spec),
+    timing,
     nextRuns:
       spec.suspend || timingProblem
         ? []
@@ -129,9 +128,4 @@ function findLaunchProblem({
     store.writeProblem ??
     (launched?.status === 'False' ? launched.message : undefined)
   );
-}
-
-function getTiming(spec: AgentWorkloadSchedule['spec']): ScheduleTiming {
-  const { workloadTemplate: _workloadTemplate, ...timing } = spec;
-  return timing;
 }

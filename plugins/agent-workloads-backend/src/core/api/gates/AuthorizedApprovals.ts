@@ -1,4 +1,3 @@
-import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
   InputError,
@@ -15,6 +14,7 @@ import {
 import {
   assertCanReadArtifacts,
   type AuthorizedArtifacts,
+  type ReadOptions,
 } from '../artifacts/AuthorizedArtifacts';
 import type { Clock } from '../../runtime/Clock';
 import { mergeDenials } from '../../domain/gate/actionVerdicts';
@@ -37,6 +37,7 @@ import {
   MAX_SEND_BACK_ROUNDS,
   getNextRound,
 } from '../../domain/workload/sentBack';
+import { includesRef } from '../permissions/refs';
 import type { WorkloadRef } from '../permissions/resource';
 import type { AttemptReader } from '../workloads/AttemptReader';
 import {
@@ -80,11 +81,6 @@ interface Options {
   approverCredentials: Pick<ApproverCredentials, 'set' | 'delete'>;
 }
 
-interface CallOptions {
-  credentials: BackstageCredentials;
-  signal: AbortSignal;
-}
-
 /** A gate, and the person who decides there. */
 interface DecisionContext {
   workload: LiveWorkload;
@@ -124,7 +120,7 @@ export class AuthorizedApprovals {
       idempotencyKey,
       ...request
     }: DecisionRequest & { idempotencyKey: string },
-    options: CallOptions,
+    options: ReadOptions,
   ): Promise<GateDecision> {
     const { liveWorkloads, callers, clock, approverCredentials } =
       this.#options;
@@ -187,7 +183,7 @@ export class AuthorizedApprovals {
   async #check(
     context: DecisionContext,
     request: DecisionRequest,
-    options: CallOptions & { caller: CallerWith<'artifacts'> },
+    options: ReadOptions & { caller: CallerWith<'artifacts'> },
   ): Promise<boolean> {
     const { workload, gate } = context;
     checkRecordLimit(workload.stored, request);
@@ -238,7 +234,7 @@ export class AuthorizedApprovals {
   async #checkProposal(
     { workload, gate }: DecisionContext,
     { decision, selection = {} }: DecisionRequest,
-    options: CallOptions & { caller: CallerWith<'artifacts'> },
+    options: ReadOptions & { caller: CallerWith<'artifacts'> },
   ): Promise<boolean> {
     if (!gate.proposalDigest) return false;
     const { attempts, artifacts } = this.#options;
@@ -337,7 +333,7 @@ function buildSealedDecision(
   request: DecisionRequest,
 ): GateDecision {
   const groups = (gate.terms.mustInclude ?? []).filter(group =>
-    isMember(viewer, group),
+    includesRef(viewer.ownershipEntityRefs, group),
   );
   return workload.seals.sealDecision(gate, {
     ...toDecisionFields(request),
@@ -348,12 +344,6 @@ function buildSealedDecision(
     actionVerdicts: mergeDenials([gate.policy?.actionVerdicts]),
     at: getNextRecordTime(gate.decisions ?? [], now).toISOString(),
   });
-}
-
-function isMember({ ownershipEntityRefs }: Viewer, group: string): boolean {
-  return ownershipEntityRefs.some(
-    ref => ref.toLowerCase() === group.toLowerCase(),
-  );
 }
 
 /** If the gate's state prevents the decision, it is a conflict. If the person may not decide, it is forbidden. */

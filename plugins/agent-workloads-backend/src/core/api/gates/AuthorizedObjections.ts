@@ -1,5 +1,4 @@
 import {
-  agentWorkloadReadPermission,
   type GateLink,
   type Objection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -7,18 +6,17 @@ import type {
   BackstageCredentials,
   LoggerService,
 } from '@backstage/backend-plugin-api';
-import { NotFoundError, stringifyError } from '@backstage/errors';
+import { stringifyError } from '@backstage/errors';
 import type { Dossier } from '../../domain/gate/dossier';
 import { computeObjectionKey } from '../../domain/gate/objections';
 import type { Clusters } from '../../kube/Clusters';
-import type { WorkloadPermissions } from '../permissions/WorkloadPermissions';
+import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import type { AuthorizedWorkloads } from '../workloads/AuthorizedWorkloads';
 import type { ObjectionStore } from '../../storage/ObjectionStore';
 
 interface Options {
   objections: Pick<ObjectionStore, 'find'>;
   clusters: Clusters;
-  permissions: Pick<WorkloadPermissions, 'authorize'>;
   workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;
   logger: LoggerService;
 }
@@ -92,17 +90,8 @@ export class AuthorizedObjections {
     { workload: name, uid, attempt }: GateLink,
     credentials: BackstageCredentials,
   ): Promise<boolean> {
-    const { permissions, workloads } = this.#options;
-    const { readable } = await permissions.authorize(credentials, {
-      readable: agentWorkloadReadPermission,
-    });
-    try {
-      const run = { cluster, namespace, name, uid, attempt };
-      await workloads.loadAttempt(run, { credentials, readable });
-      return true;
-    } catch (error) {
-      if (NotFoundError.is(error)) return false;
-      throw error;
-    }
+    const run = { cluster, namespace, name, uid, attempt };
+    const loading = this.#options.workloads.loadAttempt(run, { credentials });
+    return (await loading.catch(ignoreNotFound)) !== undefined;
   }
 }

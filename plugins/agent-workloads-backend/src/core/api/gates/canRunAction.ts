@@ -1,7 +1,7 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { NotFoundError } from '@backstage/errors';
 import { mayStartEarly } from '../../domain/actions/mayStartEarly';
 import type { IndexedAction } from '../../domain/actions/actionRecords';
+import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import type { LiveWorkload, LiveWorkloads } from '../workloads/LiveWorkloads';
 import type { GateId } from '../../storage/ActionStore';
 import type { ActionStartRequest } from '../../execution/ActionRunner';
@@ -39,14 +39,8 @@ export async function canRunActionNow(
   { workloadUid: uid, early, ...gateRef }: ActionStartRequest,
 ): Promise<boolean> {
   const readable = { includes: () => true };
-  try {
-    return canRunAction(
-      await liveWorkloads.readUncached({ ...gateRef, uid }, { readable }),
-      gateRef,
-      early,
-    );
-  } catch (error) {
-    if (NotFoundError.is(error)) return false;
-    throw error;
-  }
+  const live = await liveWorkloads
+    .readUncached({ ...gateRef, uid }, { readable })
+    .catch(ignoreNotFound);
+  return live !== undefined && canRunAction(live, gateRef, early);
 }

@@ -4,7 +4,7 @@ import {
   type EnvironmentView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore, ConfigMap } from '../../kube/ClusterStore';
-import type { NamespaceRef, NamespaceAccess } from '../permissions';
+import { type NamespaceAccess, toNamespaceRef } from '../permissions';
 import type { Clusters } from '../../kube/Clusters';
 import { readCatalogMetadata } from './readCatalogMetadata';
 
@@ -23,9 +23,7 @@ export function listEnvironments(
     )
     .filter(environment => visible.includes(environment))
     .map(view => ({ ...view, mayLaunch: launchable.includes(view) }))
-    .sort((a, b) =>
-      formatNamespaceRef(a).localeCompare(formatNamespaceRef(b), 'en'),
-    );
+    .sort((a, b) => toNamespaceRef(a).localeCompare(toNamespaceRef(b), 'en'));
 }
 
 export function toEnvironmentView(
@@ -52,8 +50,4 @@ export function toEnvironmentView(
       .map(({ metadata: { name } }) => name)
       .sort(),
   };
-}
-
-function formatNamespaceRef({ cluster, namespace }: NamespaceRef): string {
-  return `${cluster}/${namespace}`;
 }

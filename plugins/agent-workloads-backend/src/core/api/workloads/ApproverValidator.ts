@@ -25,17 +25,16 @@ export interface ApproverCheck {
 
 type Users = Awaited<ReturnType<GroupMembership['expandToUsers']>>;
 
+interface Options {
+  members: Pick<GroupMembership, 'expandToUsers'>;
+  logger: LoggerService;
+}
+
 /** Finds approvers of gates that the catalog does not know, and gates with too few approvers. */
 export class ApproverValidator {
-  readonly #options: {
-    members: Pick<GroupMembership, 'expandToUsers'>;
-    logger: LoggerService;
-  };
+  readonly #options: Options;
 
-  constructor(options: {
-    members: Pick<GroupMembership, 'expandToUsers'>;
-    logger: LoggerService;
-  }) {
+  constructor(options: Options) {
     this.#options = options;
   }
 

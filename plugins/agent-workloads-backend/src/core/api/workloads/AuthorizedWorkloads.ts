@@ -221,20 +221,21 @@ export class AuthorizedWorkloads {
     ref: WorkloadRef & { attempt: number },
     { credentials }: CallOptions,
   ): Promise<AttemptView> {
-    const { permissions } = this.#options;
-    const caller = await permissions.authorize(credentials, {
-      readable: agentWorkloadReadPermission,
-    });
-    return (await this.loadAttempt(ref, { ...caller, credentials })).view;
+    return (await this.loadAttempt(ref, { credentials })).view;
   }
 
-  /** Returns an attempt with the location of its files, if the caller may read the workload. */
+  /** Returns an attempt with the location of its files, if the caller may read the workload. Pass `readable` if known. */
   async loadAttempt(
     ref: WorkloadRef & { attempt: number },
-    caller: CallOptions & { readable: AllowedWorkloads },
+    { credentials, readable }: CallOptions & { readable?: AllowedWorkloads },
   ): Promise<AttemptSnapshot> {
-    const found = await this.#find(ref, caller, caller.credentials);
-    const { attempts } = this.#options;
+    const { attempts, permissions } = this.#options;
+    const caller = readable
+      ? { readable }
+      : await permissions.authorize(credentials, {
+          readable: agentWorkloadReadPermission,
+        });
+    const found = await this.#find(ref, caller, credentials);
     const snapshot =
       found.kind === 'live'
         ? await attempts.getLive(found.live, ref.attempt)

@@ -1,20 +1,12 @@
 import { InputError } from '@backstage/errors';
-import type { HistorySort, SortColumn } from './records';
+import { parseJson } from '../../domain/parseJson';
+import { type HistorySort, SORT_COLUMNS, type SortColumn } from './records';
 import { isStorable } from './storable';
 
 export interface SortOrder {
   column: SortColumn;
   descending: boolean;
 }
-
-const COLUMNS: readonly SortColumn[] = [
-  'created',
-  'name',
-  'owner',
-  'pipeline',
-  'state',
-  'deadline',
-];
 
 /** The last row of a page. The next page starts after it, even if rows were added since. */
 export interface CursorPosition {
@@ -26,7 +18,7 @@ export function parseSort(sort: HistorySort = '-created'): SortOrder {
   const descending = sort.startsWith('-');
   const column = sort.replace(/^-/, '');
   return {
-    column: COLUMNS.find(candidate => candidate === column) ?? 'created',
+    column: SORT_COLUMNS.find(candidate => candidate === column) ?? 'created',
     descending,
   };
 }
@@ -50,16 +42,10 @@ export function decodeCursor(
   sort: SortOrder,
 ): CursorPosition | undefined {
   if (cursor === undefined) return undefined;
-  try {
-    const parts: unknown = JSON.parse(
-      Buffer.from(cursor, 'base64url').toString('utf8'),
-    );
-    if (Array.isArray(parts) && parts.every(isText)) {
-      const [sortText, value = '', key = ''] = parts;
-      if (sortText === formatSort(sort)) return { value, key };
-    }
-  } catch {
-    // continue to the error below
+  const parts = parseJson(Buffer.from(cursor, 'base64url').toString('utf8'));
+  if (Array.isArray(parts) && parts.every(isText)) {
+    const [sortText, value = '', key = ''] = parts;
+    if (sortText === formatSort(sort)) return { value, key };
   }
   throw new InputError(
     'The cursor belongs to another list. Leave it out to start from the first page',

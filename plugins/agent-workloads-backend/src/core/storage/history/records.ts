@@ -12,9 +12,6 @@ export interface AttemptKey {
   attempt: number;
 }
 
-/** An artifact of a step. The environment knows its bucket. */
-export type ArchivedArtifact = RunArtifact;
-
 /** One attempt of a workload. It stays readable after the workload and its Workflow are deleted. */
 export interface AttemptRecord extends AttemptKey {
   /** The cluster's name in the config when the row was written. */
@@ -49,7 +46,8 @@ export interface AttemptRecord extends AttemptKey {
   /** Snapshot with the gates and their decisions. */
   status: AgentWorkloadStatus;
   nodes: NodeView[];
-  artifacts: ArchivedArtifact[];
+  /** The environment knows their bucket. */
+  artifacts: RunArtifact[];
 }
 
 /** Columns that a filter can name. @public */
@@ -84,13 +82,15 @@ export type HistoryFilter =
   | { not: HistoryFilter };
 
 /** Columns that lists can be sorted by. */
-export type SortColumn =
-  | 'created'
-  | 'name'
-  | 'owner'
-  | 'pipeline'
-  | 'state'
-  | 'deadline';
+export const SORT_COLUMNS = [
+  'created',
+  'name',
+  'owner',
+  'pipeline',
+  'state',
+  'deadline',
+] as const;
+export type SortColumn = (typeof SORT_COLUMNS)[number];
 
 /** A dash in front reverses the order. */
 export type HistorySort = SortColumn | `-${SortColumn}`;
