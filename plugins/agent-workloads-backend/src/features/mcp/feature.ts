@@ -7,7 +7,6 @@ export function mcpFeature(): Feature {
     deps: [
       'actionsRegistry',
       'auditor',
-      'callers',
       'clusters',
       'launcher',
       'namespacePermissions',

@@ -1,24 +1,18 @@
-import type { AuditorService } from '@backstage/backend-plugin-api';
-import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { NamespacePermissions } from '../../core/api/permissions';
 import { withAuditEvent } from '../../core/runtime/audited';
-import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
-import type { CallerResolver } from '../../core/api/workloads/CallerResolver';
-import type { Clusters } from '../../core/kube/Clusters';
 import { listEnvironments } from '../../core/api/inventory/Environments';
-import type { Launcher } from '../../core/api/workloads/Launcher';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** The services behind the routes. Actions use the same ones, so they apply the same rules. */
-export interface ActionsOptions {
-  actionsRegistry: ActionsRegistryService;
-  auditor: AuditorService;
-  callers: Pick<CallerResolver, 'assertPerson'>;
-  clusters: Clusters;
-  namespacePermissions: NamespacePermissions;
-  workloads: Pick<AuthorizedWorkloads, 'get'>;
-  launcher: Pick<Launcher, 'launch'>;
-}
+type ActionsOptions = Pick<
+  CoreServices,
+  | 'actionsRegistry'
+  | 'auditor'
+  | 'clusters'
+  | 'launcher'
+  | 'namespacePermissions'
+  | 'workloads'
+>;
 
 /**
  * Registers actions for clients that act on behalf of people, e.g. a model over MCP. No action decides at a gate: only

@@ -1,17 +1,13 @@
 import { ConflictError, NotAllowedError } from '@backstage/errors';
-import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateRef } from '../../core/api/gates/AuthorizedApprovals';
-import type { GroupMembership } from '../../core/api/gates/GroupMembership';
-import type { Clock } from '../../core/runtime/Clock';
 import {
   assertPerson,
   VIEW_PERMISSIONS,
-  type CallerResolver,
   type CallOptions,
 } from '../../core/api/workloads/CallerResolver';
-import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { BatchReader } from '../batches';
 import {
   BATCH_NAME_PREFIX,
@@ -29,15 +25,10 @@ import {
 } from './gateNotifications';
 import { neutralizeMarkup } from './neutralizeMarkup';
 
-interface Options {
-  liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
-  callers: Pick<CallerResolver, 'resolve'>;
-  members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
-  notifications: NotificationService;
-  log: Pick<NotificationStore, 'listForWorkload' | 'put'>;
-  clock: Clock;
-  batches: Pick<BatchReader, 'findMembership'>;
-}
+type Options = Pick<
+  CoreServices,
+  'callers' | 'clock' | 'liveWorkloads' | 'members' | 'notifications'
+> & { log: NotificationStore; batches: BatchReader };
 
 /** People who are reminded more often stop reading. */
 const REMINDER_COOLDOWN_MS = 60 * 60_000;

@@ -1,15 +1,10 @@
-import type { AuditorService } from '@backstage/backend-plugin-api';
-import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
-import type { CallerResolver } from '../../core/api/workloads/CallerResolver';
 import { withAuditEvent } from '../../core/runtime/audited';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
 
-interface Options {
-  actionsRegistry: ActionsRegistryService;
-  auditor: AuditorService;
-  callers: Pick<CallerResolver, 'assertPerson'>;
+type Options = Pick<CoreServices, 'actionsRegistry' | 'auditor' | 'callers'> & {
   provisioning: Pick<AuthorizedProvisioning, 'remove'>;
-}
+};
 
 export function registerDeleteEnvironment({
   actionsRegistry,

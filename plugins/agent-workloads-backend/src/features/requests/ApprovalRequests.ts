@@ -1,8 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type {
-  AuthService,
-  BackstageCredentials,
-} from '@backstage/backend-plugin-api';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   agentWorkloadCreatePermission,
   ANNOTATIONS,
@@ -18,10 +15,9 @@ import {
   NotAllowedError,
   ServiceUnavailableError,
 } from '@backstage/errors';
-import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
-import type { Clock } from '../../core/runtime/Clock';
 import { computeDigest } from '../../core/domain/digest';
 import { readGateSeconds } from '../../core/domain/pipeline/gateSeconds';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { normalizeRequest } from './normalizeRequest';
 import {
   buildRequestContent,
@@ -30,19 +26,13 @@ import {
 import { buildRequestParameters } from './buildRequestParameters';
 import type { Problem } from '../../core/domain/pipeline/problem';
 import { areSpecsEquivalent } from '../../core/domain/workload/spec';
-import type { Sealer } from '../../core/domain/seals/Sealer';
 import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
-import type { ExecutionServices } from '../../core/execution/ExecutionServices';
 import { listReadsUserWarnings } from '../../core/domain/actions/actionDescriptors';
 import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
-import type {
-  CallerResolver,
-  Person,
-} from '../../core/api/workloads/CallerResolver';
+import type { Person } from '../../core/api/workloads/CallerResolver';
 import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
 import { createWorkload } from '../../core/api/workloads/createWorkload';
 import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
-import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import {
   prepareLaunch,
   type LaunchOptions,
@@ -54,18 +44,18 @@ import { isAbandoned, OpenRequestLimiter } from './OpenRequestLimiter';
 import type { RequestStore, StoredRequest } from './RequestStore';
 import { getWebhookTarget } from './getWebhookTarget';
 
-interface Options extends LaunchOptions {
-  callers: Pick<CallerResolver, 'assertPerson'>;
-  auth: AuthService;
-  liveWorkloads: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
-  requestStore: RequestStore;
-  execution: Pick<ExecutionServices, 'registry'>;
-  approvalsConfig: ApprovalsConfig;
-  portalUrl: string;
-  gateSeconds: number;
-  sealer: Sealer;
-  clock: Clock;
-}
+type Options = LaunchOptions &
+  Pick<
+    CoreServices,
+    | 'approvalsConfig'
+    | 'auth'
+    | 'clock'
+    | 'execution'
+    | 'gateSeconds'
+    | 'liveWorkloads'
+    | 'portalUrl'
+    | 'sealer'
+  > & { requestStore: RequestStore };
 
 /** An API call, with its caller and target namespace. */
 interface ApprovalCall {

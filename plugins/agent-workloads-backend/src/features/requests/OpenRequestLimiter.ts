@@ -1,17 +1,13 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
-import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
-import type { Clock } from '../../core/runtime/Clock';
-import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { OpenRequest } from './RequestStore';
 import type { RequestStore } from './RequestStore';
 
-interface Options {
-  requestStore: RequestStore;
-  liveWorkloads: Pick<LiveWorkloads, 'hasCluster' | 'read' | 'assertMissing'>;
-  approvalsConfig: Pick<ApprovalsConfig, 'maxOpenRequests'>;
-  clock: Clock;
-}
+type Options = Pick<
+  CoreServices,
+  'approvalsConfig' | 'clock' | 'liveWorkloads'
+> & { requestStore: RequestStore };
 
 /** Longer than a call to the cluster can take. */
 const CREATE_TIMEOUT_MS = 2 * 60_000;

@@ -10,25 +10,19 @@ import {
   type SchedulePage,
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Clock } from '../../core/runtime/Clock';
-import type { Sealer } from '../../core/domain/seals/Sealer';
-import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type {
   AllowedWorkloads,
   AllowedNamespaces,
-  NamespacePermissions,
 } from '../../core/api/permissions';
 import {
   toResourceRef,
   type WorkloadRef,
 } from '../../core/api/permissions/resource';
-import type {
-  CallerResolver,
-  CallOptions,
-} from '../../core/api/workloads/CallerResolver';
-import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
+import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 import { paginateRows } from '../../core/api/workloads/paginateRows';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { getScheduleDenials } from './getScheduleDenials';
 import { indexRunsBySchedule } from './indexRunsBySchedule';
 import { findScheduleGaps } from './findScheduleGaps';
@@ -44,14 +38,15 @@ import {
   type LiveSchedule,
 } from './LiveSchedule';
 
-interface Options {
-  clusters: Clusters;
-  namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
-  callers: Pick<CallerResolver, 'resolve'>;
-  liveWorkloads: LiveWorkloads;
-  sealer: Sealer;
-  clock: Clock;
-}
+type Options = Pick<
+  CoreServices,
+  | 'callers'
+  | 'clock'
+  | 'clusters'
+  | 'liveWorkloads'
+  | 'namespacePermissions'
+  | 'sealer'
+>;
 
 interface Context extends ScheduleContext {
   readable: AllowedWorkloads;

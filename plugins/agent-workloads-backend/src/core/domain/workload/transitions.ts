@@ -1,7 +1,6 @@
 import type {
   AgentWorkloadStatus,
   GateState,
-  Phase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { describeGateEnd } from '../gate/resolution';
 
@@ -12,7 +11,6 @@ export interface Transition {
   message: string;
 }
 
-const WARNING_PHASES: readonly (Phase | undefined)[] = ['Failed'];
 const NORMAL_GATE_STATES: readonly GateState[] = ['Waiting', 'Approved'];
 
 /** Lists the changes between two statuses, in the order of their events. */
@@ -82,7 +80,7 @@ function listPhaseTransitions(
   if (phase === undefined || same) return [];
   return [
     {
-      type: WARNING_PHASES.includes(phase) ? 'Warning' : 'Normal',
+      type: phase === 'Failed' ? 'Warning' : 'Normal',
       reason: phase,
       message: `Attempt ${attempt ?? 1}: ${message}`,
     },

@@ -13,7 +13,6 @@ import {
   asWorkflowTemplate,
   type TemplateCall,
   type Pipeline,
-  type PipelineTemplate,
   type PipelineValues,
 } from './shape';
 
@@ -133,41 +132,29 @@ function checkCall(
   ];
 }
 
-function resolveKnownTemplate(
-  call: TemplateCall,
-  resolveTemplate: TemplateResolver,
-): PipelineTemplate | undefined {
-  const target = resolveTemplate(call);
-  return target === 'unknown' ? undefined : target;
-}
-
 function checkRequiredInputs(
   call: TemplateCall,
   path: string,
   resolveTemplate: TemplateResolver,
 ): LintFinding[] {
-  const target = resolveKnownTemplate(call, resolveTemplate);
-  if (!target) return [];
+  const target = resolveTemplate(call);
+  if (typeof target !== 'object') return [];
   const { parameters = [], artifacts = [] } = target.inputs ?? {};
   const given = call.arguments ?? {};
-  return [
-    ...listMissingInputs(parameters, given.parameters, hasDefault).map(
-      name => ({
-        kind: 'parameter',
-        name,
-      }),
-    ),
-    ...listMissingInputs(artifacts, given.artifacts, hasSource).map(name => ({
-      kind: 'artifact',
-      name,
-    })),
-  ].map(({ kind, name }) =>
+  const unsupplied = (kind: string) => (name: string) =>
     error(
       'unsupplied-input',
       path,
       `Template ${target.name} needs the ${kind} ${name}. Pass it in arguments.${kind}s`,
+    );
+  return [
+    ...listMissingInputs(parameters, given.parameters, hasDefault).map(
+      unsupplied('parameter'),
     ),
-  );
+    ...listMissingInputs(artifacts, given.artifacts, hasSource).map(
+      unsupplied('artifact'),
+    ),
+  ];
 }
 
 /** Names of the first inputs without a value. Limited, because hundreds of calls may lead to the same template. */
@@ -190,8 +177,8 @@ function checkUnknownArguments(
   path: string,
   resolveTemplate: TemplateResolver,
 ): LintFinding[] {
-  const target = resolveKnownTemplate(call, resolveTemplate);
-  if (!target) return [];
+  const target = resolveTemplate(call);
+  if (typeof target !== 'object') return [];
   return (['parameters', 'artifacts'] as const).flatMap(kind => {
     const taken = target.inputs?.[kind] ?? [];
     const names = taken.slice(0, MAX_REPORTED_NAMES).map(({ name }) => name);
