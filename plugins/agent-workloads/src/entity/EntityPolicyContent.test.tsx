@@ -32,6 +32,7 @@ const PAST_GATE = {
   nodeId: 'gate-1',
   at: '2026-12-01T12:00:00Z',
 };
+const ACTION = { workflowUid: 'run', nodeId: 'gate-1', actionId: 'r0' };
 const TEAM_RULE: TeamRule = {
   name: 'small',
   title: 'Small refunds pass alone.',
@@ -356,8 +357,12 @@ describe('the policy of a pipeline', () => {
     const { api } = await open({
       policy: SAVED,
       rules: { teamRules: [TEAM_RULE] },
+      suggestions: { kinds: [{ kind: 'refund', decided: 9, action: ACTION }] },
     });
     await write('package mine\n');
+    expect(
+      await screen.findByRole('button', { name: 'Review suggested rule' }),
+    ).toBeDisabled();
     expect(
       await screen.findByRole('button', { name: 'Remove' }),
     ).toBeDisabled();
@@ -409,28 +414,23 @@ describe('the policy of a pipeline', () => {
     ]);
   });
 
-  it('says why no rule is suggested, and adds a suggested one, but not over a draft', async () => {
-    const action = { workflowUid: 'run', nodeId: 'gate-1', actionId: 'r0' };
+  it('says why no rule is suggested, and shows the policy after adding a suggested one', async () => {
     const kinds = [
-      { kind: 'refund', decided: 97, action },
+      { kind: 'refund', decided: 97, action: ACTION },
       { kind: 'shell', decided: 4, reason: 'Too few were approved.' },
     ];
     const { api } = await open({
-      policy: SAVED,
       offer: anOffer(),
       suggestions: { kinds },
     });
     await screen.findByText(/Too few were approved/);
-    await write('package mine\n');
-    expect(
-      screen.getByRole('button', { name: 'Review suggested rule' }),
-    ).toBeDisabled();
-    await click('Discard my changes');
     await click('Review suggested rule');
     await changeElsewhere(api);
     await userEvent.click(await screen.findByText('Add auto-approval rule'));
     await screen.findByText('You added a rule for “refund”.');
-    expect(api.sent('/rules')).toMatchObject([action]);
+    expect(api.sent('/rules')).toMatchObject([
+      { ...ACTION, choices: { suggested: true } },
+    ]);
     expect(api.sent('/changes')).toEqual([]);
     const text = await editor();
     await waitFor(() => expect(text).toHaveTextContent('package theirs'));

@@ -90,19 +90,10 @@ export const PolicyEditor = (props: {
   const isOutdated = kept.version !== saved.version;
   const change = (changed: Partial<PolicyDraft>) =>
     setDraft(before => ({ ...before, ...changed }));
-  const changes = (
-    <PolicyChanges
-      policy={saved}
-      onLoad={
-        mayEdit
-          ? text => {
-              change({ text });
-              setOpen(true);
-            }
-          : undefined
-      }
-    />
-  );
+  const start = (changed: Partial<PolicyDraft>) => {
+    change(changed);
+    setOpen(true);
+  };
   const onSaved = (next: PipelinePolicy) => {
     setSaved(next);
     // After a conflict, the draft is still there, also if the other person removed the policy.
@@ -120,83 +111,35 @@ export const PolicyEditor = (props: {
     rules.refetch();
     if (!next) return;
     setSaved(next);
+    if (next.text) setOpen(true);
     // Somebody can have typed since the click.
     setDraft(now => (isSame(now, saved) ? draftOf(next) : now));
   };
-  const top = (
-    <>
-      {saved.problem && (
-        <Alert severity="error" className={classes.note}>
-          <AlertTitle>{t('policy.problem')}</AlertTitle>
-          {saved.problem}
-        </Alert>
-      )}
-      <PolicyWarnings warnings={saved.warnings} className={classes.note} />
-      {kept.isRestored && (
-        <Alert
-          severity={isOutdated ? 'warning' : 'info'}
-          className={classes.note}
-        >
-          {t(`policy.kept.${isOutdated ? 'outdated' : 'restored'}`)}{' '}
-          <Button size="small" color="inherit" onClick={() => show(saved)}>
-            {t('policy.kept.discard')}
-          </Button>
-        </Alert>
-      )}
-      <LeftOverPolicies pipeline={pipeline} policy={saved} onSaved={show} />
-      <RulesSection
-        pipeline={pipeline}
-        rules={rules}
-        context={props.context}
-        version={saved.version}
-        hasDraft={isChanged}
-        onDiscard={() => setDraft(draftOf(saved))}
-        onChanged={onRuleChanged}
+  const hint = mayEdit ? 'text' : 'readOnly';
+  const empty = (
+    <Section title={t('policy.title')}>
+      <Nothing
+        title={t(`policy.empty.${saved.problem ? 'unread' : 'title'}`)}
+        text={t(`policy.empty.${saved.problem ? 'unreadText' : hint}`)}
+        action={
+          mayEdit && (
+            <div className={classes.examples}>
+              {POLICY_EXAMPLES.map(({ name, ...example }) => (
+                <Button
+                  key={name}
+                  variant="outlined"
+                  color="primary"
+                  onClick={() => start(example)}
+                >
+                  {t(`policy.example.${name}`)}
+                </Button>
+              ))}
+            </div>
+          )
+        }
       />
-    </>
+    </Section>
   );
-  if (!isOpen) {
-    return (
-      <>
-        {top}
-        <Section title={t('policy.title')}>
-          <Nothing
-            {...(saved.problem
-              ? {
-                  title: t('policy.empty.unread'),
-                  text: t('policy.empty.unreadText'),
-                }
-              : {
-                  title: t('policy.empty.title'),
-                  text: t(
-                    mayEdit ? 'policy.empty.text' : 'policy.empty.readOnly',
-                  ),
-                })}
-            action={
-              mayEdit && (
-                <div className={classes.examples}>
-                  {POLICY_EXAMPLES.map(({ name, ...example }) => (
-                    <Button
-                      key={name}
-                      variant="outlined"
-                      color="primary"
-                      onClick={() => {
-                        setDraft(example);
-                        setOpen(true);
-                      }}
-                    >
-                      {t(`policy.example.${name}`)}
-                    </Button>
-                  ))}
-                </div>
-              )
-            }
-          />
-        </Section>
-        {saved.changes.length > 0 && changes}
-      </>
-    );
-  }
   const editor = (part: TextPlace['part']) => (
     <Suspense fallback={<Skeleton variant="rect" height={120} />}>
       <RegoEditor
@@ -210,25 +153,58 @@ export const PolicyEditor = (props: {
   );
   return (
     <Grid container spacing={2}>
-      <Grid item xs={12} md={8}>
-        {top}
-        <FoldedSection title={t('policy.text')} isOpen={isUnfolded}>
-          <Typography
-            variant="body2"
-            color="textSecondary"
+      <Grid item xs={12} md={isOpen ? 8 : 12}>
+        {saved.problem && (
+          <Alert severity="error" className={classes.note}>
+            <AlertTitle>{t('policy.problem')}</AlertTitle>
+            {saved.problem}
+          </Alert>
+        )}
+        <PolicyWarnings warnings={saved.warnings} className={classes.note} />
+        {kept.isRestored && (
+          <Alert
+            severity={isOutdated ? 'warning' : 'info'}
             className={classes.note}
           >
-            {t('policy.platform')} {!mayEdit && t('policy.readOnly')}
-          </Typography>
-          {editor('text')}
-        </FoldedSection>
-        <FoldedSection title={t('policy.tests')} isOpen={isUnfolded}>
-          {editor('tests')}
-        </FoldedSection>
+            {t(`policy.kept.${isOutdated ? 'outdated' : 'restored'}`)}{' '}
+            <Button size="small" color="inherit" onClick={() => show(saved)}>
+              {t('policy.kept.discard')}
+            </Button>
+          </Alert>
+        )}
+        <LeftOverPolicies pipeline={pipeline} policy={saved} onSaved={show} />
+        <RulesSection
+          pipeline={pipeline}
+          rules={rules}
+          context={props.context}
+          version={saved.version}
+          hasDraft={isChanged}
+          onDiscard={() => setDraft(draftOf(saved))}
+          onChanged={onRuleChanged}
+        />
+        {!isOpen ? (
+          empty
+        ) : (
+          <>
+            <FoldedSection title={t('policy.text')} isOpen={isUnfolded}>
+              <Typography
+                variant="body2"
+                color="textSecondary"
+                className={classes.note}
+              >
+                {t('policy.platform')} {!mayEdit && t('policy.readOnly')}
+              </Typography>
+              {editor('text')}
+            </FoldedSection>
+            <FoldedSection title={t('policy.tests')} isOpen={isUnfolded}>
+              {editor('tests')}
+            </FoldedSection>
+          </>
+        )}
       </Grid>
-      <Grid item xs={12} md={4}>
+      <Grid item xs={12} md={isOpen ? 4 : 12}>
         <div className={classes.side}>
-          {mayEdit && (
+          {isOpen && mayEdit && (
             <PolicyEffect
               pipeline={pipeline}
               saved={saved}
@@ -243,7 +219,12 @@ export const PolicyEditor = (props: {
               onShow={setCursor}
             />
           )}
-          {changes}
+          {(isOpen || saved.changes.length > 0) && (
+            <PolicyChanges
+              policy={saved}
+              onLoad={mayEdit ? text => start({ text }) : undefined}
+            />
+          )}
         </div>
       </Grid>
     </Grid>

@@ -51,9 +51,8 @@ export const PolicyTrialView = (props: {
   const { trial, environment, onShow } = props;
   const { problem, warnings, tests, past, proposed } = trial;
   const classes = useListStyles();
-  if (problem !== undefined) {
+  if (problem !== undefined)
     return <PolicyProblem message={problem} onShow={onShow} />;
-  }
   return (
     <>
       <PolicyWarnings warnings={warnings} className={classes.part} />
@@ -81,9 +80,8 @@ function Tests({ tests }: Pick<PolicyTrial, 'tests'>) {
   const classes = useListStyles();
   const failed = tests.filter(({ passed }) => !passed);
   const count = tests.length;
-  if (count === 0) {
+  if (count === 0)
     return <Part title={t('policy.tests')}>{t('policy.trial.noTests')}</Part>;
-  }
   return (
     <Part title={t('policy.tests')}>
       <StatusLabel plain sentence tone={failed.length > 0 ? 'failed' : 'ok'}>

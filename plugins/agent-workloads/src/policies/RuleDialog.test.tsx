@@ -63,7 +63,7 @@ it('replays the past, and names the rejections and the terms', async () => {
     'saved 21 of 40 reviews in the last 90 days',
     'The rule allows any order.',
     'It replaces the rule “Small refunds”.',
-    'from the list (60 here)',
+    'by one person count, like these, and so do those from the list (60)',
     'The Policy mode has none.',
     'Up to 500.00 EUR a day, through March 26, 2027. It never applies to your own runs.',
   ])
@@ -91,12 +91,10 @@ it('sends the chosen values, and forgets them when other parameters must match',
     combination('a', 'npm test'),
   ];
   const preview = api.previewRule.bind(api);
-  jest
-    .spyOn(api, 'previewRule')
-    .mockImplementation(async (...call) => ({
-      ...(await preview(...call)),
-      combinations: reordered,
-    }));
+  jest.spyOn(api, 'previewRule').mockImplementation(async (...call) => ({
+    ...(await preview(...call)),
+    combinations: reordered,
+  }));
   await userEvent.click(box(/^ls ?<U\+202E> ?9 approved, 1 rejected/));
   expect(save).toBeDisabled();
   await untilReady();

@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
-import Box from '@material-ui/core/Box';
 import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles } from '@material-ui/core/styles';
@@ -8,7 +7,6 @@ import {
   ApiError,
   type AskedApproval,
   type PipelineRef,
-  type RuleChoices,
   type RuleOffer,
   type RuleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -30,12 +28,19 @@ const useStyles = makeStyles(theme => ({
     margin: 0,
     padding: 0,
     '& > legend': { padding: 0, fontWeight: 600 },
-    '& > div': { maxHeight: 180, overflowY: 'auto', paddingLeft: 8 },
+    '& > div': { maxHeight: 200, overflowY: 'auto', paddingLeft: 8 },
     '& label': { whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' },
-    '& small': { color: theme.palette.text.secondary },
+    '& label > span': { fontSize: '0.875rem' },
+    '& small': { color: theme.palette.text.secondary, whiteSpace: 'nowrap' },
   },
-  box: { padding: 4, marginRight: 4 },
-  row: { display: 'flex' },
+  box: { padding: 4, marginRight: 4, alignSelf: 'start' },
+  row: { display: 'flex', borderTop: `1px solid ${theme.palette.divider}` },
+  limits: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    gap: 16,
+    '& > *': { flex: '180px' },
+  },
 }));
 
 /** The form for a rule that auto-approves actions like one that people decided. */
@@ -47,8 +52,9 @@ export const RuleDialog = (props: {
 }) => {
   const { pipeline, action } = props;
   const t = useText();
+  const classes = useStyles();
   const api = useApi(agentWorkloadsApiRef);
-  const [choices, setChoices] = useState<RuleChoices>({});
+  const [choices, setChoices] = useState(action.choices ?? {});
   const [typed, setTyped] = useState<Record<string, string>>({});
   const { data, error, refetch } = useServerQuery(
     ['rule preview', action, choices],
@@ -139,10 +145,10 @@ export const RuleDialog = (props: {
                 onChange={ids => setChoices({ ...choices, combinations: ids })}
               />
             )}
-            <Box display="flex" gridGap={16}>
+            <div className={classes.limits}>
               {limit && field('limit', limit.value)}
               {field('dailyLimit', loaded.dailyLimit)}
-            </Box>
+            </div>
             <RuleReplay pipeline={pipeline} offer={loaded} isOld={!isCurrent} />
           </>
         )}

@@ -32,6 +32,7 @@ export const RuleReplay = (props: {
     <Box display="grid" gridGap={8} style={{ overflowWrap: 'anywhere' }}>
       <Box
         role="status"
+        display="grid"
         aria-busy={isOld}
         color={isOld ? 'text.secondary' : undefined}
       >
@@ -63,7 +64,7 @@ export const RuleReplay = (props: {
       )}
       {replaces && <div>{t('policy.form.replaces', { replaces })}</div>}
       <Typography variant="caption" color="textSecondary" component="div">
-        <div>{t('policy.form.people', { people, fromList })}</div>
+        <div>{t('policy.form.people', { count: people, fromList })}</div>
         <div>{t('policy.form.spotChecks')}</div>
         <div>
           {t('policy.form.terms', {

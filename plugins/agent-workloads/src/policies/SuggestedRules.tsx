@@ -56,7 +56,7 @@ export const SuggestedRules = (props: {
       {open && (
         <RuleDialog
           pipeline={pipeline}
-          action={open}
+          action={{ ...open, choices: { suggested: true } }}
           onSaved={({ offer }) => {
             setOpen(undefined);
             props.onAdded(offer.kind);

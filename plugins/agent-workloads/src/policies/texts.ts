@@ -170,8 +170,10 @@ export const policyMessages = {
     free: 'The rule allows {{free}}.',
     unlimited: 'The rule allows {{free}}, and has no amount limit.',
     replaces: 'It replaces the rule “{{replaces}}”.',
-    people:
-      'Every approval counts, also from the list ({{fromList, number}} here) or by a single person (approvers: {{people, number}}).',
+    people_one:
+      'Approvals by one person count, like these, and so do those from the list ({{fromList, number}}).',
+    people_other:
+      '{{count}} people approved. One would be enough, and approvals from the list ({{fromList, number}}) count too.',
     spotChecks:
       'One gate in ten still goes to people as a spot check. The Policy mode has none.',
     terms:

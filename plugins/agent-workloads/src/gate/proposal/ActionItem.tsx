@@ -94,7 +94,7 @@ export type RowContext = {
   hasCheckboxes: boolean;
   /** Undefined if the user can't select actions. */
   select?: SelectActions;
-  ruleForm: { actionIds: ReadonlySet<string>; open(actionId: string): void };
+  ruleForm: { actionIds: Set<string>; open(of: { actionId: string }): void };
 };
 
 type Props = {
@@ -204,10 +204,10 @@ export const ActionItem = memo((props: Props) => {
               {action.description}
             </span>
           )}
-          {[earlier?.title, earlier?.description].map(
+          {[earlier?.title, earlier?.description, earlier?.kind].map(
             text =>
               text &&
-              ![title, action.description].includes(text) && (
+              ![title, action.description, action.kind].includes(text) && (
                 <span key={text} className={classes.quiet}>
                   {t('gate.proposal.earlier', { value: text })}
                 </span>
@@ -237,7 +237,7 @@ export const ActionItem = memo((props: Props) => {
               color="primary"
               className={classes.like}
               aria-label={`${t('gate.offer.like')} ${title}`}
-              onClick={() => ruleForm.open(action.id)}
+              onClick={() => ruleForm.open({ actionId: action.id })}
             >
               {t('gate.offer.like')}
             </Button>

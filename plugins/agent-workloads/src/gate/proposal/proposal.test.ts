@@ -68,3 +68,12 @@ it('does not take the same action with another id for a new one', () => {
   expect([...isNew]).toEqual(['call_4']);
   expect(idsOf(gone)).toBe('call_2');
 });
+
+it('sees that the kind of an action changed since the last attempt', () => {
+  const read = { id: 'a', title: 'Look at the logs', kind: 'read' };
+  const shell = { ...read, kind: 'shell' };
+  expect(compareProposals([read], [shell]).before.get('a')).toBe(read);
+  expect(compareProposals([read], [{ ...shell, id: 'b' }]).gone).toEqual([
+    read,
+  ]);
+});

@@ -187,6 +187,7 @@ export function compareProposals(
         const isOther =
           other &&
           (other.title !== action.title ||
+            other.kind !== action.kind ||
             other.description !== action.description ||
             pairsOf(other.parameters, action.parameters).some(isChanged));
         return isOther ? [[action.id, other] as const] : [];
@@ -196,6 +197,6 @@ export function compareProposals(
   };
 }
 
-function contentOf({ title, parameters }: ProposedAction): string {
-  return JSON.stringify([title, parameters]);
+function contentOf({ title, kind, parameters }: ProposedAction): string {
+  return JSON.stringify([title, kind, parameters]);
 }

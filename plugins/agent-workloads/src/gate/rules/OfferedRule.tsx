@@ -13,6 +13,8 @@ import { useFocusOnMount } from '../decision/useFocusOnMount';
 import { pipelineOf } from './pipelineOf';
 import type { GateOffer } from './useOffer';
 
+const choices = { suggested: true };
+
 type Props = { workload: WorkloadDetail };
 type Saved = { request?: AskedApproval };
 
@@ -38,7 +40,7 @@ export const OfferedRule = (props: Props & GateOffer) => {
           <Button
             variant="outlined"
             color="primary"
-            onClick={() => form.open(offer.actionId)}
+            onClick={() => form.open({ actionId: offer.actionId, choices })}
           >
             {t('gate.offer.review')}
           </Button>

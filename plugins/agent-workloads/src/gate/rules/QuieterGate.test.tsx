@@ -122,7 +122,13 @@ describe('a rule from a gate', () => {
     expect(link.closest('[role=alert]')).toHaveFocus();
     expect(screen.queryByText('Review suggested rule')).toBeNull();
     expect(api.sent('/rules')).toEqual([
-      { workflowUid, nodeId, actionId: 'r0', choices: {}, id: 'first' },
+      {
+        workflowUid,
+        nodeId,
+        actionId: 'r0',
+        choices: { suggested: true },
+        id: 'first',
+      },
     ]);
     expect(api.sent('/decisions')).toMatchObject([{ onPage: true }]);
   });
@@ -142,7 +148,9 @@ describe('a rule from a gate', () => {
     expect(
       await screen.findByRole('link', { name: 'Open the request' }),
     ).toHaveAttribute('href', expect.stringContaining('/new-rule/gate'));
-    expect(api.sent('/rules')).toMatchObject([{ actionId: 'r1' }]);
+    expect(api.sent('/rules')).toEqual([
+      { workflowUid, nodeId, actionId: 'r1', choices: {}, id: 'first' },
+    ]);
     expect(
       api.asked.filter(({ path }) => path.endsWith('/offer')),
     ).toHaveLength(1);

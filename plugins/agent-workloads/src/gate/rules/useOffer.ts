@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type {
   GateView,
+  RuleRequest,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMe } from '../../shared/hooks/usePeople';
@@ -18,7 +19,7 @@ export function useOffer(workload: WorkloadDetail, gate: GateView) {
   const { workflowUid, nodeId, state, decisions } = gate;
   const me = useMe();
   const [tries, setTries] = useState(1);
-  const [actionId, open] = useState<string>();
+  const [chosen, open] = useState<Pick<RuleRequest, 'actionId' | 'choices'>>();
   const { data, error } = useServerQuery(
     ['offer', workflowUid, nodeId, tries],
     (api, options) =>
@@ -41,8 +42,7 @@ export function useOffer(workload: WorkloadDetail, gate: GateView) {
     error,
     isLate: isUnknown && tries >= MAX_TRIES,
     /** The action that the form is open for. */
-    action:
-      actionId === undefined ? undefined : { workflowUid, nodeId, actionId },
+    action: chosen && { workflowUid, nodeId, ...chosen },
     form: useMemo(
       () => ({ actionIds: new Set(data?.actionIds), open }),
       [data],

@@ -47,10 +47,8 @@ export const ConfirmDialog = (props: {
       onClose={busy ? undefined : onClose}
     >
       <DialogTitle id={id}>{title}</DialogTitle>
-      <DialogContent className={classes.content}>
-        {children}
-        {error && <Failure error={error} />}
-      </DialogContent>
+      <DialogContent className={classes.content}>{children}</DialogContent>
+      {error && <Failure error={error} style={{ margin: '8px 24px' }} />}
       <DialogActions>
         <Button onClick={onClose} disabled={busy}>
           {t(action ? 'control.cancel' : 'control.close')}
