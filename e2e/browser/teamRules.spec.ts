@@ -1,13 +1,22 @@
+import {
+  type AskedApproval,
+  SPOT_CHECK_REASON_CODE,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { expect, type Page } from '@playwright/test';
-import { isWaiting, Person } from '../Person';
+import { hasEnded, isWaiting, Person } from '../Person';
 import { approve, aRequester, ask, endOf, openGate, PORTAL } from './asking';
 import { untilEntity } from './catalog';
 import { freshName } from './freshName';
-import { test } from './portal';
+import { open, test } from './portal';
 
 const refund = (amount: number, id = 'a') => ({
-  ...{ id, title: `Refund ${amount} EUR`, destructive: false },
+  ...{ id, kind: 'refund', title: `Refund ${amount} EUR`, destructive: false },
   parameters: { amount, currency: 'EUR' },
+});
+
+const shell = (command: string) => ({
+  ...{ id: 'a', kind: 'shell', title: 'Run a command', destructive: false },
+  parameters: { command },
 });
 
 /** Rita asks in a pipeline of her own. The agent is not sure enough for the platform's policy. */
@@ -34,6 +43,37 @@ async function afterThisSecond(): Promise<void> {
 
 const approveAs = (person: Person, id: string) =>
   person.decide(id, { decision: 'approve', onPage: true });
+
+/** Whether a gate that a rule covers waits as a spot check. Otherwise the policy must have approved it. */
+async function isSpotCheck(rita: Person, id: string): Promise<boolean> {
+  const { gateHistory } = await rita.until(
+    id,
+    run =>
+      hasEnded(run) ||
+      run.gateHistory.some(
+        ({ state, policy }) =>
+          state === 'Waiting' && policy?.verdict === 'review',
+      ),
+  );
+  const reasons = gateHistory[0]?.policy?.reasons ?? [];
+  if (reasons.some(({ code }) => code === SPOT_CHECK_REASON_CODE)) return true;
+  expect(gateHistory[0]?.state, JSON.stringify(reasons)).toBe('Approved');
+  expect(await endOf(rita, id)).toMatchObject({ by: ['policy'] });
+  return false;
+}
+
+/** One gate in ten is a spot check, so this asks again after one. */
+async function expectAutoApproval(
+  rita: Person,
+  launch: () => Promise<AskedApproval>,
+): Promise<void> {
+  await afterThisSecond();
+  let { id } = await launch();
+  while (await isSpotCheck(rita, id)) {
+    await approveAs(await Person.signIn(PORTAL, 'adam'), id);
+    ({ id } = await launch());
+  }
+}
 
 const click = (page: Page, name: string) =>
   page.getByRole('button', { name, exact: true }).click();
@@ -65,12 +105,94 @@ test('three clicks from the gate let a small refund pass alone', async ({
   await click(petra, 'Save');
   await expect(petra.getByText('Active', { exact: true })).toBeVisible();
 
+  await expectAutoApproval(rita, () => asks([refund(14)]));
+});
+
+/** The platform lets rules approve 50 actions a day in one pipeline, so this starts over in another one. */
+async function untilSpotCheck(
+  petra: Page,
+): Promise<{ rita: Person; check: AskedApproval }> {
+  const { pipeline, rita, asks } = await aPipeline();
+  await untilEntity(
+    petra,
+    `embedded.agent-workloads-demo.${pipeline}`,
+    pipeline,
+  );
+  await petra.getByRole('link', { name: 'Policy', exact: true }).click();
+  await click(petra, 'Amount limit');
+  await click(petra, 'Save');
+  await expect(petra.getByText('No spot checks yet.')).toBeVisible();
   await afterThisSecond();
-  const { id } = await asks([refund(14)]);
-  expect(await endOf(rita, id)).toMatchObject({
-    state: 'Approved',
-    by: ['policy'],
-  });
+  for (let gates = 0; gates < 50; gates += 1) {
+    const check = await asks([refund(1)]);
+    if (await isSpotCheck(rita, check.id)) return { rita, check };
+  }
+  return untilSpotCheck(petra);
+}
+
+test('a rule sends some gates to people, and its page says how they went', async ({
+  adam,
+  petra,
+}) => {
+  // It takes ten gates on average, but can take a hundred.
+  test.slow();
+  const { rita, check } = await untilSpotCheck(petra);
+  await openGate(adam, check.url);
+  await expect(adam.getByText(/^Spot check: a rule would have/)).toBeVisible();
+  await adam.getByRole('textbox', { name: /Comment/ }).fill('Not this one');
+  await click(adam, 'Reject');
+  await endOf(rita, check.id);
+  const policyPage = new URL(petra.url()).pathname;
+  await expect(async () => {
+    await open(petra, policyPage);
+    await expect(
+      petra.getByText(/Last spot check: people rejected 1 of 1 action/),
+    ).toBeVisible({ timeout: 10_000 });
+  }).toPass();
+  await expect(petra.getByRole('link', { name: check.id })).toBeVisible();
+});
+
+test('a person makes a rule for one command, within what people approved', async ({
+  petra,
+}) => {
+  const { rita, asks } = await aPipeline();
+  const other = await asks([shell('git push')]);
+  await approveAs(await Person.signIn(PORTAL, 'adam'), other.id);
+  await endOf(rita, other.id);
+  await openGate(petra, (await asks([shell('npm test')])).url);
+  await expect(petra.getByText('Agent-reported kind: shell')).toBeVisible();
+  await approve(petra);
+  await petra
+    .getByRole('button', { name: /^Auto-approve actions like this/ })
+    .click();
+  const form = petra.getByRole('dialog');
+  const save = form.getByRole('button', { name: 'Add auto-approval rule' });
+  await expect(form.getByRole('checkbox', { name: /npm test/ })).toBeChecked();
+  await expect(
+    form.getByRole('checkbox', { name: /git push/ }),
+  ).not.toBeChecked();
+
+  const command = form.getByRole('checkbox', { name: 'command', exact: true });
+  await command.uncheck();
+  await expect(form.getByText(/could approve anything/)).toBeVisible();
+  await command.check();
+  const limit = form.getByRole('textbox', { name: 'Daily limit (actions)' });
+  await expect(limit).toHaveValue('1');
+  await limit.fill('2');
+  await expect(
+    form.getByText(/approved at most 1 action on one day/),
+  ).toBeVisible();
+  await expect(save).toBeDisabled();
+  await limit.fill('1');
+  await expect(form.getByText(/Would have approved 1 action\./)).toBeVisible();
+  await save.click();
+  await expect(
+    petra.getByText('The rule was added to the policy.'),
+  ).toBeVisible();
+
+  await afterThisSecond();
+  await rita.until((await asks([shell('git push')])).id, isWaiting);
+  await expectAutoApproval(rita, () => asks([shell('npm test')]));
 });
 
 test('an approver asks for an offered rule, and it counts after its own gate', async ({
@@ -93,8 +215,13 @@ test('an approver asks for an offered rule, and it counts after its own gate', a
   await openGate(adam, (await asks([refund(25)])).url);
   await approve(adam);
   await expect(
-    adam.getByText(/All 12 “Refund …” actions up to 60.00 EUR/),
+    adam.getByText(/People approved all 10 “refund” actions/),
   ).toBeVisible();
+  await click(adam, 'Review suggested rule');
+  const limit = adam.getByRole('textbox', { name: 'Amount limit (EUR)' });
+  await expect(limit).toHaveValue('50');
+  await limit.fill('60,00');
+  await expect(adam.getByText(/Would have approved 12 actions/)).toBeVisible();
   await click(adam, 'Request this rule');
   const link = adam.getByRole('link', { name: 'Open the request' });
   await openGate(petra, PORTAL + (await link.getAttribute('href')));
@@ -103,16 +230,16 @@ test('an approver asks for an offered rule, and it counts after its own gate', a
   const outcome = petra.getByRole('region', { name: 'What was done' });
   await expect(outcome.getByText('Done', { exact: true })).toBeVisible();
 
-  await afterThisSecond();
-  const [small, large] = [
-    await asks([refund(60)]),
-    await asks([refund(60.01)]),
-  ];
-  expect(await endOf(rita, small.id)).toMatchObject({
-    state: 'Approved',
-    by: ['policy'],
-  });
-  await rita.until(large.id, isWaiting);
+  await expectAutoApproval(rita, () => asks([refund(60)]));
+  const large = await asks([refund(60.01)]);
+  const { gateHistory } = await rita.until(
+    large.id,
+    run => isWaiting(run) && run.gateHistory[0]?.policy !== undefined,
+  );
+  expect(gateHistory[0]?.policy?.verdict).toBe('review');
+  expect(JSON.stringify(gateHistory[0]?.policy)).not.toContain(
+    SPOT_CHECK_REASON_CODE,
+  );
 });
 
 test('sixty actions fit on one screen, and allowed ones do not wait', async ({
