@@ -24,7 +24,6 @@ import {
 } from './manifestRestrictions';
 import { toObjectKey, formatKindAndName } from './manifests';
 import { tryKubeCall, type KubeFailure } from './kubeFailures';
-import type { ProvisionerOptions } from './Provisioner';
 
 /** How to remove an environment, and for whom. */
 export interface RemovalRequest {
@@ -54,7 +53,12 @@ export class EnvironmentRemover {
   readonly #clock: Clock;
   readonly #logger: LoggerService;
 
-  constructor(options: ProvisionerOptions) {
+  constructor(options: {
+    objects: ClusterObjects;
+    config: ProvisioningConfig;
+    clock: Clock;
+    logger: LoggerService;
+  }) {
     this.#objects = options.objects;
     this.#config = options.config;
     this.#clock = options.clock;
