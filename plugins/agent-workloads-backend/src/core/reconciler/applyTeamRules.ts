@@ -33,7 +33,7 @@ import type {
 import type { ReconcilerPorts } from './ports';
 import { startSpotCheck } from './startSpotCheck';
 
-export interface TeamRulesInput {
+interface TeamRulesInput {
   gate: GateWithDecisions & Omit<WorkloadGate, 'decisions'>;
   input: PolicyInput;
   platform: PolicyVerdict;

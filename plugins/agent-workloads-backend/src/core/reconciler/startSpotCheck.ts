@@ -1,17 +1,21 @@
-import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  GateLink,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { OverruleContext } from '../domain/rules/overruleWithTeamRules';
 import { isDrawnForSpotCheck } from '../domain/rules/spotChecks';
 import type { AutoApproval } from '../domain/rules/teamRule';
 import type { ObservedWorkload } from '../domain/workload/observed';
-import type { TeamRulesInput } from './applyTeamRules';
 import type { AutoApprovalScope, SpotCheckLedger } from './AutoApprovalLedger';
 import type { ReconcilerPorts } from './ports';
 
 /** Makes the gate a spot check if it is drawn, or if its requester has one that nobody decided. Returns whether it did. */
 export async function startSpotCheck(
-  { store, sealer }: ReconcilerPorts,
+  { store }: ReconcilerPorts,
   ledger: SpotCheckLedger,
   { seals }: ObservedWorkload,
-  facts: TeamRulesInput & {
+  facts: Pick<OverruleContext, 'input' | 'pipelineVerdict'> & {
+    gate: Omit<WorkloadGate, 'decisions'>;
     scope: AutoApprovalScope;
     link: GateLink;
     autoApprovals: readonly AutoApproval[];
@@ -29,7 +33,7 @@ export async function startSpotCheck(
   });
   // In Policy mode there are no approvers.
   if (checks.length === 0 || gate.terms.mode === 'Policy') return false;
-  const isDrawn = isDrawnForSpotCheck(sealer, seals.scope, gate);
+  const isDrawn = isDrawnForSpotCheck(seals.drawForGate(gate));
   // A gate that was waiting already is not the requester's next one.
   if (!isDrawn && gate.policy) return false;
   // The cluster says what became of a check, because a deleted workload isn't reconciled again.

@@ -107,7 +107,7 @@ async function aGate({
   ports.sealer = {
     verify: (...all) => sealer.verify(...all),
     seal: (kind, ...rest) =>
-      kind === 'spot-check'
+      kind === 'draw'
         ? `${Number(!draw.isDrawn)}`
         : sealer.seal(kind, ...rest),
   };

@@ -89,9 +89,7 @@ it.each([
     gate.ports.sealer = {
       verify: (...all) => sealer.verify(...all),
       seal: (kind, ...rest) =>
-        kind === 'spot-check'
-          ? `${Number(!isDrawn)}`
-          : sealer.seal(kind, ...rest),
+        kind === 'draw' ? `${Number(!isDrawn)}` : sealer.seal(kind, ...rest),
     };
     await gate.finish();
     expect(gate.ran).toEqual(early);

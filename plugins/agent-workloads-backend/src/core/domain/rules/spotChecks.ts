@@ -1,5 +1,4 @@
 import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Sealer, SealScope } from '../seals/Sealer';
 
 /** The actions of one rule at a gate that people decide instead of the rule. */
 export interface SpotCheck {
@@ -17,14 +16,8 @@ export const SPOT_CHECK_WINDOW = 30;
 /** At a steady 2%, one or two of 30 fail by chance too often to mean anything. */
 const MIN_FAILED_CHECKS = 3;
 
-/** The same for each evaluation of a gate, and unpredictable without the backend's key. */
-export function isDrawnForSpotCheck(
-  sealer: Pick<Sealer, 'seal'>,
-  scope: SealScope,
-  { workflowUid, nodeId }: { workflowUid: string; nodeId: string },
-): boolean {
-  const hash = sealer.seal('spot-check', scope, { workflowUid, nodeId });
-  return parseInt(hash.slice(0, 12), 16) % GATES_PER_SPOT_CHECK === 0;
+export function isDrawnForSpotCheck(draw: number): boolean {
+  return draw % GATES_PER_SPOT_CHECK === 0;
 }
 
 export function summarizeSpotChecks(checks: readonly SpotCheck[]): {

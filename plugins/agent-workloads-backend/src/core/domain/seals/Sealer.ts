@@ -20,7 +20,7 @@ export type SealKind =
   | 'extension'
   | 'resolution'
   | 'nothing-found'
-  | 'spot-check'
+  | 'draw'
   | 'node-message';
 
 /** Seals records with an HMAC over their content and scope. The config sets the key. */

@@ -242,6 +242,17 @@ export class WorkloadSeals {
     return this.#sealForGate('nothing-found', gate, found);
   }
 
+  /** A number that is the same for each evaluation of a gate, and that nobody can predict without the key. */
+  drawForGate({
+    workflowUid,
+    nodeId,
+  }: Pick<GateKey, 'workflowUid' | 'nodeId'>): number {
+    return parseInt(
+      this.#seal('draw', { workflowUid, nodeId }).slice(0, 12),
+      16,
+    );
+  }
+
   /** Seals a request for another attempt. */
   sealRunRequest(request: Omit<RunRequest, 'mac'>): RunRequest {
     return { ...request, mac: this.#seal('run-request', request) };

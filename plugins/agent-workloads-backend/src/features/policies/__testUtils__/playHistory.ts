@@ -18,6 +18,7 @@ import {
   type SpotCheck,
 } from '../../../core/domain/rules/spotChecks';
 import type { RuleOrigin } from '../../../core/domain/rules/teamRule';
+import { WorkloadSeals } from '../../../core/domain/seals/WorkloadSeals';
 import {
   toGateLink,
   type GateEvaluation,
@@ -188,7 +189,10 @@ class Team {
     const matched = evaluate(false).autoApprovals;
     const scope = { clusterUid: '', namespace: '', workloadUid: workflowUid };
     const isSpotCheck =
-      matched.length > 0 && isDrawnForSpotCheck(TEST_SEALER, scope, gate);
+      matched.length > 0 &&
+      isDrawnForSpotCheck(
+        new WorkloadSeals(TEST_SEALER, scope).drawForGate(gate),
+      );
     const { finalVerdict, autoApprovals } = evaluate(isSpotCheck);
     const byPolicy = finalVerdict.verdict === 'allow';
     this.result.gates += 1;

@@ -4,6 +4,7 @@ import {
   SPOT_CHECK_WINDOW,
   type SpotCheck,
 } from '../../../core/domain/rules/spotChecks';
+import { WorkloadSeals } from '../../../core/domain/seals/WorkloadSeals';
 import { TEST_SEALER } from '../../../testUtils';
 import { createRandom, pickGateSize } from './simulateHistory';
 
@@ -26,12 +27,13 @@ function pauses(seed: number, rate: number, actions: number): boolean {
   const acceptedRate =
     countRejected(REPLAYED_ACTIONS, USUAL_RATE) / REPLAYED_ACTIONS;
   const scope = { clusterUid: '', namespace: '', workloadUid: `${seed}` };
+  const seals = new WorkloadSeals(TEST_SEALER, scope);
   const checks: SpotCheck[] = [];
   for (let left = actions; left > 0; ) {
     const size = Math.min(left, pickGateSize(random));
     left -= size;
     const gate = { workflowUid: `${left}`, nodeId: 'gate' };
-    if (!isDrawnForSpotCheck(TEST_SEALER, scope, gate)) continue;
+    if (!isDrawnForSpotCheck(seals.drawForGate(gate))) continue;
     const rejected = countRejected(size, rate);
     const actionIds = Array<string>(size).fill('');
     checks.unshift({ rule: '', acceptedRate, link: LINK, actionIds, rejected });

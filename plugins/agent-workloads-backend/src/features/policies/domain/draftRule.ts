@@ -13,7 +13,7 @@ import {
   type Parameter,
 } from './combinations';
 import { getAmount, type DecidedAction } from './decidedActions';
-import { fitsPolicy, getRuleName } from './generateTeamRule';
+import { fitsPolicy, getRuleName, type RuleScope } from './generateTeamRule';
 import {
   inferFreeParameters,
   inferLimit,
@@ -22,17 +22,10 @@ import {
 } from './inferChoices';
 
 /** The form for a rule, filled in. */
-export interface RuleDraft {
-  name: string;
-  kind: ActionKind;
+export interface RuleDraft extends RuleScope {
   parameters: Parameter[];
-  free: Parameter[];
   /** What people can choose from, the selected ones first. */
   combinations: Combination[];
-  selected: Combination[];
-  /** The highest amount of an action. 0 if the actions have none. */
-  limit: number;
-  dailyLimit: number;
   replaces?: TeamRule;
   /** Why it can't be saved. */
   problem?: string;

@@ -14,11 +14,21 @@ import {
   type Combination,
   type Parameter,
 } from './combinations';
-import type { RuleDraft } from './draftRule';
 import { getRuleTestPrefix } from './editRules';
 
 /** A rule expires after this many days unless it is renewed. */
 export const RULE_LIFETIME_DAYS = 90;
+
+/** What a rule approves. */
+export interface RuleScope {
+  name: string;
+  kind: ActionKind;
+  free: Parameter[];
+  selected: Combination[];
+  /** The highest amount of an action. 0 if the actions have none. */
+  limit: number;
+  dailyLimit: number;
+}
 
 /** A draft as Rego, with its tests. */
 export interface GeneratedRule extends PolicyDraft {
@@ -66,7 +76,7 @@ function fits(text: string, bytes: number, lineBytes: number): boolean {
 }
 
 export function generateTeamRule(
-  draft: RuleDraft,
+  draft: RuleScope,
   until: string,
 ): GeneratedRule {
   const { name, kind, dailyLimit } = draft;
@@ -94,7 +104,7 @@ export function generateTeamRule(
 }
 
 function formatTitle(
-  { kind: { name, currency }, selected, limit }: RuleDraft,
+  { kind: { name, currency }, selected, limit }: RuleScope,
   free: readonly string[],
 ): string {
   const [values = [], ...others] = selected.map(describeCombination);
@@ -116,7 +126,7 @@ function formatTitle(
   );
 }
 
-function listConditions({ kind, selected, free, limit }: RuleDraft): string[] {
+function listConditions({ kind, selected, free, limit }: RuleScope): string[] {
   const { fields, title, currency } = kind;
   const ignored = [
     ...(currency ? AMOUNT_PATHS : []),
@@ -172,7 +182,7 @@ function listConditions({ kind, selected, free, limit }: RuleDraft): string[] {
 }
 
 /** Everyone who can see the pipeline can read the tests, so they have no values but those in the rule. */
-function generateTests({ name, kind, selected, limit }: RuleDraft): string {
+function generateTests({ name, kind, selected, limit }: RuleScope): string {
   const [{ values = {}, ranges = [], maxAmount = 0 } = {}] = selected;
   const { fields, title, currency } = kind;
   const value = Math.min(maxAmount, limit);
