@@ -3,6 +3,7 @@ import {
   type RuleChoices,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { canonicalJson } from '../../../core/domain/digest';
 import type { RuleOrigins } from '../../../core/domain/rules/origins';
 import type { TeamRule } from '../../../core/domain/rules/teamRule';
 import type { ActionKind } from './actionKind';
@@ -81,13 +82,20 @@ function select(
   { kind, example }: Pick<DraftFacts, 'kind' | 'example'>,
   choices: RuleChoices,
 ): Pick<RuleDraft, 'selected' | 'limit'> {
+  // With or without a timeout, it's the same command, so such combinations are judged together.
+  const families = new Map<string, DecidedAction[]>();
+  const toFamily = ({ values }: Combination) => canonicalJson(values);
+  for (const one of all) {
+    const key = toFamily(one);
+    families.set(key, [...(families.get(key) ?? []), ...one.decided]);
+  }
   const listRoutine = (limit: number) =>
-    all.filter(({ decided }) =>
+    all.filter(one => {
+      const family = families.get(toFamily(one)) ?? [];
       // A rule with an amount replaces the last one. Other rules only add what isn't covered yet.
-      [decided, decided.filter(one => kind.currency || !one.isCovered)].every(
-        some => isRoutine({ decided: some }, limit),
-      ),
-    );
+      const open = one.decided.filter(o => kind.currency || !o.isCovered);
+      return isRoutine(family, limit) && open.length * 2 > one.decided.length;
+    });
   const getLimit = (combinations: Combination[]) =>
     choices.limit ?? inferLimit(combinations.flatMap(one => one.decided));
   const choose = (limit: number) => {

@@ -1,12 +1,6 @@
-import {
-  groupCombinations,
-  type Combination,
-  type Parameter,
-} from './combinations';
+import { groupCombinations, type Parameter } from './combinations';
 import { countGates, getAmount, type DecidedAction } from './decidedActions';
 
-/** A combination that people approved less often is a one-off. */
-export const MIN_GATES_PER_COMBINATION = 3;
 /** The share of rejections up to which a rule is suggested. */
 export const MAX_SUGGESTED_RATE = 0.1;
 export const MAX_COMBINATIONS = 100;
@@ -19,20 +13,20 @@ export function inferFreeParameters(
   approved: readonly DecidedAction[],
   parameters: readonly Parameter[],
 ): Parameter[] {
+  // A rule misses about one action for each combination: the first, or the one with a new highest amount.
   const countMissed = (free: readonly Parameter[]) =>
-    groupCombinations(approved, parameters, free)
-      .map(({ decided }) => decided.length)
-      .filter(size => size >= MIN_GATES_PER_COMBINATION)
-      .slice(0, MAX_COMBINATIONS)
-      // About one action of each combination sets a new highest amount.
-      .reduce((missed, size) => missed - size + 1, approved.length);
+    groupCombinations(approved, parameters, free).length;
   const texts = parameters
     .filter(({ isNumber, values }) => !isNumber && !values.every(isBoolean))
     .sort((a, b) => countDistinct(a) - countDistinct(b));
   let free = [...parameters.filter(isCounter), ...texts];
   const tolerated = Math.max(
     countMissed(free),
-    Math.min(approved.length / 2, Math.max(6, approved.length * 0.15)),
+    Math.min(
+      approved.length / 2,
+      Math.max(5, approved.length * 0.12),
+      MAX_COMBINATIONS,
+    ),
   );
   for (const text of texts) {
     const fewer = free.filter(other => other !== text);
@@ -43,17 +37,15 @@ export function inferFreeParameters(
 
 /** True if people approved it repeatedly up to this amount, and rejected it no more than now and then. */
 export function isRoutine(
-  { decided }: Pick<Combination, 'decided'>,
+  decided: readonly DecidedAction[],
   limit: number,
 ): boolean {
   const within = decided.filter(one => getAmount(one) <= limit);
   const approved = within.filter(({ isApproved }) => isApproved);
-  // Leaving out every combination with a rejection would make the rate look lower than it is.
-  const tolerated = 1 + MAX_SUGGESTED_RATE * within.length;
-  return (
-    countGates(approved) >= MIN_GATES_PER_COMBINATION &&
-    within.length - approved.length <= tolerated
-  );
+  const { length } = within;
+  // Leaving out everything with a rejection would make the rate look lower than it is.
+  const tolerated = Math.min(1 + MAX_SUGGESTED_RATE * length, length / 5);
+  return countGates(approved) > 1 && length - approved.length <= tolerated;
 }
 
 /** A round amount, below the point from which people reject more than now and then. */
