@@ -79,21 +79,18 @@ export const PolicyEditor = (props: {
   const [isUnfolded, setUnfolded] = useState(false);
   if (!isUnfolded && (isChanged || cursor || saved.problem)) setUnfolded(true);
   const { mayEdit } = saved;
-  const kept = useKeptDraft(pipeline, {
-    saved,
-    unsaved: isChanged ? draft : undefined,
-    onRestore(earlier) {
-      setDraft(earlier);
-      setOpen(true);
-    },
-  });
-  const isOutdated = kept.version !== saved.version;
   const change = (changed: Partial<PolicyDraft>) =>
     setDraft(before => ({ ...before, ...changed }));
   const start = (changed: Partial<PolicyDraft>) => {
     change(changed);
     setOpen(true);
   };
+  const kept = useKeptDraft(pipeline, {
+    saved,
+    unsaved: isChanged ? draft : undefined,
+    onRestore: start,
+  });
+  const isOutdated = kept.version !== saved.version;
   const onSaved = (next: PipelinePolicy) => {
     setSaved(next);
     // After a conflict, the draft is still there, also if the other person removed the policy.

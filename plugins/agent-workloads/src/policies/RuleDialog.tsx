@@ -1,26 +1,22 @@
 import { useState } from 'react';
-import { useApi } from '@backstage/core-plugin-api';
 import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles } from '@material-ui/core/styles';
-import {
-  ApiError,
-  type AskedApproval,
-  type PipelineRef,
-  type RuleOffer,
-  type RuleRequest,
+import type {
+  AskedApproval,
+  PipelineRef,
+  RuleOffer,
+  RuleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { agentWorkloadsApiRef } from '../api';
 import { VisibleText } from '../files/diff/DiffLines';
 import { FormField } from '../form/FormField';
 import { sayProblem } from '../form/sayProblem';
 import { numberProblem, typedNumber } from '../form/typedNumber';
 import { Await } from '../shared/components/Await';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
-import { useSettled } from '../shared/hooks/useSettled';
 import { useText } from '../shared/hooks/useText';
 import { RuleReplay } from './RuleReplay';
+import { useRuleDraft } from './useRules';
 
 const useStyles = makeStyles(theme => ({
   group: {
@@ -50,36 +46,21 @@ export const RuleDialog = (props: {
   onSaved(saved: { offer: RuleOffer; request?: AskedApproval }): void;
   onClose(): void;
 }) => {
-  const { pipeline, action } = props;
+  const { pipeline, action, onSaved } = props;
   const t = useText();
   const classes = useStyles();
-  const api = useApi(agentWorkloadsApiRef);
   const [choices, setChoices] = useState(action.choices ?? {});
   const [typed, setTyped] = useState<Record<string, string>>({});
-  const { data, error, refetch } = useServerQuery(
-    ['rule preview', action, choices],
-    (_, options) => api.previewRule(pipeline, { ...action, choices }, options),
-    { enabled: useSettled(choices) === choices },
-  );
+  const request = { ...action, choices };
+  const { data, take, ...preview } = useRuleDraft(pipeline, request);
   // The form keeps the last preview while the next one loads.
   const [{ offer, free }, setLast] = useState({ ...choices, offer: data });
   if (data && data !== offer) setLast({ ...choices, offer: data });
   const { parameters = [], combinations = [], limit } = offer ?? {};
-  const query = { data: offer, error, refetch };
+  const query = { ...preview, data: offer };
   const findProblem = (text?: string) =>
     text === undefined ? undefined : numberProblem(text, { whole: !limit });
   const isCurrent = data && !Object.values(typed).some(findProblem);
-  const save = async () => {
-    if (!offer) return;
-    try {
-      const body = { ...action, choices, id: offer.id };
-      props.onSaved({ offer, ...(await api.takeOffer(pipeline, body)) });
-    } catch (cause) {
-      if (!(cause instanceof ApiError && cause.status === 409)) throw cause;
-      refetch();
-      throw new Error(t('policy.form.conflict', { why: cause.message }));
-    }
-  };
   const field = (name: 'limit' | 'dailyLimit', suggested: string | number) => (
     <FormField
       label={t(`policy.form.${name}`, {
@@ -100,7 +81,9 @@ export const RuleDialog = (props: {
       title={t('policy.form.title')}
       action={offer && t(`policy.form.${offer.mayTake ? 'add' : 'request'}`)}
       disabled={!isCurrent || Boolean(offer?.problem)}
-      onConfirm={save}
+      onConfirm={async () =>
+        offer && onSaved({ offer, ...(await take(offer)) })
+      }
       onClose={props.onClose}
     >
       <Await query={query} failed={t('policy.form.failed')} skeleton={320}>

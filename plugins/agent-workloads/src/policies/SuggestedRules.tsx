@@ -7,16 +7,15 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { VisibleText } from '../files/diff/DiffLines';
 import { Await } from '../shared/components/Await';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { RuleDialog } from './RuleDialog';
+import { useSuggestions } from './useRules';
 
 type Kind = RuleSuggestions['kinds'][number];
 
 /** For the most common kinds of action, the form for a rule or the reason why none is suggested. */
 export const SuggestedRules = (props: {
   pipeline: PipelineRef;
-  /** Of the saved policy. */
   version: string;
   disabled: boolean;
   onAdded(kind: string): void;
@@ -24,10 +23,7 @@ export const SuggestedRules = (props: {
   const { pipeline, version } = props;
   const t = useText();
   const [open, setOpen] = useState<RuleRequest>();
-  const query = useServerQuery(
-    ['rule suggestions', pipeline, version],
-    (api, options) => api.listRuleSuggestions(pipeline, options),
-  );
+  const query = useSuggestions(pipeline, version);
   const renderKind = ({ kind, decided, reason, action }: Kind, at: number) => (
     <div key={at}>
       <strong>

@@ -1,11 +1,17 @@
-import type {
-  PipelinePolicy,
-  PipelineRef,
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  ApiError,
+  type PipelinePolicy,
+  type PipelineRef,
+  type RuleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadsApiRef } from '../api';
 import {
   useServerMutation,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
+import { useSettled } from '../shared/hooks/useSettled';
+import { useText } from '../shared/hooks/useText';
 
 /** The rules that count at the gates of a pipeline. */
 export function useRules(pipeline: PipelineRef) {
@@ -14,6 +20,12 @@ export function useRules(pipeline: PipelineRef) {
     api.getRules(pipeline, options),
   );
 }
+
+/** They load again with each version of the policy. */
+export const useSuggestions = (pipeline: PipelineRef, version: string) =>
+  useServerQuery(['rule suggestions', pipeline, version], (api, options) =>
+    api.listRuleSuggestions(pipeline, options),
+  );
 
 export type RuleChange = 'renew' | 'remove' | 'resume' | 'keep';
 
@@ -32,4 +44,22 @@ export function useChangeRule(
     onChanged(policy);
     return { rule, change, isTextOld: !policy };
   });
+}
+
+/** Previews a rule when people pause, and saves it. */
+export function useRuleDraft(pipeline: PipelineRef, request: RuleRequest) {
+  const t = useText();
+  const api = useApi(agentWorkloadsApiRef);
+  const preview = useServerQuery(
+    ['rule preview', request],
+    (_, options) => api.previewRule(pipeline, request, options),
+    { enabled: useSettled(request.choices) === request.choices },
+  );
+  const take = ({ id }: { id: string }) =>
+    api.takeOffer(pipeline, { ...request, id }).catch((cause: unknown) => {
+      if (!(cause instanceof ApiError && cause.status === 409)) throw cause;
+      preview.refetch();
+      throw new Error(t('policy.form.conflict', { why: cause.message }));
+    });
+  return { ...preview, take };
 }
