@@ -215,13 +215,13 @@ test('an approver asks for an offered rule, and it counts after its own gate', a
   await openGate(adam, (await asks([refund(25)])).url);
   await approve(adam);
   await expect(
-    adam.getByText(/People approved all 10 “refund” actions/),
+    adam.getByText(/People approved all 12 “refund” actions/),
   ).toBeVisible();
   await click(adam, 'Review suggested rule');
   const limit = adam.getByRole('textbox', { name: 'Amount limit (EUR)' });
-  await expect(limit).toHaveValue('50');
-  await limit.fill('60,00');
-  await expect(adam.getByText(/Would have approved 12 actions/)).toBeVisible();
+  await expect(limit).toHaveValue('60');
+  await limit.fill('50,00');
+  await expect(adam.getByText(/Would have approved 10 actions/)).toBeVisible();
   await click(adam, 'Request this rule');
   const link = adam.getByRole('link', { name: 'Open the request' });
   await openGate(petra, PORTAL + (await link.getAttribute('href')));
@@ -230,8 +230,8 @@ test('an approver asks for an offered rule, and it counts after its own gate', a
   const outcome = petra.getByRole('region', { name: 'What was done' });
   await expect(outcome.getByText('Done', { exact: true })).toBeVisible();
 
-  await expectAutoApproval(rita, () => asks([refund(60)]));
-  const large = await asks([refund(60.01)]);
+  await expectAutoApproval(rita, () => asks([refund(50)]));
+  const large = await asks([refund(50.01)]);
   const { gateHistory } = await rita.until(
     large.id,
     run => isWaiting(run) && run.gateHistory[0]?.policy !== undefined,
