@@ -60,6 +60,20 @@ export class WorkFolder {
     });
   }
 
+  /** Writes an artifact as indented JSON. */
+  writeJsonArtifact(
+    entry: Pick<ManifestEntry, 'artifact' | 'file' | 'title'>,
+    path: string,
+    content: object,
+  ): Promise<void> {
+    const text = `${JSON.stringify(content, null, 2)}\n`;
+    return this.writeArtifact(
+      { ...entry, contentType: 'application/json' },
+      path,
+      text,
+    );
+  }
+
   async writeParameter(name: string, value: string): Promise<void> {
     await this.write(join('parameters', name), Buffer.from(value));
   }

@@ -9,6 +9,7 @@ import type {
   ObjectStore,
 } from '../ports';
 import { describeError } from '../StepError';
+import { modelUsageSchema } from '../model/facts';
 
 /** The store waits minutes for an outage to end, which would use up the model's deadline. */
 const STORE_TIMEOUT_MS = 10_000;
@@ -16,13 +17,7 @@ const STORE_TIMEOUT_MS = 10_000;
 /** In the object's metadata, so that the object stays the plain text that older versions wrote. */
 const detailsSchema = z.object({
   imagesAccepted: z.number().optional(),
-  usage: z
-    .object({
-      model: z.string().optional(),
-      inputTokens: z.number().optional(),
-      outputTokens: z.number().optional(),
-    })
-    .optional(),
+  usage: modelUsageSchema.optional(),
 });
 
 /** Caches answers per job, so that a retry of the step does not pay for the same request again. */

@@ -5,6 +5,7 @@ import type { EgressProxy } from '../egress/EgressProxy';
 import type { Fetcher, FetchResult } from '../ports';
 import { describeError } from '../StepError';
 import { GaveUp, retryAfterMs, withPatience } from './withPatience';
+import { parseWebUrl } from '../parseWebUrl';
 
 export const USER_AGENT = 'agent-workloads-scraper/0.1';
 
@@ -215,14 +216,8 @@ function nextLocation(
   from: string,
   location: string,
 ): { url: string; problem?: undefined } | { problem: string } {
-  const url = URL.canParse(location, from)
-    ? new URL(location, from)
-    : undefined;
-  if (
-    !url ||
-    !['http:', 'https:'].includes(url.protocol) ||
-    url.href.length > MAX_URL
-  ) {
+  const url = parseWebUrl(location, from);
+  if (!url || url.href.length > MAX_URL) {
     return {
       problem: `Redirected to ${JSON.stringify(
         location.slice(0, 200),

@@ -1,11 +1,3 @@
-/** The work did not finish in time. */
-export class DeadlineExceeded extends Error {
-  constructor(what: string, ms: number) {
-    super(`${what} within ${ms / 1000} s`);
-    this.name = 'DeadlineExceeded';
-  }
-}
-
 /** Stops waiting after `ms`. The work continues, so the caller must drop its connection or resource. */
 export async function withDeadline<T>(
   work: Promise<T>,
@@ -14,7 +6,8 @@ export async function withDeadline<T>(
 ): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new DeadlineExceeded(what, ms)), ms);
+    const message = `${what} within ${ms / 1000} s`;
+    timer = setTimeout(() => reject(new Error(message)), ms);
   });
   try {
     return await Promise.race([work, late]);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { parseWebUrl } from '../parseWebUrl';
 
 /** Result of reading a page. */
 export const OUTCOMES = ['fetched', 'missing', 'failed', 'skipped'] as const;
@@ -8,12 +9,7 @@ export type Outcome = (typeof OUTCOMES)[number];
 const webUrl = z
   .string()
   .max(4096)
-  .refine(
-    value =>
-      URL.canParse(value) &&
-      ['http:', 'https:'].includes(new URL(value).protocol),
-    'is no http(s) URL',
-  );
+  .refine(value => parseWebUrl(value), 'is no http(s) URL');
 
 /** Much more than any crawl has. */
 const MAX_PAGES = 5_000;

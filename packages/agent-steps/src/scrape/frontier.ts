@@ -17,22 +17,14 @@ export function nextEntries(
   const read = new Map(readBySeed);
   const rest = [...frontier];
   const chosen: Entry[] = [];
+  const countRead = ({ seed }: Entry) => read.get(seed) ?? 0;
   while (chosen.length < count && rest.length > 0) {
-    let best = 0;
-    rest.forEach((entry, index) => {
-      const champion = rest[best];
-      if (
-        champion &&
-        (read.get(entry.seed) ?? 0) < (read.get(champion.seed) ?? 0)
-      ) {
-        best = index;
-      }
-    });
-    const [entry] = rest.splice(best, 1);
-    if (entry) {
-      chosen.push(entry);
-      read.set(entry.seed, (read.get(entry.seed) ?? 0) + 1);
-    }
+    const entry = rest.reduce((best, other) =>
+      countRead(other) < countRead(best) ? other : best,
+    );
+    rest.splice(rest.indexOf(entry), 1);
+    chosen.push(entry);
+    read.set(entry.seed, countRead(entry) + 1);
   }
   return chosen;
 }

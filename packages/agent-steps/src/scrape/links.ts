@@ -1,4 +1,5 @@
 import { readTags } from './readTags';
+import { parseWebUrl } from '../parseWebUrl';
 
 const MAX_LINKS = 2000;
 const MAX_URL = 1024;
@@ -58,14 +59,10 @@ export function extractLinks(
 }
 
 function toPageUrl(href: string, base: string): string | undefined {
-  const trimmed = href.trim();
-  if (!URL.canParse(trimmed, base)) {
-    return undefined;
-  }
-  const url = new URL(trimmed, base);
+  const url = parseWebUrl(href.trim(), base);
+  if (!url) return undefined;
   url.hash = '';
   const isPage =
-    ['http:', 'https:'].includes(url.protocol) &&
     url.username === '' &&
     url.password === '' &&
     url.href.length <= MAX_URL &&

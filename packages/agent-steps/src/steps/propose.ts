@@ -88,14 +88,10 @@ export async function writeFacts(
   folder: WorkFolder,
   log: Log,
 ): Promise<void> {
-  await folder.writeArtifact(
-    {
-      artifact: 'facts',
-      contentType: 'application/json',
-      title: 'The facts as data',
-    },
+  await folder.writeJsonArtifact(
+    { artifact: 'facts', title: 'The facts as data' },
     'facts.json',
-    `${JSON.stringify(facts, null, 2)}\n`,
+    facts,
   );
   await folder.writeManifest();
   log.info('facts extracted', {

@@ -19,7 +19,6 @@ import {
 } from '../options';
 import type { Log } from '../ports';
 import { holdCrawl } from '../scrape/holdCrawl';
-import type { PageRef } from '../scrape/obtainPage';
 import { PageStore } from '../scrape/PageStore';
 import { Robots } from '../scrape/Robots';
 import { describeError, StepError } from '../StepError';
@@ -155,7 +154,9 @@ async function describeCrawl(
 ): Promise<PagesFile> {
   const pages: Page[] = [];
   for (const ref of result.pages) {
-    pages.push(await describePage(ref, store));
+    const stored =
+      ref.key === undefined ? undefined : await store.find(ref.url);
+    pages.push({ ...ref, ...stored });
   }
   return {
     version: 1,
@@ -184,20 +185,15 @@ function nothingRead({ pages }: CrawlResult): StepError {
   );
 }
 
-async function describePage(ref: PageRef, store: PageStore): Promise<Page> {
-  const stored = ref.key === undefined ? undefined : await store.find(ref.url);
-  return { ...ref, ...stored };
-}
-
 async function writeOutputs(
   folder: WorkFolder,
   file: PagesFile,
 ): Promise<void> {
   const title = `${file.pagesTotal} pages, ${file.pagesFailed} not obtained`;
-  await folder.writeArtifact(
-    { artifact: 'pages', contentType: 'application/json', title },
+  await folder.writeJsonArtifact(
+    { artifact: 'pages', title },
     'pages.json',
-    `${JSON.stringify(file, null, 2)}\n`,
+    file,
   );
   await folder.writeParameter('pages_total', String(file.pagesTotal));
   await folder.writeParameter('pages_failed', String(file.pagesFailed));

@@ -11,6 +11,7 @@ import type { ScreenshotOptions } from '../options';
 import type { Log, PageCamera, Shot } from '../ports';
 import { describeError, StepError } from '../StepError';
 import type { WorkFolder } from '../WorkFolder';
+import { groupBy } from '../analysis/groupBy';
 
 const MAX_PNG_BYTES = 8 * 1024 * 1024;
 
@@ -37,10 +38,8 @@ export async function screenshot(
 
 /** Target URLs first. Then one page per target URL in turn, in the order of the crawl. */
 export function choosePages(pages: readonly Page[], limit: number): Page[] {
-  const bySeed = new Map<string, Page[]>();
-  for (const page of pages.filter(({ outcome }) => outcome === 'fetched')) {
-    bySeed.set(page.seed, [...(bySeed.get(page.seed) ?? []), page]);
-  }
+  const fetched = pages.filter(({ outcome }) => outcome === 'fetched');
+  const bySeed = groupBy(fetched, ({ seed }) => seed);
   const queues = [...bySeed.values()].map(queue =>
     [...queue].sort((a, b) => a.depth - b.depth),
   );
@@ -62,12 +61,13 @@ async function capture(
 ): Promise<Capture> {
   const { camera, folder, log } = parts;
   const base = { url: page.url, seed: page.seed };
+  const failed = (message: string): Capture => {
+    log.warn('page not captured', { url: page.url, message });
+    return { ...base, message: message.slice(0, 500) };
+  };
   try {
     const result = await camera.capture(page.url);
-    if (result.kind === 'failure') {
-      log.warn('page not captured', { url: page.url, message: result.message });
-      return { ...base, message: result.message.slice(0, 500) };
-    }
+    if (result.kind === 'failure') return failed(result.message);
     const name = fileName(index, page.url);
     const kept = async (shot: Shot, kind: 'viewport' | 'full') => {
       if (shot.png.length > MAX_PNG_BYTES) {
@@ -104,11 +104,7 @@ async function capture(
       ...message,
     };
   } catch (error) {
-    log.warn('page not captured', {
-      url: page.url,
-      message: describeError(error),
-    });
-    return { ...base, message: describeError(error).slice(0, 500) };
+    return failed(describeError(error));
   }
 }
 
@@ -140,17 +136,16 @@ async function finish(
     });
   }
   const file: CapturesFile = { version: 1, captures };
-  await folder.writeArtifact(
+  await folder.writeJsonArtifact(
     {
       artifact: 'screenshots',
       file: 'captures.json',
-      contentType: 'application/json',
       title: `Screenshots of ${
         captured < captures.length ? `${captured} of ` : ''
       }${count(captures.length, 'page')}`,
     },
     'screenshots/captures.json',
-    `${JSON.stringify(file, null, 2)}\n`,
+    file,
   );
   await folder.writeManifest();
 }

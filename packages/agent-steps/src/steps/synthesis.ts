@@ -157,14 +157,10 @@ async function writeReport(
     'report.md',
     renderReport(report),
   );
-  await folder.writeArtifact(
-    {
-      artifact: 'report-json',
-      contentType: 'application/json',
-      title: 'The report as data',
-    },
+  await folder.writeJsonArtifact(
+    { artifact: 'report-json', title: 'The report as data' },
     'report.json',
-    `${JSON.stringify(reportJson(report), null, 2)}\n`,
+    reportJson(report),
   );
   if (report.hasAttachments) await writeAttachments(report, folder);
   await folder.writeManifest();

@@ -1,6 +1,7 @@
 import { gfmToMarkdown } from 'mdast-util-gfm';
 import { toMarkdown } from 'mdast-util-to-markdown';
 import { count } from '../count';
+import { parseWebUrl } from '../parseWebUrl';
 
 const MAX_ROWS = 300;
 
@@ -20,10 +21,8 @@ export function escapeMarkdown(text: string): string {
 
 /** A link to an http(s) URL. The URL can't close the link early. */
 export function link(text: string, url: string): string {
-  const safe = URL.canParse(url) ? new URL(url) : undefined;
-  if (!safe || !['http:', 'https:'].includes(safe.protocol)) {
-    return escapeMarkdown(text);
-  }
+  const safe = parseWebUrl(url);
+  if (!safe) return escapeMarkdown(text);
   return `[${escapeMarkdown(text)}](<${safe.href.replace(
     /[<>\\]/g,
     encodeURIComponent,
