@@ -48,7 +48,7 @@ export function getViewerPermissions(
   viewer: Viewer | undefined,
   now: Date,
 ): ViewerPermissions {
-  const denial = findDecisionDenial(gate, viewer, now);
+  const denial = findGateDenial(gate, now) ?? findViewerDenial(gate, viewer);
   if (!denial) return { mayDecide: true };
   const canWithdraw = viewer !== undefined && mayWithdraw(gate, viewer, now);
   return {
@@ -81,14 +81,6 @@ export function limitToToken(
   return reason && (permissions.mayDecide || permissions.mayWithdraw)
     ? { mayDecide: false, reason }
     : permissions;
-}
-
-function findDecisionDenial(
-  gate: WorkloadGate,
-  viewer: Viewer | undefined,
-  now: Date,
-): ViewerDenial | undefined {
-  return findGateDenial(gate, now) ?? findViewerDenial(gate, viewer);
 }
 
 function findGateDenial(
@@ -173,7 +165,7 @@ export function mayWithdraw(
   { userEntityRef }: Pick<Viewer, 'userEntityRef'>,
   now: Date,
 ): boolean {
-  const votes = getEffectiveVotes({ ...gate, decisions: gate.decisions ?? [] });
+  const votes = getEffectiveVotes(gate);
   return (
     findGateDenial(gate, now) === undefined &&
     votes.approvals.some(({ by }) => isSameRef(by, userEntityRef))
@@ -182,10 +174,7 @@ export function mayWithdraw(
 
 /** An approval can stop counting: the evidence changed, or another selection replaced it, or the policy denies it. */
 function hasDecided(gate: WorkloadGate, viewer: Viewer): boolean {
-  const { veto, approvals } = getEffectiveVotes({
-    ...gate,
-    decisions: gate.decisions ?? [],
-  });
+  const { veto, approvals } = getEffectiveVotes(gate);
   const validApprovals =
     gate.evidenceChanged || gate.policy?.deniedEdit ? [] : approvals;
   return [...(veto ? [veto] : []), ...validApprovals].some(({ by }) =>

@@ -12,8 +12,8 @@ export function mayStartEarly(
   gate: WorkloadGate,
   early: IndexedAction,
 ): boolean {
-  const { state, resolution, policy, decisions = [] } = gate;
-  const { veto, approvals } = getEffectiveVotes({ ...gate, decisions });
+  const { state, resolution, policy } = gate;
+  const { veto, approvals } = getEffectiveVotes(gate);
   const mayProceed = resolution
     ? resolution.state === 'Approved'
     : state === 'Waiting' &&

@@ -34,8 +34,8 @@ export function serializeApprovedFile(dossier: Dossier): string {
 function buildCommentsField(
   gate: Dossier['gate'],
 ): Pick<ApprovedFileContent, 'comments'> {
-  const { resolution, decisions = [] } = gate;
-  const comments = getEffectiveVotes({ ...gate, decisions }).approvals.flatMap(
+  const { resolution } = gate;
+  const comments = getEffectiveVotes(gate).approvals.flatMap(
     ({ by, comment }) => (comment ? { by, text: comment } : []),
   );
   const isJoined =

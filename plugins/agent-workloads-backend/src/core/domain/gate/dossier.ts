@@ -52,9 +52,8 @@ export function buildDossier(
 ): Dossier {
   const { policy, resolution, doneBefore } = gate;
   const { actions = [] } = proposal ?? {};
-  const votes = { ...gate, decisions: gate.decisions ?? [] };
   const selection = readSelection(
-    resolution ?? getEffectiveVotes(votes).approvals.at(-1) ?? {},
+    resolution ?? getEffectiveVotes(gate).approvals.at(-1) ?? {},
   );
   const denied = (resolution ?? policy)?.actionVerdicts;
   const running = new Map(

@@ -35,13 +35,16 @@ export type PolicyEvaluationResult =
   /** No valid answer. The report says `review` and why. */
   | { kind: 'failed'; report: GatePolicyReport };
 
-/** A gate with only the decisions whose seals are valid. */
-export type GateWithDecisions = Pick<
+type GateDeadlines = Pick<
   WorkloadGate,
-  'terms' | 'deadline' | 'escalation' | 'extension' | 'evidenceDigest'
-> & {
-  decisions: readonly GateDecision[];
-};
+  'terms' | 'deadline' | 'escalation' | 'extension'
+>;
+
+/** A gate with only the decisions whose seals are valid. */
+export type GateWithDecisions = GateDeadlines &
+  Pick<WorkloadGate, 'evidenceDigest'> & {
+    decisions: readonly GateDecision[];
+  };
 
 /** A gate with everything that its evaluation depends on. */
 export type GateWithEvidence = GateWithDecisions & {
@@ -158,10 +161,7 @@ export function evaluateGate(
 
 /** True if a person's decision still counts. */
 export function acceptsDecisions(
-  gate: Pick<
-    WorkloadGate,
-    'state' | 'terms' | 'deadline' | 'escalation' | 'extension'
-  >,
+  gate: GateDeadlines & Pick<WorkloadGate, 'state'>,
   now: Date,
 ): boolean {
   return (
@@ -179,10 +179,7 @@ export function mayApprove(terms: GateTerms, by: string): boolean {
   );
 }
 
-export function isGateClosed(
-  gate: Pick<WorkloadGate, 'terms' | 'deadline' | 'escalation' | 'extension'>,
-  at: Date,
-): boolean {
+export function isGateClosed(gate: GateDeadlines, at: Date): boolean {
   const end = getClosingTime(gate);
   return end !== undefined && at >= end;
 }
@@ -207,9 +204,11 @@ const NON_VETO_DECISIONS: ReadonlyArray<GateDecision['decision']> = [
  * So an approval of another selection cancels those before it. They stay cancelled if that approval is withdrawn. In Policy
  * mode, approvers have no vote.
  */
-export function getEffectiveVotes(gate: GateWithDecisions): EffectiveVotes {
+export function getEffectiveVotes(
+  gate: GateWithDecisions | WorkloadGate,
+): EffectiveVotes {
   if (gate.terms.mode === 'Policy') return { approvals: [] };
-  const counted = gate.decisions.filter(
+  const counted = (gate.decisions ?? []).filter(
     ({ evidenceDigest, at }) =>
       evidenceDigest === gate.evidenceDigest &&
       !isGateClosed(gate, new Date(at)),
@@ -235,7 +234,7 @@ export function getEffectiveVotes(gate: GateWithDecisions): EffectiveVotes {
 
 /** The current approvers, without the users whose approval already counts. */
 export function listPendingApprovers(gate: WorkloadGate): string[] {
-  const votes = getEffectiveVotes({ ...gate, decisions: gate.decisions ?? [] });
+  const votes = getEffectiveVotes(gate);
   return withoutVoters(getCurrentApprovers(gate), votes.approvals);
 }
 

@@ -12,21 +12,13 @@ export function flagUnclearAmounts(
 ): ActionVerdictEntry[] {
   return actions.flatMap(({ id, parameters }) => {
     const amount = findUnclearAmount(parameters);
-    return amount === undefined
-      ? []
-      : [
-          {
-            id,
-            verdict: 'review' as const,
-            reasons: [
-              {
-                code: 'amount-unclear',
-                message: `The amount is ${amount}, which isn't a number.`,
-                wouldPass: 'A number in the field "amount".',
-              },
-            ],
-          },
-        ];
+    if (amount === undefined) return [];
+    const reason = {
+      code: 'amount-unclear',
+      message: `The amount is ${amount}, which isn't a number.`,
+      wouldPass: 'A number in the field "amount".',
+    };
+    return { id, verdict: 'review', reasons: [reason] };
   });
 }
 

@@ -78,8 +78,9 @@ function updateGateRecord(
     ...rest
   } = record;
   const { check, verdict, escalation } = gate;
+  // An unavailable artifact store does not reset the `EvidenceChanged` condition.
   const changed =
-    check?.kind === 'changed' || (wasChanged && !isEvidenceUnchanged(check));
+    check?.kind === 'changed' || (wasChanged && check?.kind !== 'same');
   const problem = getEvidenceProblem(check, previousProblem);
   const policy = mergePolicyReport(record.policy, verdict);
   const resolution = computeResolution(observed, gate);
@@ -134,12 +135,7 @@ function getEvidenceProblem(
   known: string | undefined,
 ): string | undefined {
   if (check?.kind === 'invalid') return check.problem;
-  return isEvidenceUnchanged(check) ? undefined : known;
-}
-
-/** An unavailable artifact store does not reset the `EvidenceChanged` condition. */
-function isEvidenceUnchanged(check: EvidenceCheck | undefined): boolean {
-  return check?.kind === 'same';
+  return check?.kind === 'same' ? undefined : known;
 }
 
 /**

@@ -2,6 +2,7 @@ import type {
   NodeView,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findReachable } from '../findReachable';
 
 /** Argo messages that show that a step ran, for when its exit code is lost. A step that never started did nothing. */
 const STEP_RAN_PATTERN =
@@ -29,9 +30,6 @@ function listDownstreamSteps(
   gates: string[],
 ): NodeView[] {
   const byId = new Map(nodes.map(node => [node.id, node]));
-  const found = new Set(gates);
-  // The loop also visits what it adds.
-  for (const id of found)
-    for (const child of byId.get(id)?.children ?? []) found.add(child);
+  const found = findReachable(gates, id => byId.get(id)?.children ?? []);
   return nodes.filter(({ id }) => found.has(id));
 }

@@ -54,35 +54,24 @@ export function listManualReviewReasons({
 }): PolicyReason[] {
   const { actions = [], questions = [], incomplete } = proposal ?? {};
   const reasons = [
-    ...(limitReached || incomplete
-      ? [
-          {
-            code: INCOMPLETE_CODE,
-            message: limitReached
-              ? 'Needs approval: the run reached its budget, so the result may be incomplete.'
-              : 'Needs approval: the agent says that its result is incomplete.',
-          },
-        ]
-      : []),
-    ...(questions.length > 0
-      ? [
-          {
-            code: 'question',
-            message: "Needs approval: there's a question to answer.",
-          },
-        ]
-      : []),
-    ...(isSentBack && actions.length + questions.length > 0
-      ? [
-          {
-            code: 'sent-back',
-            message: 'Needs approval: the last proposal was sent back.',
-          },
-        ]
-      : []),
+    (limitReached || Boolean(incomplete)) && {
+      code: INCOMPLETE_CODE,
+      message: limitReached
+        ? 'Needs approval: the run reached its budget, so the result may be incomplete.'
+        : 'Needs approval: the agent says that its result is incomplete.',
+    },
+    questions.length > 0 && {
+      code: 'question',
+      message: "Needs approval: there's a question to answer.",
+    },
+    isSentBack &&
+      actions.length + questions.length > 0 && {
+        code: 'sent-back',
+        message: 'Needs approval: the last proposal was sent back.',
+      },
     ...(actions.length > 0 ? listRepeatReviewReasons(gate) : []),
-    ...(needsPerson ? [NEEDS_PERSON_REASON] : []),
-  ];
+    needsPerson && NEEDS_PERSON_REASON,
+  ].filter(reason => reason !== false);
   // In Policy mode there are no approvers, so a gate with these reasons would wait in vain.
   if (gate.terms.mode === 'Policy')
     return reasons.filter(

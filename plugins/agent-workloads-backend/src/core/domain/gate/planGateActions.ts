@@ -97,11 +97,7 @@ export function planGateActions(
 ): GatePlan {
   const { record, node, resolution, check, verdict, outcome } = gate;
   if (!node) return { actions: [] };
-  if (!record)
-    return {
-      actions: [],
-      requeueAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
-    };
+  if (!record) return requeueAfter(observed, MIN_REQUEUE_MS);
   if (!gate.trusted) return planForgedGate(observed, run, gate);
   const isSame = check?.kind === 'same';
   const actionPlan =
@@ -113,10 +109,7 @@ export function planGateActions(
   if (resolution && (resolution.state !== 'Approved' || isSame))
     return { actions: [buildResolveEffect(observed, run, gate, resolution)] };
   if (outcome?.kind !== 'waiting' || resolution)
-    return {
-      actions: [],
-      requeueAt: addMilliseconds(observed.now, MIN_REQUEUE_MS),
-    };
+    return requeueAfter(observed, MIN_REQUEUE_MS);
   const deadline = getCurrentDeadline(record);
   const late = observed.now >= deadline;
   // The policy input includes the time, so the verdict may change when nothing else does.
@@ -201,13 +194,12 @@ function planApprovedActions(
 ): GatePlan | undefined {
   const { record, resolution, check, decisions, actionRecords = [] } = gate;
   const current = findCurrentAction(actionRecords);
-  const requeueAfter = (ms: number) => ({
-    actions: [],
-    requeueAt: addMilliseconds(observed.now, ms),
-  });
   const pollPlan =
     current &&
-    requeueAfter(ACTION_POLL_MS * (isQueuedOrRunning(current) ? 1 : 3));
+    requeueAfter(
+      observed,
+      ACTION_POLL_MS * (isQueuedOrRunning(current) ? 1 : 3),
+    );
   // Early actions finish first, because their results determine whether the others may start.
   if (
     hasQueuedApprovedActions(actionRecords) ||
@@ -218,7 +210,7 @@ function planApprovedActions(
   const descriptors = check?.kind === 'same' ? check.descriptors : undefined;
   if (!record || !resolution || !proposal || !descriptors) return pollPlan;
   // Wait until the status shows the approval, so that no action runs whose approval a stop could still withdraw.
-  if (!isExecutingActions(gate)) return requeueAfter(ACTION_POLL_MS);
+  if (!isExecutingActions(gate)) return requeueAfter(observed, ACTION_POLL_MS);
   const approved = { ...record, resolution, decisions };
   const dossier = buildDossier(
     approved,
@@ -238,11 +230,14 @@ function planApprovedActions(
     remaining,
   );
   if ('waitsFor' in plan)
-    return requeueAfter(computeRequeueInterval(observed.now, resolution.at));
+    return requeueAfter(
+      observed,
+      computeRequeueInterval(observed.now, resolution.at),
+    );
   const by = resolution.by.includes(POLICY_ACTOR)
     ? POLICY_ACTOR
     : getEffectiveVotes(approved).approvals.at(-1)?.by ?? resolution.by.at(-1);
-  if (!by) return requeueAfter(ACTION_POLL_MS);
+  if (!by) return requeueAfter(observed, ACTION_POLL_MS);
   const waitReason = started
     .map(item => findFollowUpBlocker(item, item))
     .find(Boolean);
@@ -282,6 +277,10 @@ function planForgedGate(
 function computeRequeueInterval(now: Date, openedAt: string): number {
   const waited = now.getTime() - Date.parse(openedAt);
   return Math.min(MAX_REQUEUE_MS, Math.max(MIN_REQUEUE_MS, waited / 2));
+}
+
+function requeueAfter({ now }: ObservedWorkload, ms: number): GatePlan {
+  return { actions: [], requeueAt: addMilliseconds(now, ms) };
 }
 
 function addMilliseconds(now: Date, ms: number) {
