@@ -69,37 +69,28 @@ export function lintGateArtifacts(
         ];
       if (artifact.name !== PROPOSAL_ARTIFACT) return [];
       return [
-        ...(artifact.optional && !isProposalConditional
-          ? [
-              error(
-                'proposal-optional',
-                artifactPath,
-                `If the step ${template.name} writes no proposal, approvers would have nothing to review. Remove optional: true, and write "actions": [] if there is nothing to do`,
-              ),
-            ]
-          : []),
-        ...(archive?.none === undefined
-          ? [
-              error(
-                'proposal-packed',
-                artifactPath,
-                "Argo packs the proposal, so the backend can't read it. Add archive: { none: {} }",
-              ),
-            ]
-          : []),
-        ...(wrongMount
-          ? [error('gate-approval-unnamed', artifactPath, wrongMount)]
-          : []),
-        ...(isApprovalConsumed
-          ? []
-          : [
-              error(
-                'approval-not-read',
-                artifactPath,
-                `Template ${template.name} proposes actions, but no step can read what is approved. Mount this volume at /agent/in in the steps after the gate. ${VOLUME_EXAMPLE}`,
-              ),
-            ]),
-      ];
+        Boolean(artifact.optional) &&
+          !isProposalConditional &&
+          error(
+            'proposal-optional',
+            artifactPath,
+            `If the step ${template.name} writes no proposal, approvers would have nothing to review. Remove optional: true, and write "actions": [] if there is nothing to do`,
+          ),
+        archive?.none === undefined &&
+          error(
+            'proposal-packed',
+            artifactPath,
+            "Argo packs the proposal, so the backend can't read it. Add archive: { none: {} }",
+          ),
+        wrongMount !== undefined &&
+          error('gate-approval-unnamed', artifactPath, wrongMount),
+        !isApprovalConsumed &&
+          error(
+            'approval-not-read',
+            artifactPath,
+            `Template ${template.name} proposes actions, but no step can read what is approved. Mount this volume at /agent/in in the steps after the gate. ${VOLUME_EXAMPLE}`,
+          ),
+      ].filter(finding => finding !== false);
     }),
   );
 }

@@ -119,26 +119,22 @@ function checkTypes(
       ),
     ];
   const declared = listDeclaredParameters(pipeline);
-  return Object.entries(types).flatMap(([name, type]) => [
-    ...(declared.includes(name)
-      ? []
-      : [
-          warning(
-            'parameter-types',
-            path,
-            `There is no parameter ${name}. Remove it from the annotation`,
-          ),
-        ]),
-    ...(PARAMETER_TYPES.includes(type)
-      ? []
-      : [
-          error(
-            'parameter-types',
-            path,
-            `The type of ${name} must be one of ${PARAMETER_TYPES.join(', ')}`,
-          ),
-        ]),
-  ]);
+  return Object.entries(types)
+    .flatMap(([name, type]) => [
+      !declared.includes(name) &&
+        warning(
+          'parameter-types',
+          path,
+          `There is no parameter ${name}. Remove it from the annotation`,
+        ),
+      !PARAMETER_TYPES.includes(type) &&
+        error(
+          'parameter-types',
+          path,
+          `The type of ${name} must be one of ${PARAMETER_TYPES.join(', ')}`,
+        ),
+    ])
+    .filter(finding => finding !== false);
 }
 
 function checkRefs(annotations: Record<string, string>): LintFinding[] {

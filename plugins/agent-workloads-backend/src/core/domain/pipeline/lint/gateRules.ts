@@ -36,7 +36,9 @@ export function checkGates(
     ...checkHooks(pipeline, containsGate),
     ...templates.flatMap(indexed => [
       ...listTemplateTasks(indexed.template).flatMap(({ task, field }) =>
-        checkTask(task, `${indexed.path}.${field}`, containsGate(task)),
+        containsGate(task)
+          ? checkGateTask(task, `${indexed.path}.${field}`)
+          : [],
       ),
       ...checkDownstreamTasks(indexed, containsGate),
     ]),
@@ -103,25 +105,18 @@ function checkHooks(
   pipeline: Pipeline,
   containsGate: GatePredicate,
 ): LintFinding[] {
-  return listAllHooks(pipeline).flatMap(({ call, path }) =>
-    containsGate(call)
-      ? [
-          error(
-            'gate-in-hook',
-            path,
-            'The run does not wait for a gate in a hook. Make the gate a task',
-          ),
-        ]
-      : [],
-  );
+  return listAllHooks(pipeline)
+    .filter(({ call }) => containsGate(call))
+    .map(({ path }) =>
+      error(
+        'gate-in-hook',
+        path,
+        'The run does not wait for a gate in a hook. Make the gate a task',
+      ),
+    );
 }
 
-function checkTask(
-  task: PipelineTask,
-  path: string,
-  isGate: boolean,
-): LintFinding[] {
-  if (!isGate) return [];
+function checkGateTask(task: PipelineTask, path: string): LintFinding[] {
   const problems: LintFinding[] = [];
   if (task.when !== undefined)
     problems.push(

@@ -1,7 +1,11 @@
 import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../../run/argo';
 import { checkPipelineMetadata } from '../preflightPipeline';
-import { walkPipeline, type TemplateLookup } from '../walkPipeline';
+import {
+  listTemplateTasks,
+  walkPipeline,
+  type TemplateLookup,
+} from '../walkPipeline';
 import { lintGateArtifacts } from './agentFileRules';
 import { checkAnnotations } from './annotations';
 import { findExceededLimit } from './bounds';
@@ -45,10 +49,7 @@ export function lintTemplate(
   if ('problems' in read) return normalizeFindings(read.problems);
   const { pipeline } = read;
   const { templates = [] } = pipeline.spec;
-  const tasks = templates.flatMap(({ dag, steps }) => [
-    ...(dag?.tasks ?? []),
-    ...(steps ?? []).flat(),
-  ]);
+  const tasks = templates.flatMap(listTemplateTasks);
   if (templates.length > MAX_TEMPLATES)
     return [buildTooLargeFinding(`has more than ${MAX_TEMPLATES} templates`)];
   if (tasks.length > MAX_TASKS)

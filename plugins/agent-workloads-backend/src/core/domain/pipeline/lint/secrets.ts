@@ -199,13 +199,9 @@ function parseSecretReference(
   if (typeof secretName !== 'string') return undefined;
   const keys = [
     key,
-    ...(Array.isArray(items) ? items.map(getItemKey) : []),
+    ...(Array.isArray(items) ? items.map(item => item?.key) : []),
   ].filter(item => typeof item === 'string');
   return { name: secretName, keys, optional: optional === true };
-}
-
-function getItemKey(item: Fields | null): unknown {
-  return item?.key;
 }
 
 function buildSecretFinding(

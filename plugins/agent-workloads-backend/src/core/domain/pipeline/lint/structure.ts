@@ -46,19 +46,17 @@ export function checkStructure(
             ]),
       ];
     }),
-    ...listAllHooks(pipeline).flatMap(({ call, path }) =>
-      resolveTemplate(call) === undefined
-        ? [
-            error(
-              'unknown-template',
-              path,
-              `The hook refers to template ${
-                call.template ?? call.templateRef?.name ?? '(none)'
-              }, but this template does not exist`,
-            ),
-          ]
-        : [],
-    ),
+    ...listAllHooks(pipeline)
+      .filter(({ call }) => resolveTemplate(call) === undefined)
+      .map(({ call, path }) =>
+        error(
+          'unknown-template',
+          path,
+          `The hook refers to template ${
+            call.template ?? call.templateRef?.name ?? '(none)'
+          }, but this template does not exist`,
+        ),
+      ),
   ];
 }
 
