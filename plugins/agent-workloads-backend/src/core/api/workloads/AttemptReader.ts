@@ -1,5 +1,4 @@
 import {
-  DEFAULT_PREFIX,
   runPrefix,
   type AttemptSummary,
   type AttemptView,
@@ -33,6 +32,7 @@ import {
   type GateSnapshot,
 } from './WorkloadSnapshot';
 import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
+import { getRunScope } from '../../domain/run/scope';
 
 /** The location of a run's files. Computed by the backend, never read from the run. */
 export interface RunFolder {
@@ -147,13 +147,7 @@ function buildLiveAttempt(
   const { store, workload } = live;
   const { namespace, name, uid } = workload.metadata;
   const { spec, status } = workload;
-  const scope = {
-    prefix: spec.targetPrefix ?? DEFAULT_PREFIX,
-    namespace,
-    workloadUid: uid,
-    jobId: spec.jobId ?? name,
-  };
-  const prefix = runPrefix(scope, workflow.metadata.uid);
+  const prefix = runPrefix(getRunScope(workload), workflow.metadata.uid);
   const template = findWorkloadTemplate(store, workload)?.spec;
   const request = getRequestKey({ name, workloadUid: uid, spec });
   const run = readWorkflow(workflow, { template, prefix, request });

@@ -68,7 +68,8 @@ export async function prepareLaunch(
   assertCacheSynced(store, namespace);
   assertWatched(store, namespace);
   assertNotBeingRemoved(store, namespace);
-  assertClusterWritable(store);
+  // Without this check, the workload would stay pending.
+  if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
   const requested: NewWorkload = {
     metadata: { namespace, name },
     spec: buildLaunchSpec(request, owner),
@@ -117,13 +118,6 @@ export function assertNotBeingRemoved(
     throw new ConflictError(
       `Somebody started to remove the environment ${namespace} of cluster "${store.name}" at ${since}, so you can't launch workloads there. Choose another environment`,
     );
-  }
-}
-
-/** Without this check, the workload would stay pending. */
-function assertClusterWritable({ writeProblem }: ClusterStore): void {
-  if (writeProblem) {
-    throw new ServiceUnavailableError(writeProblem);
   }
 }
 

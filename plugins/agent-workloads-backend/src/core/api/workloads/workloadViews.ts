@@ -17,6 +17,8 @@ import { getViewerPermissions } from '../gates/viewer';
 import type { PipelineTitleLookup } from './collectFilterValues';
 import { toGateView } from './toGateView';
 import type { GateSnapshot, WorkloadSnapshot } from './WorkloadSnapshot';
+import { withoutUndefined } from '../../domain/withoutUndefined';
+import { truncate } from '../../domain/text';
 
 const MAX_OBJECTIVE_LENGTH = 200;
 
@@ -79,10 +81,7 @@ function getStatusMessage({
 
 /** Ends with "…" if it is shortened. */
 export function truncateObjective(objective: string): string {
-  const letters = [...objective];
-  return letters.length > MAX_OBJECTIVE_LENGTH
-    ? `${letters.slice(0, MAX_OBJECTIVE_LENGTH - 1).join('')}…`
-    : objective;
+  return truncate(objective, MAX_OBJECTIVE_LENGTH);
 }
 
 /** Everything about one workload except the graph of its run. */
@@ -180,11 +179,4 @@ function parseProgress(
     total !== undefined
     ? { done, total }
     : undefined;
-}
-
-/** Removes undefined fields, so that a response matches its schema before and after JSON. */
-function withoutUndefined<T extends object>(object: T): T {
-  return Object.fromEntries(
-    Object.entries(object).filter(([, value]) => value !== undefined),
-  ) as T;
 }

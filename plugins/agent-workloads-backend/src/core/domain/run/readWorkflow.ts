@@ -87,7 +87,7 @@ export function readWorkflow(
   const nodes = 'nodes' in reading ? reading.nodes : {};
   const plan = planWorkflowSteps(workflow, context.template);
   const graph = buildStepGraph({ workflowName: metadata.name, nodes, plan });
-  const leaves = listLeafNodes(graph, nodes);
+  const leaves = graph.flatMap(({ id }) => nodes[id] ?? []);
   const phase = status?.phase || 'Pending';
   const artifactScope = {
     prefix: context.prefix,
@@ -132,7 +132,12 @@ export function readWorkflow(
     graph,
     progress: computeProgress(graph, plan),
     counts: countPhases(nodes),
-    outputs: collectOutputs(leaves),
+    outputs: collectOutputs(
+      leaves.map(({ displayName, outputs }) => ({
+        displayName,
+        outputs: outputs?.parameters ?? [],
+      })),
+    ),
     artifacts: request
       ? gates.flatMap(({ id }) =>
           buildRequestArtifacts(id, artifactScope.prefix),
@@ -165,13 +170,6 @@ function planWorkflowSteps(
   return planSteps(pipeline, getTemplate);
 }
 
-function listLeafNodes(
-  graph: readonly NodeView[],
-  nodes: Readonly<Record<string, ArgoNode>>,
-): ArgoNode[] {
-  return graph.flatMap(({ id }) => nodes[id] ?? []);
-}
-
 function countPhases(
   nodes: Readonly<Record<string, ArgoNode>>,
 ): Record<string, number> {
@@ -181,18 +179,17 @@ function countPhases(
   return Object.fromEntries(counts);
 }
 
-function collectOutputs(leaves: readonly ArgoNode[]): Run['outputs'] {
+/** The output parameters that have a value, by step. */
+export function collectOutputs(
+  steps: ReadonlyArray<Pick<NodeView, 'displayName' | 'outputs'>>,
+): Run['outputs'] {
   return Object.fromEntries(
-    leaves.map(node => [
-      node.displayName,
-      {
-        outputs: Object.fromEntries(
-          (node.outputs?.parameters ?? []).flatMap(({ name, value }) =>
-            value === undefined ? [] : [[name, value]],
-          ),
-        ),
-      },
-    ]),
+    steps.map(({ displayName, outputs = [] }) => {
+      const values = outputs.flatMap(({ name, value }) =>
+        value === undefined ? [] : [[name, value]],
+      );
+      return [displayName, { outputs: Object.fromEntries(values) }];
+    }),
   );
 }
 

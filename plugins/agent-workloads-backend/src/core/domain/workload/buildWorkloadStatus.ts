@@ -15,6 +15,7 @@ import { getRunScope } from '../run/scope';
 import { truncate } from '../text';
 import { requestNextRound } from './sentBack';
 import { computeStanding } from './standing';
+import { withoutUndefined } from '../withoutUndefined';
 
 const MAX_STEPS = 32;
 const RUN_RETRIED_CONDITION: NewCondition = {
@@ -31,6 +32,10 @@ export function buildWorkloadStatus(
 ): AgentWorkloadStatus {
   const before = observed.workload.status ?? {};
   const observedGeneration = observed.workload.metadata.generation;
+  const at = {
+    generation: observedGeneration,
+    now: toKubeTimestamp(observed.now),
+  };
   if (observed.stage === 'ended')
     return {
       ...before,
@@ -39,10 +44,7 @@ export function buildWorkloadStatus(
         conditions: withCondition(
           before.conditions ?? [],
           RUN_RETRIED_CONDITION,
-          {
-            generation: observedGeneration,
-            now: toKubeTimestamp(observed.now),
-          },
+          at,
         ),
       }),
       observedGeneration,
@@ -54,10 +56,6 @@ export function buildWorkloadStatus(
   const phase = computePhase(observed);
   const gates = buildGateRecords(observed);
   const outcome = buildStatusSummary(observed, { phase, gates, status: base });
-  const at = {
-    generation: observedGeneration,
-    now: toKubeTimestamp(observed.now),
-  };
   const conditions = outcome.conditions.reduce<WorkloadCondition[]>(
     (all, condition) => withCondition(all, condition, at),
     base.conditions ?? [],
@@ -159,12 +157,5 @@ function buildArtifactUris(
     [...new Map(addresses)]
       .filter(([, address]) => address.length <= 512)
       .slice(0, MAX_STEPS),
-  );
-}
-
-/** JSON drops undefined fields, so the status would always differ from the one in the cluster. */
-function withoutUndefined(status: AgentWorkloadStatus): AgentWorkloadStatus {
-  return Object.fromEntries(
-    Object.entries(status).filter(([, value]) => value !== undefined),
   );
 }

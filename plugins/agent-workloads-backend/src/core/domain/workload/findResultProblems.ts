@@ -73,26 +73,17 @@ function findResultViolations(
       if (ok) done.add(id);
     }
     return [
-      ...('problem' in result
-        ? [
-            `The file result.json of the step ${step} can't be read: ${result.problem}. Check what the step did, and fix the step`,
-          ]
-        : []),
-      ...(unknown.size > 0
-        ? [
-            `The step ${step} ran actions that weren't approved, according to its result.json: ${formatIdList(
-              unknown,
-            )}. Undo them, and fix the step`,
-          ]
-        : []),
-      ...(repeated.size > 0
-        ? [
-            `The step ${step} ran actions more than once, according to its result.json: ${formatIdList(
-              repeated,
-            )}. Undo the duplicates, and fix the step`,
-          ]
-        : []),
-    ];
+      'problem' in result &&
+        `The file result.json of the step ${step} can't be read: ${result.problem}. Check what the step did, and fix the step`,
+      unknown.size > 0 &&
+        `The step ${step} ran actions that weren't approved, according to its result.json: ${formatIdList(
+          unknown,
+        )}. Undo them, and fix the step`,
+      repeated.size > 0 &&
+        `The step ${step} ran actions more than once, according to its result.json: ${formatIdList(
+          repeated,
+        )}. Undo the duplicates, and fix the step`,
+    ].filter(problem => problem !== false);
   });
 }
 
@@ -106,20 +97,13 @@ function formatIdList(ids: ReadonlySet<string>): string {
 export function buildResultDiffersCondition(
   problems: readonly string[] = [],
 ): NewCondition[] {
-  return problems.length === 0
-    ? []
-    : [
-        {
-          type: 'ResultDiffers',
-          status: 'True',
-          reason: problems.every(problem =>
-            [ACTIONS_FAILED_MESSAGE, OUTCOME_UNKNOWN_MESSAGE].some(start =>
-              problem.startsWith(start),
-            ),
-          )
-            ? ACTIONS_FAILED
-            : 'ResultDiffers',
-          message: problems.join('. '),
-        },
-      ];
+  if (problems.length === 0) return [];
+  const onlyFailures = problems.every(problem =>
+    [ACTIONS_FAILED_MESSAGE, OUTCOME_UNKNOWN_MESSAGE].some(start =>
+      problem.startsWith(start),
+    ),
+  );
+  const reason = onlyFailures ? ACTIONS_FAILED : 'ResultDiffers';
+  const message = problems.join('. ');
+  return [{ type: 'ResultDiffers', status: 'True', reason, message }];
 }

@@ -9,26 +9,15 @@ export function isSuspended({ run, gates }: ObservedWorkload): boolean {
     : gates.some(({ record }) => record?.state === 'Waiting');
 }
 
-/** The first rule that matches wins. */
-const PHASE_RULES: ReadonlyArray<{
-  phase: Phase;
-  when(observed: ObservedWorkload): boolean;
-}> = [
-  // Agents act on the real world, so the controller never retries a lost run automatically.
-  { phase: 'Failed', when: observed => observed.stage === 'lost' },
-  {
-    phase: 'Failed',
-    when: observed =>
-      observed.workload.metadata.deletionTimestamp !== undefined &&
-      !observed.run?.ended,
-  },
-  { phase: 'Pending', when: observed => observed.stage === 'new' },
-  { phase: 'Completed', when: observed => observed.run?.phase === 'Succeeded' },
-  { phase: 'Failed', when: observed => observed.run?.ended === true },
-  { phase: 'Suspended', when: isSuspended },
-];
-
 /** Derives the phase from the observed state, never from what the controller requested. */
 export function computePhase(observed: ObservedWorkload): Phase {
-  return PHASE_RULES.find(rule => rule.when(observed))?.phase ?? 'Running';
+  const { stage, run, workload } = observed;
+  // Agents act on the real world, so the controller never retries a lost run automatically.
+  if (stage === 'lost') return 'Failed';
+  if (workload.metadata.deletionTimestamp !== undefined && !run?.ended)
+    return 'Failed';
+  if (stage === 'new') return 'Pending';
+  if (run?.phase === 'Succeeded') return 'Completed';
+  if (run?.ended) return 'Failed';
+  return isSuspended(observed) ? 'Suspended' : 'Running';
 }

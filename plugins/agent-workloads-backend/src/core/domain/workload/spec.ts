@@ -147,10 +147,7 @@ export function areSpecsEquivalent(
   a: AgentWorkloadSpec,
   b: AgentWorkloadSpec,
 ): boolean {
-  return (
-    canonicalJson(getNonDefaultFields(a)) ===
-    canonicalJson(getNonDefaultFields(b))
-  );
+  return computeSpecDigest(a) === computeSpecDigest(b);
 }
 
 /** Returns the fields that differ from their default, so that adding a field with a default breaks no seal. */

@@ -44,11 +44,10 @@ export function buildStatusSummary(
   observed: ObservedWorkload,
   snapshot: StatusSnapshot,
 ): StatusSummary {
-  const { problems } = observed;
   const failure = findFailureReason(observed, snapshot);
   const conditions = [
-    buildAcceptedCondition(observed, problems),
-    buildWorkflowCreatedCondition(observed, problems),
+    buildAcceptedCondition(observed),
+    buildWorkflowCreatedCondition(observed),
     ...buildApprovedCondition(snapshot.gates),
     buildSucceededCondition(observed, snapshot.phase, failure),
     ...buildTamperedCondition(observed),
@@ -56,69 +55,54 @@ export function buildStatusSummary(
     ...buildResultDiffersCondition(observed.resultProblems),
   ];
   return {
-    message: buildStatusMessage(observed, snapshot, problems, failure),
+    message: buildStatusMessage(observed, snapshot, failure),
     conditions,
   };
 }
 
-function buildAcceptedCondition(
-  observed: ObservedWorkload,
-  problems: readonly Problem[],
-): NewCondition {
+/** Builds conditions of one type. */
+const conditionBuilder =
+  (type: NewCondition['type']) =>
+  (
+    status: NewCondition['status'],
+    reason: string,
+    message: string,
+  ): NewCondition => ({ type, status, reason, message });
+
+function buildAcceptedCondition({
+  problems,
+  tightened,
+}: ObservedWorkload): NewCondition {
+  const condition = conditionBuilder('Accepted');
   const [first] = problems;
-  if (first)
-    return {
-      type: 'Accepted',
-      status: 'False',
-      reason: first.code,
-      message: formatProblems(problems),
-    };
-  return {
-    type: 'Accepted',
-    status: 'True',
-    reason: observed.tightened.length > 0 ? 'TermsTightened' : 'Valid',
-    message:
-      observed.tightened.length > 0
-        ? `The approval floor is stricter than this workload, so these terms were tightened: ${observed.tightened.join(
-            '; ',
-          )}`
-        : 'The workload is valid',
-  };
+  if (first) return condition('False', first.code, formatProblems(problems));
+  if (tightened.length === 0)
+    return condition('True', 'Valid', 'The workload is valid');
+  const terms = tightened.join('; ');
+  const message = `The approval floor is stricter than this workload, so these terms were tightened: ${terms}`;
+  return condition('True', 'TermsTightened', message);
 }
 
 function buildWorkflowCreatedCondition(
   observed: ObservedWorkload,
-  problems: readonly Problem[],
 ): NewCondition {
-  const type = 'WorkflowCreated' as const;
-  if (observed.stage !== 'new')
-    return {
-      type,
-      status: 'True',
-      reason: 'Created',
-      message: `Workflow ${
-        observed.run?.name ?? observed.workload.status?.argoWorkflow?.name
-      }`,
-    };
+  const { stage, run, workload, effectProblem, nameTaken, problems } = observed;
+  const condition = conditionBuilder('WorkflowCreated');
+  const name = run?.name ?? workload.status?.argoWorkflow?.name;
+  if (stage !== 'new') return condition('True', 'Created', `Workflow ${name}`);
   const problem =
-    observed.effectProblem ??
-    (observed.nameTaken ? buildNameTakenProblem(observed) : undefined);
-  if (problem)
-    return {
-      type,
-      status: 'False',
-      reason: observed.effectProblem?.isHold ? 'Held' : problem.code,
-      message: problem.message,
-    };
-  return {
-    type,
-    status: 'False',
-    reason: problems.length > 0 ? 'NotAccepted' : 'Creating',
-    message:
-      problems.length > 0
-        ? 'Nothing is created until the workload is accepted'
-        : 'Creating the Workflow',
-  };
+    effectProblem ?? (nameTaken ? buildNameTakenProblem(observed) : undefined);
+  if (problem) {
+    const reason = effectProblem?.isHold ? 'Held' : problem.code;
+    return condition('False', reason, problem.message);
+  }
+  return problems.length > 0
+    ? condition(
+        'False',
+        'NotAccepted',
+        'Nothing is created until the workload is accepted',
+      )
+    : condition('False', 'Creating', 'Creating the Workflow');
 }
 
 function buildNameTakenProblem(observed: ObservedWorkload): Problem {
@@ -132,40 +116,18 @@ function buildNameTakenProblem(observed: ObservedWorkload): Problem {
 function buildApprovedCondition(
   gates: readonly WorkloadGate[],
 ): NewCondition[] {
-  const type = 'Approved' as const;
+  const condition = conditionBuilder('Approved');
   const refused = gates.find(
     ({ state }) => state !== 'Waiting' && state !== 'Approved',
   );
   if (refused)
-    return [
-      {
-        type,
-        status: 'False',
-        reason: refused.state,
-        message: describeGateEnd(refused),
-      },
-    ];
+    return [condition('False', refused.state, describeGateEnd(refused))];
   const waiting = gates.filter(({ state }) => state === 'Waiting');
+  const names = waiting.map(({ name }) => name).join(', ');
   if (waiting.length > 0)
-    return [
-      {
-        type,
-        status: 'Unknown',
-        reason: 'Waiting',
-        message: `Waiting at ${waiting.map(({ name }) => name).join(', ')}`,
-      },
-    ];
+    return [condition('Unknown', 'Waiting', `Waiting at ${names}`)];
   const last = gates.at(-1);
-  return last
-    ? [
-        {
-          type,
-          status: 'True',
-          reason: 'Approved',
-          message: last.reason ?? 'Approved',
-        },
-      ]
-    : [];
+  return last ? [condition('True', 'Approved', last.reason ?? 'Approved')] : [];
 }
 
 function buildSucceededCondition(
@@ -173,42 +135,27 @@ function buildSucceededCondition(
   phase: Phase,
   failure: Problem | undefined,
 ): NewCondition {
-  const type = 'Succeeded' as const;
+  const condition = conditionBuilder('Succeeded');
   if (phase === 'Completed')
-    return { type, status: 'True', ...describeCompletion(gates) };
+    return { type: 'Succeeded', status: 'True', ...describeCompletion(gates) };
   if (phase === 'Failed')
-    return {
-      type,
-      status: 'False',
-      reason: failure?.code ?? 'RunFailed',
-      message: failure?.message ?? 'The run failed',
-    };
-  if (effectProblem?.isHold) {
-    const { code: reason, message } = effectProblem;
-    return { type, status: 'Unknown', reason, message };
-  }
+    return condition(
+      'False',
+      failure?.code ?? 'RunFailed',
+      failure?.message ?? 'The run failed',
+    );
+  if (effectProblem?.isHold)
+    return condition('Unknown', effectProblem.code, effectProblem.message);
   if (run?.nodesProblem)
-    return {
-      type,
-      status: 'Unknown',
-      reason: 'NodesOutOfReach',
-      message: run.nodesProblem,
-    };
+    return condition('Unknown', 'NodesOutOfReach', run.nodesProblem);
   const blocked =
     findGateOpenBlocker(gates) ??
     describePausedAction(gates) ??
     (run && describeBlockedStep(run.graph));
-  if (blocked)
-    return { type, status: 'Unknown', reason: STEP_BLOCKED, message: blocked };
+  if (blocked) return condition('Unknown', STEP_BLOCKED, blocked);
   const retried = run && describeRetriedStep(run.graph);
-  if (retried)
-    return { type, status: 'Unknown', reason: STEP_RETRIED, message: retried };
-  return {
-    type,
-    status: 'Unknown',
-    reason: phase,
-    message: 'The run has not ended',
-  };
+  if (retried) return condition('Unknown', STEP_RETRIED, retried);
+  return condition('Unknown', phase, 'The run has not ended');
 }
 
 /** Reason and message of a run that completed. */
@@ -246,9 +193,9 @@ function buildTamperedCondition(observed: ObservedWorkload): NewCondition[] {
 function buildStatusMessage(
   observed: ObservedWorkload,
   { phase, gates }: StatusSnapshot,
-  problems: readonly Problem[],
   failure: Problem | undefined,
 ): string {
+  const { problems } = observed;
   if (failure) return failure.message;
   if (phase === 'Completed')
     return [

@@ -6,6 +6,7 @@ import {
 } from '../../domain/request/requestKey';
 import type { AttemptRecord } from '../history/History';
 import type { StoredRun } from './RunFiles';
+import { collectOutputs } from '../../domain/run/readWorkflow';
 
 /** Builds a run from what the archive and the API have of it. That is enough to read what people saw at its gates. */
 export function toStoredRun({
@@ -34,20 +35,7 @@ export function toStoredRun({
     artifacts,
     bucket,
     request,
-    outputs: Object.fromEntries(
-      nodes
-        .filter(({ outputs }) => outputs)
-        .map(({ displayName, outputs = [] }) => [
-          displayName,
-          {
-            outputs: Object.fromEntries(
-              outputs.flatMap(({ name, value }) =>
-                value === undefined ? [] : [[name, value]],
-              ),
-            ),
-          },
-        ]),
-    ),
+    outputs: collectOutputs(nodes.filter(({ outputs }) => outputs)),
   };
 }
 
