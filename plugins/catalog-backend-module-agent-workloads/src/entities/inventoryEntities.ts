@@ -19,32 +19,20 @@ export function inventoryEntities(
   }: Pick<InventoryContent, 'environments' | 'pipelines'>,
   appUrl: string | undefined,
 ): PlacedEntity[] {
+  const place = (
+    { cluster, namespace }: Omit<PlacedEntity, 'entity'>,
+    entity: Entity,
+  ) => ({ cluster, namespace, entity });
   return [
     ...environments
       .filter(({ external }) => !external)
-      .map(view => ({
-        ...placeOf(view),
-        entity: environmentEntity(view, appUrl),
-      })),
+      .map(view => place(view, environmentEntity(view, appUrl))),
     ...pipelines
       .filter(({ external }) => !external)
-      .map(view => ({
-        ...placeOf(view),
-        entity: pipelineEntity(view, appUrl),
-      })),
+      .map(view => place(view, pipelineEntity(view, appUrl))),
     // A pipeline that can't be launched gets no template: its last step would fail.
     ...pipelines
       .filter(({ launchable, problems }) => launchable && problems.length === 0)
-      .map(view => ({ ...placeOf(view), entity: templateEntity(view) })),
+      .map(view => place(view, templateEntity(view))),
   ];
-}
-
-function placeOf({
-  cluster,
-  namespace,
-}: {
-  cluster: string;
-  namespace: string;
-}) {
-  return { cluster, namespace };
 }

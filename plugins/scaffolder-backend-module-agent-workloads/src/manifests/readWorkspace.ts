@@ -2,7 +2,7 @@ import { lstat, readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { resolveSafeChildPath } from '@backstage/backend-plugin-api';
 import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { InputError } from '@backstage/errors';
+import { isError, InputError } from '@backstage/errors';
 import globby from 'globby';
 import {
   KUSTOMIZATION_FILES,
@@ -175,7 +175,7 @@ class Reader {
     try {
       return await realpath(resolveSafeChildPath(this.#root, path));
     } catch (error) {
-      if (isMissing(error))
+      if (isError(error) && error.code === 'ENOENT')
         throw new InputError(
           `${what} "${path}" does not exist in the workspace; look at the steps before for where they write`,
         );
@@ -199,13 +199,4 @@ export async function readWorkspace(
   const parts: WorkspaceObjects[] = [];
   for (const path of paths) parts.push(await reader.read(path));
   return joined(parts);
-}
-
-function isMissing(error: unknown): boolean {
-  return (
-    typeof error === 'object' &&
-    error !== null &&
-    'code' in error &&
-    error.code === 'ENOENT'
-  );
 }
