@@ -252,6 +252,5 @@ export const workloadMessages = {
     imageElsewhere: '{{alt}} (only images that the run stored are shown)',
     linkElsewhere: '(the run did not store this file)',
     badJson: 'This file is not valid JSON, so it is shown as plain text.',
-    copyDigest: 'Copy digest',
   },
 } as const;

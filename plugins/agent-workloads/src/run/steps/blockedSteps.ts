@@ -4,21 +4,17 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Steps that can't start for the same reason. */
-export type BlockedSteps = { blocked: BlockedStep; steps: readonly NodeView[] };
+export type BlockedSteps = { blocked: BlockedStep; steps: NodeView[] };
 
 /** Groups the steps that can't start by their reason, because one missing image can block a hundred of them. */
 export function blockedSteps(nodes: readonly NodeView[]): BlockedSteps[] {
-  const reasons = new Map<
-    string,
-    { blocked: BlockedStep; steps: NodeView[] }
-  >();
+  const reasons = new Map<string, BlockedSteps>();
   for (const step of nodes) {
-    if (step.blocked) {
-      const { message } = step.blocked;
-      const group = reasons.get(message);
-      if (group) group.steps.push(step);
-      else reasons.set(message, { blocked: step.blocked, steps: [step] });
-    }
+    const { blocked } = step;
+    if (!blocked) continue;
+    const group = reasons.get(blocked.message) ?? { blocked, steps: [] };
+    group.steps.push(step);
+    reasons.set(blocked.message, group);
   }
   return [...reasons.values()];
 }

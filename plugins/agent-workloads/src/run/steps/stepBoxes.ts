@@ -52,12 +52,9 @@ function groupsOf(nodes: readonly NodeView[]): Map<string, NodeView[]> {
   const parents = new Map<string, number[]>();
   nodes.forEach(({ children }, i) => {
     for (const child of children) {
-      const indexes = parents.get(child);
-      if (indexes) {
-        indexes.push(i);
-      } else {
-        parents.set(child, [i]);
-      }
+      const indexes = parents.get(child) ?? [];
+      indexes.push(i);
+      parents.set(child, indexes);
     }
   });
   const groups = new Map<string, NodeView[]>();
@@ -66,12 +63,9 @@ function groupsOf(nodes: readonly NodeView[]): Map<string, NodeView[]> {
       `${parents.get(step.id)?.join() ?? ''}>${step.children.join()}`;
     const where = loopOf(step)?.path ?? neighbours();
     const key = [step.type, step.templateName, where].join('|');
-    const group = groups.get(key);
-    if (group) {
-      group.push(step);
-    } else {
-      groups.set(key, [step]);
-    }
+    const group = groups.get(key) ?? [];
+    group.push(step);
+    groups.set(key, group);
   }
   return groups;
 }

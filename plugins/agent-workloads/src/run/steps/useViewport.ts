@@ -7,6 +7,7 @@ import {
   useState,
 } from 'react';
 import type { Area } from './stepGraph';
+import { isEqual } from '../../shared/isEqual';
 
 const MIN_ZOOM = 0.1;
 const MAX_ZOOM = 1.6;
@@ -31,12 +32,6 @@ export type Viewport = {
 const within = (value: number, min: number, max: number) =>
   Math.min(max, Math.max(min, value));
 
-const isSame = (a: Area, b: Area) =>
-  a.left === b.left &&
-  a.top === b.top &&
-  a.right === b.right &&
-  a.bottom === b.bottom;
-
 /** Zoom and visible area of a drawing in a scrolling element. */
 export function useViewport(
   element: RefObject<HTMLElement>,
@@ -52,7 +47,7 @@ export function useViewport(
     () =>
       setArea(before => {
         const now = areaOf(element.current, zoom);
-        return isSame(before, now) ? before : now;
+        return isEqual(before, now) ? before : now;
       }),
     [element, zoom],
   );
