@@ -164,6 +164,7 @@ export function allWorkloads(now: number): WorkloadDetail[] {
 /** A rule for refunds like the action `r0`. */
 export const anOffer = (change: Partial<RuleOffer> = {}): RuleOffer => ({
   ...{ id: 'first', actionId: 'r0', kind: 'refund', kindSource: 'kind' },
+  overDailyLimit: 0,
   ...{ approved: 94, rejected: 3, fromList: 60, people: 1, rejections: [] },
   ...{ days: 90, gates: 40, spared: 21, until: '2027-03-26', text: 'rule' },
   sums: [{ value: '2140', currency: 'EUR' }],

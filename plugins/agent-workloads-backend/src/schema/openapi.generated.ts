@@ -7451,7 +7451,7 @@ export const spec = {
           },
           "suggested": {
             "type": "boolean",
-            "description": "Without `combinations`, selects those of the suggested rule. Otherwise a rule without an amount has only the action's own values."
+            "description": "Without `combinations`, selects those of the suggested rule. Otherwise the rule starts from the action's own values."
           },
           "limit": {
             "type": "number",
@@ -7533,6 +7533,7 @@ export const spec = {
               "kindSource",
               "approved",
               "rejected",
+              "overDailyLimit",
               "fromList",
               "people",
               "sums",
@@ -7656,6 +7657,10 @@ export const spec = {
                 "type": "string",
                 "description": "The title of the rule that this one replaces."
               },
+              "isPaused": {
+                "type": "boolean",
+                "description": "True if that rule is paused. The new one is too, until somebody resumes it."
+              },
               "approved": {
                 "type": "integer",
                 "description": "Of the actions that people decided and that the rule would have approved, how many people approved."
@@ -7663,6 +7668,10 @@ export const spec = {
               "rejected": {
                 "type": "integer",
                 "description": "How many they rejected, sent back, excluded or edited."
+              },
+              "overDailyLimit": {
+                "type": "integer",
+                "description": "How many of the approved and the rejected actions the daily limit would have held back."
               },
               "sums": {
                 "type": "array",

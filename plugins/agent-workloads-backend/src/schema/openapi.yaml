@@ -1686,7 +1686,7 @@ components:
       properties:
         free: { type: array, description: Names of the parameters that may have any value., maxItems: 100, items: { type: string, maxLength: 1024 } }
         combinations: { type: array, description: IDs of the combinations to approve. They change with `free`., maxItems: 100, items: { type: string, maxLength: 80 } }
-        suggested: { type: boolean, description: "Without `combinations`, selects those of the suggested rule. Otherwise a rule without an amount has only the action's own values." }
+        suggested: { type: boolean, description: "Without `combinations`, selects those of the suggested rule. Otherwise the rule starts from the action's own values." }
         limit: { type: number, description: The highest amount of one action. }
         dailyLimit: { type: number, description: 'An amount, or a number of actions if they have no amount.' }
     RuleSuggestions:
@@ -1709,7 +1709,7 @@ components:
       allOf:
         - $ref: '#/components/schemas/DailyLimits'
         - type: object
-          required: [id, actionId, kind, kindSource, approved, rejected, fromList, people, sums, rejections, days, gates, spared, until, text, mayTake, parameters, combinations, dailyLimit]
+          required: [id, actionId, kind, kindSource, approved, rejected, overDailyLimit, fromList, people, sums, rejections, days, gates, spared, until, text, mayTake, parameters, combinations, dailyLimit]
           properties:
             id: { type: string }
             actionId: { type: string, description: The action of the gate that the rule is drafted for. }
@@ -1733,8 +1733,10 @@ components:
                   isSelected: { type: boolean }
             problem: { type: string, description: Why the rule can't be saved with these choices. The figures of the replay are then 0. }
             replaces: { type: string, description: The title of the rule that this one replaces. }
+            isPaused: { type: boolean, description: 'True if that rule is paused. The new one is too, until somebody resumes it.' }
             approved: { type: integer, description: 'Of the actions that people decided and that the rule would have approved, how many people approved.' }
             rejected: { type: integer, description: 'How many they rejected, sent back, excluded or edited.' }
+            overDailyLimit: { type: integer, description: How many of the approved and the rejected actions the daily limit would have held back. }
             sums: { type: array, description: Of the approved and the rejected actions., items: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } } }
             rejections: { type: array, description: 'The newest 20 rejected actions, if the caller may read their workloads.', items: { type: object, required: [title, gate], properties: { title: { type: string }, amount: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } }, gate: { $ref: '#/components/schemas/GateLink' } } } }
             fromList: { type: integer, description: How many of the approved actions nobody approved on the page of their gate. }

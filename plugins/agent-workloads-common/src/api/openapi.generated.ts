@@ -2258,7 +2258,7 @@ export interface components {
             free?: string[];
             /** @description IDs of the combinations to approve. They change with `free`. */
             combinations?: string[];
-            /** @description Without `combinations`, selects those of the suggested rule. Otherwise a rule without an amount has only the action's own values. */
+            /** @description Without `combinations`, selects those of the suggested rule. Otherwise the rule starts from the action's own values. */
             suggested?: boolean;
             /** @description The highest amount of one action. */
             limit?: number;
@@ -2318,10 +2318,14 @@ export interface components {
             problem?: string;
             /** @description The title of the rule that this one replaces. */
             replaces?: string;
+            /** @description True if that rule is paused. The new one is too, until somebody resumes it. */
+            isPaused?: boolean;
             /** @description Of the actions that people decided and that the rule would have approved, how many people approved. */
             approved: number;
             /** @description How many they rejected, sent back, excluded or edited. */
             rejected: number;
+            /** @description How many of the approved and the rejected actions the daily limit would have held back. */
+            overDailyLimit: number;
             /** @description Of the approved and the rejected actions. */
             sums: {
                 value: string;

@@ -21,7 +21,7 @@ export const RuleReplay = (props: {
 }) => {
   const { pipeline, offer, isOld } = props;
   const { rejected, rejections, spared, gates, people, fromList } = offer;
-  const { limit, replaces } = offer;
+  const { limit, replaces, overDailyLimit: held } = offer;
   const t = useText();
   if (offer.problem) return <Alert severity="error">{offer.problem}</Alert>;
   const sum = saySum(t, offer.sums);
@@ -53,6 +53,7 @@ export const RuleReplay = (props: {
           }))}
         />
         {hidden > 0 && <div>{t('policy.form.hidden', { hidden })}</div>}
+        {held > 0 && <div>{t('policy.form.held', { held })}</div>}
         {t('policy.form.spared', { spared, gates, days })}
       </Box>
       {free && (
@@ -63,6 +64,9 @@ export const RuleReplay = (props: {
         </Alert>
       )}
       {replaces && <div>{t('policy.form.replaces', { replaces })}</div>}
+      {offer.isPaused && (
+        <Alert severity="warning">{t('policy.form.paused')}</Alert>
+      )}
       <Typography variant="caption" color="textSecondary" component="div">
         <div>{t('policy.form.people', { count: people, fromList })}</div>
         <div>{t('policy.form.spotChecks')}</div>

@@ -34,12 +34,12 @@ export const RulesSection = (props: {
   const changing = useChangeRule(pipeline, onChanged);
   const changed = changing.data;
   const disabled = hasDraft || changing.isPending;
-  const button = ({ name }: TeamRule, change: RuleChange) => (
+  const button = ({ name, title }: TeamRule, change: RuleChange) => (
     <Button
       size="small"
       variant="outlined"
       disabled={disabled}
-      onClick={() => changing.mutate({ rule: name, change })}
+      onClick={() => changing.mutate({ rule: name, title, change })}
     >
       {t(`policy.team.${change}`)}
     </Button>
@@ -93,7 +93,9 @@ export const RulesSection = (props: {
           severity={changed.isTextOld ? 'warning' : 'success'}
           className={classes.part}
         >
-          {t(`policy.team.done.${changed.change}`, { name: changed.rule })}{' '}
+          {t(`policy.team.done.${changed.change}`, {
+            name: changed.title ?? changed.rule,
+          })}{' '}
           {changed.isTextOld && t('policy.team.textIsOld')}
         </Alert>
       )}

@@ -169,6 +169,8 @@ export const policyMessages = {
     days_other: '{{count}} days',
     free: 'The rule allows {{free}}.',
     unlimited: 'The rule allows {{free}}, and has no amount limit.',
+    held: 'The daily limit would have held back {{held, number}} of them.',
+    paused: 'It stays paused until somebody resumes it on the Policy tab.',
     replaces: 'It replaces the rule “{{replaces}}”.',
     people_one:
       'Approvals by one person count, like these, and so do those from the list ({{fromList, number}}).',

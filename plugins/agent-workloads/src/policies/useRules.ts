@@ -30,19 +30,20 @@ export const useSuggestions = (pipeline: PipelineRef, version: string) =>
 export type RuleChange = 'renew' | 'remove' | 'resume' | 'keep';
 
 /** The form has already saved a rule that is added. */
-type Input = { rule: string; change: RuleChange | 'add' };
+type Input = { rule: string; title?: string; change: RuleChange | 'add' };
 
 /** Changes a team rule. `onChanged` gets the new policy, or nothing if the page could not load it. */
 export function useChangeRule(
   pipeline: PipelineRef,
   onChanged: (policy?: PipelinePolicy) => void,
 ) {
-  return useServerMutation(async (api, { rule, change }: Input) => {
+  return useServerMutation(async (api, input: Input) => {
+    const { rule, change } = input;
     if (change !== 'add') await api.changeRule(pipeline, { rule, change });
     // The change counts, also if this fails.
     const policy = await api.getPolicy(pipeline).catch(() => undefined);
     onChanged(policy);
-    return { rule, change, isTextOld: !policy };
+    return { ...input, isTextOld: !policy };
   });
 }
 

@@ -128,9 +128,8 @@ export class RuleOffers {
       .slice(0, MAX_KINDS);
     const kinds: RuleSuggestions['kinds'] = [];
     for (const past of frequent) {
-      const { name, currency, fields } = past.kind;
-      const details = [currency, fields.destructive && "can't be undone"];
-      const kind = [name, ...details.filter(Boolean)].join(', ');
+      const { name, currency } = past.kind;
+      const kind = currency ? `${name}, ${currency}` : name;
       const entry = { kind, decided: past.decided.length };
       const found = await suggestRule(history, decisions, past);
       if ('reason' in found) kinds.push({ ...entry, ...found });
@@ -150,7 +149,8 @@ export class RuleOffers {
     gateId?: GateId,
   ): Promise<Access> {
     const { callers, gateEvaluations, policies, policyChanges } = this.#options;
-    const { rego, platform, clock, settings } = this.#options;
+    const { rego, platform, clock, settings, autoApprovalStore } =
+      this.#options;
     const { credentials, signal } = options;
     const { store, editable } = await authorizePipelineRead(
       this.#options,
@@ -212,6 +212,10 @@ export class RuleOffers {
     const first = addDays(today, -LOOKBACK_DAYS);
     const history: RuleHistory = {
       ...{ rego, signal, today, author, policy, rules, isReadable },
+      paused: await autoApprovalStore.spotChecks.listPaused({
+        clusterUid,
+        ...key,
+      }),
       team: { frame, origins, allowUnknownRequester },
       listUiApprovalIds: ids => gateEvaluations.listUiApprovalIds(ids),
       async *listGates() {

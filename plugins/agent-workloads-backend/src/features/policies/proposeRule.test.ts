@@ -43,7 +43,7 @@ async function open(past: Past, change = (gate: GateEvaluation) => gate) {
   const decisions = await loadDecisions(history);
   const [kind] = decisions.kinds.values();
   return {
-    decisions,
+    ...{ history, decisions },
     suggest: () =>
       suggestRule(history, decisions, kind!) as Promise<
         RuleProposal & { reason?: string }
@@ -258,12 +258,56 @@ describe('a rule that a person makes', () => {
     ]);
   });
 
-  it('counts fewer actions with lower limits', async () => {
-    const { preview } = await open(REFUNDS);
-    expect((await preview({ limit: 20 })).offer.approved).toBe(4);
-    expect((await preview({ limit: 20, dailyLimit: 20 })).offer.approved).toBe(
-      2,
+  it('covers the action that it starts from, and keeps what the rule that it replaces approves', async () => {
+    const [card, bank] = [
+      refund(40, { method: 'card' }),
+      refund(10, { method: 'bank' }),
+    ];
+    const past = [
+      card,
+      bank,
+      refund(5, { method: 'card' }),
+      rejected(refund(30, { method: 'card' })),
+    ];
+    const { history, preview } = await open(past);
+    const first = await preview({ dailyLimit: 40 });
+    expect(await passes(first, card, bank)).toEqual([true, false]);
+
+    // Since then, the rule has used up the limit of the first day.
+    const [newest, ...older] = (
+      await history.listGates()[Symbol.asyncIterator]().next()
+    ).value;
+    const later = await aHistory(
+      rego,
+      [{ ...newest, nodeId: 'later', byPolicy: true }, newest, ...older],
+      {
+        policy: upsertTeamRule(EMPTY_POLICY, first.rule),
+        origins: { [first.rule.name]: { people: [], since: '2026-11-30' } },
+      },
     );
+    const [kind] = (await loadDecisions(later)).kinds.values();
+    const example = kind!.decided.find(one => one.action.amount?.value === 10);
+    const second = await previewRule(later, { ...kind!, example });
+    expect(second.offer).toMatchObject({
+      replaces: first.rule.title,
+      dailyLimit: 40,
+      problem: undefined,
+    });
+    expect(await passes(second, card, bank)).toEqual([true, true]);
+  });
+
+  it('counts fewer actions with a lower limit, and hides no rejection behind the daily one', async () => {
+    const { preview } = await open([
+      refund(19),
+      rejected(refund(18)),
+      ...REFUNDS,
+    ]);
+    expect((await preview({ limit: 20, dailyLimit: 20 })).offer).toMatchObject({
+      approved: 5,
+      rejected: 1,
+      overDailyLimit: 3,
+      spared: 3,
+    });
   });
 
   it.each([

@@ -117,7 +117,10 @@ async function propose(
     ? createEmptyEffect()
     : await replayRule(history, generated);
   const { approved, rejected } = effect;
-  const unused = `The rule wouldn't have approved anything. ${blocker ?? ''}`;
+  const unused =
+    rejected > 0
+      ? 'People rejected everything that the rule would have approved.'
+      : `The rule wouldn't have approved anything. ${blocker ?? ''}`;
   return {
     autoApproved,
     blocker,
@@ -140,6 +143,7 @@ async function propose(
       combinations: describeCombinations(draft),
       problem: refusal ?? (approved > 0 ? undefined : unused.trim()),
       replaces: replaces && (replaces.title ?? replaces.name),
+      ...(history.paused.has(name) && { isPaused: true }),
     },
   };
 }

@@ -37,6 +37,7 @@ export interface RuleHistory {
   rules: readonly TeamRule[];
   /** Has origins only for the rules that are active or paused. */
   team: TeamRuleContext;
+  paused: { has(rule: string): boolean };
   /** Newest first, page by page. */
   listGates(): AsyncIterable<readonly GateEvaluation[]>;
   isReadable(gate: GateEvaluation): boolean;
@@ -57,13 +58,16 @@ export interface Decisions {
 
 /** What a new rule would have done. */
 export interface RuleEffect
-  extends Pick<RuleOffer, 'approved' | 'rejected' | 'fromList' | 'people'>,
+  extends Pick<
+      RuleOffer,
+      'approved' | 'rejected' | 'fromList' | 'people' | 'overDailyLimit'
+    >,
     Pick<RuleOffer, 'sums' | 'rejections' | 'days' | 'gates' | 'spared'> {
   /** The gates at which people approved its actions, newest first. */
   approvedAt: Array<RuleOffer['rejections'][number]['gate']>;
   /** How many actions all rules together would have approved. */
   autoApproved: number;
-  /** Why the newest gate that it matches would still have needed approval. */
+  /** Why a gate that it matches would still have needed approval. */
   blocker?: string;
 }
 
@@ -79,7 +83,8 @@ export async function loadDecisions(
   const found: Decisions = { kinds: new Map(), autoApproved: 0 };
   let count = 0;
   const text = history.policy.text || EMPTY_POLICY.text;
-  for await (const { evaluation, autoApprovals } of replay(history, text)) {
+  for await (const result of replay(history, text)) {
+    const { evaluation, pipelineVerdict, autoApprovals } = result;
     found.autoApproved += autoApprovals.length;
     if (!history.isReadable(evaluation)) continue;
     const covered = new Set(autoApprovals.map(({ index }) => index));
@@ -89,7 +94,16 @@ export async function loadDecisions(
         continue;
       count += 1;
       const entry = found.kinds.get(kind.key) ?? { kind, decided: [] };
-      entry.decided.push({ ...one, isCovered: covered.has(one.index) });
+      const matchedBy = (pipelineVerdict.rules ?? [])
+        .filter(
+          ({ origin, actions }) => origin && actions.includes(one.action.id),
+        )
+        .map(({ name }) => name);
+      entry.decided.push({
+        ...one,
+        matchedBy,
+        isCovered: covered.has(one.index),
+      });
       found.kinds.set(kind.key, entry);
     }
   }
@@ -124,7 +138,14 @@ export async function replayRule(
     if (matched.length === 0) continue;
     const isReadable = history.isReadable(evaluation);
     const indexes = new Set(autoApprovals.map(({ index }) => index));
-    const passed = matched.filter(({ index }) => indexes.has(index));
+    // Which actions a full day holds back is chance, so leaving them out could hide a rejection.
+    const held = listHeldBack(result);
+    const passed = matched.filter(
+      ({ index, action }) => indexes.has(index) || held.has(action.id),
+    );
+    effect.overDailyLimit += passed.filter(
+      one => !indexes.has(one.index),
+    ).length;
     if (passed.length > 0 && result.finalVerdict.verdict === 'allow')
       effect.spared += 1;
     else if (isReadable) effect.blocker ??= findBlocker(result, team);
@@ -164,6 +185,7 @@ export function createEmptyEffect(): RuleEffect {
     ...{ approved: 0, rejected: 0, fromList: 0, people: 0, autoApproved: 0 },
     ...{ days: 0, gates: 0, spared: 0, sums: [], rejections: [] },
     approvedAt: [],
+    overDailyLimit: 0,
   };
 }
 
@@ -171,6 +193,14 @@ function replay(history: RuleHistory, text: string) {
   const { rego, policy, signal, team } = history;
   const pages = history.listGates();
   return reevaluateGates(rego, { ...policy, text }, pages, { signal, team });
+}
+
+/** The IDs of the actions that only a daily limit keeps from being auto-approved. */
+function listHeldBack({ finalVerdict }: ReevaluatedGate): Set<string> {
+  const held = (finalVerdict.actions ?? []).filter(({ reasons }) =>
+    reasons.some(({ code }) => code === 'team-limit'),
+  );
+  return new Set(held.map(({ id }) => id));
 }
 
 function findBlocker(

@@ -90,6 +90,7 @@ export async function aHistory(
       origins: Object.fromEntries(active),
       allowUnknownRequester: false,
     },
+    paused: new Set(),
     isReadable: () => true,
     listUiApprovalIds: async () => new Set(),
     async *listGates() {

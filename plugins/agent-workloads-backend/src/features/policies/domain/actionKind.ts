@@ -28,9 +28,10 @@ export function getActionKind(action: PolicyAction): ActionKind {
       ? action.title.split(new RegExp(NUMBER_PATTERN))
       : undefined;
   const titleSource = title ? 'title' : 'kind';
+  const name = title?.join('#') ?? template ?? use ?? kind ?? '';
   return {
     key: JSON.stringify([fields, title, amount?.currency]),
-    name: title?.join('#') ?? template ?? use ?? kind ?? '',
+    name: destructive ? `${name} (can't be undone)` : name,
     source: use ? 'use' : titleSource,
     fields,
     title,

@@ -14,6 +14,8 @@ export interface DecidedAction {
   isApproved: boolean;
   /** True if the pipeline's current rules would have approved it. */
   isCovered?: boolean;
+  /** The names of the rules that match it, whatever their daily limits. */
+  matchedBy?: readonly string[];
 }
 
 /** Leaves out what a policy allowed or denied, because people don't look at that. */

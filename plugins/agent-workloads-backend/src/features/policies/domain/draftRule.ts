@@ -71,7 +71,7 @@ export function draftRule(
     ...{ name, kind, parameters, free, selected, limit, replaces },
     combinations: [...selected, ...others].slice(0, MAX_COMBINATIONS),
   };
-  const daily = getDailyLimits(draft, facts);
+  const daily = getDailyLimits(draft, facts, choices);
   const dailyLimit = choices.dailyLimit ?? daily.suggested;
   const problem = findProblem({ ...draft, dailyLimit }, daily);
   return { ...draft, dailyLimit, problem };
@@ -96,17 +96,31 @@ function select(
       const open = one.decided.filter(o => kind.currency || !o.isCovered);
       return isRoutine(family, limit) && open.length * 2 > one.decided.length;
     });
-  const getLimit = (combinations: Combination[]) =>
-    choices.limit ?? inferLimit(combinations.flatMap(one => one.decided));
+  // A rule with an amount replaces the last one, so it starts with what that one approves.
+  const replaced = kind.currency && getRuleName(kind, [], []);
+  const isReplaced = (one: DecidedAction) =>
+    one.matchedBy?.some(name => name === replaced);
+  const isKept = (one: DecidedAction) =>
+    isReplaced(one) || (one === example && !choices.suggested);
+  const kept = all.filter(({ decided }) => decided.some(isKept));
+  // Somebody who starts from one command, or changes a rule, expects no more than that.
+  const isWide =
+    choices.suggested ||
+    (kind.currency && !all.some(({ decided }) => decided.some(isReplaced)));
+  const getLimit = (combinations: Combination[]) => {
+    const decided = combinations.flatMap(one => one.decided);
+    const amounts = decided
+      .filter(o => o.isApproved && isKept(o))
+      .map(getAmount);
+    return (
+      choices.limit ?? Math.max(isWide ? inferLimit(decided) : 0, ...amounts)
+    );
+  };
   const choose = (limit: number) => {
     const { combinations: ids } = choices;
     if (ids) return all.filter(({ id }) => ids.includes(id));
-    const routine = listRoutine(limit).slice(0, MAX_COMBINATIONS);
-    const own = all.filter(({ decided }) => decided.some(o => o === example));
-    // Somebody who starts from one command expects a rule for that command.
-    const isWide = kind.currency ?? choices.suggested;
-    const hasOwn = own.every(one => routine.includes(one));
-    return isWide && hasOwn && routine.length > 0 ? routine : own;
+    const routine = isWide ? listRoutine(limit) : [];
+    return [...new Set([...kept, ...routine])].slice(0, MAX_COMBINATIONS);
   };
   if (!kind.currency) return { selected: choose(0), limit: 0 };
   // Small amounts show which values people object to. Those must not pull down the limit of the others.
@@ -127,6 +141,7 @@ interface DailyLimits {
 function getDailyLimits(
   { kind, selected, limit, replaces }: Omit<RuleDraft, 'dailyLimit'>,
   { frame, origins }: DraftFacts,
+  choices: RuleChoices,
 ): DailyLimits {
   const { currency } = kind;
   const read = (limits: TeamFrame | TeamRule | undefined) =>
@@ -143,7 +158,11 @@ function getDailyLimits(
   };
   // While a rule applies, people see too few of its actions to know the busiest day.
   const current = replaces && origins[replaces.name] ? read(replaces) : 0;
-  const suggested = Math.max(getBusiestDay(limit), limit, current);
+  const suggested = Math.max(
+    current && !choices.suggested ? 0 : getBusiestDay(limit),
+    limit,
+    current,
+  );
   return {
     suggested: Math.min(suggested, read(frame)),
     approved: Math.max(getBusiestDay(Infinity), current),

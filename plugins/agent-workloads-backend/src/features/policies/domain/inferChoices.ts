@@ -23,7 +23,7 @@ export function inferFreeParameters(
   const tolerated = Math.max(
     countMissed(free),
     Math.min(
-      approved.length / 2,
+      approved.length - 1,
       Math.max(5, approved.length * 0.12),
       MAX_COMBINATIONS,
     ),
@@ -44,7 +44,7 @@ export function isRoutine(
   const approved = within.filter(({ isApproved }) => isApproved);
   const { length } = within;
   // Leaving out everything with a rejection would make the rate look lower than it is.
-  const tolerated = Math.min(1 + MAX_SUGGESTED_RATE * length, length / 5);
+  const tolerated = Math.min(1 + MAX_SUGGESTED_RATE * length, length / 4);
   return countGates(approved) > 1 && length - approved.length <= tolerated;
 }
 
