@@ -7657,9 +7657,13 @@ export const spec = {
                 "type": "string",
                 "description": "The title of the rule that this one replaces."
               },
+              "overlaps": {
+                "type": "string",
+                "description": "The title of another rule that approves the action already."
+              },
               "isPaused": {
                 "type": "boolean",
-                "description": "True if that rule is paused. The new one is too, until somebody resumes it."
+                "description": "True if the rule that it replaces is paused. The new one is too, until somebody resumes it."
               },
               "approved": {
                 "type": "integer",

@@ -1733,7 +1733,8 @@ components:
                   isSelected: { type: boolean }
             problem: { type: string, description: Why the rule can't be saved with these choices. The figures of the replay are then 0. }
             replaces: { type: string, description: The title of the rule that this one replaces. }
-            isPaused: { type: boolean, description: 'True if that rule is paused. The new one is too, until somebody resumes it.' }
+            overlaps: { type: string, description: The title of another rule that approves the action already. }
+            isPaused: { type: boolean, description: 'True if the rule that it replaces is paused. The new one is too, until somebody resumes it.' }
             approved: { type: integer, description: 'Of the actions that people decided and that the rule would have approved, how many people approved.' }
             rejected: { type: integer, description: 'How many they rejected, sent back, excluded or edited.' }
             overDailyLimit: { type: integer, description: How many of the approved and the rejected actions the daily limit would have held back. }

@@ -2318,7 +2318,9 @@ export interface components {
             problem?: string;
             /** @description The title of the rule that this one replaces. */
             replaces?: string;
-            /** @description True if that rule is paused. The new one is too, until somebody resumes it. */
+            /** @description The title of another rule that approves the action already. */
+            overlaps?: string;
+            /** @description True if the rule that it replaces is paused. The new one is too, until somebody resumes it. */
             isPaused?: boolean;
             /** @description Of the actions that people decided and that the rule would have approved, how many people approved. */
             approved: number;

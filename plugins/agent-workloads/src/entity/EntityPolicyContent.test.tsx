@@ -368,7 +368,9 @@ describe('the policy of a pipeline', () => {
     ).toBeDisabled();
     await click('Discard my changes');
     await click('Remove');
-    await screen.findByText('You removed the rule “small”.');
+    await screen.findByText(
+      'You removed the rule “Small refunds pass alone.”.',
+    );
     expect(api.sent('/changes')).toEqual([{ rule: 'small', change: 'remove' }]);
     const text = await editor();
     await waitFor(() => expect(text).toHaveTextContent('# remove small'));
@@ -405,9 +407,11 @@ describe('the policy of a pipeline', () => {
     );
     expect(screen.getByText(/their daily limits add up/)).toBeVisible();
     await click('Resume');
-    await screen.findByText('You resumed the rule “small”.');
+    await screen.findByText(
+      'You resumed the rule “Small refunds pass alone.”.',
+    );
     await click('Keep');
-    await screen.findByText('You kept the rule “old”.');
+    await screen.findByText('You kept the rule “Old”.');
     expect(api.sent('/changes')).toEqual([
       { rule: 'small', change: 'resume' },
       { rule: 'old', change: 'keep' },

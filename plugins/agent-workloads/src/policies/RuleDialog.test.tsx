@@ -63,7 +63,7 @@ it('replays the past, and names the rejections and the terms', async () => {
     'saved 21 of 40 reviews in the last 90 days',
     'The rule allows any order.',
     'It replaces the rule “Small refunds”.',
-    'by one person count, like these, and so do those from the list (60)',
+    'One person approved these, 60 of them from the list',
     'The Policy mode has none.',
     'Up to 500.00 EUR a day, through March 26, 2027. It never applies to your own runs.',
   ])

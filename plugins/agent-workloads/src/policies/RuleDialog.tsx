@@ -113,7 +113,12 @@ export const RuleDialog = (props: {
             {combinations.some(({ values }) => values.length > 0) && (
               <Checkboxes
                 key={String(free)}
-                legend={t('policy.form.combinations')}
+                legend={t('policy.form.combinations', {
+                  selected: `${
+                    combinations.filter(one => one.isSelected).length
+                  }`,
+                  all: `${combinations.length}`,
+                })}
                 // Their IDs depend on the free parameters.
                 disabled={!data && free !== choices.free}
                 options={combinations.map(

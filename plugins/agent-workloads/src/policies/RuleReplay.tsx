@@ -21,7 +21,7 @@ export const RuleReplay = (props: {
 }) => {
   const { pipeline, offer, isOld } = props;
   const { rejected, rejections, spared, gates, people, fromList } = offer;
-  const { limit, replaces, overDailyLimit: held } = offer;
+  const { limit, replaces, overlaps, overDailyLimit: held } = offer;
   const t = useText();
   if (offer.problem) return <Alert severity="error">{offer.problem}</Alert>;
   const sum = saySum(t, offer.sums);
@@ -64,6 +64,7 @@ export const RuleReplay = (props: {
         </Alert>
       )}
       {replaces && <div>{t('policy.form.replaces', { replaces })}</div>}
+      {overlaps && <div>{t('policy.form.overlaps', { overlaps })}</div>}
       {offer.isPaused && (
         <Alert severity="warning">{t('policy.form.paused')}</Alert>
       )}

@@ -153,7 +153,7 @@ export const policyMessages = {
       title: 'Actions with this title, where # is any number:',
     },
     parameters: 'Parameters that must match',
-    combinations: 'Values to auto-approve',
+    combinations: 'Values to auto-approve ({{selected}} of {{all}})',
     counts: '{{approved, number}} approved, {{rejected, number}} rejected',
     limit: 'Amount limit ({{unit}})',
     dailyLimit: 'Daily limit ({{unit}})',
@@ -171,11 +171,13 @@ export const policyMessages = {
     unlimited: 'The rule allows {{free}}, and has no amount limit.',
     held: 'The daily limit would have held back {{held, number}} of them.',
     paused: 'It stays paused until somebody resumes it on the Policy tab.',
+    overlaps:
+      'The rule “{{overlaps}}” already approves this action. It stays, and the daily limits add up.',
     replaces: 'It replaces the rule “{{replaces}}”.',
     people_one:
-      'Approvals by one person count, like these, and so do those from the list ({{fromList, number}}).',
+      'One person approved these, {{fromList, number}} of them from the list. Such approvals count too.',
     people_other:
-      '{{count}} people approved. One would be enough, and approvals from the list ({{fromList, number}}) count too.',
+      '{{count}} people approved these, {{fromList, number}} of them from the list. Approvals from the list or by one person count too.',
     spotChecks:
       'One gate in ten still goes to people as a spot check. The Policy mode has none.',
     terms:

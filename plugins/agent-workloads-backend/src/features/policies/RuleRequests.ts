@@ -71,7 +71,7 @@ export class RuleRequests {
       pipeline: `${ref.cluster}/${ref.namespace}/${ref.name}`,
       rule: `${rule.title}, at most ${formatDailyLimit(offer)} a day, until ${
         offer.until
-      }`,
+      }${offer.replaces ? `. It replaces: ${offer.replaces}` : ''}`,
     };
     // Idempotent per person and rule, even after further approvals.
     const id = computeDigest([by, ref, offer.id]).slice(-32);
@@ -89,7 +89,9 @@ export class RuleRequests {
     const { approved, rejected, people, days, spared, gates } = first.offer;
     return requests.submit(
       {
-        title: `New rule for ${ref.name}: ${rule.title}`,
+        title: `${offer.replaces ? 'Changed' : 'New'} rule for ${ref.name}: ${
+          rule.title
+        }`,
         description: `In ${formatCount(
           days,
           'day',

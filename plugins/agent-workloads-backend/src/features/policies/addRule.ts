@@ -2,7 +2,8 @@ import type {
   GateLink,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { upsertTeamRule } from './domain/editRules';
+import { ConflictError } from '@backstage/errors';
+import { getRuleVersion, upsertTeamRule } from './domain/editRules';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
 import type { PolicyCallOptions, PipelineRef } from './authorizePipelineRead';
 
@@ -11,8 +12,10 @@ export interface NewRule extends PolicyDraft {
   name: string;
   title: string;
   gates: GateLink[];
-  /** Absent in requests that an earlier version stored. */
+  /** Absent if the replay had no evidence. */
   acceptedRate?: number;
+  /** The version of the rule that it replaces. Absent in requests that an earlier version stored. */
+  base?: string;
 }
 
 /** Adds the rule to the policy and saves it with the caller's permissions. */
@@ -26,6 +29,12 @@ export async function addRule(
   const { version, problem } = saved;
   const { name, gates, acceptedRate } = rule;
   if (problem) throw new Error(problem);
+  // A request can wait for days, and must not undo what somebody did to the rule meanwhile.
+  const expected = [rule.base, getRuleVersion(rule.text, name)];
+  if (rule.base && !expected.includes(getRuleVersion(saved.text, name)))
+    throw new ConflictError(
+      'Somebody changed the rule for these actions after this one was requested. Nothing was changed. Request it again',
+    );
   await policies.write(
     ref,
     { ...upsertTeamRule(saved, rule), version },

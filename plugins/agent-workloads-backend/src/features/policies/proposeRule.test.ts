@@ -319,6 +319,7 @@ describe('a rule that a person makes', () => {
     [commands, { dailyLimit: 2 }, 'at most 1 action on one day'],
     [commands, { dailyLimit: 0.5 }, 'whole number'],
     [commands, { free: ['command'] }, 'any command could approve anything'],
+    [[shell('x'.repeat(1_000)), shell('ls')], {}, 'too long for a rule'],
     [[rejected(shell('reboot'))], {}, 'approved no such action'],
   ])('is refused with the choices %#', async (past, choices, problem) => {
     const { offer } = await (await open(past)).preview(choices);

@@ -14,6 +14,7 @@ import {
   type DecidedAction,
 } from './domain/decidedActions';
 import { draftRule, type RuleDraft } from './domain/draftRule';
+import { getRuleVersion } from './domain/editRules';
 import {
   findSizeProblem,
   generateTeamRule,
@@ -49,7 +50,7 @@ export function previewRule(
 ): Promise<RuleProposal> {
   const { rules, team } = history;
   const draft = draftRule({ ...past, ...team, rules }, choices);
-  return propose(history, draft);
+  return propose(history, draft, past.example);
 }
 
 /**
@@ -106,6 +107,7 @@ export async function suggestRule(
 async function propose(
   history: RuleHistory,
   draft: RuleDraft,
+  example?: DecidedAction,
 ): Promise<RuleProposal> {
   const { kind, limit, dailyLimit, replaces } = draft;
   const { currency } = kind;
@@ -117,22 +119,29 @@ async function propose(
     ? createEmptyEffect()
     : await replayRule(history, generated);
   const { approved, rejected } = effect;
-  const unused =
-    rejected > 0
-      ? 'People rejected everything that the rule would have approved.'
-      : `The rule wouldn't have approved anything. ${blocker ?? ''}`;
+  const base = getRuleVersion(history.policy.text, name);
+  // A rule that is only narrower than what people approved is fine, and so is any tightening.
+  const unused = blocker
+    ? `The rule wouldn't have approved anything. ${blocker}`
+    : rejected > 0 &&
+      !replaces &&
+      'People rejected everything that the rule would have approved.';
+  const overlaps = history.rules.find(
+    other => other.name !== name && example?.matchedBy?.includes(other.name),
+  );
   return {
     autoApproved,
     blocker,
     rule: {
       ...{ name, title, text, tests },
       gates: approvedAt.slice(0, MAX_ORIGIN_LINKS),
-      acceptedRate: rejected / (approved + rejected || 1),
+      acceptedRate: approved > 0 ? rejected / (approved + rejected) : undefined,
+      base,
     },
     offer: {
       ...{ ...effect, ...toLimitsView(limits), free, dailyLimit, until, text },
       // A new rejection changes what the author accepts.
-      id: computeDigest({ text, rejected }),
+      id: computeDigest({ text, rejected, base }),
       kind: kind.name,
       kindSource: kind.source,
       limit: currency ? { value: String(limit), currency } : undefined,
@@ -141,8 +150,9 @@ async function propose(
         isFree: draft.free.includes(parameter),
       })),
       combinations: describeCombinations(draft),
-      problem: refusal ?? (approved > 0 ? undefined : unused.trim()),
+      problem: refusal ?? ((approved === 0 && unused) || undefined),
       replaces: replaces && (replaces.title ?? replaces.name),
+      overlaps: overlaps && (overlaps.title ?? overlaps.name),
       ...(history.paused.has(name) && { isPaused: true }),
     },
   };

@@ -127,7 +127,7 @@ export async function replayRule(
   for await (const result of results) {
     const { evaluation, pipelineVerdict, autoApprovals } = result;
     const day = toLocalDay(evaluation.at, evaluation.input.now.timeZone);
-    effect.days = daysBetween(day, today) + 1;
+    effect.days = Math.max(effect.days, daysBetween(day, today) + 1);
     effect.autoApproved += autoApprovals.length;
     const decided = listDecidedActions(evaluation);
     if (decided.length > 0) effect.gates += 1;
@@ -191,8 +191,12 @@ export function createEmptyEffect(): RuleEffect {
 
 function replay(history: RuleHistory, text: string) {
   const { rego, policy, signal, team } = history;
-  const pages = history.listGates();
-  return reevaluateGates(rego, { ...policy, text }, pages, { signal, team });
+  // The form counts only what people decided, so that gets each day's limit first.
+  async function* pages() {
+    for await (const page of history.listGates())
+      yield [...page].sort((a, b) => Number(a.byPolicy) - Number(b.byPolicy));
+  }
+  return reevaluateGates(rego, { ...policy, text }, pages(), { signal, team });
 }
 
 /** The IDs of the actions that only a daily limit keeps from being auto-approved. */
@@ -209,8 +213,10 @@ function findBlocker(
 ): string | undefined {
   if (evaluation.input.gate.terms.mode === 'Manual')
     return 'The mode Manual always needs approval.';
-  return finalVerdict.reasons.find(
-    ({ code }) =>
-      !frame.reasons.includes(code) && !code.startsWith(RULE_REASON_PREFIX),
-  )?.message;
+  return finalVerdict.reasons
+    .find(
+      ({ code }) =>
+        !frame.reasons.includes(code) && !code.startsWith(RULE_REASON_PREFIX),
+    )
+    ?.message.replace('An auto-approval rule matches', 'It would match');
 }

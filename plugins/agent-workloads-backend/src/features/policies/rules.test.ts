@@ -606,8 +606,41 @@ it('asks those who may govern, and keeps who proposed the rule behind it', async
   delete api.decisions[GOVERN];
   await expect(approve({ rule: 'Only 1 EUR' })).rejects.toThrow('another rule');
   await approve();
+  await approve();
   expect((await rules()).teamRules).toMatchObject([
     { state: 'counts', people: [GRACE, ADA] },
+  ]);
+});
+
+it('lets no waiting request undo a later change of the rule that it replaces', async () => {
+  const { metadata, spec } = parse(example('approvals/pipeline.yaml'));
+  api.store.put({ ...aTemplate({ metadata }), spec });
+  await decided();
+  const add = async (limit: number) => {
+    const choices = { limit };
+    const { id } = (await preview(choices)).body;
+    await call('post', '/rules')
+      .send({ ...LAST, actionId: 'a', id, choices })
+      .expect(200);
+  };
+  await add(40);
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  await add(100);
+  delete api.decisions[GOVERN];
+  // Below every approved amount.
+  await add(5);
+  const [{ id, request: stored }] = await api.db('rule_requests');
+  const { shown } = JSON.parse(stored);
+  expect(shown.rule).toMatch(/It replaces: .* 40.00 EUR/);
+  await expect(
+    api.actionsRegistry.invoke({
+      id: 'test:add-rule',
+      input: { ...shown, request: id },
+      credentials: mockCredentials.user(GRACE),
+    }),
+  ).rejects.toThrow('Request it again');
+  expect((await rules()).teamRules).toMatchObject([
+    { title: expect.stringContaining(' 5.00 EUR') },
   ]);
 });
 

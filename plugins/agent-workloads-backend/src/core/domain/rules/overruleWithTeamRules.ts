@@ -177,7 +177,10 @@ function getCountableAmount(
       problem: 'the point in the amount could be a thousands separator',
     };
   if (!amount && (unreadable > 0 || written !== undefined))
-    return { problem: "the amount isn't a number with a currency" };
+    return {
+      problem:
+        "the amount isn't a number with a currency, in the top-level parameters amount and currency",
+    };
   const isLimited = Object.keys(amountPerDay).length > 0;
   if (!amount && isLimited && mentionsMoney(action.parameters))
     return { problem: NO_AMOUNT_MESSAGE };

@@ -3,7 +3,6 @@ import {
   type RuleChoices,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { canonicalJson } from '../../../core/domain/digest';
 import type { RuleOrigins } from '../../../core/domain/rules/origins';
 import type { TeamRule } from '../../../core/domain/rules/teamRule';
 import type { ActionKind } from './actionKind';
@@ -15,12 +14,8 @@ import {
 } from './combinations';
 import { getAmount, type DecidedAction } from './decidedActions';
 import { fitsPolicy, getRuleName, type RuleScope } from './generateTeamRule';
-import {
-  inferFreeParameters,
-  inferLimit,
-  isRoutine,
-  MAX_COMBINATIONS,
-} from './inferChoices';
+import { inferFreeParameters, MAX_COMBINATIONS } from './inferChoices';
+import { selectCombinations } from './selectCombinations';
 
 /** The form for a rule, filled in. */
 export interface RuleDraft extends RuleScope {
@@ -46,6 +41,8 @@ interface DraftFacts {
 
 /** Keeps the work for a draft small. */
 const MAX_PARAMETERS = 100;
+const TOO_LONG =
+  "This action's values are too long for a rule: one can have 900 bytes, and all of them 4 kB. Don't let the long parameter match, or write the rule in Rego.";
 
 /** Fills in what a person hasn't chosen, and checks the result against what people approved. */
 export function draftRule(
@@ -60,10 +57,15 @@ export function draftRule(
     kind.currency && !choices.free
       ? inferFreeParameters(approved, parameters)
       : parameters.filter(({ name }) => choices.free?.includes(name));
-  const all = groupCombinations(decided, parameters, free)
+  const groups = groupCombinations(decided, parameters, free);
+  const all = groups
     .filter(fitsPolicy)
     .sort((a, b) => b.decided.length - a.decided.length);
-  const { selected, limit } = select(all, { kind, example }, choices);
+  const { selected, limit } = selectCombinations(
+    all,
+    { kind, example },
+    choices,
+  );
   const name = getRuleName(kind, selected, free);
   const replaces = rules.find(rule => rule.name === name);
   const others = all.filter(one => !selected.includes(one));
@@ -73,63 +75,12 @@ export function draftRule(
   };
   const daily = getDailyLimits(draft, facts, choices);
   const dailyLimit = choices.dailyLimit ?? daily.suggested;
-  const problem = findProblem({ ...draft, dailyLimit }, daily);
+  const own = groups.find(one => one.decided.some(o => o === example));
+  const problem =
+    own && !all.includes(own) && selected.length === 0
+      ? TOO_LONG
+      : findProblem({ ...draft, dailyLimit }, daily);
   return { ...draft, dailyLimit, problem };
-}
-
-function select(
-  all: Combination[],
-  { kind, example }: Pick<DraftFacts, 'kind' | 'example'>,
-  choices: RuleChoices,
-): Pick<RuleDraft, 'selected' | 'limit'> {
-  // With or without a timeout, it's the same command, so such combinations are judged together.
-  const families = new Map<string, DecidedAction[]>();
-  const toFamily = ({ values }: Combination) => canonicalJson(values);
-  for (const one of all) {
-    const key = toFamily(one);
-    families.set(key, [...(families.get(key) ?? []), ...one.decided]);
-  }
-  const listRoutine = (limit: number) =>
-    all.filter(one => {
-      const family = families.get(toFamily(one)) ?? [];
-      // A rule with an amount replaces the last one. Other rules only add what isn't covered yet.
-      const open = one.decided.filter(o => kind.currency || !o.isCovered);
-      return isRoutine(family, limit) && open.length * 2 > one.decided.length;
-    });
-  // A rule with an amount replaces the last one, so it starts with what that one approves.
-  const replaced = kind.currency && getRuleName(kind, [], []);
-  const isReplaced = (one: DecidedAction) =>
-    one.matchedBy?.some(name => name === replaced);
-  const isKept = (one: DecidedAction) =>
-    isReplaced(one) || (one === example && !choices.suggested);
-  const kept = all.filter(({ decided }) => decided.some(isKept));
-  // Somebody who starts from one command, or changes a rule, expects no more than that.
-  const isWide =
-    choices.suggested ||
-    (kind.currency && !all.some(({ decided }) => decided.some(isReplaced)));
-  const getLimit = (combinations: Combination[]) => {
-    const decided = combinations.flatMap(one => one.decided);
-    const amounts = decided
-      .filter(o => o.isApproved && isKept(o))
-      .map(getAmount);
-    return (
-      choices.limit ?? Math.max(isWide ? inferLimit(decided) : 0, ...amounts)
-    );
-  };
-  const choose = (limit: number) => {
-    const { combinations: ids } = choices;
-    if (ids) return all.filter(({ id }) => ids.includes(id));
-    const routine = isWide ? listRoutine(limit) : [];
-    return [...new Set([...kept, ...routine])].slice(0, MAX_COMBINATIONS);
-  };
-  if (!kind.currency) return { selected: choose(0), limit: 0 };
-  // Small amounts show which values people object to. Those must not pull down the limit of the others.
-  const amounts = all
-    .flatMap(({ decided }) => decided.map(getAmount))
-    .sort((a, b) => a - b);
-  const median = amounts[Math.floor(amounts.length / 2)] ?? 0;
-  const selected = choose(getLimit(choose(median)));
-  return { selected, limit: getLimit(selected) };
 }
 
 interface DailyLimits {
@@ -187,14 +138,14 @@ function findProblem(
   if (selected.length === 0)
     return combinations.length > 0
       ? 'Select at least one combination of values.'
-      : "In the last 90 days, people approved no such action that a rule can cover. A rule can't have a negative amount, or a value of more than 900 bytes.";
+      : "In the last 90 days, people approved no such action that a rule can cover. A rule can't approve a negative amount.";
   // An ID is one word. A command is several, or a list.
   const phrases = parameters.filter(({ values }) =>
     values.some(value => /\s|^[[{]/.test(JSON.stringify(value))),
   );
   const [phrase] = phrases;
   if (!currency && phrase && phrases.every(one => free.includes(one)))
-    return `Without an amount to limit it, a rule with any ${phrase.name} could approve anything. Let ${phrase.name} match.`;
+    return `Without an amount to limit it, a rule with any ${phrase.name} could approve anything. Let ${phrase.name} match, or write the rule in Rego.`;
   const highest = Math.max(...selected.map(({ maxAmount }) => maxAmount));
   if (limit > highest)
     return `The highest amount that people approved is ${format(

@@ -1,4 +1,5 @@
 import type { PolicyDraft } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeDigest } from '../../../core/domain/digest';
 import {
   splitPolicyLines,
   parseRegoRules,
@@ -29,6 +30,12 @@ function removeRegoRules(
         index >= (lines[first - 1] === '' ? first - 1 : first) && index <= last,
     );
   return lines.filter((_, index) => !isRemoved(index)).join('\n');
+}
+
+/** Changes whenever a team rule is added, edited or removed. */
+export function getRuleVersion(text: string, name: string): string {
+  const rules = parseRegoRules(text).filter(rule => rule.teamRule === name);
+  return computeDigest(rules.map(({ body }) => body));
 }
 
 /** The policy without a team rule and its tests. */
