@@ -66,7 +66,7 @@ export async function applyTeamRules(
 ): Promise<TeamRulesResult> {
   const { autoApprovalLedger } = ports;
   const { gate, platform, pipelineVerdict } = rulesInput;
-  let checks: SpotCheckState | undefined;
+  const checks: Partial<SpotCheckState> = {};
   const apply = (usage: AutoApprovalUsage) => {
     const checked = { ...rulesInput, ...checks };
     const result = evaluateTeamRules(observed, checked, usage);
@@ -83,7 +83,7 @@ export async function applyTeamRules(
     throw new Error("this backend doesn't track daily limits");
   const { scope, link } = getAutoApprovalScope(observed, gate);
   const { spotChecks } = autoApprovalLedger;
-  checks = await spotChecks.getState(scope);
+  Object.assign(checks, await spotChecks.getState(scope));
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
     const current = await autoApprovalLedger.getUsage(scope);
     // What is counted already has taken effect, so it can't be checked any more.

@@ -107,9 +107,7 @@ async function aGate({
   ports.sealer = {
     verify: (...all) => sealer.verify(...all),
     seal: (kind, ...rest) =>
-      kind === 'draw'
-        ? `${Number(!draw.isDrawn)}`
-        : sealer.seal(kind, ...rest),
+      kind === 'draw' ? `${Number(!draw.isDrawn)}` : sealer.seal(kind, ...rest),
   };
   // The rule is there before the policy first sees the gate.
   const workload = store.workloads.get({

@@ -51,30 +51,6 @@ export interface PlayResult {
 
 const DAYS_BETWEEN_VISITS = 7;
 
-/**
- * Plays one pipeline's gates, oldest first, with the backend's own suggestions, Rego engine, limits and spot checks.
- * After 90 days, and then once a week, somebody accepts every suggested rule. Nobody resumes a paused one.
- */
-export async function playHistory(
-  rego: RegoEngine,
-  history: readonly HistoryGate[],
-  name = 'pipeline',
-): Promise<PlayResult> {
-  const gates = history.map((gate, index) =>
-    toEvaluation(gate, `${name}-${index}`),
-  );
-  const team = new Team(rego, gates);
-  let today = addDays(getDay(gates[0]), LOOKBACK_DAYS);
-  gates.filter(gate => getDay(gate) < today).forEach(gate => team.record(gate));
-  for (; today <= getDay(gates.at(-1)); ) {
-    const [first, end] = [today, addDays(today, DAYS_BETWEEN_VISITS)];
-    const week = gates.filter(one => getDay(one) >= first && getDay(one) < end);
-    if (week.length > 0) await team.play(today, week);
-    today = end;
-  }
-  return team.result;
-}
-
 const getDay = (gate?: GateEvaluation) => gate?.at.slice(0, 10) ?? '';
 
 function toEvaluation(gate: HistoryGate, name: string): GateEvaluation {
@@ -228,4 +204,28 @@ class Team {
       this.#paused.add(rule);
     this.result.paused = this.#paused.size;
   }
+}
+
+/**
+ * Plays one pipeline's gates, oldest first, with the backend's own suggestions, Rego engine, limits and spot checks.
+ * After 90 days, and then once a week, somebody accepts every suggested rule. Nobody resumes a paused one.
+ */
+export async function playHistory(
+  rego: RegoEngine,
+  history: readonly HistoryGate[],
+  name = 'pipeline',
+): Promise<PlayResult> {
+  const gates = history.map((gate, index) =>
+    toEvaluation(gate, `${name}-${index}`),
+  );
+  const team = new Team(rego, gates);
+  let today = addDays(getDay(gates[0]), LOOKBACK_DAYS);
+  gates.filter(gate => getDay(gate) < today).forEach(gate => team.record(gate));
+  while (today <= getDay(gates.at(-1))) {
+    const [first, end] = [today, addDays(today, DAYS_BETWEEN_VISITS)];
+    const week = gates.filter(one => getDay(one) >= first && getDay(one) < end);
+    if (week.length > 0) await team.play(today, week);
+    today = end;
+  }
+  return team.result;
 }
