@@ -67,7 +67,7 @@ export function addPolicyRoutes(
 
   router.post(
     `${RULES_PATH}/previews`,
-    read((req, caller) =>
+    readAsUser((req, caller) =>
       offers.preview(parseObjectRefParams(req), req.body, caller),
     ),
   );
