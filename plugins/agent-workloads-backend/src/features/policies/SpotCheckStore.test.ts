@@ -36,6 +36,18 @@ describe.each(databases.eachSupportedId())('on %p', database => {
     expect(opened.filter(Boolean)).toHaveLength(1);
   });
 
+  it('pauses when a decision is recorded again after a crash', async () => {
+    const { store, open } = await start();
+    const reject = (id: string) =>
+      store.settle(scopeOf(id), { at: AT, isRejected: () => true });
+    for (const id of ['a', 'b', 'c']) await open(id, true);
+    for (const id of ['a', 'b']) await reject(id);
+    jest.spyOn(store, 'listRecent').mockRejectedValueOnce(new Error('Died'));
+    await expect(reject('c')).rejects.toThrow('Died');
+    await reject('c');
+    expect((await store.listPaused(scopeOf(''))).size).toBe(2);
+  });
+
   it('pauses for simultaneous rejections, and keeps the pause when it prunes', async () => {
     const { store, open } = await start();
     const gates = ['a', 'b', 'c'];

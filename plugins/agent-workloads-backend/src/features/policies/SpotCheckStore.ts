@@ -101,7 +101,11 @@ export class SpotCheckStore implements SpotCheckLedger {
     { at, isRejected }: { at: string; isRejected(id: string): boolean },
   ): Promise<void> {
     const gate = toGateKey(scope);
-    for (const row of await this.#query(scope).where({ gate, state: 'open' })) {
+    // Also the decided ones, in case the backend died before it paused the rule.
+    const rows = await this.#query(scope)
+      .where({ gate })
+      .whereNot({ state: 'paused' });
+    for (const row of rows) {
       const opened = parseCheck(row);
       const rejected = opened.actionIds.filter(isRejected).length;
       const check = { ...opened, rejected };

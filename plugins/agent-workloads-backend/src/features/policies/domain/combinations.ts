@@ -85,6 +85,19 @@ export function groupCombinations(
     }));
 }
 
+export function splitByValue(
+  decided: readonly DecidedAction[],
+  { path }: Parameter,
+): DecidedAction[][] {
+  const groups = new Map<string, DecidedAction[]>();
+  for (const one of decided) {
+    const key = canonicalJson({ value: getValue(one, path) });
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(one);
+  }
+  return [...groups.values()];
+}
+
 /** E.g. `method: "card"` and `quantity: 1 to 3`. */
 export function describeCombination({ values, ranges }: Combination): string[] {
   const list = (value: unknown, path: string[]): string[] =>
@@ -133,13 +146,15 @@ function omitPaths(
   object: Record<string, unknown>,
   paths: ReadonlyArray<readonly string[]>,
 ): Record<string, unknown> {
-  return Object.fromEntries(
-    Object.entries(object).flatMap(([key, value]) => {
-      const inner = paths.flatMap(([first, ...rest]) =>
-        first === key ? [rest] : [],
-      );
-      if (inner.some(rest => rest.length === 0)) return [];
-      return [[key, isRecord(value) ? omitPaths(value, inner) : value]];
-    }),
-  );
+  const kept = new Map(Object.entries(object));
+  const nested = new Map<string, string[][]>();
+  for (const [key = '', ...rest] of paths) {
+    if (rest.length === 0) kept.delete(key);
+    else nested.set(key, [...(nested.get(key) ?? []), rest]);
+  }
+  for (const [key, inner] of nested) {
+    const value = kept.get(key);
+    if (isRecord(value)) kept.set(key, omitPaths(value, inner));
+  }
+  return Object.fromEntries(kept);
 }

@@ -1,4 +1,8 @@
-import { groupCombinations, type Parameter } from './combinations';
+import {
+  groupCombinations,
+  splitByValue,
+  type Parameter,
+} from './combinations';
 import { countGates, getAmount, type DecidedAction } from './decidedActions';
 
 /** The share of rejections up to which a rule is suggested. */
@@ -13,15 +17,16 @@ export function inferFreeParameters(
   approved: readonly DecidedAction[],
   parameters: readonly Parameter[],
 ): Parameter[] {
-  // A rule misses about one action for each combination: the first, or the one with a new highest amount.
-  const countMissed = (free: readonly Parameter[]) =>
-    groupCombinations(approved, parameters, free).length;
   const texts = parameters
     .filter(({ isNumber, values }) => !isNumber && !values.every(isBoolean))
     .sort((a, b) => countDistinct(a) - countDistinct(b));
   let free = [...parameters.filter(isCounter), ...texts];
+  let groups = groupCombinations(approved, parameters, free).map(
+    one => one.decided,
+  );
+  // A rule misses about one action for each combination: the first, or the one with a new highest amount.
   const tolerated = Math.max(
-    countMissed(free),
+    groups.length,
     Math.min(
       approved.length - 1,
       Math.max(5, approved.length * 0.12),
@@ -29,8 +34,10 @@ export function inferFreeParameters(
     ),
   );
   for (const text of texts) {
-    const fewer = free.filter(other => other !== text);
-    if (countMissed(fewer) <= tolerated) free = fewer;
+    const split = groups.flatMap(group => splitByValue(group, text));
+    if (split.length > tolerated) continue;
+    groups = split;
+    free = free.filter(other => other !== text);
   }
   return parameters.filter(parameter => free.includes(parameter));
 }
