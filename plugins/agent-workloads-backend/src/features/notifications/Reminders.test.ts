@@ -8,10 +8,12 @@ import {
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aGate } from '../../testUtils';
 import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import { getGateNotificationScope } from './gateNotifications';
+import { NotificationStore } from './NotificationStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 
-it('lets only the requester remind those who can decide, and not again at once', async () => {
+async function startWithWaitingGate() {
   const db = await databases.init('SQLITE_3');
   await migrate(db);
   const api = await startApi({ history: new InMemoryHistory(), db });
@@ -29,6 +31,11 @@ it('lets only the requester remind those who can decide, and not again at once',
         'Authorization',
         mockCredentials.user.header(`user:default/${user}`),
       );
+  return { api, db, metadata, gate: status.gates[0], remind };
+}
+
+it('lets only the requester remind those who can decide, and not again at once', async () => {
+  const { api, remind } = await startWithWaitingGate();
   await remind('grace').expect(403);
   await remind('ada', 'another').expect(409);
   expect((await remind('ada')).body).toEqual({
@@ -47,5 +54,26 @@ it('lets only the requester remind those who can decide, and not again at once',
       },
     ],
   ]);
+  await api.stop();
+});
+
+it.each([
+  ['replaces the original notification', true],
+  ['is not replaced by an original notification that comes later', false],
+])('sends a reminder that %s', async (_, isOriginalSent) => {
+  const { api, db, metadata, gate, remind } = await startWithWaitingGate();
+  const scope = getGateNotificationScope(gate);
+  const people = ['user:default/grace'];
+  const sent = { scope, people, workloadUid: metadata.uid, attempt: 1 };
+  if (isOriginalSent)
+    await new NotificationStore(db).put(
+      api.store.clusterUid,
+      metadata,
+      { ...sent, content: 'waiting' },
+      new Date(),
+    );
+  await remind('ada').expect(200);
+  const [[{ payload }]] = api.notifications.send.mock.calls;
+  expect(payload.scope === scope).toBe(isOriginalSent);
   await api.stop();
 });

@@ -81,9 +81,8 @@ export class Reminders {
     const subject = batch
       ? { ...resource, name: `${BATCH_NAME_PREFIX}${batch.id}` }
       : resource;
-    const last = (await log.listForWorkload(clusterUid, subject)).find(
-      sent => sent.scope === scope,
-    );
+    const earlier = await log.listForWorkload(clusterUid, subject);
+    const last = earlier.find(sent => sent.scope === scope);
     if (last && now.getTime() < Date.parse(last.content) + REMINDER_COOLDOWN_MS)
       return {
         changed: false,
@@ -98,6 +97,9 @@ export class Reminders {
     const getName = await members.loadDisplayNames([by]);
     const prefix = `Reminder from ${getName(by)}`;
     const timeLeft = formatTimeLeft(gate, now);
+    const original = earlier.find(
+      sent => sent.scope === getGateNotificationScope(gate),
+    );
     await notifications.send({
       recipients: { type: 'entity', entityRef },
       payload: batch
@@ -107,8 +109,8 @@ export class Reminders {
             isReminder: true,
           })
         : {
-            // Replaces the original approval notification.
-            scope: getGateNotificationScope(gate),
+            // Replaces the original notification. If that one is still to come, it would replace the reminder instead.
+            scope: original?.people.length ? original.scope : scope,
             topic: TOPICS.reminder,
             severity: 'high',
             icon: 'help',
