@@ -9,6 +9,7 @@ import { parse } from 'yaml';
 import { Person } from '../Person';
 import { EmbeddedApi } from './EmbeddedApi';
 import { open } from './portal';
+import { applyRefunds } from './refunds';
 
 export const PORTAL = process.env.PORTAL_URL ?? 'http://localhost:7007';
 const PIPELINES =
@@ -34,6 +35,15 @@ export async function aRequester(
   await rita.untilPipeline(name);
   await rita.untilTemplate('database');
   return rita;
+}
+
+/** Applies the refund example for the launch page, which loads its list of pipelines only once. */
+export async function applyLaunchableRefunds(
+  change?: (file: string) => string,
+): Promise<string> {
+  const pipeline = await applyRefunds(change);
+  await (await Person.signIn(PORTAL, 'rita')).untilPipeline(pipeline);
+  return pipeline;
 }
 
 export async function ask(

@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test';
+import { applyLaunchableRefunds } from './asking';
 import { freshName } from './freshName';
 import { open, openTab, step, test } from './portal';
 import { applyRefunds, harmless, pageOf, runRefunds } from './refunds';
@@ -15,7 +16,7 @@ test('an approver comes from a notification and rejects, and the requester learn
   rita,
   adam,
 }) => {
-  const pipeline = await applyRefunds(harmless);
+  const pipeline = await applyLaunchableRefunds(harmless);
   const name = freshName('reject-me');
   const objective = `Refund the complaints of ${name}.`;
   await open(rita, '/agent-workloads');

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
+import { applyLaunchableRefunds } from './asking';
 import { freshName } from './freshName';
 import { open, openTab, signIn, test, USERS } from './portal';
-import { applyRefunds } from './refunds';
 import { pick } from './templates';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -11,7 +11,7 @@ async function launch(
   page: Page,
   change: (file: string) => string,
 ): Promise<string> {
-  const pipeline = await applyRefunds(change);
+  const pipeline = await applyLaunchableRefunds(change);
   const objective = freshName('Pay');
   await open(page, '/agent-workloads/launch');
   await pick(page, /^Pipeline/, pipeline);

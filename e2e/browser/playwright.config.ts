@@ -23,8 +23,9 @@ export default defineConfig({
   workers: 3,
   retries: 0,
   forbidOnly: true,
+  // `list` prints the errors last, where a shortened log still has them.
   reporter: process.env.PLAYWRIGHT_JSON_OUTPUT_NAME
-    ? [['line'], ['json']]
+    ? [['list'], ['json']]
     : [['list']],
   outputDir: '../../.agent-workloads/e2e-results',
   use: {

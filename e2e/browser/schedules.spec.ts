@@ -1,9 +1,9 @@
 import type { AgentWorkloadSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { expect } from '@playwright/test';
+import { applyLaunchableRefunds } from './asking';
 import { EmbeddedApi } from './EmbeddedApi';
 import { freshName } from './freshName';
 import { open, test } from './portal';
-import { applyRefunds } from './refunds';
 import { pick } from './templates';
 
 /** Its next time can be a minute away. But a schedule that missed its last time launches at once. */
@@ -23,7 +23,7 @@ async function missOneTime(name: string): Promise<void> {
 test('a person repeats a workload, and it is launched at its time until they suspend it', async ({
   rita,
 }) => {
-  const pipeline = await applyRefunds();
+  const pipeline = await applyLaunchableRefunds();
   const name = freshName('every-minute');
   await open(rita, '/agent-workloads/launch?repeat=true');
   await pick(rita, /^Pipeline/, pipeline);
