@@ -40,7 +40,12 @@ export async function addRule(
     { ...upsertTeamRule(saved, rule), version },
     options,
     {
-      changedRule: { name, gates, acceptedRate },
+      changedRule: {
+        name,
+        gates,
+        acceptedRate,
+        isReviewed: rule.base !== undefined,
+      },
       proposedBy,
     },
   );

@@ -612,6 +612,34 @@ it('asks those who may govern, and keeps who proposed the rule behind it', async
   ]);
 });
 
+it('flags a rule for review if a released version stored its request', async () => {
+  const gates = [
+    { workload: 'w', attempt: 1, nodeId: 'gate', at: '2026-11-01T00:00:00Z' },
+  ];
+  const text = 'pass_alone["old"] := {"actions": []}';
+  const rule = { name: 'old', title: 'Old', text, tests: '', gates };
+  const shown = { pipeline: 'a pipeline', rule: rule.title };
+  await api.db('rule_requests').insert({
+    ...{ id: 'old', at: gates[0].at },
+    request: JSON.stringify({
+      ref: {
+        cluster: api.store.name,
+        namespace: KEY.namespace,
+        name: KEY.pipeline,
+      },
+      rule,
+      by: ADA,
+      shown,
+    }),
+  });
+  await api.actionsRegistry.invoke({
+    id: 'test:add-rule',
+    input: { ...shown, request: 'old' },
+    credentials: mockCredentials.user(GRACE),
+  });
+  expect((await rules()).teamRules).toMatchObject([{ needsReview: true }]);
+});
+
 it('lets no waiting request undo a later change of the rule that it replaces', async () => {
   const { metadata, spec } = parse(example('approvals/pipeline.yaml'));
   api.store.put({ ...aTemplate({ metadata }), spec });

@@ -23,8 +23,8 @@ export function findRuleOrigin(
 
 /** True for a rule that was suggested by a version that went by the words of titles, so it may be too wide. */
 export function needsReview(origin: RuleOrigin | undefined): boolean {
-  const { gates = [], acceptedRate, isReviewed } = origin ?? {};
-  return gates.length > 0 && acceptedRate === undefined && !isReviewed;
+  const { gates = [], isReviewed } = origin ?? {};
+  return gates.length > 0 && !isReviewed;
 }
 
 /** A change of the text of a policy. */
@@ -37,7 +37,10 @@ export interface PolicyEdit {
   people: readonly string[];
   at: string;
   /** Set if the backend changed only this rule. Otherwise, any line of the text can affect every rule. */
-  changedRule?: { name: string } & Pick<RuleOrigin, 'gates' | 'acceptedRate'>;
+  changedRule?: { name: string } & Pick<
+    RuleOrigin,
+    'gates' | 'acceptedRate' | 'isReviewed'
+  >;
 }
 
 /** The authors of each rule after a change. */
@@ -71,7 +74,7 @@ export function updateRuleOrigins(
       acceptedRate:
         changedRule?.acceptedRate ??
         (previous?.since ? previous.acceptedRate : 0),
-      isReviewed: changedRule ? true : isReviewed,
+      isReviewed: changedRule ? changedRule.isReviewed ?? true : isReviewed,
     };
   };
   return Object.fromEntries(
