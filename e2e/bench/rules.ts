@@ -16,6 +16,18 @@ const TARGETS = { refunds: 1 / 2, shell: 1 / 3 };
 const percent = (part: number, whole: number) =>
   whole === 0 ? '-' : `${((100 * part) / whole).toFixed(1)}%`;
 
+/** The 95% margin of the difference between the two rates, in actions. Teams are independent, and actions aren't. */
+function computeMargin(results: readonly PlayResult[]): number {
+  const [missed, passed] = results.reduce(
+    ([a, b], one) => [a + one.wrongly - one.expected, b + one.passed],
+    [0, 0],
+  );
+  const residuals = results.map(
+    one => one.wrongly - one.expected - (missed / passed) * one.passed,
+  );
+  return 1.96 * Math.hypot(...residuals);
+}
+
 function summarize(results: readonly PlayResult[]) {
   const sum = (field: keyof PlayResult) =>
     results.reduce((total, result) => total + result[field], 0);
@@ -28,6 +40,9 @@ function summarize(results: readonly PlayResult[]) {
     'actions passed': sum('passed'),
     wrongly: percent(sum('wrongly'), sum('passed')),
     'form said': percent(sum('expected'), sum('passed')),
+    ...(results.length > 1 && {
+      margin: percent(computeMargin(results), sum('passed')),
+    }),
     rules: sum('rules'),
     paused: sum('paused'),
   };

@@ -1737,6 +1737,7 @@ components:
             isPaused: { type: boolean, description: 'True if the rule that it replaces is paused. The new one is too, until somebody resumes it.' }
             approved: { type: integer, description: 'Of the actions that people decided and that the rule would have approved, how many people approved.' }
             rejected: { type: integer, description: 'How many they rejected, sent back, excluded or edited.' }
+            expectedRate: { type: number, description: 'The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved.' }
             overDailyLimit: { type: integer, description: How many of the approved and the rejected actions the daily limit would have held back. }
             sums: { type: array, description: Of the approved and the rejected actions., items: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } } }
             rejections: { type: array, description: 'The newest 20 rejected actions, if the caller may read their workloads.', items: { type: object, required: [title, gate], properties: { title: { type: string }, amount: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } }, gate: { $ref: '#/components/schemas/GateLink' } } } }

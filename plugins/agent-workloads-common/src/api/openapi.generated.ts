@@ -2326,6 +2326,8 @@ export interface components {
             approved: number;
             /** @description How many they rejected, sent back, excluded or edited. */
             rejected: number;
+            /** @description The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved. */
+            expectedRate?: number;
             /** @description How many of the approved and the rejected actions the daily limit would have held back. */
             overDailyLimit: number;
             /** @description Of the approved and the rejected actions. */

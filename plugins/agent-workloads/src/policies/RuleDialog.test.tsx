@@ -55,11 +55,13 @@ it('replays the past, and names the rejections and the terms', async () => {
     combinations: [{ ...combination('all', ''), values: [] }],
     free: ['any order'],
     replaces: 'Small refunds',
+    expectedRate: 0.0342,
   });
   for (const text of [
     'Actions that the agent reports as refund',
     'Would have approved 97 actions (2,140.00 EUR). People rejected 3 of them:',
     '2 not shown.',
+    'expect about 3.4% of its approvals to be wrong',
     'saved 21 of 40 reviews in the last 90 days',
     'The rule allows any order.',
     'It replaces the rule “Small refunds”.',

@@ -10,7 +10,7 @@ import { LazyDetails } from '../shared/components/LazyDetails';
 import { saySum } from '../shared/format/saySum';
 import { useText } from '../shared/hooks/useText';
 import { GateLinks } from './GateLinks';
-import { sayDay, sayLimits } from './sayRules';
+import { formatRate, sayDay, sayLimits } from './sayRules';
 
 /** What a rule would have done, and what people should know before they save it. */
 export const RuleReplay = (props: {
@@ -21,7 +21,13 @@ export const RuleReplay = (props: {
 }) => {
   const { pipeline, offer, isOld } = props;
   const { rejected, rejections, spared, gates, people, fromList } = offer;
-  const { limit, replaces, overlaps, overDailyLimit: held } = offer;
+  const {
+    limit,
+    replaces,
+    overlaps,
+    overDailyLimit: held,
+    expectedRate = 0,
+  } = offer;
   const t = useText();
   if (offer.problem) return <Alert severity="error">{offer.problem}</Alert>;
   const sum = saySum(t, offer.sums);
@@ -53,6 +59,11 @@ export const RuleReplay = (props: {
           }))}
         />
         {hidden > 0 && <div>{t('policy.form.hidden', { hidden })}</div>}
+        {expectedRate > 0 && (
+          <div>
+            {t('policy.form.expected', { rate: formatRate(expectedRate) })}
+          </div>
+        )}
         {held > 0 && <div>{t('policy.form.held', { held })}</div>}
         {t('policy.form.spared', { spared, gates, days })}
       </Box>

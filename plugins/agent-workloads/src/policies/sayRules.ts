@@ -50,12 +50,16 @@ export function sayPassed(
     .join(', ');
 }
 
+export function formatRate(rate: number): string {
+  return `${Number((rate * 100).toFixed(1))}%`;
+}
+
 export function formatSpotChecks(t: Text, { spotChecks }: TeamRule): string {
   if (!spotChecks) return t('policy.team.neverChecked');
   const { gates: count, rejected, acceptedRate } = spotChecks;
   if (count === 0) return t('policy.team.notChecked');
   const actions = t('policy.rules.actions', { count: spotChecks.actions });
-  const rate = `${Number((acceptedRate * 100).toFixed(1))}%`;
+  const rate = formatRate(acceptedRate);
   return t('policy.team.spotChecks', { count, rejected, actions, rate });
 }
 

@@ -163,6 +163,8 @@ export const policyMessages = {
     rejected: 'People rejected {{rejected, number}} of them:',
     noneRejected: 'People rejected none.',
     hidden: '{{hidden, number}} not shown.',
+    expected:
+      'Judging by all actions of this kind, expect about {{rate}} of its approvals to be wrong.',
     spared:
       'That would have saved {{spared, number}} of {{gates, number}} reviews in the last {{days}}, not counting spot checks.',
     days_one: 'day',

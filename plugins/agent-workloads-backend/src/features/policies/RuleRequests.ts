@@ -86,21 +86,12 @@ export class RuleRequests {
       .onConflict('id')
       .ignore();
     const first = await this.#getStored(id);
-    const { approved, rejected, people, days, spared, gates } = first.offer;
     return requests.submit(
       {
         title: `${offer.replaces ? 'Changed' : 'New'} rule for ${ref.name}: ${
           rule.title
         }`,
-        description: `In ${formatCount(
-          days,
-          'day',
-        )}, the rule would have approved ${formatCount(
-          approved + rejected,
-          'action',
-        )} and spared ${spared} of ${gates} gates. People rejected ${rejected} of these actions, and ${
-          people === 1 ? 'one person' : `${people} people`
-        } approved the others. It never applies to runs requested by anyone who proposed or approved it.`,
+        description: describeReplay(first.offer),
         approvers: governors.length > 0 ? [...governors] : undefined,
         actions: [
           {
@@ -174,6 +165,22 @@ export class RuleRequests {
       );
     return JSON.parse(row.request);
   }
+}
+
+function describeReplay(offer: RuleOffer): string {
+  const { approved, rejected, people, spared, gates, expectedRate } = offer;
+  const days = formatCount(offer.days, 'day');
+  const actions = formatCount(approved + rejected, 'action');
+  const approvers = people === 1 ? 'one person' : `${people} people`;
+  const percent = Number(((expectedRate ?? 0) * 100).toFixed(1));
+  return [
+    `In ${days}, the rule would have approved ${actions} and spared ${spared} of ${gates} gates.`,
+    `People rejected ${rejected} of these actions, and ${approvers} approved the others.`,
+    percent > 0 && `Expect about ${percent}% of its approvals to be wrong.`,
+    'It never applies to runs requested by anyone who proposed or approved it.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function formatCount(count: number, noun: string): string {

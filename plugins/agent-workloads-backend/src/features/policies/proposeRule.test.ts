@@ -258,6 +258,30 @@ describe('a rule that a person makes', () => {
     ]);
   });
 
+  it('can leave the explanation of a command free', async () => {
+    const { preview } = await open([shell('ls', { description: 'List them' })]);
+    expect(
+      await passes(
+        await preview({ free: ['description'] }),
+        shell('ls', { description: 'Show the files' }),
+        shell('reboot', { description: 'List them' }),
+      ),
+    ).toEqual([true, false]);
+  });
+
+  it('expects a rare command to be rejected about as often as the routine ones', async () => {
+    const { rule, offer } = await (
+      await open([
+        ...times(2, () => shell('ls')),
+        ...times(40, n => ({ ...shell('npm test'), isRejected: n < 2 })),
+        ...times(8, n => ({ ...shell('git push'), isRejected: n < 4 })),
+      ])
+    ).preview();
+    expect(offer).toMatchObject({ approved: 2, rejected: 0 });
+    expect(offer.expectedRate).toBeCloseTo(0.045, 3);
+    expect(rule.acceptedRate).toBe(offer.expectedRate);
+  });
+
   it('covers the action that it starts from, and keeps what the rule that it replaces approves', async () => {
     const [card, bank] = [
       refund(40, { method: 'card' }),
@@ -319,6 +343,12 @@ describe('a rule that a person makes', () => {
     [commands, { dailyLimit: 2 }, 'at most 1 action on one day'],
     [commands, { dailyLimit: 0.5 }, 'whole number'],
     [commands, { free: ['command'] }, 'any command could approve anything'],
+    [[shell('ls')], { free: ['command'] }, 'any command could approve'],
+    [
+      [anAction({ sql: 'SELECT 1', reason: 'A check' })],
+      { free: ['sql'] },
+      'any sql could approve',
+    ],
     [[shell('x'.repeat(1_000)), shell('ls')], {}, 'too long for a rule'],
     [[rejected(shell('reboot'))], {}, 'approved no such action'],
   ])('is refused with the choices %#', async (past, choices, problem) => {

@@ -119,6 +119,10 @@ async function propose(
     ? createEmptyEffect()
     : await replayRule(history, generated);
   const { approved, rejected } = effect;
+  const expectedRate =
+    approved > 0
+      ? Math.min(1, rejected / (approved + rejected) + draft.optimism)
+      : undefined;
   const base = getRuleVersion(history.policy.text, name);
   // A rule that is only narrower than what people approved is fine, and so is any tightening.
   const unused = blocker
@@ -135,13 +139,14 @@ async function propose(
     rule: {
       ...{ name, title, text, tests },
       gates: approvedAt.slice(0, MAX_ORIGIN_LINKS),
-      acceptedRate: approved > 0 ? rejected / (approved + rejected) : undefined,
+      acceptedRate: expectedRate,
       base,
     },
     offer: {
       ...{ ...effect, ...toLimitsView(limits), free, dailyLimit, until, text },
       // A new rejection changes what the author accepts.
       id: computeDigest({ text, rejected, base }),
+      expectedRate,
       kind: kind.name,
       kindSource: kind.source,
       limit: currency ? { value: String(limit), currency } : undefined,

@@ -13,6 +13,7 @@ import {
   type Parameter,
 } from './combinations';
 import { getAmount, type DecidedAction } from './decidedActions';
+import { estimateOptimism } from './estimateOptimism';
 import { fitsPolicy, getRuleName, type RuleScope } from './generateTeamRule';
 import { inferFreeParameters, MAX_COMBINATIONS } from './inferChoices';
 import { selectCombinations } from './selectCombinations';
@@ -23,6 +24,8 @@ export interface RuleDraft extends RuleScope {
   /** What people can choose from, the selected ones first. */
   combinations: Combination[];
   replaces?: TeamRule;
+  /** What to add to the replay's rate of rejections. */
+  optimism: number;
   /** Why it can't be saved. */
   problem?: string;
 }
@@ -41,6 +44,9 @@ interface DraftFacts {
 
 /** Keeps the work for a draft small. */
 const MAX_PARAMETERS = 100;
+/** The names under which tools take a model's explanation of a call. */
+const EXPLANATIONS =
+  /^(description|explanation|justification|reason|summary)$/i;
 const TOO_LONG =
   "This action's values are too long for a rule: one can have 900 bytes, and all of them 4 kB. Don't let the long parameter match, or write the rule in Rego.";
 
@@ -72,6 +78,7 @@ export function draftRule(
   const draft = {
     ...{ name, kind, parameters, free, selected, limit, replaces },
     combinations: [...selected, ...others].slice(0, MAX_COMBINATIONS),
+    optimism: estimateOptimism(all, selected, limit),
   };
   const daily = getDailyLimits(draft, facts, choices);
   const dailyLimit = choices.dailyLimit ?? daily.suggested;
@@ -125,7 +132,7 @@ function findProblem(
   { kind, limit, dailyLimit, ...draft }: RuleDraft,
   daily: DailyLimits,
 ): string | undefined {
-  const { parameters, free, combinations, selected } = draft;
+  const { free, combinations, selected } = draft;
   const { currency } = kind;
   const format = (value: number) =>
     currency
@@ -139,13 +146,9 @@ function findProblem(
     return combinations.length > 0
       ? 'Select at least one combination of values.'
       : "In the last 90 days, people approved no such action that a rule can cover. A rule can't approve a negative amount.";
-  // An ID is one word. A command is several, or a list.
-  const phrases = parameters.filter(({ values }) =>
-    values.some(value => /\s|^[[{]/.test(JSON.stringify(value))),
-  );
-  const [phrase] = phrases;
-  if (!currency && phrase && phrases.every(one => free.includes(one)))
-    return `Without an amount to limit it, a rule with any ${phrase.name} could approve anything. Let ${phrase.name} match, or write the rule in Rego.`;
+  const command = currency ? undefined : free.find(mayBeCommand);
+  if (command)
+    return `Without an amount to limit it, a rule with any ${command.name} could approve anything. Let ${command.name} match, or write the rule in Rego.`;
   const highest = Math.max(...selected.map(({ maxAmount }) => maxAmount));
   if (limit > highest)
     return `The highest amount that people approved is ${format(
@@ -163,4 +166,13 @@ function findProblem(
         daily.approved,
       )} on one day. Lower the daily limit.`
     : undefined;
+}
+
+/** An ID is one word. A command is usually several, or a list. */
+function mayBeCommand({ name, values }: Parameter): boolean {
+  const isPhrase = (value: unknown) => /\s|^[[{]/.test(JSON.stringify(value));
+  return (
+    /(command|cmd)s?$/i.test(name) ||
+    (values.some(isPhrase) && !EXPLANATIONS.test(name))
+  );
 }
