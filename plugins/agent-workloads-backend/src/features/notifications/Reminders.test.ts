@@ -31,7 +31,7 @@ async function startWithWaitingGate() {
         'Authorization',
         mockCredentials.user.header(`user:default/${user}`),
       );
-  return { api, db, metadata, gate: status.gates[0], remind };
+  return { api, db, metadata, gate: status!.gates![0]!, remind };
 }
 
 it('lets only the requester remind those who can decide, and not again at once', async () => {

@@ -620,7 +620,7 @@ it('flags a rule for review if a released version stored its request', async () 
   const rule = { name: 'old', title: 'Old', text, tests: '', gates };
   const shown = { pipeline: 'a pipeline', rule: rule.title };
   await api.db('rule_requests').insert({
-    ...{ id: 'old', at: gates[0].at },
+    ...{ id: 'old', at: '2026-11-20T00:00:00Z' },
     request: JSON.stringify({
       ref: {
         cluster: api.store.name,
