@@ -59,13 +59,13 @@ export const RuleReplay = (props: {
           }))}
         />
         {hidden > 0 && <div>{t('policy.form.hidden', { hidden })}</div>}
+        {held > 0 && <div>{t('policy.form.held', { held })}</div>}
+        {t('policy.form.spared', { spared, gates, days })}
         {expectedRate > 0 && (
           <div>
             {t('policy.form.expected', { rate: formatRate(expectedRate) })}
           </div>
         )}
-        {held > 0 && <div>{t('policy.form.held', { held })}</div>}
-        {t('policy.form.spared', { spared, gates, days })}
       </Box>
       {free && (
         <Alert severity={limit ? 'info' : 'warning'}>
