@@ -89,7 +89,7 @@ export async function applyTeamRules(
     // What is counted already has taken effect, so it can't be checked any more.
     if (!checks.isSpotCheck && current.counted.size === 0)
       checks.isSpotCheck = await startSpotCheck(ports, spotChecks, observed, {
-        ...{ ...rulesInput, scope, link },
+        ...{ ...rulesInput, ...checks, scope, link },
         autoApprovals: apply(current).autoApprovals,
       });
     const result = apply(current);

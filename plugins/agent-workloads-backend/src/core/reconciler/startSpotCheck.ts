@@ -3,7 +3,10 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { OverruleContext } from '../domain/rules/overruleWithTeamRules';
-import { isDrawnForSpotCheck } from '../domain/rules/spotChecks';
+import {
+  isDrawnForSpotCheck,
+  listSpotChecks,
+} from '../domain/rules/spotChecks';
 import type { AutoApproval } from '../domain/rules/teamRule';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import type { AutoApprovalScope, SpotCheckLedger } from './AutoApprovalLedger';
@@ -14,23 +17,16 @@ export async function startSpotCheck(
   { store }: ReconcilerPorts,
   ledger: SpotCheckLedger,
   { seals }: ObservedWorkload,
-  facts: Pick<OverruleContext, 'input' | 'pipelineVerdict'> & {
+  facts: Pick<OverruleContext, 'input' | 'pipelineVerdict' | 'paused'> & {
     gate: Omit<WorkloadGate, 'decisions'>;
     scope: AutoApprovalScope;
     link: GateLink;
     autoApprovals: readonly AutoApproval[];
   },
 ): Promise<boolean> {
-  const { gate, input, pipelineVerdict, scope, link, autoApprovals } = facts;
-  const checks = (pipelineVerdict?.rules ?? []).flatMap(({ name, origin }) => {
-    const acceptedRate = origin?.acceptedRate;
-    const actionIds = autoApprovals
-      .filter(({ rule }) => rule === name)
-      .flatMap(({ index }) => input.actions[index]?.id ?? []);
-    return acceptedRate === undefined || actionIds.length === 0
-      ? []
-      : [{ rule: name, acceptedRate, link, actionIds, rejected: 0 }];
-  });
+  const { gate, input, pipelineVerdict, scope } = facts;
+  const rules = pipelineVerdict?.rules ?? [];
+  const checks = listSpotChecks({ ...facts, rules, actions: input.actions });
   // In Policy mode there are no approvers.
   if (checks.length === 0 || gate.terms.mode === 'Policy') return false;
   const isDrawn = isDrawnForSpotCheck(seals.drawForGate(gate));

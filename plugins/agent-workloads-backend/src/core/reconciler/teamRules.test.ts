@@ -72,7 +72,10 @@ async function aGate({
       revision: '',
       policy: saved ?? text,
     },
-    { all: { people, since, acceptedRate } },
+    {
+      all: { people, since, acceptedRate },
+      small: { people, since, acceptedRate },
+    },
   );
   const autoApprovalStore = new AutoApprovalStore(knex);
   const pipeline = { ...KEY, clusterUid: store.clusterUid };
@@ -336,6 +339,20 @@ describe('spot checks', () => {
       expect(await counted()).toEqual([]);
     },
   );
+
+  it('count for every rule that matches, so that none takes over from a paused one', async () => {
+    const { checks, decide, settle } = await aGate({
+      ...checked,
+      actions: [refund(5), refund(12)],
+      text: `${TEXT}pass_alone["small"] := {"actions": ["refund-5"]}`,
+    });
+    await decide({ decision: 'reject', comment: 'Seen' });
+    await settle();
+    expect((await checks()).sort()).toEqual([
+      ['decided', 1],
+      ['decided', 2],
+    ]);
+  });
 
   it('leave an expired one open, so that the next gate replaces it', async () => {
     const { expire, gate, checks } = await aGate(checked);

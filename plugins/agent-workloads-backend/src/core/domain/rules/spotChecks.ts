@@ -1,4 +1,5 @@
 import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AutoApproval, TeamRule } from './teamRule';
 
 /** The actions of one rule at a gate that people decide instead of the rule. */
 export interface SpotCheck {
@@ -18,6 +19,33 @@ const MIN_FAILED_CHECKS = 3;
 
 export function isDrawnForSpotCheck(draw: number): boolean {
   return draw % GATES_PER_SPOT_CHECK === 0;
+}
+
+/** An action counts for every rule that matches it. Otherwise, an overlapping rule would take over from a paused one. */
+export function listSpotChecks(facts: {
+  rules: readonly TeamRule[];
+  actions: ReadonlyArray<{ id: string }>;
+  autoApprovals: readonly AutoApproval[];
+  link: GateLink;
+  paused?: { has(rule: string): boolean };
+}): SpotCheck[] {
+  const { actions, autoApprovals, link, paused } = facts;
+  const rules = facts.rules.filter(
+    ({ name, origin }) =>
+      origin?.acceptedRate !== undefined && !paused?.has(name),
+  );
+  const ids = autoApprovals
+    .filter(({ rule }) => rules.some(({ name }) => name === rule))
+    .flatMap(({ index }) => actions[index]?.id ?? []);
+  return rules
+    .map(rule => ({
+      rule: rule.name,
+      acceptedRate: rule.origin?.acceptedRate ?? 0,
+      link,
+      actionIds: ids.filter(id => rule.actions.includes(id)),
+      rejected: 0,
+    }))
+    .filter(({ actionIds }) => actionIds.length > 0);
 }
 
 export function summarizeSpotChecks(checks: readonly SpotCheck[]): {

@@ -13,6 +13,7 @@ import {
 import { addDays, daysBetween } from '../../../core/domain/rules/days';
 import {
   isDrawnForSpotCheck,
+  listSpotChecks,
   shouldPause,
   SPOT_CHECK_WINDOW,
   type SpotCheck,
@@ -147,7 +148,7 @@ class Team {
       const last = this.#objections.get(computeObjectionKey(action));
       return last && daysBetween(last, day) <= OBJECTION_DAYS;
     });
-    const rules = pipelineVerdict.rules?.map(rule => ({
+    const rules = (pipelineVerdict.rules ?? []).map(rule => ({
       ...rule,
       origin: rule.origin && this.#origins[rule.name],
     }));
@@ -174,12 +175,11 @@ class Team {
     this.result.gates += 1;
     this.result.spared += Number(byPolicy);
     this.result.spotChecks += Number(isSpotCheck);
-    for (const rule of new Set(isSpotCheck ? matched.map(o => o.rule) : []))
-      this.#check(
-        gate,
-        rule,
-        matched.filter(one => one.rule === rule).map(({ index }) => `${index}`),
-      );
+    const checks = listSpotChecks({
+      ...{ rules, actions: input.actions, paused: this.#paused },
+      ...{ autoApprovals: isSpotCheck ? matched : [], link: toGateLink(gate) },
+    });
+    for (const check of checks) this.#settle(gate, check);
     if (byPolicy || gate.outcome === 'Approved') {
       this.#usage.set(day, addAutoApprovals(usage, autoApprovals));
       for (const { index, rule } of autoApprovals) {
@@ -192,11 +192,11 @@ class Team {
     this.record({ ...gate, byPolicy, actionVerdicts });
   }
 
-  #check(gate: GateEvaluation, rule: string, actionIds: string[]): void {
-    const { acceptedRate = 0 } = this.#origins[rule] ?? {};
+  #settle(gate: GateEvaluation, check: SpotCheck): void {
+    const { rule, acceptedRate, actionIds } = check;
     const rejected = actionIds.filter(id => isRejected(gate, id)).length;
     const recent = [
-      { rule, acceptedRate, link: toGateLink(gate), actionIds, rejected },
+      { ...check, rejected },
       ...(this.#checks.get(rule) ?? []),
     ].slice(0, SPOT_CHECK_WINDOW);
     this.#checks.set(rule, recent);
