@@ -206,6 +206,7 @@ describe('a suggestion', () => {
 
   it.each([
     ['So far there are 9', REFUNDS.slice(0, 9)],
+    ['up to 15.00 EUR with recurring values', times(11, n => refund(10 + n))],
     ['differ each time', times(20, n => shell(`cat ${n}.txt`))],
     [
       'rejected 2 of the 14',
@@ -318,6 +319,15 @@ describe('a rule that a person makes', () => {
       problem: undefined,
     });
     expect(await passes(second, card, bank)).toEqual([true, true]);
+  });
+
+  it('ignores negative amounts', async () => {
+    const { preview } = await open([refund(20), refund(-30)]);
+    expect((await preview()).offer).toMatchObject({
+      dailyLimit: 20,
+      approved: 1,
+      problem: undefined,
+    });
   });
 
   it('counts fewer actions with a lower limit, and hides no rejection behind the daily one', async () => {

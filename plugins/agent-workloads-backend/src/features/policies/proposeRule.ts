@@ -84,8 +84,12 @@ export async function suggestRule(
     .flatMap(({ decided }) => decided)
     .filter(one => isNew(one) && getAmount(one) <= draft.limit);
   const example = examples.find(one => matched.includes(one));
+  const { currency } = draft.kind;
+  const upTo = currency
+    ? ` of up to ${formatMoney({ value: String(draft.limit), currency }, 'en')}`
+    : '';
   if (countGates(matched) < MIN_GATES || !example)
-    return tooFew(countGates(matched), 'recurring values and amounts');
+    return tooFew(countGates(matched), `actions${upTo} with recurring values`);
   const proposal = await propose(history, draft);
   const { problem, approved, rejected, spared } = proposal.offer;
   if (problem) return { reason: problem };

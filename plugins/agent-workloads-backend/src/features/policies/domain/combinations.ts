@@ -55,7 +55,8 @@ export function groupCombinations(
 ): Combination[] {
   const numbers = parameters.filter(one => one.isNumber && !free.includes(one));
   const groups = new Map<string, Combination>();
-  for (const one of decided) {
+  // No rule approves a negative amount, so it must not count toward one.
+  for (const one of decided.filter(other => getAmount(other) >= 0)) {
     // A missing number may mean "no limit", so it makes another combination.
     const paths = numbers
       .map(({ path }) => path)
