@@ -359,6 +359,7 @@ describe('a rule that a person makes', () => {
       { free: ['sql'] },
       'any sql could approve',
     ],
+    [[anAction({ summary: 'Fix it' })], { free: ['summary'] }, 'any summary'],
     [[shell('x'.repeat(1_000)), shell('ls')], {}, 'too long for a rule'],
     [[rejected(shell('reboot'))], {}, 'approved no such action'],
   ])('is refused with the choices %#', async (past, choices, problem) => {

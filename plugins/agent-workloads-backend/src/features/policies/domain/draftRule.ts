@@ -132,7 +132,7 @@ function findProblem(
   { kind, limit, dailyLimit, ...draft }: RuleDraft,
   daily: DailyLimits,
 ): string | undefined {
-  const { free, combinations, selected } = draft;
+  const { parameters, free, combinations, selected } = draft;
   const { currency } = kind;
   const format = (value: number) =>
     currency
@@ -146,7 +146,7 @@ function findProblem(
     return combinations.length > 0
       ? 'Select at least one combination of values.'
       : "In the last 90 days, people approved no such action that a rule can cover. A rule can't approve a negative amount.";
-  const command = currency ? undefined : free.find(mayBeCommand);
+  const command = !currency && findCommand(free, parameters);
   if (command)
     return `Without an amount to limit it, a rule with any ${command.name} could approve anything. Let ${command.name} match, or write the rule in Rego.`;
   const highest = Math.max(...selected.map(({ maxAmount }) => maxAmount));
@@ -168,11 +168,18 @@ function findProblem(
     : undefined;
 }
 
-/** An ID is one word. A command is usually several, or a list. */
-function mayBeCommand({ name, values }: Parameter): boolean {
+/** A free parameter that may say what the action does. An ID is one word. A command is usually several, or a list. */
+function findCommand(
+  free: readonly Parameter[],
+  all: readonly Parameter[],
+): Parameter | undefined {
   const isPhrase = (value: unknown) => /\s|^[[{]/.test(JSON.stringify(value));
-  return (
-    /(command|cmd)s?$/i.test(name) ||
-    (values.some(isPhrase) && !EXPLANATIONS.test(name))
+  // If nothing else has to match, the explanation is the instruction.
+  const isExplanation = (name: string) =>
+    free.length < all.length && EXPLANATIONS.test(name);
+  return free.find(
+    ({ name, values }) =>
+      /(command|cmd)s?$/i.test(name) ||
+      (values.some(isPhrase) && !isExplanation(name)),
   );
 }
