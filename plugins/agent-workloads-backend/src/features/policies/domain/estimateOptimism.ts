@@ -4,10 +4,13 @@ import { isRoutine } from './inferChoices';
 
 /** With this many decisions, a combination's own record counts as much as that of its kind. */
 const PRIOR_DECISIONS = 20;
+/** One rejection among three decisions says little about a kind. */
+const MIN_SAMPLE = 10;
 
 /**
  * How much higher the rate of rejections will be than in the replay. Values are selected because they did well, and
- * among the rare ones that is partly luck. So their rates are shrunk toward the leave-one-out rate of the kind.
+ * among the rare ones that is partly luck. So their rates are shrunk toward the leave-one-out rate of the kind's
+ * rare values.
  */
 export function estimateOptimism(
   all: readonly Combination[],
@@ -16,16 +19,28 @@ export function estimateOptimism(
 ): number {
   const listWithin = ({ decided }: Combination) =>
     decided.filter(one => getAmount(one) <= limit);
-  const heldOut = all.map(listWithin).flatMap(listHeldOut);
-  const prior =
-    countRejected(heldOut) / Math.max(heldOut.length, PRIOR_DECISIONS);
-  let [missing, total] = [0, 0];
-  for (const decided of selected.map(listWithin)) {
+  const heldOut = sumRare(all.map(listWithin), listHeldOut);
+  const prior = heldOut.rejected / Math.max(heldOut.decided, MIN_SAMPLE);
+  const own = selected.map(listWithin);
+  const { decided, rejected } = sumRare(own, every => every);
+  const missing = prior * decided - rejected;
+  return missing > 0 ? missing / own.flat().length : 0;
+}
+
+/** Counts the picked decisions of each combination, the more the rarer the combination is. */
+function sumRare(
+  combinations: DecidedAction[][],
+  pick: (decided: DecidedAction[]) => DecidedAction[],
+): { decided: number; rejected: number } {
+  const sum = { decided: 0, rejected: 0 };
+  for (const decided of combinations) {
     const weight = PRIOR_DECISIONS / (decided.length + PRIOR_DECISIONS);
-    missing += weight * (prior * decided.length - countRejected(decided));
-    total += decided.length;
+    for (const { isApproved } of pick(decided)) {
+      sum.decided += weight;
+      if (!isApproved) sum.rejected += weight;
+    }
   }
-  return missing > 0 ? missing / total : 0;
+  return sum;
 }
 
 /** The decisions on values that are routine without them, and so didn't influence their own selection. */
@@ -35,8 +50,4 @@ function listHeldOut(decided: readonly DecidedAction[]): DecidedAction[] {
     const others = decided.filter(one => one !== alike[0]);
     return isRoutine(others, Infinity) ? alike : [];
   });
-}
-
-function countRejected(decided: readonly DecidedAction[]): number {
-  return decided.filter(({ isApproved }) => !isApproved).length;
 }
