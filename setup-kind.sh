@@ -5,7 +5,7 @@
 #   ./setup-kind.sh --delete [--name NAME] [--dry-run]
 set -euo pipefail
 ROOT=$(cd "$(dirname "$0")" && pwd)
-ARGO=v4.0.7
+ARGO=v4.0.10
 LITELLM=1.106.12
 NAME=agent-workloads DRY='' DELETE=''
 SERVICES=agent-workloads-services TEAM=team-a

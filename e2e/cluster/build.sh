@@ -6,6 +6,7 @@ HERE=$(cd "$(dirname "$0")" && pwd)
 . "$HERE/env.sh"
 GROUPS_ALL="etcd pause coredns opa kube-score argo versitygw" # and minio, for the test that moves away from it
 mkdir -p "$BIN" "$TIMES"
+ARGO=github.com/argoproj/argo-workflows/v4
 export CGO_ENABLED=0 GOFLAGS="-mod=readonly -trimpath -buildvcs=false" GOTOOLCHAIN=local
 
 programs_of() {
@@ -28,7 +29,7 @@ build() { (cd "$HERE/mod/$1" && shift && go build "$@"); } # build GROUP ARGUMEN
 # and ui/dist (the web pages, a product of another build). So it is built from a copy; argo-server has no web pages.
 argo_source() {
   local src=$CLUSTER_DIR/src/argo module
-  module=$(cd "$HERE/mod/argo" && go mod download -json github.com/argoproj/argo-workflows/v4 | sed -n 's/^\t"Dir": "\(.*\)",$/\1/p')
+  module=$(cd "$HERE/mod/argo" && go list -m -f '{{.Dir}}' $ARGO)
   rm -rf "$src"
   mkdir -p "$CLUSTER_DIR/src"
   cp -r "$module" "$src"
@@ -37,18 +38,35 @@ argo_source() {
   mkdir -p "$src/ui/dist/app"
   echo '<!doctype html><title>argo-server</title>built without the web pages' >"$src/ui/dist/app/index.html"
   cp "$HERE/mod/argo/go.mod" "$HERE/mod/argo/go.sum" "$CLUSTER_DIR/src/"
-  echo "replace github.com/argoproj/argo-workflows/v4 => $src" >>"$CLUSTER_DIR/src/go.mod"
+  echo "replace $ARGO => $src" >>"$CLUSTER_DIR/src/go.mod"
+}
+
+# Listing the packages downloads exactly the modules that the build needs.
+download_argo() {
+  (cd "$HERE/mod/argo" && go mod download $ARGO) && argo_source &&
+    (cd "$HERE/mod/argo" && go list -modfile "$CLUSTER_DIR/src/go.mod" -deps $ARGO/cmd/{workflow-controller,argoexec,argo} >/dev/null)
+}
+
+# Leaves a description of the build in .argo.version, which every test run prints.
+build_argo() {
+  local version error
+  if error=$(download_argo 2>&1); then
+    version=$(version_of argo $ARGO)
+    build argo -ldflags "-s -w -X $ARGO.version=$version -X $ARGO.gitTreeState=clean" -modfile "$CLUSTER_DIR/src/go.mod" \
+      -o "$BIN/" $ARGO/cmd/{workflow-controller,argoexec,argo}
+  else
+    error=$(sed '/^go: downloading/d' <<<"$error" | sed -n 1,6p)
+    version="v4.0.5 from argo-fallback.sh, because the pinned version couldn't be downloaded:"$'\n'$error
+    echo "building Argo $version" >&2
+    "$HERE/argo-fallback.sh" "$CLUSTER_DIR/src/argo" "$BIN"
+  fi
+  echo "$version" >"$BIN/.argo.version"
 }
 
 make() { # make GROUP
-  local argo=github.com/argoproj/argo-workflows/v4
   case $1 in
   etcd) build etcd -ldflags "-s -w" -o "$BIN/etcd" go.etcd.io/etcd/server/v3 ;;
-  argo)
-    argo_source
-    build argo -ldflags "-s -w -X $argo.version=$(version_of argo $argo) -X $argo.gitTreeState=clean" -modfile "$CLUSTER_DIR/src/go.mod" \
-      -o "$BIN/" $argo/cmd/{workflow-controller,argoexec,argo}
-    ;;
+  argo) build_argo ;;
   minio) build minio -ldflags "-s -w" -o "$BIN/" github.com/minio/minio ;;
   versitygw) build versitygw -ldflags "-s -w" -o "$BIN/" github.com/versity/versitygw/cmd/versitygw ;;
   opa) build opa -ldflags "-s -w" -o "$BIN/" github.com/open-policy-agent/opa ;;
@@ -57,7 +75,7 @@ make() { # make GROUP
   esac
 }
 
-digest_of() { (cd "$HERE/mod/$1" && { go version && cat ./go.mod ./*.go "$HERE/build.sh" && { [ ! -f go.sum ] || cat go.sum; }; } | sha256sum | cut -d' ' -f1); }
+digest_of() { (cd "$HERE/mod/$1" && { go version && cat ./go.mod ./*.go "$HERE"/{build,argo-fallback}.sh && { [ ! -f go.sum ] || cat go.sum; }; } | sha256sum | cut -d' ' -f1); }
 is_there() { # is_there GROUP DIGEST
   local program
   [ "$(cat "$BIN/.$1.digest" 2>/dev/null)" = "$2" ] || return 1

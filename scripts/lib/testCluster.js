@@ -100,6 +100,8 @@ async function clusterUp({ tools, signal }) {
   for (const [label, script] of UP) {
     await step(label, say => runScript(script, [], { tools, signal, say }));
   }
+  const argo = fs.readFileSync(join(clusterDir(), 'bin/.argo.version'), 'utf8');
+  console.log(`The cluster runs Argo Workflows ${argo.trim()}`);
 }
 
 /** Reverts the changes that a killed start or a power loss left on the machine. */

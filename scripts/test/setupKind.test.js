@@ -46,7 +46,7 @@ describe('setup-kind.sh --dry-run', () => {
       'docker build --tag agent-workloads/agent-steps:dev',
       'docker build --tag agent-workloads/change-steps:dev',
       'kind load docker-image --name demo',
-      'v4.0.7/install.yaml',
+      'v4.0.10/install.yaml',
       'condition=Established',
       'render-services.sh',
       'rollout status deploy/browserless',
