@@ -5,7 +5,7 @@ const fs = require('node:fs');
 const { join } = require('node:path');
 const { inRoot } = require('../lib/settings');
 
-const RELEASES = ['0a21568', 'c36184e4', '15110028'];
+const RELEASES = ['0a21568', 'c36184e4', '15110028', '4aff8503'];
 const FILES = '{*,{docs,install,packages,plugins,scripts,templates}/**/*}';
 const IGNORED = [
   ...['**/node_modules', '**/dist', '**/*.test.*', '**/__testUtils__'],
