@@ -59,6 +59,7 @@ const teamRulesSchema = z.record(
   z.strictObject({
     actions: z.array(z.string()),
     until: z.iso.date().optional(),
+    spotChecks: z.boolean().optional(),
     ...limits,
   }),
   'Write each rule as pass_alone["name"], with at most 48 of a-z, 0-9 and - in its name',

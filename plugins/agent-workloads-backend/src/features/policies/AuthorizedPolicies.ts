@@ -20,6 +20,7 @@ import {
   updateRuleOrigins,
   type PolicyEdit,
 } from '../../core/domain/rules/origins';
+import type { TeamRule } from '../../core/domain/rules/teamRule';
 import { listPolicyWarnings } from './domain/listPolicyWarnings';
 import { assertNamespacesAllowed } from '../../core/api/permissions';
 import type { AutoApprovalStore } from './AutoApprovalStore';
@@ -165,7 +166,7 @@ export class AuthorizedPolicies {
       agentWorkloadPipelineGovernPermission,
     );
     const keys = getPolicyFileNames(ref.name);
-    const names = await this.#check({ name: keys.text, text }, signal).catch(
+    const rules = await this.#check({ name: keys.text, text }, signal).catch(
       (error: Error) => {
         throw new InputError(error.message);
       },
@@ -183,7 +184,7 @@ export class AuthorizedPolicies {
     const origins = updateRuleOrigins(
       await policyChanges.getLatest(store.clusterUid, toPipelineKey(ref)),
       {
-        ...{ names, at, changedRule, after: text },
+        ...{ rules, at, changedRule, after: text },
         before: before.text,
         people: [
           userEntityRef,
@@ -218,14 +219,12 @@ export class AuthorizedPolicies {
     return Object.values(last?.origins ?? {}).flatMap(({ people }) => people);
   }
 
-  /** Rejects if the text is not valid. Returns the names of its team rules. */
-  async #check(policy: PolicyText, signal: AbortSignal): Promise<string[]> {
+  /** Rejects if the text is not valid. Returns its team rules. */
+  async #check(policy: PolicyText, signal: AbortSignal): Promise<TeamRule[]> {
     const { rego } = this.#options;
     if (policy.text.trim() === '') return [];
     await rego.check(policy, signal);
-    return (await rego.evaluateTeamRules(policy, {}, signal)).map(
-      ({ name }) => name,
-    );
+    return rego.evaluateTeamRules(policy, {}, signal);
   }
 
   /** The context that a draft's team rules would have if the caller saved it. Undefined if none would apply. */
@@ -241,8 +240,8 @@ export class AuthorizedPolicies {
     const { platform, policyChanges, callers, clock, settings } = this.#options;
     const { timeZone = 'UTC', unknownRequester } = settings;
     const policy = { name: getPolicyFileNames(ref.name).text, text };
-    const names = await this.#check(policy, signal);
-    if (names.length === 0) return undefined;
+    const rules = await this.#check(policy, signal);
+    if (rules.length === 0) return undefined;
     const now = clock.now();
     const platformLimits = await readTeamRuleLimits(platform, ref, {
       now,
@@ -256,7 +255,7 @@ export class AuthorizedPolicies {
     const origins = updateRuleOrigins(
       await policyChanges.getLatest(store.clusterUid, toPipelineKey(ref)),
       {
-        ...{ names, before: getPolicyDraft(files, ref).text, after: text },
+        ...{ rules, before: getPolicyDraft(files, ref).text, after: text },
         people: [person.userEntityRef],
         at: now.toISOString(),
       },

@@ -19,6 +19,7 @@ import type { ExecutionServices } from '../../core/execution/ExecutionServices';
 import { ActionStore } from '../../core/storage/ActionStore';
 import { RequestStore } from '../requests/RequestStore';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
+import { EMPTY_POLICY } from './domain/editRules';
 import { RuleDigests } from './RuleDigests';
 import { AutoApprovalStore } from './AutoApprovalStore';
 import { aTemplate, FakeClock } from '../../testUtils';
@@ -492,8 +493,9 @@ it('says on the policy page which rules it suggests, and why not', async () => {
 });
 
 it('shows spot checks, tells the authors of a pause once, and resumes', async () => {
-  await save(example('policies/amount-limit.rego'));
-  const rule = 'small-amounts';
+  const rule = 'checked';
+  const text = `${EMPTY_POLICY.text}\npass_alone["${rule}"] := {"actions": [], "spotChecks": true}\n`;
+  await save(text);
   const { spotChecks } = new AutoApprovalStore(api.db);
   for (const [index, isRejected] of [false, true, true, true].entries()) {
     const at = `2026-11-23T10:0${index}:00Z`;
@@ -511,7 +513,7 @@ it('shows spot checks, tells the authors of a pause once, and resumes', async ()
     expect((await rules()).teamRules[0].state).toBe('counts');
     await spotChecks.settle(scope, { at, isRejected: () => isRejected });
   }
-  await save(`${example('policies/amount-limit.rego')}# An edit ends no pause`);
+  await save(`${text}# An edit ends no pause`);
   expect((await rules()).teamRules).toMatchObject([
     {
       state: 'paused',
@@ -562,7 +564,7 @@ it('gives released rules no spot checks, and flags the suggested ones once', asy
   expect(await list()).toEqual([
     ['counts', false, false],
     ['counts', false, true],
-    ['counts', true, false],
+    ['counts', false, false],
   ]);
   await sendNotifications();
   await api.clock.advance(8 * 86_400_000);

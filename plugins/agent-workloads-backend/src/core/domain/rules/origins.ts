@@ -1,4 +1,5 @@
-import type { RuleOrigin } from './teamRule';
+import { parseRegoRules } from './parseRegoRules';
+import type { RuleOrigin, TeamRule } from './teamRule';
 
 /** By the name of the rule. A removed rule is kept, because somebody can load its text again. */
 export type RuleOrigins = Readonly<Record<string, RuleOrigin>>;
@@ -32,7 +33,7 @@ export interface PolicyEdit {
   before: string;
   after: string;
   /** The rules of the new text. */
-  names: readonly string[];
+  rules: ReadonlyArray<Pick<TeamRule, 'name' | 'spotChecks'>>;
   /** Who made the change, and who proposed it. */
   people: readonly string[];
   at: string;
@@ -48,14 +49,16 @@ export function updateRuleOrigins(
   last: LastPolicyChange | undefined,
   edit: PolicyEdit,
 ): RuleOrigins {
-  const { before, after, names, changedRule, at } = edit;
+  const { before, after, rules, changedRule, at } = edit;
+  const names = rules.map(({ name }) => name);
   const old = new Map(Object.entries(last?.origins ?? {}));
   // A new name may be a renamed rule.
-  const renamed = [...old]
-    .filter(
-      ([name, { since }]) => since && !changedRule && !names.includes(name),
-    )
-    .flatMap(([, { people }]) => people);
+  const gone = [...old].filter(
+    ([name, { since }]) => since && !changedRule && !names.includes(name),
+  );
+  const renamed = gone.flatMap(([, { people }]) => people);
+  const findUnderOldName = (name: string) =>
+    gone.find(([oldName]) => isRenamed(edit, oldName, name))?.[1];
   const next = (name: string): RuleOrigin => {
     const previous = old.get(name);
     const { people = [], gates, isReviewed } = previous ?? {};
@@ -63,21 +66,50 @@ export function updateRuleOrigins(
     const isTouched = changedRule
       ? changedRule.name === name
       : before !== after || !known;
-    if (!names.includes(name)) return { people };
-    if (!isTouched) return known ?? { people };
+    const rule = rules.find(candidate => candidate.name === name);
+    // A rule from the form is still one when somebody loads its text again.
+    if (!rule && !gates) return { people };
+    if (!rule || !isTouched)
+      return (rule && known) ?? { ...previous, people, since: undefined };
     const all = [...people, ...(known ? [] : renamed), ...edit.people];
     return {
       people: [...new Set(all.map(ref => ref.toLowerCase()))],
       since: at,
       gates: changedRule?.gates ?? gates,
-      // Only a new rule gets spot checks, so that an edit doesn't change how the others behave.
-      acceptedRate:
-        changedRule?.acceptedRate ??
-        (previous?.since ? previous.acceptedRate : 0),
+      ...decideSpotChecks(rule, previous ?? findUnderOldName(name), edit),
       isReviewed: changedRule ? changedRule.isReviewed ?? true : isReviewed,
     };
   };
   return Object.fromEntries(
     [...new Set([...old.keys(), ...names])].map(name => [name, next(name)]),
   );
+}
+
+/** An edit takes spot checks only from a rule that has them because its text asked. */
+function decideSpotChecks(
+  { spotChecks }: Pick<TeamRule, 'spotChecks'>,
+  previous: RuleOrigin | undefined,
+  { changedRule }: PolicyEdit,
+): Pick<RuleOrigin, 'acceptedRate' | 'isCheckedOnRequest'> {
+  const kept = previous?.isCheckedOnRequest
+    ? undefined
+    : previous?.acceptedRate;
+  const isFromForm = changedRule?.gates !== undefined;
+  if (isFromForm || kept !== undefined)
+    return { acceptedRate: changedRule?.acceptedRate ?? kept ?? 0 };
+  return spotChecks ? { acceptedRate: 0, isCheckedOnRequest: true } : {};
+}
+
+function isRenamed(
+  { before, after }: PolicyEdit,
+  oldName: string,
+  newName: string,
+): boolean {
+  const read = (text: string, name: string) =>
+    parseRegoRules(text)
+      .filter(({ teamRule }) => teamRule === name)
+      .map(({ body }) => body.replace(`"${name}"`, ''))
+      .join();
+  const oldBody = read(before, oldName);
+  return oldBody !== '' && oldBody === read(after, newName);
 }

@@ -20,6 +20,8 @@ export interface TeamRule {
   /** By currency. */
   amountPerDay?: Readonly<Record<string, number>>;
   actionsPerDay?: number;
+  /** True if its text asks for spot checks. Its origin says whether it has them. */
+  spotChecks?: boolean;
   /** Undefined if its author is unknown. */
   origin?: Pick<RuleOrigin, 'people' | 'since' | 'acceptedRate'>;
 }
@@ -32,8 +34,10 @@ export interface RuleOrigin {
   since?: string;
   /** The newest of the gates that it was made from. */
   gates?: readonly GateLink[];
-  /** The share of rejections that its authors accepted. A rule from a version without spot checks has none. */
+  /** The share of rejections that its authors accepted. Undefined if the rule has no spot checks. */
   acceptedRate?: number;
+  /** True if it has spot checks only as long as its text asks for them. */
+  isCheckedOnRequest?: boolean;
   /** True once somebody has kept or renewed it. */
   isReviewed?: boolean;
 }
