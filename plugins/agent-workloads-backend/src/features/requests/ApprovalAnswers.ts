@@ -25,7 +25,13 @@ import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWor
 import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
 import { WorkloadControl } from '../../core/api/workloads/WorkloadControl';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
-import { toApprovalView, hasResult, isUndecided } from './toApprovalView';
+import {
+  toApprovalView,
+  hasResult,
+  isCarriedOut,
+  isUndecided,
+  type Interruption,
+} from './toApprovalView';
 import { mergeApprovals } from './mergeApprovals';
 import type { RequestStore, StoredRequest } from './RequestStore';
 import { formatServiceCaller } from './formatServiceCaller';
@@ -151,7 +157,7 @@ export class ApprovalAnswers {
     caller: ReadOptions,
     stoppedBy?: string,
   ): Promise<Approval> {
-    const { workloads, artifacts, portalUrl } = this.#options;
+    const { workloads, artifacts, portalUrl, requestStore } = this.#options;
     const workload = await workloads.get({ ...ref, attempt: 1 }, caller);
     const { uid } = workload;
     const { snapshot, files } = await artifacts.read(
@@ -162,15 +168,20 @@ export class ApprovalAnswers {
     const spec = workload.spec as Pick<AgentWorkloadSpec, 'orchestration'>;
     const key = getRequestKey({ name: ref.name, workloadUid: uid, spec });
     const isLost = !request && key !== undefined && 'digest' in key;
-    const stop = this.#describeStop(workload, request, stoppedBy);
+    const interruption = this.#findInterruption(workload, request, stoppedBy);
     const answerAt = async (nodeId: string | undefined) => {
       const gate = workload.gateHistory.find(entry => entry.nodeId === nodeId);
       const found = snapshot
         .gates()
         .find(entry => entry.gate.nodeId === nodeId);
       const trusted = isLost ? undefined : found?.trusted;
+      // A gate holds its run until the actions have ended, and a deletion keeps it from letting go.
+      const isReleased = files.run.graph.some(
+        ({ id, phase }) => id === nodeId && phase === 'Succeeded',
+      );
       return toApprovalView({
-        ...{ workload, gate, portalUrl, isLost, stop },
+        ...{ workload, gate, portalUrl, isLost, ...interruption },
+        haveActionsEnded: request && (request.isCarriedOut || isReleased),
         dossier: trusted && (await files.loadDossier(trusted)),
         proposal: trusted && (await files.readVerifiedProposal(trusted)),
       });
@@ -180,31 +191,43 @@ export class ApprovalAnswers {
       ({ id }) =>
         first && id !== first && haveSameProposal(files.run, first, id),
     );
+    const approval = mergeApprovals(
+      await answerAt(first),
+      await Promise.all(parallel.map(({ id }) => answerAt(id))),
+    );
+    // The caller may delete the workload as soon as it has this answer, before the gate has released the run.
+    if (
+      request &&
+      !request.isCarriedOut &&
+      !approval.isEnded &&
+      isCarriedOut(approval)
+    )
+      await requestStore.recordCarriedOut(request.id);
     const { metadata, delivery } = request ?? {};
     return {
-      ...mergeApprovals(
-        await answerAt(first),
-        await Promise.all(parallel.map(({ id }) => answerAt(id))),
-      ),
+      ...approval,
       ...(metadata && { metadata }),
       ...(delivery?.problem && { webhookProblem: delivery.problem }),
     };
   }
 
   /** A stop counts from the moment it is recorded. The workload's conditions only show it after Argo has ended the run. */
-  #describeStop(
+  #findInterruption(
     workload: WorkloadDetail,
     request: StoredRequest | undefined,
     stoppedBy: string | undefined,
-  ): string | undefined {
+  ): Interruption {
     const { stopRequest, stopping, stored } =
       this.#options.liveWorkloads.find(workload) ?? {};
     const by = stopRequest?.attempt === 1 ? stopRequest.by : stoppedBy;
-    if (by) return `Stopped by ${by}`;
-    if (request?.deletedBy) return `Deleted by ${request.deletedBy}`;
-    if (isFinalPhase(workload.phase)) return undefined;
-    if (stored?.metadata.deletionTimestamp)
-      return 'Somebody deleted the workload during the run';
-    return stopping ? 'Stopped by spec.shutdown of the workload' : undefined;
+    const isRunning = !isFinalPhase(workload.phase);
+    if (by) return { stop: `Stopped by ${by}` };
+    if (isRunning && stopping)
+      return { stop: 'Stopped by spec.shutdown of the workload' };
+    if (request?.deletedBy)
+      return { deletion: `Deleted by ${request.deletedBy}` };
+    return isRunning && stored?.metadata.deletionTimestamp
+      ? { deletion: 'Somebody deleted the workload during the run' }
+      : {};
   }
 }

@@ -36,6 +36,8 @@ export interface StoredRequest {
   warnings?: string[];
   /** Who deleted the workload through the API. */
   deletedBy?: string;
+  /** True if all its actions were seen to be done before its run had ended. */
+  isCarriedOut?: boolean;
   webhook?: string;
   delivery: WebhookDelivery;
 }
@@ -59,6 +61,8 @@ interface Row {
   metadata: string | null;
   warnings: string | null;
   deleted_by: string | null;
+  /** SQLite returns a number. */
+  is_carried_out: boolean | number;
   webhook: string | null;
   webhook_event: WebhookEvent | null;
   webhook_tries: number;
@@ -72,6 +76,7 @@ const COLUMNS_WITHOUT_CONTENT = [
   ...(['created_at', 'webhook', 'webhook_event', 'webhook_tries'] as const),
   ...(['webhook_since', 'webhook_due', 'webhook_problem'] as const),
   ...(['caller', 'metadata', 'warnings', 'deleted_by'] as const),
+  'is_carried_out' as const,
 ];
 const MAX_DUE_WEBHOOKS = 200;
 
@@ -165,6 +170,10 @@ export class RequestStore {
       .update({ deleted_by: by, is_open: false });
   }
 
+  async recordCarriedOut(id: string): Promise<void> {
+    await this.#rows().where({ id }).update({ is_carried_out: true });
+  }
+
   async get(id: string): Promise<StoredRequest | undefined> {
     const row = await this.#rows()
       .where({ id: toStorable(id) })
@@ -179,6 +188,7 @@ export class RequestStore {
         metadata: row.metadata ? JSON.parse(row.metadata) : undefined,
         warnings: row.warnings ? JSON.parse(row.warnings) : undefined,
         deletedBy: row.deleted_by ?? undefined,
+        isCarriedOut: Boolean(row.is_carried_out),
         webhook: row.webhook ?? undefined,
         delivery: {
           event: row.webhook_event ?? undefined,

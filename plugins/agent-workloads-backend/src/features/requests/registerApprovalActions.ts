@@ -230,7 +230,9 @@ function createApprovalSchema(z: typeof zod) {
       .describe(
         'Approved with nothing edited or excluded, not stopped, and all actions with "use" are done',
       ),
-    isStopped: z.boolean().describe('Withdrawn, stopped or deleted'),
+    isStopped: z
+      .boolean()
+      .describe('Withdrawn, stopped, or revoked by a deletion'),
     isEnded: z
       .boolean()
       .describe('False while people decide, and while actions run'),

@@ -20,14 +20,15 @@ import { truncate } from '../../core/domain/text';
 
 type ApprovalStatus = Pick<Approval, 'state' | 'message'>;
 
-/** Reasons of a workload's conditions that mean a stop or a deletion. */
-const STOP_REASONS = [
-  'Stopped',
-  'ShutdownRequested',
-  'Deleted',
-  'WorkloadRemoved',
-  'WorkflowLost',
-];
+/** Describes a stop or a deletion that the workload's conditions may not show. */
+export interface Interruption {
+  stop?: string;
+  deletion?: string;
+}
+
+/** Reasons of a workload's conditions. */
+const STOP_REASONS = ['Stopped', 'ShutdownRequested', 'WorkflowLost'];
+const DELETION_REASONS = ['Deleted', 'WorkloadRemoved'];
 /** A later stop does not change these: they give the caller nothing to run anyway. */
 const DECLINED_STATES = ['Rejected', 'SentBack', 'Expired'];
 const MAX_NAMED_ACTIONS = 5;
@@ -54,17 +55,18 @@ export function toApprovalView({
   dossier,
   proposal,
   portalUrl,
-  stop = describeStop(workload),
   isLost = false,
-}: {
+  haveActionsEnded = false,
+  ...interruption
+}: Interruption & {
   workload: WorkloadDetail;
   gate: GateView | undefined;
   dossier: Dossier | undefined;
   /** As the client submitted it. */
   proposal: Proposal | undefined;
   portalUrl: string;
-  /** Describes a stop or deletion that the workload's conditions may not show. */
-  stop?: string;
+  /** True if the request's actions ended before any deletion. One that ends later must not undo the revocation. */
+  haveActionsEnded?: boolean;
   /** True if the database no longer has the request. */
   isLost?: boolean;
 }): Approval {
@@ -72,6 +74,12 @@ export function toApprovalView({
     ? getStatusFromGate(gate, dossier)
     : getStatusBeforeGate(workload);
   const wasApproved = decided.state === 'Approved';
+  const approved = wasApproved && dossier ? dossier : undefined;
+  const approvedActions = toApprovedActionViews(approved, workload);
+  // Nothing is left to revoke, and a client that read `Failed` would ask for the same work again.
+  const survivesDeletion =
+    haveActionsEnded && isCarriedOut({ ...decided, actions: approvedActions });
+  const stop = describeStop(workload, interruption, survivesDeletion);
   const failure = isLost
     ? LOST_REQUEST_ADVICE
     : findOverridingFailure(decided, workload, stop);
@@ -83,8 +91,7 @@ export function toApprovalView({
   // A workload that was stopped before its start stays Pending.
   const hasRunEnded =
     isFinalPhase(workload.phase) || workload.standing === 'Stopped';
-  const approved = wasApproved && dossier ? dossier : undefined;
-  const actions = toApprovedActionViews(approved, workload).filter(
+  const actions = approvedActions.filter(
     ({ use }) => isApproved || use !== undefined,
   );
   const early = toEarlyActionViews(dossier, { isEnded: hasRunEnded });
@@ -143,24 +150,47 @@ export function hasResult(
   );
 }
 
-function describeStop({ conditions }: WorkloadDetail): string | undefined {
-  return conditions.find(
+/** True if the backend has done everything that was approved, so that the approval permits the caller nothing more. */
+export function isCarriedOut({
+  state,
+  actions,
+}: Pick<Approval, 'state' | 'actions'>): boolean {
+  return (
+    state === 'Approved' &&
+    actions.length > 0 &&
+    actions.every(({ result }) => result?.state === 'done')
+  );
+}
+
+function describeStop(
+  { conditions }: WorkloadDetail,
+  { stop, deletion }: Interruption,
+  survivesDeletion: boolean,
+): string | undefined {
+  const stopped = conditions.find(
     ({ reason = '', message = '' }) =>
       STOP_REASONS.includes(reason) ||
       // Argo's message after `argo stop`.
       (reason === 'RunFailed' && message.includes('Stopped with strategy')),
-  )?.message;
+  );
+  if (survivesDeletion) return stop ?? stopped?.message;
+  return stop ?? deletion ?? (stopped ?? conditions.find(isDeletion))?.message;
+}
+
+function isDeletion({ reason = '' }: { reason?: string }): boolean {
+  return DELETION_REASONS.includes(reason);
 }
 
 /** Why the state of the gate no longer counts. */
 function findOverridingFailure(
   { state }: ApprovalStatus,
-  { phase, message = 'The run failed' }: WorkloadDetail,
+  { phase, conditions, message = 'The run failed' }: WorkloadDetail,
   stop: string | undefined,
 ): string | undefined {
   if (DECLINED_STATES.includes(state)) return undefined;
   if (stop !== undefined) return stop;
-  return state === 'Approved' && phase === 'Failed' ? message : undefined;
+  const hasFailed = phase === 'Failed' && !conditions.some(isDeletion);
+  return state === 'Approved' && hasFailed ? message : undefined;
 }
 
 function toApprovedActionViews(

@@ -116,8 +116,8 @@ export async function startPipeline(
     actions: ProposedAction[],
     approval: object = {},
     owner = 'group:default/market-research',
+    name = `run-${runs.length + 1}`,
   ) {
-    const name = `run-${runs.length + 1}`;
     const uid = `uid-of-${name}`;
     const ref = { namespace: 'demo', name };
     const { spec } = store.put(aTemplate({ spec: aDagSpec(tasks) }));

@@ -1,0 +1,91 @@
+import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { TestDatabases } from '@backstage/backend-test-utils';
+import { buildRequestContent } from '../../core/domain/request/requestContent';
+import { startPipeline } from '../../core/wiring/__testUtils__/startPipeline';
+import { RequestStore } from './RequestStore';
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+const ID = 'approval-0123456789abcdef';
+const TASKS = [
+  { name: 'propose', proposes: true },
+  { name: 'gate', gate: true, after: ['propose'] },
+];
+const REFUND = { id: 'refund', title: 'Refund', use: 'shop:refund' };
+const MAIL = { id: 'mail', title: 'The client sends a mail' };
+const KEPT = { state: 'Approved', isStopped: false };
+const REVOKED = { state: 'Failed', isStopped: true, mayProceed: false };
+
+let portal: Awaited<ReturnType<typeof startPipeline>>;
+let requests: RequestStore;
+beforeEach(async () => {
+  const knex = await databases.init('SQLITE_3');
+  portal = await startPipeline(knex);
+  requests = new RequestStore(knex);
+});
+afterEach(() => portal.api.stop());
+
+/** The actions are queued, and have not started. */
+async function approved(actions: ProposedAction[], excluded: string[] = []) {
+  const run = portal.launch(TASKS, actions, {}, undefined, ID);
+  await requests.add(
+    {
+      ...{ id: ID, cluster: 'embedded', namespace: 'demo' },
+      ...{ callDigest: 'digest', createdAt: '2026-11-23T12:10:00Z' },
+    },
+    buildRequestContent({ title: 'Refund', actions }).content,
+  );
+  await requests.bindToWorkload(ID, `uid-of-${ID}`);
+  await portal.settle();
+  expect(await run.decide('gate', { selection: { excluded } })).toBe(201);
+  for (let turn = 0; turn < 3; turn++) await portal.reconcileAll();
+  return run;
+}
+
+it.each<[string, ProposedAction[], string[], string, object]>([
+  ['all actions are done', [REFUND], [], 'done', { ...KEPT, mayProceed: true }],
+  [
+    'the others were excluded',
+    [REFUND, MAIL],
+    ['mail'],
+    'done',
+    { ...KEPT, mayProceed: false },
+  ],
+  ['the client runs an action', [REFUND, MAIL], [], 'done', REVOKED],
+  ['all actions were excluded', [REFUND], ['refund'], 'done', REVOKED],
+  ['an action failed', [REFUND], [], 'failed', REVOKED],
+  ['an outcome is unknown', [REFUND], [], 'unknown', REVOKED],
+])(
+  'answers an ended request after its deletion if %s',
+  async (_, actions, excluded, kind, expected) => {
+    portal.invoke.mockResolvedValue({ kind, output: {}, message: 'No' });
+    const run = await approved(actions, excluded);
+    await portal.settle();
+    expect(await run.delete()).toBeLessThan(300);
+    await portal.settle();
+    expect(await run.answer()).toMatchObject({ ...expected, isEnded: true });
+  },
+);
+
+it('keeps the answer of a client that deletes the workload as soon as it may proceed', async () => {
+  const run = await approved([REFUND]);
+  await portal.runActions();
+  const before = await run.answer();
+  expect(before).toMatchObject({ mayProceed: true, isEnded: false });
+  await run.delete();
+  expect(await run.answer()).toEqual(before);
+  await portal.settle();
+  expect(await run.answer()).toEqual({ ...before, isEnded: true });
+});
+
+it('stays revoked when the action that was running at the deletion is done', async () => {
+  const run = await approved([REFUND]);
+  portal.invoke.mockImplementation(async () => {
+    await run.delete();
+    return { kind: 'done', output: {} };
+  });
+  await portal.runActions();
+  const expected = { ...REVOKED, actions: [{ result: { state: 'done' } }] };
+  expect(await run.answer()).toMatchObject(expected);
+  await portal.settle();
+  expect(await run.answer()).toMatchObject(expected);
+});
