@@ -16,6 +16,8 @@ import { ActionRunner } from '../execution/ActionRunner';
 import type { InvocationResult } from '../execution/BackstageActions';
 import { canRunActionNow } from '../api/gates/canRunAction';
 import { ApproverCredentials } from '../execution/ApproverCredentials';
+import { ObjectionStore } from '../storage/ObjectionStore';
+import { computeObjectionKey } from '../domain/gate/objections';
 import { toGateKey, ActionStore } from '../storage/ActionStore';
 import { toApprovalView } from '../../features/requests/toApprovalView';
 import { RequestStore } from '../../features/requests/RequestStore';
@@ -58,6 +60,9 @@ async function aGate({
   const options = { mode, settings: { withoutPeople } };
   const cluster = await proposing(text, DOM, 1, execution, options);
   const { store, history, says, settle } = cluster;
+  const objections = new ObjectionStore(knex);
+  const addObjections = jest.spyOn(objections, 'add');
+  cluster.ports.objections = objections;
   says.verdict = 'allow';
   says.actions = [{ id: 'big', verdict: 'review', reasons: [] }];
   await settle();
@@ -121,6 +126,13 @@ async function aGate({
   };
   return {
     ...{ ...cluster, ran, answers, run },
+    /** The ids of the actions that have got an objection since the last call. */
+    takeObjected() {
+      const calls = addObjections.mock.calls.splice(0);
+      return ACTIONS.filter(action =>
+        calls.some(([, found]) => found.has(computeObjectionKey(action))),
+      ).map(({ id }) => id);
+    },
     dossier: async () => (await files()).loadDossier(gate()),
     states: async () =>
       (await actionStore.getByGate(key))?.items.map(
@@ -354,6 +366,26 @@ it('ends a rejected gate when the running action has ended, and says that it ran
     actions: [],
     early: [{ id: 'a', result: { state: 'done' } }],
   });
+});
+
+it('records no objection to early actions that are done, but to one that failed', async () => {
+  const gate = await aGate();
+  gate.answers.b = () => ({ kind: 'failed', message: 'No' });
+  await gate.goOn();
+  await gate.decide({ decision: 'reject', comment: 'No' });
+  await gate.settle();
+  expect(gate.takeObjected()).toEqual(['big', 'b']);
+});
+
+it('records no objection to an action that is running, or that an earlier attempt did', async () => {
+  const gate = await endedBy('sendBack');
+  await gate.fail();
+  expect(gate.takeObjected()).toEqual(['big', 'b']);
+  gate.write('waiting', FILES, SECOND);
+  await gate.settle();
+  await gate.decide({ decision: 'reject', comment: 'No' });
+  await gate.settle();
+  expect(gate.takeObjected()).toEqual(['big', 'b']);
 });
 
 it('tells the next attempt what is done, and runs nothing early after Send back', async () => {

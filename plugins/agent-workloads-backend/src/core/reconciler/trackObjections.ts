@@ -7,6 +7,7 @@ import { getEffectiveVotes } from '../domain/gate/evaluateGate';
 import {
   findObjections,
   hasObjection,
+  listObjectableActions,
   OBJECTED_REASON,
   computeObjectionKey,
   OBJECTIONS_UNREADABLE_REASON,
@@ -41,7 +42,7 @@ export async function recordObjections(
   }
   const { name: workload, uid } = observed.workload.metadata;
   const { attempt, nodeId } = record;
-  const found = findObjections(decisions, dossier.proposal.actions);
+  const found = findObjections(decisions, listObjectableActions(dossier));
   for (const objection of found.values())
     objection.gate = { workload, uid, attempt, nodeId, at: objection.at };
   await objections.add(toObjectionScope(observed, record), found);

@@ -9,6 +9,7 @@ import type {
 import type { ProposedAction } from '../contract/proposal';
 import { computeDigest } from '../digest';
 import { normalizeTemplateRef } from '../actions/templateRef';
+import type { Dossier } from './dossier';
 import { readSelection } from './selection';
 
 export const OBJECTION_DAYS = 30;
@@ -52,6 +53,26 @@ export function computeObjectionKey({
 export function hasObjection(decision: GateDecision): boolean {
   const { excluded, edited } = readSelection(decision);
   return getVetoKind(decision) !== undefined || !!excluded || !!edited;
+}
+
+/**
+ * The actions that a decision can still keep from running. A running one counts as done unless it fails. One with an
+ * unknown outcome does not, because the approver may be preventing its repetition.
+ */
+export function listObjectableActions({
+  actions,
+  actionRecords = [],
+}: Pick<Dossier, 'actions' | 'actionRecords'>): ProposedAction[] {
+  const doneIndexes = new Set(
+    actionRecords
+      .filter(({ state }) => state === 'done' || state === 'running')
+      .map(({ index }) => index),
+  );
+  return actions.flatMap(({ proposed, before }, index) =>
+    doneIndexes.has(index) || before?.kind === 'done' || before?.kind === 'same'
+      ? []
+      : proposed,
+  );
 }
 
 /** The latest objection to each action of a gate, by its key. */
