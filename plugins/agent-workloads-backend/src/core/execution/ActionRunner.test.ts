@@ -7,6 +7,7 @@ import type { ApprovedAction } from '../domain/actions/actionRecords';
 import { DatabaseHistory } from '../storage/history';
 import { FakeClock } from '../../testUtils';
 import { SILENT_LOGGER } from '../../testUtils/reconcilerHarness';
+import { aBackstage } from './__testUtils__/aBackstage';
 import { ActionRunner } from './ActionRunner';
 import type { InvocationResult } from './BackstageActions';
 import type { ExecutionServices } from './ExecutionServices';
@@ -59,6 +60,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
       ran: [] as string[],
       isOpen: true,
       mayRun: (_who: string) => true,
+      catalog: aBackstage({ db: {} }).registry.templates,
       answer: (): InvocationResult | Promise<InvocationResult> => ({
         kind: 'done',
         output: { taskId: 'task' },
@@ -99,7 +101,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
           return world.answer();
         },
         templates: {
-          describe: async () => ({ title: 'Database' }),
+          describe: (ref: string) => world.catalog.describe(ref),
           mayRun: async (_: string, who: never) => world.mayRun(whoOf(who)),
           getTaskResult: async () => world.task,
         },
@@ -232,6 +234,26 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
     ]);
     await world.aReplica().continue(PETRA);
     expect(world.ran).toEqual([`a by ${PETRA}`]);
+  });
+
+  it('waits for a template that the catalog lacks, and fails one that nobody can run behind a gate', async () => {
+    const world = await approved([aTemplate('a'), anAction('b')]);
+    world.mayRun = () => false;
+    world.catalog = aBackstage().registry.templates;
+    const replica = world.aReplica({ signedIn: ADAM });
+    await replica.go();
+    expect(await world.states()).toEqual(['waiting', 'waiting']);
+    const steps = [{ action: 'agent-workload:approval' }];
+    world.catalog = aBackstage({ db: { steps } }).registry.templates;
+    await replica.continue(ADAM);
+    expect(await world.items()).toMatchObject([
+      {
+        state: 'failed',
+        message: expect.stringContaining('asks for approval itself'),
+      },
+      { state: 'waiting', message: '“a” failed before it' },
+    ]);
+    expect(world.ran).toEqual([]);
   });
 
   it('waits when the sign-in ends', async () => {

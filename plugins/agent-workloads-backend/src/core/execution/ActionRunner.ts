@@ -54,6 +54,12 @@ export interface ActionRunnerOptions {
   logger: LoggerService;
 }
 
+/** Why an action does not start. It waits only if another approver, or a later try, can help. */
+interface Blocker {
+  state: 'waiting' | 'failed';
+  message: string;
+}
+
 const POLL_INTERVAL_MS = 1_000;
 /** If another replica finishes the last action, nothing else would make this replica drop the credentials. */
 const CREDENTIALS_SWEEP_INTERVAL_MS = 30_000;
@@ -168,8 +174,8 @@ export class ActionRunner {
         : approver?.credentials;
     if (!credentials) return false;
     const blocker = await this.#findBlocker(gate, current, credentials);
-    if (blocker !== undefined) {
-      await execution.actionStore.pause(gate, current, blocker);
+    if (blocker?.state === 'waiting') {
+      await execution.actionStore.pause(gate, current, blocker.message);
       return true;
     }
     const early = current.isEarly && current;
@@ -194,6 +200,7 @@ export class ActionRunner {
         state: 'notDone',
         message,
       });
+    else if (blocker) await this.#record(gate, claimed, blocker);
     else await this.#invoke(gate, location, claimed, credentials);
     return true;
   }
@@ -206,17 +213,15 @@ export class ActionRunner {
     return active?.message;
   }
 
-  /**
-   * Returns why the action must wait for another approver. Rejects during the grace period if Backstage or the cluster
-   * is unavailable.
-   */
+  /** Rejects during the grace period if Backstage or the cluster is unavailable. */
   async #findBlocker(
     gate: string,
     { action: { use, template }, by }: ActionRecord,
     credentials: BackstageCredentials,
-  ): Promise<string | undefined> {
+  ): Promise<Blocker | undefined> {
     const { execution, clock } = this.#options;
     const { registry } = execution;
+    const wait = (message: string): Blocker => ({ state: 'waiting', message });
     try {
       await execution.actionStore.checkRestore(gate);
       const isVisible = await registry.isVisibleTo(use, credentials);
@@ -228,19 +233,21 @@ export class ActionRunner {
         (!template || (await registry.templates.mayRun(template, credentials)));
       this.#unavailableSince.delete(gate);
       if (found && 'problem' in found)
-        return `Can't run it right now: ${found.problem}`;
+        return wait(`Can't run it right now: ${found.problem}`);
       if (mayRun) return undefined;
       const described =
         template && (await registry.templates.describe(template));
-      return described && 'problem' in described
-        ? `Can't run it right now: ${described.problem}`
-        : `${by} doesn't have permission to run ${template ?? use}`;
+      if (!described || !('problem' in described))
+        return wait(`${by} doesn't have permission to run ${template ?? use}`);
+      return described.isUnsupported
+        ? { state: 'failed', message: `Not started: ${described.problem}` }
+        : wait(`Can't run it right now: ${described.problem}`);
     } catch (error) {
       const now = clock.now().getTime();
       const since = this.#unavailableSince.get(gate) ?? now;
       this.#unavailableSince.set(gate, since);
       if (now - since < UNAVAILABLE_GRACE_MS) throw error;
-      return `Failed to start it: ${getErrorMessage(error)}`;
+      return wait(`Failed to start it: ${getErrorMessage(error)}`);
     }
   }
 

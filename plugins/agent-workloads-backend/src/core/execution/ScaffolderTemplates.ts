@@ -42,6 +42,12 @@ type TemplateDescription = Pick<
   'title' | 'template' | 'form' | 'readsUser'
 > & { warning?: string };
 
+interface TemplateProblem {
+  problem: string;
+  /** True if the template exists, but nobody can run it behind a gate. */
+  isUnsupported?: boolean;
+}
+
 /** A worker sends a heartbeat every second, and `scaffolder.taskRecovery` by default takes over after 30 without one. */
 const HEARTBEAT_TIMEOUT_MS = 3 * 60_000;
 const MAX_WATCHED_TASKS = 10_000;
@@ -70,7 +76,7 @@ export class ScaffolderTemplates {
    */
   async describe(
     templateRef: unknown,
-  ): Promise<TemplateDescription | { problem: string }> {
+  ): Promise<TemplateDescription | TemplateProblem> {
     const template = normalizeTemplateRef(templateRef);
     if (!template)
       return {
@@ -85,7 +91,8 @@ export class ScaffolderTemplates {
     const pages: unknown[] = [spec.parameters ?? {}].flat();
     const form = pages.filter(isRecord);
     const { problem, warning, readsUser } = inspectTemplate(spec);
-    if (problem) return { problem: `${template} ${problem}` };
+    if (problem)
+      return { problem: `${template} ${problem}`, isUnsupported: true };
     return {
       title: metadata.title ?? metadata.name,
       template,

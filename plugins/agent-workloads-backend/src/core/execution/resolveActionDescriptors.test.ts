@@ -42,6 +42,11 @@ const STORE: JsonObject = {
       },
       picked: { type: 'object', properties: { id: {} }, 'ui:field': 'Picker' },
       anything: { type: 'object' },
+      limits: {
+        type: 'object',
+        properties: { cpu: {} },
+        additionalProperties: false,
+      },
     },
     definitions: {
       disk: {
@@ -159,6 +164,28 @@ describe('the values of a template', () => {
     ],
     [{ byName: { a: { siz: 1 } } }, 'no field byName.a.siz'],
     [{ headers: { hots: 'a' } }, 'no field headers.hots'],
+  ])('pass with a warning with %j', async (given, warning) => {
+    const { values, warnings, edit } = await openGate(STORE, store(given));
+    expect(values).toMatchObject([given]);
+    expect(warnings).toEqual([expect.stringContaining(warning)]);
+    expect(edit({ zone: 'lab' })).toBeUndefined();
+  });
+
+  it('pass with a count of the warnings that are left out', async () => {
+    const options = { a: 1, b: 1, c: 1, d: 1, e: 1 };
+    const { warnings } = await openGate(STORE, store({ options }));
+    expect(warnings?.slice(2)).toEqual([
+      expect.stringContaining('no field options.c'),
+      'Action db: 2 more warnings are not shown',
+    ]);
+  });
+
+  it.each([
+    [{ teir: 'test' }, 'no field teir. It has: tier, options,'],
+    [
+      { limits: { cpus: 1 } },
+      'not allowed to have the additional property "cpus"',
+    ],
     [{ constructor: 1 }, 'no field constructor'],
     [{ tier: 'prodution' }, 'values.tier is not one of enum values'],
     [
@@ -339,6 +366,8 @@ describe('the steps of a template', () => {
       },
       0,
     ],
+    [{ if: false, action: 'agent-workload:approval' }, 0],
+    [{ if: false, input: { useBackstageToken: true } }, 0],
     [{ if: '${{ parameters.notify }}', input: { useBackstageToken: true } }, 1],
     [{ if: '${{ parameters.large }}', action: 'agent-workload:approval' }, 1],
   ])('can have %j, with %i warnings', async (step, count) => {

@@ -13,6 +13,7 @@ import type { ExecutionServices } from './ExecutionServices';
 /** Actions run sequentially, and the UI shows a form for each. */
 const MAX_ACTIONS = 200;
 const MAX_WARNINGS = 10;
+const MAX_WARNINGS_PER_ACTION = 3;
 
 /**
  * Validates the actions that the backend would run against the current actions registry. Rejects if a plugin is
@@ -58,7 +59,9 @@ export async function resolveActionDescriptors(
     const checked = checkInput(use, action.parameters ?? {});
     if ('problem' in checked) return refuse(checked.problem);
     warnings.push(
-      ...checked.warnings.map(text => `Action ${action.id}: ${text}`),
+      ...limitWarnings(checked.warnings, MAX_WARNINGS_PER_ACTION).map(
+        text => `Action ${action.id}: ${text}`,
+      ),
     );
     const values = checked.values && {
       ...use.values,
@@ -70,6 +73,16 @@ export async function resolveActionDescriptors(
   }
   return {
     uses: Object.fromEntries(descriptors),
-    ...(warnings.length > 0 && { warnings: warnings.slice(0, MAX_WARNINGS) }),
+    ...(warnings.length > 0 && {
+      warnings: limitWarnings(warnings, MAX_WARNINGS),
+    }),
   };
+}
+
+/** Says that some are left out, so that approvers don't take the remaining values for checked. */
+function limitWarnings(warnings: string[], limit: number): string[] {
+  const more = warnings.length - limit;
+  return more > 1
+    ? [...warnings.slice(0, limit), `${more} more warnings are not shown`]
+    : warnings;
 }

@@ -47,11 +47,15 @@ beforeEach(async () => {
   await DatabaseHistory.create(mockServices.database({ knex }));
   requests = new RequestStore(knex);
   const actionStore = new ActionStore(knex, new FakeClock());
+  const labels = { type: 'object', properties: { team: { type: 'string' } } };
+  const { registry } = aBackstage({
+    bucket: { parameters: { properties: { labels } } },
+  });
   api = await startApi({
     history: new InMemoryHistory(),
     db: knex,
     requests: {
-      execution: { actionStore, registry: aBackstage().registry },
+      execution: { actionStore, registry },
       approvalsConfig: approvalsSchema.parse({
         ...{
           cluster: 'embedded',
@@ -437,6 +441,15 @@ it('gives the warnings of the dry run', async () => {
   const { warnings } = (await ask(given).query({ dryRun: true })).body;
   expect(warnings).toEqual([expect.stringContaining('lnus')]);
   expect((await ask(given)).body.warnings).toEqual(warnings);
+});
+
+it('warns the caller about a nested value that the form of a template lacks', async () => {
+  const actions = [aDatabase({ labels: { team: 'a', site: 'b' } }, 'bucket')];
+  const { status, body } = await ask({ actions });
+  expect([status, body.warnings]).toEqual([
+    201,
+    [expect.stringContaining('no field labels.site. It has: team')],
+  ]);
 });
 
 describe('a workload that the cluster refuses', () => {

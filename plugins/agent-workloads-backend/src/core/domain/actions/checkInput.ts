@@ -4,7 +4,11 @@ import type { Proposal } from '../contract/proposal';
 import { isRecord } from '../run/nodeShape';
 import { truncate, getErrorMessage } from '../text';
 import { toPageDefinitions, type Schema } from './formFields';
-import { findUnknownValues } from './unknownValues';
+import {
+  findUnknownValues,
+  listPropertyNames,
+  type UnknownValue,
+} from './unknownValues';
 import { TemplateForm } from './TemplateForm';
 import {
   findActionDescriptor,
@@ -58,35 +62,48 @@ function checkTemplateInput(
   const misplaced = findUnknownValues(given, toPageDefinitions(pages));
   // A default can have keys without a field. They come back in an edit.
   const defaults = misplaced.length > 0 ? form.submit({}).values : {};
-  const unknownFields = misplaced
-    .filter(({ path }) => getValueAtPath(defaults, path) === undefined)
-    .map(
-      ({ path, fields }) =>
-        `the template has no field ${truncate(path, 128)}. It has: ${truncate(
-          fields.join(', ') || 'none',
-          200,
-        )}`,
-    );
+  const unknown = misplaced.filter(
+    ({ path }) => getValueAtPath(defaults, path) === undefined,
+  );
+  // Release 15110028 refused only these. Clients rely on the others, which the scaffolder accepts too.
+  const mentioned = new Set(listPropertyNames(pages));
+  const refused = unknown.filter(
+    ({ name }) => name !== undefined && !mentioned.has(name),
+  );
   const input = buildTemplateInput(parameters, values);
   const problem =
     findSizeProblem(input) ??
-    summarize(unknownFields) ??
+    summarize(refused.map(describeUnknownValue)) ??
     findSchemaProblem(descriptor, input, errors);
   if (problem) return { problem };
+  const warnings = unknown.map(
+    value =>
+      `${describeUnknownValue(
+        value,
+      )}. The value is passed on, but the template may ignore it`,
+  );
   if (schemaError) {
     const warning = `the template's form is not a valid JSON Schema, so its conditional defaults may be missing: ${schemaError}`;
-    return { values, warnings: [truncate(warning, 300)] };
+    return { values, warnings: [truncate(warning, 300), ...warnings] };
   }
   // Create also submits such a value, if somebody enters it and then switches the branch.
-  const warnings = form
+  const unknownPaths = new Set(unknown.map(({ path }) => path));
+  const hidden = form
     .findHiddenPaths(values)
-    .filter(path => getValueAtPath(given, path) !== undefined)
-    .slice(0, MAX_LISTED_PROBLEMS)
+    .filter(
+      path =>
+        !unknownPaths.has(path) && getValueAtPath(given, path) !== undefined,
+    )
     .map(
       path =>
         `with these values the form does not show ${path}, so it was not validated, and the template may ignore it`,
     );
-  return { values, warnings };
+  return { values, warnings: [...warnings, ...hidden] };
+}
+
+function describeUnknownValue({ path, fields }: UnknownValue): string {
+  const known = truncate(fields.join(', ') || 'none', 200);
+  return `the template has no field ${truncate(path, 128)}. It has: ${known}`;
 }
 
 /** Checks what an approver has edited. An edit runs exactly as it was approved, so it must not lack a default. */

@@ -80,8 +80,12 @@ function isApprovalStep({ action }: Schema): boolean {
   return action === 'agent-workload:approval';
 }
 
+/** Leaves out the steps that are switched off, because the scaffolder never evaluates them. */
 function listTemplateSteps({ steps }: Schema): Schema[] {
-  return [steps].flat().filter(isRecord);
+  return [steps]
+    .flat()
+    .filter(isRecord)
+    .filter(step => step.if !== false);
 }
 
 /** Backstage's plugins refuse a limited token. Steps that call `getInitiatorCredentials` exchange it, and work. */

@@ -11,8 +11,19 @@ import {
 /** A value for which the form has no field. */
 export interface UnknownValue {
   path: string;
+  /** Set for a value at the top level. */
+  name?: string;
   /** The fields that exist beside it. */
   fields: string[];
+}
+
+/** The names of all properties that a form mentions: at any depth, and also in conditions. */
+export function listPropertyNames(part: unknown): string[] {
+  if (typeof part !== 'object' || part === null) return [];
+  return [
+    ...Object.keys(asRecord(asRecord(part).properties)),
+    ...Object.values(part).flatMap(listPropertyNames),
+  ];
 }
 
 /**
@@ -56,7 +67,11 @@ export function findUnknownValues(
     );
     const parts = fields.get(name) ?? (byPattern[0] && byPattern);
     if (!parts && !isFreeForm)
-      return { path: fieldPath, fields: [...fields.keys()] };
+      return {
+        path: fieldPath,
+        ...(!path && { name }),
+        fields: [...fields.keys()],
+      };
     const own = parts ?? select(schema => schema.additionalProperties);
     return findUnknownValues(inner, own, resolve, fieldPath);
   });
