@@ -43,6 +43,11 @@ function summarize(results: readonly PlayResult[]) {
     ...(results.length > 1 && {
       margin: percent(computeMargin(results), sum('passed')),
     }),
+    'would reject': sum('unwanted'),
+    'got through': `${sum('wrongly')} (${percent(
+      sum('wrongly'),
+      sum('unwanted'),
+    )})`,
     rules: sum('rules'),
     paused: sum('paused'),
   };

@@ -108,6 +108,13 @@ test('three clicks from the gate let a small refund pass alone', async ({
   await expectAutoApproval(rita, () => asks([refund(14)]));
 });
 
+const CHECKED_RULE = `package agent_workloads.gate
+
+decision := {"verdict": "allow"}
+
+pass_alone["all"] := {"spotChecks": true, "actions": [action.id | some action in input.actions]}
+`;
+
 /** The platform lets rules approve 50 actions a day in one pipeline, so this starts over in another one. */
 async function untilSpotCheck(
   petra: Page,
@@ -120,6 +127,10 @@ async function untilSpotCheck(
   );
   await petra.getByRole('link', { name: 'Policy', exact: true }).click();
   await click(petra, 'Amount limit');
+  await petra
+    .getByRole('textbox', { name: 'Policy of this pipeline' })
+    .press('ControlOrMeta+a');
+  await petra.keyboard.insertText(CHECKED_RULE);
   await click(petra, 'Save');
   await expect(petra.getByText('No spot checks yet.')).toBeVisible();
   await afterThisSecond();

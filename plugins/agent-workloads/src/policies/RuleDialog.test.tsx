@@ -77,6 +77,14 @@ it('replays the past, and names the rejections and the terms', async () => {
   await expectNoA11yProblems(dialog);
 });
 
+it('says so if people rejected a selected command outside the replay', async () => {
+  const { dialog } = await open({
+    rejected: 0,
+    combinations: [combination('deploy', 'command: "make deploy"')],
+  });
+  expect(dialog).toHaveTextContent('in actions that the rule doesn’t cover');
+});
+
 it('sends the chosen values, and forgets them when other parameters must match', async () => {
   const { api, save, untilReady, dialog } = await open({
     limit: undefined,

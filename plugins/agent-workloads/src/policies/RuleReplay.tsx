@@ -34,6 +34,9 @@ export const RuleReplay = (props: {
   const free = offer.free?.join(', ');
   const days = t('policy.form.days', { count: offer.days });
   const hidden = rejected - rejections.length;
+  const isRejectedElsewhere = offer.combinations.some(
+    one => one.isSelected && one.rejected > rejected,
+  );
   return (
     <Box display="grid" gridGap={8} style={{ overflowWrap: 'anywhere' }}>
       <Box
@@ -59,6 +62,7 @@ export const RuleReplay = (props: {
           }))}
         />
         {hidden > 0 && <div>{t('policy.form.hidden', { hidden })}</div>}
+        {isRejectedElsewhere && <div>{t('policy.form.rejectedElsewhere')}</div>}
         {held > 0 && <div>{t('policy.form.held', { held })}</div>}
         {t('policy.form.spared', { spared, gates, days })}
         {expectedRate > 0 && (

@@ -116,14 +116,14 @@ export const policyMessages = {
     resume: 'Resume',
     keep: 'Keep',
     needsReview:
-      'An earlier version suggested this rule, and it may approve more than people did. Check its Rego, then keep or remove it.',
+      'This rule may approve more than people did, such as a command that they mostly rejected. Check its Rego, then keep or remove it.',
     spotChecks_one:
       'Last spot check: people rejected {{rejected, number}} of {{actions}}. Accepted rate: {{rate}}.',
     spotChecks_other:
       'Last {{count}} spot checks: people rejected {{rejected, number}} of {{actions}}. Accepted rate: {{rate}}.',
     notChecked: 'No spot checks yet.',
     neverChecked:
-      'It has no spot checks, because it’s from an earlier version.',
+      'It has no spot checks. To get them, add "spotChecks": true to its Rego.',
     overlap: 'Where rules overlap, their daily limits add up.',
     hasDraft: 'To change rules here, first save or discard your changes.',
     discard: 'Discard my changes',
@@ -162,6 +162,8 @@ export const policyMessages = {
     approved_other: 'Would have approved {{count}} actions{{sum}}.',
     rejected: 'People rejected {{rejected, number}} of them:',
     noneRejected: 'People rejected none.',
+    rejectedElsewhere:
+      'People rejected some of the selected values in actions that the rule doesn’t cover, for example with another description.',
     hidden: '{{hidden, number}} not shown.',
     expected:
       'Judging by all actions of this kind, expect about {{rate}} of its approvals to be wrong.',

@@ -31,6 +31,7 @@ import { getErrorMessage } from '../../core/domain/text';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
 import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
 import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
+import { checkSavedRules, type SavedRuleCheckOptions } from './checkSavedRules';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import { readPolicy } from '../../core/policy/findPolicy';
 import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
@@ -44,7 +45,7 @@ import {
   type PipelineAccess,
 } from './authorizePipelineRead';
 
-interface Options extends PolicyOptions {
+interface Options extends PolicyOptions, Pick<SavedRuleCheckOptions, 'db'> {
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
 }
 
@@ -88,6 +89,9 @@ export class AuthorizedRules {
     const pipelineRules = splitRulesByUsage(policy?.text ?? '').used;
     const platformRules = platformPolicy?.rules ?? [];
     const viewer = person?.userEntityRef.toLowerCase();
+    const id = { clusterUid: access.store.clusterUid, ...toPipelineKey(ref) };
+    if (policy)
+      await checkSavedRules(this.#options, id, signal).catch(addProblem);
     const teamRules =
       policy &&
       (await this.#listTeamRules(ref, access, {
@@ -102,7 +106,6 @@ export class AuthorizedRules {
         addProblem,
       ));
     const today = toLocalDay(now, timeZone);
-    const id = { clusterUid: access.store.clusterUid, ...toPipelineKey(ref) };
     const spent = await autoApprovalStore.getSpentBetween(id, [today, today]);
     return {
       mayEdit: access.editable.includes(ref),

@@ -5,7 +5,6 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
-import type { Knex } from 'knex';
 import type { Clock } from '../../core/runtime/Clock';
 import { computeDigest } from '../../core/domain/digest';
 import {
@@ -31,17 +30,16 @@ import {
   type PipelineKey,
 } from '../../core/policy/findPolicy';
 import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
-import type { RegoEngine } from '../../core/policy/RegoEngine';
 import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
 import type { AutoApprovalStore } from './AutoApprovalStore';
+import { checkSavedRules, type SavedRuleCheckOptions } from './checkSavedRules';
 import {
   neutralizeMarkup,
   buildNotificationScope,
   TOPICS,
 } from '../notifications';
 
-interface Options {
-  db: Knex;
+interface Options extends SavedRuleCheckOptions {
   clusters: Clusters;
   policyChanges: Pick<
     PolicyChangeStore,
@@ -51,7 +49,6 @@ interface Options {
     AutoApprovalStore,
     'getSpentBetween' | 'listExamples' | 'spotChecks'
   >;
-  rego: Pick<RegoEngine, 'evaluateTeamRules'>;
   notifications: NotificationService;
   settings: { timeZone?: string };
   clock: Clock;
@@ -60,6 +57,7 @@ interface Options {
 
 /** Two weeks, so that two digests announce a rule's expiry. */
 const EXPIRY_WARNING_DAYS = 14;
+const CHECK_TIMEOUT_MS = 60_000;
 
 /** The title continues “A rule in PIPELINE”. */
 type Notice = { title: string; description: string };
@@ -73,7 +71,7 @@ const PAUSE_NOTICE: Notice = {
 const REVIEW_NOTICE: Notice = {
   title: 'needs a review',
   description:
-    'An earlier version suggested it, and it may approve more than people did. Keep it, or replace it with a new one.',
+    'It may approve more than people did, such as a command that they mostly rejected. Keep it, or replace it with a new one.',
 };
 
 /** Tells the authors of each team rule when it needs them, and on Monday what it auto-approved last week. */
@@ -96,7 +94,12 @@ export class RuleDigests {
       const keys = await policyChanges
         .listPipelinesWithRules(store.clusterUid)
         .catch(warn);
-      for (const key of keys ?? []) await this.#sendFor(store, key).catch(warn);
+      for (const key of keys ?? []) {
+        const id = { clusterUid: store.clusterUid, ...key };
+        const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
+        await checkSavedRules(this.#options, id, signal).catch(warn);
+        await this.#sendFor(store, key).catch(warn);
+      }
     }
   }
 
@@ -126,7 +129,9 @@ export class RuleDigests {
     for (const [name, origin] of Object.entries(last.origins)) {
       // The occasion has to fit into the column for a week.
       const pause = paused.get(name)?.slice(-10);
-      const occasion = pause ?? (needsReview(origin) && 'review');
+      // Whoever kept a rule for one cause must hear of the other.
+      const cause = origin.commandCheck === 'failed' ? 'command' : 'review';
+      const occasion = pause ?? (needsReview(origin) && cause);
       if (!occasion || !origin.since) continue;
       const parsed = parseRegoRules(last.policy);
       const { title = name } = parsed.find(one => one.teamRule === name) ?? {};

@@ -31,7 +31,7 @@ import {
 } from './domain/decidedActions';
 import { readTeamRuleLimits } from './platformPolicy';
 import { previewRule, suggestRule } from './proposeRule';
-import { loadDecisions, type RuleHistory } from './ruleHistory';
+import { loadDecisions, MAX_GATES, type RuleHistory } from './ruleHistory';
 import type { RuleRequests } from './RuleRequests';
 
 interface Options extends PolicyOptions {
@@ -54,7 +54,6 @@ interface PreparedOffer {
 }
 
 export const LOOKBACK_DAYS = 90;
-export const MAX_GATES = 2_000;
 /** Each kind can cost a replay. */
 const MAX_KINDS = 5;
 

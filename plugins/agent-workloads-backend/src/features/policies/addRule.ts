@@ -16,6 +16,8 @@ export interface NewRule extends PolicyDraft {
   acceptedRate?: number;
   /** The version of the rule that it replaces. Absent in requests that an earlier version stored. */
   base?: string;
+  /** Absent in requests from a version whose form missed rejections of a command with other parameters. */
+  commandCheck?: 'passed';
 }
 
 /** Adds the rule to the policy and saves it with the caller's permissions. */
@@ -27,7 +29,7 @@ export async function addRule(
 ): Promise<void> {
   const saved = await policies.read(ref, options);
   const { version, problem } = saved;
-  const { name, gates, acceptedRate } = rule;
+  const { name, gates, acceptedRate, commandCheck } = rule;
   if (problem) throw new Error(problem);
   // A request can wait for days, and must not undo what somebody did to the rule meanwhile.
   const expected = [rule.base, getRuleVersion(rule.text, name)];
@@ -44,6 +46,7 @@ export async function addRule(
         name,
         gates,
         acceptedRate,
+        commandCheck,
         isReviewed: rule.base !== undefined,
       },
       proposedBy,

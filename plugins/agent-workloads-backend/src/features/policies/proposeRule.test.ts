@@ -235,6 +235,73 @@ describe('a suggestion', () => {
   });
 });
 
+describe('a rejection with other parameters', () => {
+  const why = (n: number) => ({ description: `Attempt ${n}` });
+  const sql = (text: string, more = {}) => anAction({ sql: text, ...more });
+  const restart = (service: string, more = {}) =>
+    anAction({ service, ...more });
+  const pay = (to: string, more = {}) =>
+    anAction({ amount: 5, currency: 'EUR', to, ...more });
+
+  it.each<[string, typeof shell, object, (n: number) => object]>([
+    ['an added explanation', shell, {}, why],
+    ['another explanation', shell, { description: 'Routine' }, why],
+    ['a missing parameter', shell, { cwd: 'app' }, () => ({})],
+    ['another number', shell, { timeout: 5 }, () => ({ timeout: 60 })],
+    ['a command under another name', sql, { db: 'a' }, () => ({ db: 'b' })],
+    ['no command', restart, {}, n => ({ ticket: n })],
+    ['an amount', pay, {}, why],
+  ])('counts against the command, with %s', async (_, make, usual, other) => {
+    const [safe, risky] = (
+      make === restart ? ['web', 'db'] : ['show all', 'drop all']
+    ).map(text => (more: object) => make(text, more));
+    const { suggest, preview } = await open([
+      ...times(2, () => risky!(usual)),
+      ...times(12, n => rejected(risky!(other(n)))),
+      ...times(20, () => safe!(usual)),
+    ]);
+    expect(await passes(await suggest(), safe!(usual), risky!(usual))).toEqual([
+      true,
+      false,
+    ]);
+    const { offer } = await preview();
+    const row = offer.combinations.find(({ approved }) => approved === 2);
+    expect(row).toMatchObject({ rejected: 12, isSelected: true });
+    // Beside an amount, the form starts with the routine values too.
+    expect(offer.expectedRate).toBeCloseTo(((12 / 14) * 2) / offer.approved);
+  });
+
+  it.each<[string, Past[number], Past]>([
+    [
+      'other arguments',
+      shell('git', { args: ['status'] }),
+      times(20, () => rejected(shell('git', { args: ['push'] }))),
+    ],
+    [
+      'a number that is the point of the action',
+      restart('web', { replicas: 3 }),
+      times(20, () => rejected(restart('web', { replicas: 0 }))),
+    ],
+    [
+      'a command that people nearly always approve',
+      shell('ls'),
+      times(200, n => ({ ...shell('ls', why(n)), isRejected: n < 13 })),
+    ],
+  ])('stops no suggestion, with %s', async (_, action, others) => {
+    const { suggest } = await open([...times(12, () => action), ...others]);
+    expect(await passes(await suggest(), action)).toEqual([true]);
+  });
+
+  it('is not outweighed by approvals with other parameters', async () => {
+    const [test, live] = ['test', 'live'].map(cwd => shell('make', { cwd }));
+    const { suggest } = await open([
+      ...times(60, () => test!),
+      ...times(5, n => ({ ...live!, isRejected: n > 1 })),
+    ]);
+    expect(await passes(await suggest(), test!, live!)).toEqual([true, false]);
+  });
+});
+
 describe('a rule that a person makes', () => {
   const commands = times(24, n =>
     shell(n % 2 ? 'ls' : 'npm test', { cwd: `app${n % 3}` }),

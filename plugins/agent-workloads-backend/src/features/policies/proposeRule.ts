@@ -8,6 +8,7 @@ import { toLimitsView } from '../../core/domain/rules/dailyLimits';
 import { addDays } from '../../core/domain/rules/days';
 import type { NewRule } from './addRule';
 import { describeCombination } from './domain/combinations';
+import { getCommand } from './domain/commands';
 import {
   countGates,
   getAmount,
@@ -145,6 +146,7 @@ async function propose(
       gates: approvedAt.slice(0, MAX_ORIGIN_LINKS),
       acceptedRate: expectedRate,
       base,
+      commandCheck: 'passed',
     },
     offer: {
       ...{ ...effect, ...toLimitsView(limits), free, dailyLimit, until, text },
@@ -168,7 +170,7 @@ async function propose(
 }
 
 function describeCombinations(draft: RuleDraft): RuleOffer['combinations'] {
-  const { combinations, selected, limit, kind } = draft;
+  const { combinations, commands, selected, limit, kind } = draft;
   const { currency } = kind;
   return combinations.map(combination => {
     const { id, decided, maxAmount } = combination;
@@ -181,7 +183,9 @@ function describeCombinations(draft: RuleDraft): RuleOffer['combinations'] {
       values.push(
         `up to ${formatMoney({ value: String(maxAmount), currency }, 'en')}`,
       );
-    const rejected = within.length - approved;
+    const rejected = getCommand(commands, combination).filter(
+      one => !one.isApproved && getAmount(one) <= limit,
+    ).length;
     const isSelected = selected.includes(combination);
     return { id, values, approved, rejected, isSelected };
   });

@@ -12,7 +12,7 @@ import {
   toGateLink,
   type GateEvaluation,
 } from '../../core/policy/GateEvaluationStore';
-import type { RegoEngine } from '../../core/policy/RegoEngine';
+import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
 import { getActionKind, type ActionKind } from './domain/actionKind';
 import {
   listDecidedActions,
@@ -44,6 +44,12 @@ export interface RuleHistory {
   listUiApprovalIds(ids: string[]): Promise<ReadonlySet<string>>;
 }
 
+/** What a replay needs. */
+type ReplaySource = Pick<
+  RuleHistory,
+  'rego' | 'signal' | 'team' | 'listGates' | 'isReadable'
+> & { policy: PolicyText };
+
 /** What people decided on one kind of action, newest first. */
 export interface KindHistory {
   kind: ActionKind;
@@ -71,13 +77,14 @@ export interface RuleEffect
   blocker?: string;
 }
 
+export const MAX_GATES = 2_000;
 /** Bounds the memory of a draft. */
 const MAX_ACTIONS = 10_000;
 const MAX_REJECTIONS = 20;
 
 /** A rule shows its values to everyone, so it is drafted only from gates that its author may read. */
 export async function loadDecisions(
-  history: RuleHistory,
+  history: ReplaySource,
   kindKeys?: readonly string[],
 ): Promise<Decisions> {
   const found: Decisions = { kinds: new Map(), autoApproved: 0 };
@@ -189,7 +196,7 @@ export function createEmptyEffect(): RuleEffect {
   };
 }
 
-function replay(history: RuleHistory, text: string) {
+function replay(history: ReplaySource, text: string) {
   const { rego, policy, signal, team } = history;
   // The form counts only what people decided, so that gets each day's limit first.
   async function* pages() {

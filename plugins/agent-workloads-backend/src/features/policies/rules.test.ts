@@ -19,7 +19,7 @@ import type { ExecutionServices } from '../../core/execution/ExecutionServices';
 import { ActionStore } from '../../core/storage/ActionStore';
 import { RequestStore } from '../requests/RequestStore';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
-import { EMPTY_POLICY } from './domain/editRules';
+import { EMPTY_POLICY, getRuleVersion } from './domain/editRules';
 import { RuleDigests } from './RuleDigests';
 import { AutoApprovalStore } from './AutoApprovalStore';
 import { aTemplate, FakeClock } from '../../testUtils';
@@ -126,6 +126,33 @@ async function withKubectl(text: string) {
     { [`${KEY.pipeline}.rego`]: text },
     version,
   );
+}
+
+/** Approves a request for a rule, as a released version stored it. */
+async function approveStoredRequest(stored: {
+  name: string;
+  [field: string]: unknown;
+}) {
+  const rule = { title: 'Old', tests: '', ...stored };
+  const shown = { pipeline: 'a pipeline', rule: rule.title };
+  await api.db('rule_requests').insert({
+    ...{ id: rule.name, at: '2026-11-20T00:00:00Z' },
+    request: JSON.stringify({
+      ref: {
+        cluster: api.store.name,
+        namespace: KEY.namespace,
+        name: KEY.pipeline,
+      },
+      rule,
+      by: ADA,
+      shown,
+    }),
+  });
+  await api.actionsRegistry.invoke({
+    id: 'test:add-rule',
+    input: { ...shown, request: rule.name },
+    credentials: mockCredentials.user(GRACE),
+  });
 }
 
 /** Twelve refunds from 120 down to 10 EUR, one on each day. */
@@ -578,6 +605,97 @@ it('gives released rules no spot checks, and flags the suggested ones once', asy
   expect((await list())[1]).toEqual(['counts', false, false]);
 });
 
+describe('a rule from a version that missed rejections with other parameters', () => {
+  const at = '2026-11-01T00:00:00Z';
+  const gates = [{ workload: 'w', attempt: 1, nodeId: 'gate', at }];
+  const aRule = (name: string, condition: string) =>
+    `pass_alone["${name}"] := {"actions": [a.id | some a in input.actions; ${condition}]}\n`;
+  const [check, deploy] = ['check', 'deploy'].map(name =>
+    aRule(name, `a.parameters == {"command": "make ${name}"}`),
+  );
+  const listFlagged = async () =>
+    (await rules()).teamRules
+      .filter((rule: Record<string, unknown>) => rule.needsReview)
+      .map((rule: Record<string, unknown>) => rule.name);
+
+  beforeEach(async () => {
+    const past: Array<[number, boolean, Record<string, unknown>]> = [
+      [5, false, { command: 'make check' }],
+      [2, true, { command: 'make check', description: 'Once more' }],
+      [2, false, { command: 'make deploy' }],
+      [3, true, { command: 'make deploy', description: 'Ship it' }],
+      [1, false, { amount: 10, currency: 'EUR' }],
+      [3, true, { amount: 10, currency: 'EUR' }],
+      [1, false, { amount: 900, currency: 'EUR' }],
+      [5, true, { amount: 500, currency: 'EUR' }],
+    ];
+    for (const [row, [count, isRejected, parameters]] of past.entries())
+      for (let index = 0; index < count; index += 1) {
+        const actions = [{ id: 'a', kind: 'tool', title: 'Do it', parameters }];
+        const name = `gate-${row}-${index}`;
+        const gate = aPastGate({ name, at, by: ADA, actions, isRejected });
+        await api.gateEvaluations.add(api.store.clusterUid, KEY, gate);
+      }
+  });
+
+  it('is flagged once if it approves a command that people mostly rejected', async () => {
+    const small = aRule('small', 'a.amount.value <= 20');
+    const text = `${EMPTY_POLICY.text}\n${check}${deploy}${small}`;
+    await withKubectl(text);
+    const origin = {
+      people: [ADA],
+      since: at,
+      gates,
+      acceptedRate: 0,
+      isReviewed: true,
+    };
+    await api.policyChanges.add(
+      api.store.clusterUid,
+      KEY,
+      { at, author: ADA, revision: '', policy: text },
+      { check: origin, deploy: origin, small: origin },
+    );
+    await save(`${text}# An edit skips no check`);
+    const replays = jest.spyOn(api.gateEvaluations, 'listRecent');
+    await sendNotifications();
+    await sendNotifications();
+    expect(replays).toHaveBeenCalledTimes(1);
+    expect(api.notifications.send.mock.calls).toMatchObject([
+      [
+        {
+          payload: { description: expect.stringMatching(/^deploy.*rejected/) },
+        },
+      ],
+    ]);
+    expect(await listFlagged()).toEqual(['deploy']);
+    await call('post', '/rules/changes')
+      .send({ rule: 'deploy', change: 'keep' })
+      .expect(200);
+    expect(await listFlagged()).toEqual([]);
+  });
+
+  it('is flagged if its request waited during the upgrade', async () => {
+    for (const [name, text] of Object.entries({ check, deploy }))
+      await approveStoredRequest({
+        name,
+        text,
+        gates,
+        base: getRuleVersion('', name),
+      });
+    expect(await listFlagged()).toEqual(['deploy']);
+  });
+
+  it('is the only kind that is flagged', async () => {
+    await save(`${EMPTY_POLICY.text}\n${deploy}`);
+    const action = { workflowUid: 'gate-2-0', nodeId: 'gate', actionId: 'a' };
+    const { id } = (await call('post', '/rules/previews').send(action)).body;
+    await call('post', '/rules')
+      .send({ ...action, id })
+      .expect(200);
+    expect(await listFlagged()).toEqual([]);
+  });
+});
+
 it('refuses an offer that a later rejection has outdated', async () => {
   await decided();
   const { id } = await offer();
@@ -619,26 +737,7 @@ it('flags a rule for review if a released version stored its request', async () 
     { workload: 'w', attempt: 1, nodeId: 'gate', at: '2026-11-01T00:00:00Z' },
   ];
   const text = 'pass_alone["old"] := {"actions": []}';
-  const rule = { name: 'old', title: 'Old', text, tests: '', gates };
-  const shown = { pipeline: 'a pipeline', rule: rule.title };
-  await api.db('rule_requests').insert({
-    ...{ id: 'old', at: '2026-11-20T00:00:00Z' },
-    request: JSON.stringify({
-      ref: {
-        cluster: api.store.name,
-        namespace: KEY.namespace,
-        name: KEY.pipeline,
-      },
-      rule,
-      by: ADA,
-      shown,
-    }),
-  });
-  await api.actionsRegistry.invoke({
-    id: 'test:add-rule',
-    input: { ...shown, request: 'old' },
-    credentials: mockCredentials.user(GRACE),
-  });
+  await approveStoredRequest({ name: 'old', text, gates });
   expect((await rules()).teamRules).toMatchObject([{ needsReview: true }]);
 });
 

@@ -22,10 +22,10 @@ export function findRuleOrigin(
   return origin?.since === undefined ? undefined : origin;
 }
 
-/** True for a rule that was suggested by a version that went by the words of titles, so it may be too wide. */
+/** True for a rule that may be too wide: its suggestion went by the words of titles, or it approves a rejected command. */
 export function needsReview(origin: RuleOrigin | undefined): boolean {
-  const { gates = [], isReviewed } = origin ?? {};
-  return gates.length > 0 && !isReviewed;
+  const { gates = [], commandCheck, isReviewed } = origin ?? {};
+  return (gates.length > 0 || commandCheck === 'failed') && !isReviewed;
 }
 
 /** A change of the text of a policy. */
@@ -40,9 +40,12 @@ export interface PolicyEdit {
   /** Set if the backend changed only this rule. Otherwise, any line of the text can affect every rule. */
   changedRule?: { name: string } & Pick<
     RuleOrigin,
-    'gates' | 'acceptedRate' | 'isReviewed'
+    'gates' | 'acceptedRate' | 'isReviewed' | 'commandCheck'
   >;
 }
+
+/** Only the rules of earlier versions are checked for rejected commands. */
+const NEW_RULE = { commandCheck: 'passed' } as const;
 
 /** The authors of each rule after a change. */
 export function updateRuleOrigins(
@@ -61,23 +64,29 @@ export function updateRuleOrigins(
     gone.find(([oldName]) => isRenamed(edit, oldName, name))?.[1];
   const next = (name: string): RuleOrigin => {
     const previous = old.get(name);
-    const { people = [], gates, isReviewed } = previous ?? {};
+    const { people = [], gates } = previous ?? {};
     const known = findRuleOrigin(last, before, name);
     const isTouched = changedRule
       ? changedRule.name === name
       : before !== after || !known;
     const rule = rules.find(candidate => candidate.name === name);
     // A rule from the form is still one when somebody loads its text again.
-    if (!rule && !gates) return { people };
+    if (!rule && !gates) return { ...NEW_RULE, people };
     if (!rule || !isTouched)
       return (rule && known) ?? { ...previous, people, since: undefined };
     const all = [...people, ...(known ? [] : renamed), ...edit.people];
+    const earlier = previous ?? findUnderOldName(name);
+    const { commandCheck } =
+      (changedRule?.gates ? changedRule : earlier) ?? NEW_RULE;
     return {
+      commandCheck,
       people: [...new Set(all.map(ref => ref.toLowerCase()))],
       since: at,
       gates: changedRule?.gates ?? gates,
-      ...decideSpotChecks(rule, previous ?? findUnderOldName(name), edit),
-      isReviewed: changedRule ? changedRule.isReviewed ?? true : isReviewed,
+      ...decideSpotChecks(rule, earlier, edit),
+      isReviewed: changedRule
+        ? changedRule.isReviewed ?? true
+        : earlier?.isReviewed,
     };
   };
   return Object.fromEntries(

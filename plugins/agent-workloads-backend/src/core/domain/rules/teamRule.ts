@@ -40,6 +40,8 @@ export interface RuleOrigin {
   isCheckedOnRequest?: boolean;
   /** True once somebody has kept or renewed it. */
   isReviewed?: boolean;
+  /** `failed` if it approves a command that people mostly rejected. Undefined until a rule from an earlier version is checked. */
+  commandCheck?: 'passed' | 'failed';
 }
 
 /** An action that only a team rule allows. */

@@ -29,8 +29,8 @@ import { TEST_SEALER } from '../../../testUtils';
 import { EMPTY_POLICY, upsertTeamRule } from '../domain/editRules';
 import { suggestRule } from '../proposeRule';
 import { reevaluateGates, type ReevaluatedGate } from '../reevaluateGates';
-import { loadDecisions } from '../ruleHistory';
-import { LOOKBACK_DAYS, MAX_GATES } from '../RuleOffers';
+import { loadDecisions, MAX_GATES } from '../ruleHistory';
+import { LOOKBACK_DAYS } from '../RuleOffers';
 import { aHistory, aPastGate } from './pastGates';
 import type { HistoryGate } from './simulateHistory';
 
@@ -46,6 +46,8 @@ export interface PlayResult {
   wrongly: number;
   /** How many the rates in the forms let people expect. */
   expected: number;
+  /** All actions that people would have rejected, whether they ran or not. */
+  unwanted: number;
   rules: number;
   paused: number;
 }
@@ -73,7 +75,7 @@ const isRejected = ({ outcome, objected }: GateEvaluation, id: string) =>
 class Team {
   readonly result: PlayResult = {
     ...{ gates: 0, spared: 0, spotChecks: 0, passed: 0 },
-    ...{ wrongly: 0, expected: 0, rules: 0, paused: 0 },
+    ...{ wrongly: 0, expected: 0, unwanted: 0, rules: 0, paused: 0 },
   };
   readonly #frame: TeamFrame;
   readonly #recorded: GateEvaluation[] = [];
@@ -173,6 +175,9 @@ class Team {
     const { finalVerdict, autoApprovals } = evaluate(isSpotCheck);
     const byPolicy = finalVerdict.verdict === 'allow';
     this.result.gates += 1;
+    this.result.unwanted += input.actions.filter(({ id }) =>
+      isRejected(gate, id),
+    ).length;
     this.result.spared += Number(byPolicy);
     this.result.spotChecks += Number(isSpotCheck);
     const checks = listSpotChecks({

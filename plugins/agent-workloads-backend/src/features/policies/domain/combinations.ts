@@ -136,7 +136,10 @@ function getParameters({ action }: DecidedAction): Record<string, unknown> {
   return omitPaths(action.parameters ?? {}, action.amount ? AMOUNT_PATHS : []);
 }
 
-function getValue({ action }: DecidedAction, path: readonly string[]): unknown {
+export function getValue(
+  { action }: DecidedAction,
+  path: readonly string[],
+): unknown {
   return path.reduce<unknown>(
     (value, key) => (isRecord(value) ? value[key] : undefined),
     action.parameters,

@@ -12,10 +12,22 @@ import {
   type Combination,
   type Parameter,
 } from './combinations';
+import {
+  COMMAND_NAME,
+  EXPLANATION_NAME,
+  findCommandParts,
+  groupCommands,
+  hasPhrases,
+  type Commands,
+} from './commands';
 import { getAmount, type DecidedAction } from './decidedActions';
 import { estimateOptimism } from './estimateOptimism';
 import { fitsPolicy, getRuleName, type RuleScope } from './generateTeamRule';
-import { inferFreeParameters, MAX_COMBINATIONS } from './inferChoices';
+import {
+  inferFreeParameters,
+  MAX_COMBINATIONS,
+  MAX_PARAMETERS,
+} from './inferChoices';
 import { selectCombinations } from './selectCombinations';
 
 /** The form for a rule, filled in. */
@@ -23,6 +35,7 @@ export interface RuleDraft extends RuleScope {
   parameters: Parameter[];
   /** What people can choose from, the selected ones first. */
   combinations: Combination[];
+  commands: Commands;
   replaces?: TeamRule;
   /** What to add to the replay's rate of rejections. */
   optimism: number;
@@ -42,11 +55,6 @@ interface DraftFacts {
   origins: RuleOrigins;
 }
 
-/** Keeps the work for a draft small. */
-const MAX_PARAMETERS = 100;
-/** The names under which tools take a model's explanation of a call. */
-const EXPLANATIONS =
-  /^(description|explanation|justification|reason|summary)$/i;
 const TOO_LONG =
   "This action's values are too long for a rule: one can have 900 bytes, and all of them 4 kB. Don't let the long parameter match, or write the rule in Rego.";
 
@@ -67,18 +75,20 @@ export function draftRule(
   const all = groups
     .filter(fitsPolicy)
     .sort((a, b) => b.decided.length - a.decided.length);
+  const parts = findCommandParts(approved, parameters, free);
+  const commands = groupCommands(decided, approved, parts);
   const { selected, limit } = selectCombinations(
     all,
-    { kind, example },
+    { kind, example, commands },
     choices,
   );
   const name = getRuleName(kind, selected, free);
   const replaces = rules.find(rule => rule.name === name);
   const others = all.filter(one => !selected.includes(one));
   const draft = {
-    ...{ name, kind, parameters, free, selected, limit, replaces },
+    ...{ name, kind, parameters, free, selected, limit, replaces, commands },
     combinations: [...selected, ...others].slice(0, MAX_COMBINATIONS),
-    optimism: estimateOptimism(all, selected, limit),
+    optimism: estimateOptimism(all, selected, { commands, limit }),
   };
   const daily = getDailyLimits(draft, facts, choices);
   const dailyLimit = choices.dailyLimit ?? daily.suggested;
@@ -168,18 +178,17 @@ function findProblem(
     : undefined;
 }
 
-/** A free parameter that may say what the action does. An ID is one word. A command is usually several, or a list. */
+/** A free parameter that may say what the action does. */
 function findCommand(
   free: readonly Parameter[],
   all: readonly Parameter[],
 ): Parameter | undefined {
-  const isPhrase = (value: unknown) => /\s|^[[{]/.test(JSON.stringify(value));
   // If nothing else has to match, the explanation is the instruction.
   const isExplanation = (name: string) =>
-    free.length < all.length && EXPLANATIONS.test(name);
+    free.length < all.length && EXPLANATION_NAME.test(name);
   return free.find(
-    ({ name, values }) =>
-      /(command|cmd)s?$/i.test(name) ||
-      (values.some(isPhrase) && !isExplanation(name)),
+    one =>
+      COMMAND_NAME.test(one.name) ||
+      (hasPhrases(one) && !isExplanation(one.name)),
   );
 }

@@ -8,6 +8,8 @@ import { countGates, getAmount, type DecidedAction } from './decidedActions';
 /** The share of rejections up to which a rule is suggested. */
 export const MAX_SUGGESTED_RATE = 0.1;
 export const MAX_COMBINATIONS = 100;
+/** Keeps the work for a rule small. */
+export const MAX_PARAMETERS = 100;
 
 /**
  * The parameters that a rule with an amount limit leaves free: numbers that count up, and as few texts as possible. A

@@ -2,6 +2,7 @@ import type { RuleChoices } from '@agent-workloads/backstage-plugin-agent-worklo
 import { canonicalJson } from '../../../core/domain/digest';
 import type { ActionKind } from './actionKind';
 import type { Combination } from './combinations';
+import { getCommand, type Commands } from './commands';
 import { getAmount, type DecidedAction } from './decidedActions';
 import { getRuleName } from './generateTeamRule';
 import { inferLimit, isRoutine, MAX_COMBINATIONS } from './inferChoices';
@@ -9,7 +10,11 @@ import { inferLimit, isRoutine, MAX_COMBINATIONS } from './inferChoices';
 /** The combinations and the amount limit that a person chose, or else those that the form starts with. */
 export function selectCombinations(
   all: Combination[],
-  { kind, example }: { kind: ActionKind; example?: DecidedAction },
+  {
+    kind,
+    example,
+    commands,
+  }: { kind: ActionKind; example?: DecidedAction; commands: Commands },
   choices: RuleChoices,
 ): { selected: Combination[]; limit: number } {
   // With or without a timeout, it's the same command, so such combinations are judged together.
@@ -19,13 +24,22 @@ export function selectCombinations(
     const key = toFamily(one);
     families.set(key, [...(families.get(key) ?? []), ...one.decided]);
   }
-  const listRoutine = (limit: number) =>
-    all.filter(one => {
+  const listRoutine = (limit: number) => {
+    const routineCommands = new Set(
+      [...new Set(commands.values())].filter(one => isRoutine(one, limit)),
+    );
+    return all.filter(one => {
       const family = families.get(toFamily(one)) ?? [];
       // A rule without an amount is added to the others, so it leaves out what they cover.
       const open = one.decided.filter(o => kind.currency || !o.isCovered);
-      return isRoutine(family, limit) && open.length * 2 > one.decided.length;
+      return (
+        routineCommands.has(getCommand(commands, one)) &&
+        // Approvals with other parameters don't make up for rejections with these.
+        isRoutine(family, limit) &&
+        open.length * 2 > one.decided.length
+      );
     });
+  };
   // A rule with an amount replaces the last one, so it starts with what that one approves.
   const replaced = kind.currency && getRuleName(kind, [], []);
   const isReplaced = (one: DecidedAction) =>
