@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { SPOT_CHECK_REASON_CODE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { expect } from '@playwright/test';
+import { hasEnded, Person, refOf } from '../Person';
+import { aRequester } from './asking';
 import { test } from './clientFixtures';
 import { freshName } from './freshName';
 
@@ -175,26 +178,28 @@ asyncio.run(main())`),
   expect((await approver.client.getApproval(id)).isStopped).toBe(true);
 });
 
-test('run_if_approved resumes a request that was made without a kind', async ({
+test('run_if_approved resumes a request without a kind, step or mode, and repeats it at no step', async ({
   start,
   approver,
   folder,
 }) => {
-  const program = (setup: string) =>
+  const program = (setup: string, options: string) =>
     python(`
 import approved_call
 ${setup}
 async def pay(arguments):
     print("Paid")
-asyncio.run(approved_call.run_if_approved("job", "pay", {"order": 1}, {}, pay))`);
+for step in (1, 2):
+    asyncio.run(approved_call.run_if_approved("job", "pay", {"order": 1}, {}, pay, ${options}))`);
   const withoutKind = `ask = approved_call.ask_approval_async
 approved_call.ask_approval_async = lambda title, actions, **more: ask(title, actions=[{k: v for k, v in actions[0].items() if k != "kind"}], **more)`;
   const env = { APPROVED_CALLS_DB: join(folder, 'calls.db') };
-  const crashed = start('python3', program(withoutKind), env);
+  const crashed = start('python3', program(withoutKind, ''), env);
   const [id = ''] = await crashed.waitForRequests(1);
   crashed.kill('SIGKILL');
   await approver.decide(id, { decision: 'approve' });
-  const resumed = start('python3', program(''), env);
+  const options = 'step=step, mode="PolicyThenManual", destructive=False';
+  const resumed = start('python3', program('', options), env);
   expect(await resumed.exit, resumed.stderr).toBe(0);
   expect(resumed.stdout).toBe('Paid\n');
 });
@@ -239,4 +244,124 @@ asyncio.run(main())`);
   expect(await second.exit, second.stderr).toBe(0);
   expect(second.stdout).not.toContain('Paid');
   expect(faultyProxy.ids.size).toBe(4);
+});
+
+test('run_if_approved repeats a call at a new step, unless an outcome is unknown', async ({
+  start,
+  approver,
+  faultyProxy,
+  folder,
+}) => {
+  const env = { APPROVED_CALLS_DB: join(folder, 'calls.db') };
+  const run = (steps: string) =>
+    start(
+      'python3',
+      python(`
+from approved_call import run_if_approved
+async def run_tests(arguments):
+    if step == "crash":
+        os._exit(9)
+    return f"result {step}"
+for step in ${steps}:
+    print(asyncio.run(run_if_approved("job", "run_tests", {}, {}, run_tests, step=step)), flush=True)`),
+      env,
+    );
+  const first = run('[0, 1, 2, 1, None, "crash"]');
+  const decisions = ['reject', 'approve', 'approve', 'approve'] as const;
+  for (const [index, decision] of decisions.entries()) {
+    const ids = await first.waitForRequests(index + 1);
+    await approver.decide(ids.at(-1) ?? '', { decision, comment: 'Why' });
+  }
+  expect(await first.exit, first.stderr).toBe(9);
+  const ran = 'Ran with the approved arguments {}: result';
+  expect(first.stdout.trim().split('\n')).toEqual([
+    expect.stringContaining('Rejected'),
+    `${ran} 1`,
+    `${ran} 2`,
+    `Not run again. ${ran} 1`,
+    `Not run again. ${ran} 2`,
+  ]);
+
+  const second = run('["crash", 3, None]');
+  expect(await second.exit, second.stderr).toBe(0);
+  expect(second.stdout.match(/outcome is unknown/g)).toHaveLength(3);
+  expect(faultyProxy.ids.size).toBe(4);
+});
+
+test('find_step counts earlier calls, and tells a retried run from one that returns to a call', async ({
+  start,
+}) => {
+  const client = start(
+    'python3',
+    python(`
+from collections import Counter
+from call_steps import find_step
+def count_steps(job, runs):
+    steps = set()
+    for run, calls in enumerate(runs):
+        for turn, call in enumerate(calls):
+            steps.add((call, find_step(job, call, Counter(calls[:turn]), (run, turn))))
+    return "".join(sorted(call for call, _ in steps))
+print(count_steps(1, ["aba", "aba", "caba"]), count_steps(2, ["a", "a", "b", "a"]))`),
+  );
+  expect(await client.exit, client.stderr).toBe(0);
+  expect(client.stdout).toBe('aabc aab\n');
+});
+
+test('a team rule auto-approves a call of run_if_approved, if its author allows it', async ({
+  start,
+  approver,
+  portal,
+  folder,
+}) => {
+  const pipeline = freshName('tools');
+  await aRequester('pipeline.yaml', pipeline);
+  const petra = await Person.signIn(portal, 'petra');
+  const call = async (options: string) => {
+    const client = start(
+      'python3',
+      python(`
+import approved_call, functools
+approved_call.ask_approval_async = functools.partial(ask_approval_async, pipeline="${pipeline}")
+async def restart(arguments):
+    print("Restarted")
+from_model = {"mode": "PolicyThenManual", "destructive": False}
+asyncio.run(approved_call.run_if_approved("${freshName(
+        'job',
+      )}", "restart", from_model, {}, restart, ${options}))`),
+      { APPROVED_CALLS_DB: join(folder, 'calls.db') },
+    );
+    const [id = ''] = await client.waitForRequests();
+    const { gateHistory } = await approver.until(
+      id,
+      run =>
+        hasEnded(run) ||
+        run.gateHistory.some(
+          ({ state, policy }) => state === 'Waiting' && policy,
+        ),
+    );
+    const [gate] = gateHistory;
+    if (gate?.state === 'Waiting')
+      await approver.decide(id, { decision: 'approve', onPage: true });
+    expect(await client.exit, client.stderr).toBe(0);
+    expect(client.stdout).toBe('Restarted\n');
+    const { by } = await approver.client.getApproval(id);
+    const isSpotCheck = gate?.policy?.reasons?.some(
+      ({ code }) => code === SPOT_CHECK_REASON_CODE,
+    );
+    return { gate, by, isSpotCheck };
+  };
+  const allowed = 'mode="PolicyThenManual", destructive=False';
+
+  const { workflowUid = '', nodeId = '' } = (await call(allowed)).gate ?? {};
+  const source = { workflowUid, nodeId, actionId: 'call' };
+  const offer = await petra.client.previewRule(refOf(pipeline), source);
+  expect(offer).toMatchObject({ kind: 'restart', approved: 1, spared: 1 });
+  await petra.client.takeOffer(refOf(pipeline), { ...source, id: offer.id });
+
+  // This also takes the time until the rule applies, which is the next second.
+  expect((await call('')).by).toEqual(['user:default/adam']);
+  let covered = await call(allowed);
+  while (covered.isSpotCheck) covered = await call(allowed);
+  expect(covered.by).toEqual(['policy']);
 });

@@ -111,6 +111,97 @@ for (const example of ['langgraph_refunds.py', 'openai_refunds.py'])
     expect(faultyProxy.ids.size).toBe(4);
   });
 
+/** `play` runs scripted_agent.py, decides its requests in order, and returns what it scaled to. */
+const scripted = test.extend<{
+  play(
+    args: string[],
+    decisions?: Array<'approve' | 'reject'>,
+  ): Promise<{ scaled: string; stdout: string; ids: string[] }>;
+}>({
+  play: ({ start, approver, faultyProxy, folder }, use) =>
+    use(async (args, decisions = []) => {
+      const agent = start(
+        PYTHON,
+        [join(__dirname, 'scripted_agent.py'), ...args],
+        { ...pythonEnv(folder), PYTHONPATH: join(EXAMPLES, 'clients') },
+      );
+      let ids: string[] = [];
+      for (const [index, decision] of decisions.entries()) {
+        await expect
+          .poll(() => faultyProxy.ids.size, { timeout: 90_000 })
+          .toBe(index + 1);
+        ids = [...faultyProxy.ids];
+        await approver.decide(ids[index] ?? '', { decision, comment: 'Why' });
+      }
+      expect(await agent.exit, agent.stderr).toBe(0);
+      const { stdout } = agent;
+      const scaled = stdout.match(/(?<=^Scaled to )\d+/gm)?.join(' ') ?? '';
+      return { scaled, stdout, ids };
+    }),
+});
+
+const THRICE = ['approve', 'approve', 'approve'] as const;
+
+for (const framework of ['langgraph', 'openai']) {
+  scripted(
+    `${framework} runs a later identical call, but no retry, even if the model takes a detour`,
+    async ({ play, approver }) => {
+      const turns = 'scale:2 scale:0+scale:0 scale:2';
+      const first = await play([framework, 'none', turns, turns], [...THRICE]);
+      expect(first.scaled).toBe('2 0 2');
+      const [id = ''] = first.ids;
+      expect((await approver.client.getApproval(id)).actions).toMatchObject([
+        { destructive: false },
+      ]);
+      const { gateHistory } = await approver.until(id, () => true);
+      expect(JSON.stringify(gateHistory)).toContain('PolicyThenManual');
+
+      const retry = await play([framework, 'none', `lookup ${turns}`]);
+      expect(retry.scaled).toBe('');
+      expect(retry.stdout).toMatch(/Not run again.*2 replicas\n(State.*\n)?$/);
+    },
+  );
+
+  scripted(
+    `${framework} asks again after a rejection, also in the next run of a conversation`,
+    async ({ play }) => {
+      const { scaled } = await play(
+        [framework, 'history', 'scale:2 scale:2', 'scale:2'],
+        ['reject', 'approve', 'approve'],
+      );
+      expect(scaled).toBe('2 2');
+    },
+  );
+
+  scripted(
+    `${framework} scales to 2, 0 and 2 in runs that share no history`,
+    async ({ play }) => {
+      const args = [framework, 'none', 'scale:2', 'scale:0', 'scale:2'];
+      expect((await play(args, [...THRICE])).scaled).toBe('2 0 2');
+      expect((await play(args)).scaled).toBe('');
+    },
+  );
+}
+
+scripted('langgraph counts calls that were trimmed away', async ({ play }) => {
+  const args = ['langgraph', 'trimmed', 'scale:2 scale:0 scale:2'];
+  expect((await play(args, [...THRICE])).scaled).toBe('2 0 2');
+});
+
+scripted(
+  'langgraph applies the Command of a tool, and again in a retry that does not run the tool',
+  async ({ play }) => {
+    const args = ['langgraph', 'none', 'save:2'];
+    const result = 'Ran with the approved arguments {"count": 2}: Saved';
+    expect((await play(args, ['approve'])).stdout).toBe(
+      `Scaled to 2\nModel read: ${result}\nState: [2]\n`,
+    );
+    expect((await play(args)).stdout).toBe(
+      `Model read: Not run again. ${result}\nState: [2]\n`,
+    );
+  },
+);
+
 /** Runs both steps of a recipe after changing its source, and approves everything in between. */
 async function runRecipe(
   folder: string,

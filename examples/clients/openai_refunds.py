@@ -4,29 +4,53 @@ Usage: python openai_refunds.py JOB_ID, with OPENAI_API_KEY, and optionally OPEN
 """
 
 import asyncio
+import contextlib
 import copy
 import json
 import signal
 import sys
+import uuid
+from collections import Counter
 from typing import Any
 
 from agents import Agent, FunctionTool, Runner, function_tool, set_default_openai_api, set_tracing_disabled
 from agents.tool_context import ToolContext
 from approved_call import run_if_approved
+from call_steps import find_step, hash_call
 
 
-def require_approval(tool: FunctionTool) -> FunctionTool:
+def require_approval(tool: FunctionTool, *, mode: str | None = None, destructive: bool | None = None) -> FunctionTool:
     """Use this instead of `needs_approval`: `state.approve(call)` runs the model's arguments, not the approver's."""
 
     async def invoke(context: ToolContext[str], text: str) -> str:
         async def run(arguments: dict[str, Any]) -> object:
             return await tool.on_invoke_tool(context, json.dumps(arguments))
 
-        return await run_if_approved(context.context, tool.name, json.loads(text or "{}"), tool.params_json_schema, run)
+        job, arguments, schema = context.context, json.loads(text or "{}"), tool.params_json_schema
+        call = hash_call(tool.name, arguments)
+        # A tool sees the run's input, but not its earlier turns. `usage` is the one object that lasts as long as the run.
+        run_id, answered = vars(context.usage).setdefault("approved_calls", (uuid.uuid4(), set()))
+        turn = context.usage.requests or context.tool_call_id
+        earlier = _count_answered(context.turn_input) + Counter(other for when, other in answered if when != turn)
+        step = find_step(job, call, earlier, (run_id, context.usage.requests))
+        result = await run_if_approved(job, tool.name, arguments, schema, run, step=step, mode=mode, destructive=destructive)
+        answered.add((turn, call))
+        return result
 
     gated = copy.copy(tool)
     gated.on_invoke_tool = invoke
     return gated
+
+
+def _count_answered(items: list[Any]) -> Counter[str]:
+    """Counts the calls of earlier runs, which come from a session or from `to_input_list()`."""
+    answered = {item["call_id"] for item in items if item.get("type") == "function_call_output"}
+    counts: Counter[str] = Counter()
+    for item in items:
+        if item.get("type") == "function_call" and item["call_id"] in answered:
+            with contextlib.suppress(json.JSONDecodeError):
+                counts[hash_call(item["name"], json.loads(item["arguments"] or "{}"))] += 1
+    return counts
 
 
 @require_approval
