@@ -34,6 +34,7 @@ function aCase(number: number): GateEvaluation {
     input: {
       workload: { name: `refunds-${number}` },
       gate: { name: 'gate', attempt: 1, terms: { mode: 'PolicyThenManual' } },
+      now: { timeZone: 'UTC' },
       actions,
     } as unknown as PolicyInput,
     platform: { verdict: 'allow', reasons: [] },

@@ -95,6 +95,7 @@ export async function startList(
     gateEvaluations: unused(),
     policyChanges: unused(),
     orphanedPolicies: unused(),
+    policyUpgrade: unused(),
     scheduler: unused(),
     db: unused(),
     httpAuth: {

@@ -209,6 +209,11 @@ export interface Config {
        * Changes apply at once. Default is the policy that comes with the plugin.
        */
       file?: string;
+      /**
+       * Confirms that `file` may auto-approve again, although OPA may decide differently with it than the engine of
+       * earlier releases. The Setup page shows the findings and the value. It is needed for one start.
+       */
+      confirmedRevision?: string;
       /** Only with `engine: built-in`. What the policy reads as `data.agent_workloads.settings`. The keys are those of the policy that comes with the plugin. */
       settings?: {
         /** Hosts that workloads may look at, e.g. `shop.example` or `*.shop.example`. Default: all. */

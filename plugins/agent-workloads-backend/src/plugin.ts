@@ -30,6 +30,9 @@ import { addBuiltInEngines, PolicyEngines, PolicyHealth } from './core/policy';
 import { GateEvaluationStore } from './core/policy/GateEvaluationStore';
 import { OrphanedPolicies } from './core/policy/OrphanedPolicies';
 import { PolicyChangeStore } from './core/policy/PolicyChangeStore';
+import type { RegoPolicyOptions } from './core/policy/RegoPolicyEvaluator';
+import { LegacyPolicyStore } from './core/policy/upgrade/LegacyPolicyStore';
+import { PolicyUpgrade } from './core/policy/upgrade/PolicyUpgrade';
 import {
   ACTION_SERVICES,
   BackstageActions,
@@ -89,7 +92,10 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         }
         let prepared: ReturnType<typeof prepare>;
         try {
-          prepared = prepare(rootConfig, policyEngines);
+          // The check needs the database, which is opened only for a valid config.
+          prepared = prepare(rootConfig, policyEngines, file =>
+            policyUpgrade.listPlatformFindings(file),
+          );
         } catch (error) {
           // Throwing here would keep the whole Backstage backend from becoming ready.
           const reason = `Agent Workloads is off: ${getErrorMessage(
@@ -115,6 +121,19 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           gateEvaluations,
           policyChanges,
         });
+        const policyUpgrade: PolicyUpgrade = new PolicyUpgrade({
+          ...{ gateEvaluations, policyChanges, history },
+          ...(config.policy.engine === 'built-in'
+            ? config.policy
+            : { settings: config.policy.settings }),
+          legacyPolicies: new LegacyPolicyStore(db, clock),
+        });
+        // OPA takes a second to start, which a health check must not mistake for an outage.
+        const warmUp =
+          policy.engine === 'built-in' &&
+          policy
+            .probe?.({ signal: AbortSignal.timeout(30_000) })
+            .catch(() => {});
         const policyHealth = new PolicyHealth({
           engine: policy,
           clock,
@@ -130,6 +149,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
             keyFingerprint: sealer.fingerprint,
             orphanedPolicies,
             policyChanges,
+            policyUpgrade,
             clock,
             logger,
           }),
@@ -152,6 +172,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
             policyHealth,
             policyChanges,
             orphanedPolicies,
+            policyUpgrade,
           },
           connections: clusters,
           execution: {
@@ -202,6 +223,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           ...[api.signals, api.inventory, api.actionRunner],
           ...[controllerManager, restores, ...extensions.services],
         ];
+        await warmUp;
         httpRouter.use(api.router);
         httpRouter.addAuthPolicy({
           path: '/health',
@@ -225,7 +247,9 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         });
         lifecycle.addShutdownHook(async () => {
           await Promise.all(background.map(service => service.stop?.()));
-          await Promise.all([...clusters, policy].map(part => part.stop()));
+          await Promise.all(
+            [...clusters, policy, policyUpgrade].map(part => part.stop()),
+          );
           artifactStores.close();
           sharedStore?.close();
         });
@@ -235,14 +259,18 @@ export const agentWorkloadsPlugin = createBackendPlugin({
 });
 
 /** Reads everything that an administrator can get wrong. Throws with the path of the wrong value. */
-function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
+function prepare(
+  rootConfig: Config,
+  policyEngines: PolicyEngines,
+  listFindings: RegoPolicyOptions['listFindings'],
+) {
   const config = readConfig(rootConfig);
   const integrityKey = loadKey(config.integrity);
   const unknownKeys = findUnknownConfigKeys(
     rootConfig.get(CONFIG_ROOT_KEY),
     CONFIG_KEYS,
   );
-  addBuiltInEngines(policyEngines, config.policy);
+  addBuiltInEngines(policyEngines, config.policy, listFindings);
   return {
     config,
     integrityKey,

@@ -112,6 +112,12 @@ export interface PolicyVerdict {
   actions?: ActionVerdict[];
   /** Counts only in the platform's policy. */
   teamsMayOverrule?: TeamFrame;
+  /** How much a pipeline may auto-approve in a day, whichever policy or team rule allows it. */
+  autoApprovalLimits?: {
+    /** By currency. No amount in another one is auto-approved. */
+    amountPerDay?: Record<string, number>;
+    actionsPerDay?: number;
+  };
   /** Version of the policy's text. */
   revision?: string;
   /** Version of the text without its settings, if it came with the portal. An update can change such a policy. */

@@ -280,6 +280,77 @@ export const spec = {
         }
       }
     },
+    "/pipelines/{cluster}/{namespace}/{name}/policy/confirmations": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 240
+          }
+        }
+      ],
+      "post": {
+        "operationId": "confirmPolicy",
+        "description": "Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead.",
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "type": "object",
+                "additionalProperties": false,
+                "required": [
+                  "version"
+                ],
+                "properties": {
+                  "version": {
+                    "type": "string",
+                    "maxLength": 128,
+                    "description": "The version that the caller checked."
+                  }
+                }
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/PipelinePolicy"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/pipelines/{cluster}/{namespace}/{name}/form": {
       "parameters": [
         {
@@ -6115,7 +6186,7 @@ export const spec = {
               },
               "isStopped": {
                 "type": "boolean",
-                "description": "True if somebody withdrew the request, or stopped or deleted its workload."
+                "description": "True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload. A deletion changes nothing once Backstage has carried out all approved actions."
               },
               "isEnded": {
                 "type": "boolean",
@@ -6943,6 +7014,36 @@ export const spec = {
             "type": "string",
             "description": "Why the portal can't use the policy that the pipeline has. Nothing passes until then."
           },
+          "upgradeReview": {
+            "type": "object",
+            "description": "Present if the policy was written for the engine of earlier releases, and OPA may decide differently. It auto-approves nothing until somebody corrects or confirms it.",
+            "required": [
+              "findings"
+            ],
+            "properties": {
+              "findings": {
+                "type": "array",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "message"
+                  ],
+                  "properties": {
+                    "line": {
+                      "type": "integer"
+                    },
+                    "message": {
+                      "type": "string"
+                    },
+                    "isError": {
+                      "type": "boolean",
+                      "description": "True if OPA can't compile the policy."
+                    }
+                  }
+                }
+              }
+            }
+          },
           "warnings": {
             "type": "array",
             "description": "Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer.",
@@ -7247,7 +7348,7 @@ export const spec = {
                 "properties": {
                   "today": {
                     "type": "object",
-                    "description": "What team rules passed.",
+                    "description": "What was auto-approved.",
                     "required": [
                       "actions",
                       "sums"
@@ -7284,6 +7385,54 @@ export const spec = {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/TeamRule"
+            }
+          },
+          "autoApprovals": {
+            "type": "object",
+            "description": "Everything that the pipeline auto-approves, with or without a team rule.",
+            "required": [
+              "today",
+              "limits"
+            ],
+            "properties": {
+              "today": {
+                "type": "object",
+                "description": "What was auto-approved.",
+                "required": [
+                  "actions",
+                  "sums"
+                ],
+                "properties": {
+                  "actions": {
+                    "type": "integer"
+                  },
+                  "sums": {
+                    "type": "array",
+                    "items": {
+                      "type": "object",
+                      "required": [
+                        "value",
+                        "currency"
+                      ],
+                      "properties": {
+                        "value": {
+                          "type": "string"
+                        },
+                        "currency": {
+                          "type": "string"
+                        }
+                      }
+                    }
+                  }
+                }
+              },
+              "limits": {
+                "type": "array",
+                "description": "The `autoApprovalLimits` of the pipeline's and the platform's policy. Each applies.",
+                "items": {
+                  "$ref": "#/components/schemas/DailyLimits"
+                }
+              }
             }
           }
         }
@@ -7340,7 +7489,7 @@ export const spec = {
               },
               "week": {
                 "type": "object",
-                "description": "What team rules passed.",
+                "description": "What was auto-approved.",
                 "required": [
                   "actions",
                   "sums"
@@ -7385,7 +7534,7 @@ export const spec = {
               },
               "needsReview": {
                 "type": "boolean",
-                "description": "True for a rule that an earlier version suggested, until somebody keeps or renews it. It may approve more than people did."
+                "description": "True for a rule from an earlier version that may approve more than people did, such as a command that they mostly rejected, until somebody keeps or renews it."
               },
               "spotChecks": {
                 "type": "object",
@@ -7641,7 +7790,8 @@ export const spec = {
                       "type": "integer"
                     },
                     "rejected": {
-                      "type": "integer"
+                      "type": "integer",
+                      "description": "Includes rejections of the same command with other parameters."
                     },
                     "isSelected": {
                       "type": "boolean"
@@ -7675,7 +7825,7 @@ export const spec = {
               },
               "expectedRate": {
                 "type": "number",
-                "description": "The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved."
+                "description": "The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky, or people rejected the same command with other parameters. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved."
               },
               "overDailyLimit": {
                 "type": "integer",

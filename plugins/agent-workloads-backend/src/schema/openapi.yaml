@@ -68,6 +68,17 @@ paths:
           description: OK
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelinePolicy' } } }
         default: { $ref: '#/components/responses/Error' }
+  /pipelines/{cluster}/{namespace}/{name}/policy/confirmations:
+    parameters: *pipelinePath
+    post:
+      operationId: confirmPolicy
+      description: Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [version], properties: { version: { type: string, maxLength: 128, description: The version that the caller checked. } } } } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/PipelinePolicy' } } }
+        default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/form:
     parameters: *pipelinePath
     get:
@@ -1404,7 +1415,7 @@ components:
             state: { type: string, enum: [Pending, Waiting, Approved, Rejected, SentBack, Expired, Failed], description: '`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision, or its run was stopped or failed after the approval.' }
             message: { type: string, description: 'What it waits for, or how it ended.' }
             mayProceed: { type: boolean, description: 'True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`.' }
-            isStopped: { type: boolean, description: 'True if somebody withdrew the request, or stopped or deleted its workload.' }
+            isStopped: { type: boolean, description: 'True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload. A deletion changes nothing once Backstage has carried out all approved actions.' }
             isEnded: { type: boolean, description: 'False while people decide, and while an action runs, also after a stop.' }
             metadata: { type: object, additionalProperties: true, description: As in the request. }
             policyReasons: { type: array, items: { type: string }, description: 'With `Waiting`: why the policy did not approve.' }
@@ -1589,6 +1600,12 @@ components:
         version: { type: string, description: Send it when you save. }
         revision: { type: string, description: The gates that this text judged name it. }
         problem: { type: string, description: Why the portal can't use the policy that the pipeline has. Nothing passes until then. }
+        upgradeReview:
+          type: object
+          description: Present if the policy was written for the engine of earlier releases, and OPA may decide differently. It auto-approves nothing until somebody corrects or confirms it.
+          required: [findings]
+          properties:
+            findings: { type: array, items: { type: object, required: [message], properties: { line: { type: integer }, message: { type: string }, isError: { type: boolean, description: True if OPA can't compile the policy. } } } }
         warnings: &policyWarnings { type: array, description: 'Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer.', items: { type: string } }
         mayEdit: { type: boolean }
         changes:
@@ -1650,8 +1667,15 @@ components:
           description: Up to which limits team rules may pass actions. Absent if they may pass none.
           allOf:
             - $ref: '#/components/schemas/DailyLimits'
-            - { type: object, required: [today], properties: { today: &passed { type: object, description: What team rules passed., required: [actions, sums], properties: { actions: { type: integer }, sums: *money } } } }
+            - { type: object, required: [today], properties: { today: &passed { type: object, description: What was auto-approved., required: [actions, sums], properties: { actions: { type: integer }, sums: *money } } } }
         teamRules: { type: array, items: { $ref: '#/components/schemas/TeamRule' } }
+        autoApprovals:
+          type: object
+          description: Everything that the pipeline auto-approves, with or without a team rule.
+          required: [today, limits]
+          properties:
+            today: *passed
+            limits: { type: array, description: The `autoApprovalLimits` of the pipeline's and the platform's policy. Each applies., items: { $ref: '#/components/schemas/DailyLimits' } }
     TeamRule:
       description: A rule in the policy of a pipeline that lets actions pass alone. The reasons that it gives have the code `rule:NAME`.
       allOf:
@@ -1668,7 +1692,7 @@ components:
             week: *passed
             examples: { type: array, description: 'Some gates that it passed in the last seven days. Only for its people, and for who may govern.', items: { $ref: '#/components/schemas/GateLink' } }
             gates: { type: array, description: 'The newest of the gates that it was made from. For the same people.', items: { $ref: '#/components/schemas/GateLink' } }
-            needsReview: { type: boolean, description: 'True for a rule that an earlier version suggested, until somebody keeps or renews it. It may approve more than people did.' }
+            needsReview: { type: boolean, description: 'True for a rule from an earlier version that may approve more than people did, such as a command that they mostly rejected, until somebody keeps or renews it.' }
             spotChecks:
               type: object
               description: The last 30 spot checks that people decided. Absent if the rule has no spot checks.
@@ -1729,7 +1753,7 @@ components:
                   id: { type: string }
                   values: { type: array, description: 'For display, e.g. `method: "card"`, `quantity: 1 to 3` or `up to 20.00 EUR`. Empty if nothing needs to match.', items: { type: string } }
                   approved: { type: integer }
-                  rejected: { type: integer }
+                  rejected: { type: integer, description: Includes rejections of the same command with other parameters. }
                   isSelected: { type: boolean }
             problem: { type: string, description: Why the rule can't be saved with these choices. The figures of the replay are then 0. }
             replaces: { type: string, description: The title of the rule that this one replaces. }
@@ -1737,7 +1761,7 @@ components:
             isPaused: { type: boolean, description: 'True if the rule that it replaces is paused. The new one is too, until somebody resumes it.' }
             approved: { type: integer, description: 'Of the actions that people decided and that the rule would have approved, how many people approved.' }
             rejected: { type: integer, description: 'How many they rejected, sent back, excluded or edited.' }
-            expectedRate: { type: number, description: 'The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved.' }
+            expectedRate: { type: number, description: 'The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky, or people rejected the same command with other parameters. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved.' }
             overDailyLimit: { type: integer, description: How many of the approved and the rejected actions the daily limit would have held back. }
             sums: { type: array, description: Of the approved and the rejected actions., items: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } } }
             rejections: { type: array, description: 'The newest 20 rejected actions, if the caller may read their workloads.', items: { type: object, required: [title, gate], properties: { title: { type: string }, amount: { type: object, required: [value, currency], properties: { value: { type: string }, currency: { type: string } } }, gate: { $ref: '#/components/schemas/GateLink' } } } }

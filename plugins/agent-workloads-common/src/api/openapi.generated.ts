@@ -91,6 +91,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/pipelines/{cluster}/{namespace}/{name}/policy/confirmations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead. */
+        post: operations["confirmPolicy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/pipelines/{cluster}/{namespace}/{name}/form": {
         parameters: {
             query?: never;
@@ -1854,7 +1875,7 @@ export interface components {
             message: string;
             /** @description True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`. */
             mayProceed: boolean;
-            /** @description True if somebody withdrew the request, or stopped or deleted its workload. */
+            /** @description True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload. A deletion changes nothing once Backstage has carried out all approved actions. */
             isStopped: boolean;
             /** @description False while people decide, and while an action runs, also after a stop. */
             isEnded: boolean;
@@ -2109,6 +2130,15 @@ export interface components {
             revision?: string;
             /** @description Why the portal can't use the policy that the pipeline has. Nothing passes until then. */
             problem?: string;
+            /** @description Present if the policy was written for the engine of earlier releases, and OPA may decide differently. It auto-approves nothing until somebody corrects or confirms it. */
+            upgradeReview?: {
+                findings: {
+                    line?: number;
+                    message: string;
+                    /** @description True if OPA can't compile the policy. */
+                    isError?: boolean;
+                }[];
+            };
             /** @description Parts of the policy that have no effect, e.g. a rule that nothing reads or an unknown field in its answer. */
             warnings?: string[];
             mayEdit: boolean;
@@ -2196,7 +2226,7 @@ export interface components {
             }[];
             /** @description Up to which limits team rules may pass actions. Absent if they may pass none. */
             frame?: components["schemas"]["DailyLimits"] & {
-                /** @description What team rules passed. */
+                /** @description What was auto-approved. */
                 today: {
                     actions: number;
                     sums: {
@@ -2206,6 +2236,19 @@ export interface components {
                 };
             };
             teamRules: components["schemas"]["TeamRule"][];
+            /** @description Everything that the pipeline auto-approves, with or without a team rule. */
+            autoApprovals?: {
+                /** @description What was auto-approved. */
+                today: {
+                    actions: number;
+                    sums: {
+                        value: string;
+                        currency: string;
+                    }[];
+                };
+                /** @description The `autoApprovalLimits` of the pipeline's and the platform's policy. Each applies. */
+                limits: components["schemas"]["DailyLimits"][];
+            };
         };
         /** @description A rule in the policy of a pipeline that lets actions pass alone. The reasons that it gives have the code `rule:NAME`. */
         TeamRule: components["schemas"]["DailyLimits"] & {
@@ -2225,7 +2268,7 @@ export interface components {
              * @description It counts for gates that opened later.
              */
             since?: string;
-            /** @description What team rules passed. */
+            /** @description What was auto-approved. */
             week: {
                 actions: number;
                 sums: {
@@ -2237,7 +2280,7 @@ export interface components {
             examples: components["schemas"]["GateLink"][];
             /** @description The newest of the gates that it was made from. For the same people. */
             gates: components["schemas"]["GateLink"][];
-            /** @description True for a rule that an earlier version suggested, until somebody keeps or renews it. It may approve more than people did. */
+            /** @description True for a rule from an earlier version that may approve more than people did, such as a command that they mostly rejected, until somebody keeps or renews it. */
             needsReview?: boolean;
             /** @description The last 30 spot checks that people decided. Absent if the rule has no spot checks. */
             spotChecks?: {
@@ -2311,6 +2354,7 @@ export interface components {
                 /** @description For display, e.g. `method: "card"`, `quantity: 1 to 3` or `up to 20.00 EUR`. Empty if nothing needs to match. */
                 values: string[];
                 approved: number;
+                /** @description Includes rejections of the same command with other parameters. */
                 rejected: number;
                 isSelected: boolean;
             }[];
@@ -2326,7 +2370,7 @@ export interface components {
             approved: number;
             /** @description How many they rejected, sent back, excluded or edited. */
             rejected: number;
-            /** @description The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved. */
+            /** @description The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky, or people rejected the same command with other parameters. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved. */
             expectedRate?: number;
             /** @description How many of the approved and the rejected actions the daily limit would have held back. */
             overDailyLimit: number;
@@ -2927,6 +2971,38 @@ export interface operations {
                     version: string;
                     /** @description A pipeline that is gone, and whose policy this is from now on. */
                     replaces?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PipelinePolicy"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    confirmPolicy: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description The version that the caller checked. */
+                    version: string;
                 };
             };
         };

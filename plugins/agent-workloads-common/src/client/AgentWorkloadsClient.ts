@@ -281,6 +281,17 @@ export class AgentWorkloadsClient {
     return this.#json('put', route, { path, body }, options);
   }
 
+  /** Lets a policy with an `upgradeReview` auto-approve again. */
+  confirmPolicy(
+    path: PipelineRef,
+    body: Pick<PipelinePolicy, 'version'>,
+    options?: RequestOptions,
+  ): Promise<PipelinePolicy> {
+    const route =
+      '/pipelines/{cluster}/{namespace}/{name}/policy/confirmations';
+    return this.#json('post', route, { path, body }, options);
+  }
+
   /** Tests a policy and judges past gates with it. Changes nothing. */
   tryPolicy(
     path: PipelineRef,

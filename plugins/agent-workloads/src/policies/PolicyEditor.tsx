@@ -23,6 +23,7 @@ import { useText } from '../shared/hooks/useText';
 import { POLICY_EXAMPLES } from './policyExamples.generated';
 import type { TextPlace } from './policyProblem';
 import { RulesSection } from './RulesSection';
+import { UpgradeReview } from './UpgradeReview';
 import { useKeptDraft } from './useKeptDraft';
 import { useRules } from './useRules';
 
@@ -77,7 +78,11 @@ export const PolicyEditor = (props: {
   const [cursor, setCursor] = useState<TextPlace>();
   // Most visitors only read the rules. Once the Rego is needed, it stays unfolded.
   const [isUnfolded, setUnfolded] = useState(false);
-  if (!isUnfolded && (isChanged || cursor || saved.problem)) setUnfolded(true);
+  if (
+    !isUnfolded &&
+    (isChanged || cursor || saved.problem || saved.upgradeReview)
+  )
+    setUnfolded(true);
   const { mayEdit } = saved;
   const change = (changed: Partial<PolicyDraft>) =>
     setDraft(before => ({ ...before, ...changed }));
@@ -157,6 +162,11 @@ export const PolicyEditor = (props: {
             {saved.problem}
           </Alert>
         )}
+        <UpgradeReview
+          pipeline={pipeline}
+          policy={saved}
+          onConfirmed={setSaved}
+        />
         <PolicyWarnings warnings={saved.warnings} className={classes.note} />
         {kept.isRestored && (
           <Alert

@@ -49,7 +49,7 @@ export const RuleList = (
   },
 ) => {
   const { environment, sayStopped, buttonsOf } = props;
-  const { rules, teamRules, server, problems } = props.rules;
+  const { rules, teamRules, server, problems, autoApprovals } = props.rules;
   const { mode, threshold, opaPolicy = 'strict' } = props.terms ?? {};
   const t = useText();
   const classes = useStyles();
@@ -127,6 +127,15 @@ export const RuleList = (
           {formatFrame(t, props.rules)}
         </div>
       </div>
+      {autoApprovals && (
+        <div>
+          <h3>{t('policy.today.title')}</h3>
+          {t('policy.today.total', {
+            passed: sayPassed(t, autoApprovals.today),
+          })}{' '}
+          {formatAutoApprovalLimits(t, props.rules)}
+        </div>
+      )}
       {props.children}
       {server && <div>{t('policy.rules.server', { server })}</div>}
       {GROUPS.map(renderGroup)}
@@ -151,4 +160,22 @@ function formatFrame(t: Text, { frame, problems }: PipelineRules): string {
   return limits
     ? t('policy.frame.limited', { limits, passed })
     : t('policy.frame.open', { passed });
+}
+
+function formatAutoApprovalLimits(
+  t: Text,
+  { autoApprovals, frame, teamRules, problems }: PipelineRules,
+): string {
+  const limits = (autoApprovals?.limits ?? [])
+    .map(limit => sayLimits(t, limit))
+    .filter(Boolean);
+  if (limits.length > 0)
+    return t('policy.today.limited', {
+      limits: limits.join(t('policy.rules.and')),
+    });
+  // A policy that can't be read may have a limit.
+  if (problems.length > 0) return '';
+  return t(
+    `policy.today.${frame || teamRules.length > 0 ? 'onlyRules' : 'unlimited'}`,
+  );
 }

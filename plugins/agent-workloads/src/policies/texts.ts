@@ -16,6 +16,20 @@ export const policyMessages = {
     text: 'Only the platform’s policy applies. Add your own to choose which actions need approval. Start from an example:',
     readOnly: 'Only the platform’s policy applies.',
   },
+  upgrade: {
+    title: 'This policy auto-approves nothing until its owner checks it',
+    why: 'Since the upgrade, OPA itself evaluates policies. It may allow what this one used to deny:',
+    line: 'Line {{line}}:',
+    correct:
+      'Correct the policy below, and save it. If it comes from Git, correct it there.',
+    correctOrConfirm:
+      'Correct the policy below, or in Git if it comes from there. If it means what you want as it is, confirm it.',
+    readOnly:
+      'Correcting or confirming it needs the agentworkload.pipeline.govern permission.',
+    confirm: 'Confirm this policy',
+    confirmed: 'Confirmed. Open gates are evaluated again within five minutes.',
+    failed: 'Couldn’t confirm the policy',
+  },
   leftOver: {
     asked:
       'The policy {{name}}.rego belongs to a pipeline that no longer exists. Should it apply to this one? Until someone answers, every gate needs approval.',
@@ -78,11 +92,19 @@ export const policyMessages = {
   },
   frame: {
     limited:
-      'They can override the marked rules below for up to {{limits}} a day. Today: {{passed}}.',
-    open: 'They can override the marked rules below. Today: {{passed}}.',
+      'They can override the marked rules below for up to {{limits}} a day. They approved today: {{passed}}.',
+    open: 'They can override the marked rules below. They approved today: {{passed}}.',
     none: 'The platform doesn’t let teams override its rules.',
     unknown:
       'Couldn’t determine whether teams can override the platform’s rules.',
+  },
+  today: {
+    title: 'Auto-approved today',
+    total: '{{passed}}, with or without a rule.',
+    limited: 'All auto-approvals together are limited to {{limits}} a day.',
+    unlimited: 'There is no daily limit.',
+    onlyRules:
+      'The daily limits above count only what those rules approve. What the policies allow without a rule, such as the actions of a confident agent, has no daily limit. To set one, add autoApprovalLimits to the policy’s decision.',
   },
   team: {
     title: 'Auto-approval rules',

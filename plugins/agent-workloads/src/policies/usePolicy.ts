@@ -79,3 +79,13 @@ export function useLeftOverAnswer(
       onSaved(await api.putPolicy(pipeline, { ...draft, version })),
   );
 }
+
+/** Confirms a version of a policy that has an upgrade review. */
+export function useConfirmPolicy(
+  pipeline: PipelineRef,
+  onConfirmed: (policy: PipelinePolicy) => void,
+) {
+  return useServerMutation(async (api, version: string) =>
+    onConfirmed(await api.confirmPolicy(pipeline, { version })),
+  );
+}

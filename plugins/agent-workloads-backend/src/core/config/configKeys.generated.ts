@@ -94,6 +94,7 @@ export const CONFIG_KEYS = {
     "timeZone": {},
     "timeoutMs": {},
     "file": {},
+    "confirmedRevision": {},
     "settings": {}
   },
   "artifacts": {

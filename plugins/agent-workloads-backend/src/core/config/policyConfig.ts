@@ -15,6 +15,7 @@ export const policySchema = z
       .refine(isTimeZone, 'must be an IANA time zone')
       .default('UTC'),
     file: file.optional(),
+    confirmedRevision: text.optional(),
     settings: z.custom<JsonObject>().optional(),
     opa: z
       .object({

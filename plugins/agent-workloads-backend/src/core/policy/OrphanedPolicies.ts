@@ -1,6 +1,6 @@
 import type { ClusterStore, PolicyFiles } from '../kube/ClusterStore';
 import type { GateEvaluationStore } from './GateEvaluationStore';
-import { getPolicyFileNames } from './findPolicy';
+import { getPipelineOfFile, getPolicyFileNames } from './findPolicy';
 import type { PipelineKey } from './findPolicy';
 import type { PolicyChangeStore } from './PolicyChangeStore';
 
@@ -10,8 +10,6 @@ type Store = Pick<
 >;
 type Files = Pick<PolicyFiles, 'files' | 'unreadable'>;
 
-const POLICY_FILE_PATTERN = /^(.+)(?<!_test)\.rego$/;
-
 /** Names of the pipelines that have a policy in an environment, and don't exist. */
 export function listMissingPipelines(
   { templates, clusterTemplates }: Omit<Store, 'clusterUid'>,
@@ -20,7 +18,7 @@ export function listMissingPipelines(
 ): string[] {
   return [...Object.keys(files), ...Object.keys(unreadable)]
     .filter(name => files[name]?.trim() !== '')
-    .flatMap(name => POLICY_FILE_PATTERN.exec(name)?.[1] ?? [])
+    .flatMap(name => getPipelineOfFile(name) ?? [])
     .filter(
       name =>
         !templates.get({ namespace, name }) &&

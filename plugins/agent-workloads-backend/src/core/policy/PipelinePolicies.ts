@@ -10,6 +10,8 @@ import {
 } from './OrphanedPolicies';
 import type { PolicyChangeStore } from './PolicyChangeStore';
 import type { RegoEngine } from './RegoEngine';
+import { evaluateUnconfirmed } from './upgrade/evaluateUnconfirmed';
+import type { PolicyUpgrade } from './upgrade/PolicyUpgrade';
 
 /** An idle worker thread is stopped after this time. */
 const IDLE_TIMEOUT_MS = 60_000;
@@ -25,17 +27,27 @@ interface Options {
   >;
   orphanedPolicies: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
   policyChanges: Pick<PolicyChangeStore, 'getLatest'>;
+  policyUpgrade: Pick<PolicyUpgrade, 'listFindings'>;
   openEngine(): RegoEngine;
   clock: Clock;
 }
 
+/** A worker thread, and the environment that used it last. */
+interface Engine {
+  rego: RegoEngine;
+  namespace: string;
+  users: number;
+  cancelStop?(): void;
+}
+
 /**
- * Evaluates the policies that pipeline owners write. Each environment has its own worker thread, so a policy that never
- * terminates can only delay gates of the same environment.
+ * Evaluates the policies that pipeline owners write. No two environments use a worker thread at the same time, so a
+ * policy that never terminates can only delay gates of the same environment. Idle threads are shared, because each
+ * takes about 50 MB.
  */
 export class PipelinePolicies {
   readonly #options: Options;
-  readonly #engines = new Map<string, { rego: RegoEngine; rest(): void }>();
+  readonly #engines = new Set<Engine>();
 
   constructor(options: Options) {
     this.#options = options;
@@ -50,7 +62,7 @@ export class PipelinePolicies {
     input: PolicyInput,
     { signal }: { signal: AbortSignal },
   ): Promise<PipelineVerdict | undefined> {
-    const { orphanedPolicies, store, policyChanges } = this.#options;
+    const { orphanedPolicies, store, policyUpgrade } = this.#options;
     const { policies, found } = await readPolicy(store, key);
     if (!found) {
       const predecessors = await orphanedPolicies.findPossiblePredecessors(
@@ -66,36 +78,67 @@ export class PipelinePolicies {
         : undefined;
     }
     if ('problem' in found) throw new Error(found.problem);
-    const rego = this.#getEngine(key.namespace);
-    const verdict = await rego.decide(found, input, signal);
-    const rules = await rego.evaluateTeamRules(found, input, signal);
-    if (rules.length === 0) return verdict;
-    const last = await policyChanges.getLatest(store.clusterUid, key);
-    return {
-      ...verdict,
-      rules: rules.map(rule => ({
-        ...rule,
-        origin: findRuleOrigin(last, found.text, rule.name),
-      })),
-    };
+    const findings = await policyUpgrade.listFindings(store, key, found);
+    return this.#withEngine(key.namespace, async rego => {
+      const decide = () => rego.decide(found, input, signal);
+      if (findings.length > 0)
+        return evaluateUnconfirmed(
+          { file: found.name, findings },
+          signal,
+          decide,
+        );
+      const verdict = await decide();
+      const rules = await rego.evaluateTeamRules(found, input, signal);
+      if (rules.length === 0) return verdict;
+      const last = await this.#options.policyChanges.getLatest(
+        store.clusterUid,
+        key,
+      );
+      return {
+        ...verdict,
+        rules: rules.map(rule => ({
+          ...rule,
+          origin: findRuleOrigin(last, found.text, rule.name),
+        })),
+      };
+    });
   }
 
   async stop(): Promise<void> {
-    const engines = [...this.#engines.values()];
-    this.#engines.clear();
-    engines.forEach(({ rest }) => rest());
-    await Promise.all(engines.map(({ rego }) => rego.stop()));
+    await Promise.all([...this.#engines].map(engine => this.#stop(engine)));
   }
 
-  #getEngine(namespace: string): RegoEngine {
-    const running = this.#engines.get(namespace);
-    running?.rest();
-    const rego = running?.rego ?? this.#options.openEngine();
-    const rest = this.#options.clock.schedule(() => {
-      this.#engines.delete(namespace);
-      void rego.stop();
-    }, IDLE_TIMEOUT_MS);
-    this.#engines.set(namespace, { rego, rest });
-    return rego;
+  async #withEngine(
+    namespace: string,
+    use: (rego: RegoEngine) => Promise<PipelineVerdict>,
+  ): Promise<PipelineVerdict> {
+    const { clock, openEngine } = this.#options;
+    const engines = [...this.#engines];
+    const engine: Engine = engines.find(one => one.namespace === namespace) ??
+      engines.find(({ users }) => users === 0) ?? {
+        rego: openEngine(),
+        namespace,
+        users: 0,
+      };
+    this.#engines.add(engine);
+    engine.cancelStop?.();
+    engine.namespace = namespace;
+    engine.users += 1;
+    try {
+      return await use(engine.rego);
+    } finally {
+      engine.users -= 1;
+      if (engine.users === 0 && this.#engines.has(engine))
+        engine.cancelStop = clock.schedule(
+          () => void this.#stop(engine),
+          IDLE_TIMEOUT_MS,
+        );
+    }
+  }
+
+  #stop(engine: Engine): Promise<void> {
+    this.#engines.delete(engine);
+    engine.cancelStop?.();
+    return engine.rego.stop();
   }
 }

@@ -5,7 +5,10 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { PolicyConfig } from '../config/policyConfig';
 import { OpaPolicyEvaluator } from './OpaPolicyEvaluator';
-import { RegoPolicyEvaluator } from './RegoPolicyEvaluator';
+import {
+  RegoPolicyEvaluator,
+  type RegoPolicyOptions,
+} from './RegoPolicyEvaluator';
 
 /** The policy engines of the plugin and of other backend modules. */
 export class PolicyEngines implements PolicyEnginesExtensionPoint {
@@ -38,10 +41,12 @@ export class PolicyEngines implements PolicyEnginesExtensionPoint {
 export function addBuiltInEngines(
   engines: PolicyEnginesExtensionPoint,
   { file, settings, opa }: PolicyConfig,
+  listFindings?: RegoPolicyOptions['listFindings'],
 ): void {
   engines.addEngine(
     'built-in',
-    options => new RegoPolicyEvaluator({ ...options, file, settings }),
+    options =>
+      new RegoPolicyEvaluator({ ...options, file, settings, listFindings }),
   );
   if (opa) {
     engines.addEngine(

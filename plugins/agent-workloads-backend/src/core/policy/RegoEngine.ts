@@ -5,30 +5,18 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { parseRegoRules } from '../domain/rules/parseRegoRules';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
+import type { PolicyText, RegoProblem } from './formatRegoErrors';
 import { PolicyWorker, type RegoRequest } from './PolicyWorker';
 import {
   DECISION_PATH,
   parsePolicyDecision,
   readTeamRules,
 } from './parsePolicyDecision';
-import { withDeadline } from './withDeadline';
-import { withSafeSprintf } from './withSafeSprintf';
+
+export type { PolicyText };
 
 const DECISION_RULE = `data.${DECISION_PATH.replaceAll('/', '.')}`;
-
-/**
- * Queries the decision from within a policy. Only then does the engine merge rules like `decision.verdict := "allow"`.
- */
-const ENTRYPOINT_MODULE = {
-  name: 'portal.rego',
-  text: `package agent_workloads.portal\n\nanswer := ${DECISION_RULE}\n\nteam_rules := data.agent_workloads.gate.${TEAM_RULES_ENTRYPOINT}`,
-};
-
-/** A Rego module. Error messages contain its name. */
-export interface PolicyText {
-  name: string;
-  text: string;
-}
+const TEAM_RULES_RULE = `data.agent_workloads.gate.${TEAM_RULES_ENTRYPOINT}`;
 
 /** Identifies a policy's source and the settings that it reads. */
 export function computePolicyRevision(
@@ -40,11 +28,10 @@ export function computePolicyRevision(
   return `sha256:${hash.digest('hex').slice(0, 16)}`;
 }
 
-/** Evaluates Rego modules in one worker thread, with a timeout for each evaluation. */
+/** Evaluates Rego modules with OPA in one worker thread, with a timeout for each evaluation. */
 export class RegoEngine {
-  readonly #worker = new PolicyWorker();
+  readonly #worker: PolicyWorker;
   readonly #settings: object;
-  readonly #timeoutMs: number;
 
   constructor(options: {
     /** Policies read them from `data.agent_workloads.settings`. */
@@ -52,7 +39,7 @@ export class RegoEngine {
     timeoutMs: number;
   }) {
     this.#settings = options.settings ?? {};
-    this.#timeoutMs = options.timeoutMs;
+    this.#worker = new PolicyWorker(options);
   }
 
   async decide(
@@ -74,13 +61,7 @@ export class RegoEngine {
     signal: AbortSignal,
   ): Promise<TeamRule[]> {
     if (!policy.text.includes(TEAM_RULES_ENTRYPOINT)) return [];
-    const rule = 'data.agent_workloads.portal.team_rules';
-    const result = await this.query(
-      [policy, ENTRYPOINT_MODULE],
-      rule,
-      input,
-      signal,
-    );
+    const result = await this.query([policy], TEAM_RULES_RULE, input, signal);
     const parsedRules = parseRegoRules(policy.text);
     return readTeamRules(result).map(found => ({
       ...found,
@@ -93,29 +74,14 @@ export class RegoEngine {
     return computePolicyRevision(text, this.#settings);
   }
 
-  /** Returns the value of a rule. Rejects if a module is invalid or the rule does not exist. */
+  /** Returns the value of a term, such as a rule, or undefined. Rejects if a module is invalid. */
   query(
     policies: PolicyText[],
     query: string,
     input: unknown,
     signal: AbortSignal,
   ): Promise<unknown> {
-    const timeoutMs = this.#timeoutMs;
-    const timedOut = `The policy did not answer within ${timeoutMs} ms, so it was stopped`;
-    const data = { agent_workloads: { settings: this.#settings } };
-    const request: RegoRequest = {
-      // Some editors start a file with a byte order mark.
-      policies: withSafeSprintf(policies).map(({ name, text }) => ({
-        name,
-        text: text.replace(/^\ufeff/, ''),
-      })),
-      data,
-      input,
-      query,
-    };
-    return withDeadline({ signal, timeoutMs, timedOut }, deadlineSignal =>
-      this.#worker.evaluate(request, deadlineSignal),
-    );
+    return this.#run({ policies, call: { query }, input }, signal);
   }
 
   /** Rejects if the policy is invalid or has no decision. Returns its unvalidated result for an empty input. */
@@ -123,20 +89,42 @@ export class RegoEngine {
     return this.#queryDecision(policy, {}, signal);
   }
 
+  /** The expressions that could be true in the engine of earlier releases where they aren't in OPA. */
+  async findChangedForms(
+    policy: PolicyText,
+    signal: AbortSignal,
+  ): Promise<RegoProblem[]> {
+    const call = { changedForms: [DECISION_RULE, TEAM_RULES_RULE] };
+    const forms = await this.#run({ policies: [policy], call }, signal);
+    return forms as RegoProblem[];
+  }
+
   async #queryDecision(
     policy: PolicyText,
     input: unknown,
     signal: AbortSignal,
   ): Promise<unknown> {
-    const rule = 'data.agent_workloads.portal.answer';
-    const result = await this.query(
-      [policy, ENTRYPOINT_MODULE],
-      rule,
-      input,
-      signal,
-    );
-    // The engine reports a missing rule only for a direct query.
-    return result ?? this.query([policy], DECISION_RULE, input, signal);
+    const result = await this.query([policy], DECISION_RULE, input, signal);
+    const call = { defines: DECISION_RULE };
+    if (
+      result !== undefined ||
+      (await this.#run({ policies: [policy], call }, signal))
+    )
+      return result;
+    throw new Error(`The policy failed: it does not define ${DECISION_RULE}`);
+  }
+
+  #run(
+    request: Omit<RegoRequest, 'data'>,
+    signal: AbortSignal,
+  ): Promise<unknown> {
+    // Some editors start a file with a byte order mark.
+    const policies = request.policies.map(({ name, text }) => ({
+      name,
+      text: text.replace(/^\ufeff/, ''),
+    }));
+    const data = { agent_workloads: { settings: this.#settings } };
+    return this.#worker.run({ ...request, policies, data }, signal);
   }
 
   /** Stops the thread. The next evaluation starts a new one. */

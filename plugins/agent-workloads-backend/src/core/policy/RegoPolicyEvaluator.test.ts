@@ -184,13 +184,29 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`);
     [
       'is no Rego',
       'decision := {"verdict": "allow"',
-      'own.rego, line 2, column 32: expecting `}`',
+      'own.rego, line 2, column 31: unexpected eof token: non-terminated object',
     ],
     [
       'calls an unknown function',
       'decision := decide(input)',
-      'own.rego, line 2, column 19: the built-in engine has no function decide',
+      'own.rego, line 2, column 13: undefined function decide',
     ],
+    [
+      'has a type error in a rule that no input has reached',
+      'decision := {"verdict": "deny"} if {\n input.x\n sum([1, "2"]) > 0 }',
+      'own.rego, line 4, column 2: sum: invalid argument(s): have: (array<number, string>',
+    ],
+    ...[
+      'http.send({})',
+      'net.lookup_ip_addr("localhost")',
+      'opa.runtime()',
+    ].map(call => [
+      `calls ${call}`,
+      `decision := ${call} if input.x`,
+      `line 2, column 13: ${
+        call.split('(')[0]
+      } isn't available, because a policy can't reach the network or the host`,
+    ]),
     [
       'has a space that is none',
       'decision := {\u00a0"verdict": "allow"}',
@@ -199,7 +215,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`);
     [
       'has two answers',
       'decision := {"verdict": "allow"} if true\ndecision := {"verdict": "deny"} if true',
-      'this rule and the one in line 2 are both true, with different answers',
+      'at own.rego:3. Two rules are both true, with different answers',
     ],
     [
       'does not define the decision',
@@ -243,12 +259,17 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`);
   });
 
   it('stops a policy that needs too much memory', async () => {
-    write('decision := [x | x := numbers.range(1, 100000000)[_]]');
+    write(`a := concat("", ["0123456789" | some _ in numbers.range(1, 10000)])
+decision := concat("", [a | some _ in numbers.range(1, 3000)])`);
     const evaluator = new RegoPolicyEvaluator({ file, timeoutMs: 60_000 });
     opened.push(evaluator);
     await expect(evaluator.evaluate(cases.input, { signal })).rejects.toThrow(
       'it needs more than 256 MiB of memory',
     );
+    write('decision := {"verdict": "review"}');
+    expect(await evaluator.evaluate(cases.input, { signal })).toMatchObject({
+      verdict: 'review',
+    });
   });
 
   it('says which file is missing', async () => {

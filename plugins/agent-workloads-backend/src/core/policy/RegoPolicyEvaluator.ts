@@ -1,17 +1,17 @@
-import { readFile } from 'node:fs/promises';
-import { basename } from 'node:path';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import type {
   PolicyEngine,
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { UpgradeFinding } from '../domain/gate/unconfirmedPolicy';
+import { readPolicyFile } from './readPolicyFile';
 import {
   RegoEngine,
   computePolicyRevision,
   type PolicyText,
 } from './RegoEngine';
+import { evaluateUnconfirmed } from './upgrade/evaluateUnconfirmed';
 
 /** The policy that comes with the plugin. */
 export const SHIPPED_POLICY = resolvePackagePath(
@@ -25,6 +25,8 @@ export interface RegoPolicyOptions {
   /** The policy reads them from `data.agent_workloads.settings`. */
   settings?: object;
   timeoutMs: number;
+  /** Why `file` may not approve anything since the upgrade. */
+  listFindings?(policy: PolicyText): Promise<UpgradeFinding[]>;
 }
 
 /** Evaluates a Rego policy in a thread of this process. */
@@ -32,9 +34,11 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   readonly engine = 'built-in';
   readonly #rego: RegoEngine;
   readonly #file: string;
+  readonly #listFindings: RegoPolicyOptions['listFindings'];
 
-  constructor({ file = SHIPPED_POLICY, ...options }: RegoPolicyOptions) {
-    this.#file = file;
+  constructor({ file, listFindings, ...options }: RegoPolicyOptions) {
+    this.#file = file ?? SHIPPED_POLICY;
+    this.#listFindings = file === undefined ? undefined : listFindings;
     this.#rego = new RegoEngine(options);
   }
 
@@ -42,8 +46,16 @@ export class RegoPolicyEvaluator implements PolicyEngine {
     input: PolicyInput,
     { signal }: { signal: AbortSignal },
   ): Promise<PolicyVerdict> {
-    const policy = await this.#read();
-    const verdict = await this.#rego.decide(policy, input, signal);
+    const policy = await readPolicyFile(this.#file);
+    const findings = (await this.#listFindings?.(policy)) ?? [];
+    const decide = () => this.#rego.decide(policy, input, signal);
+    if (findings.length > 0)
+      return evaluateUnconfirmed(
+        { file: policy.name, findings },
+        signal,
+        decide,
+      );
+    const verdict = await decide();
     return this.#file === SHIPPED_POLICY
       ? { ...verdict, shipped: computePolicyRevision(policy.text) }
       : verdict;
@@ -51,41 +63,28 @@ export class RegoPolicyEvaluator implements PolicyEngine {
 
   /** Rejects if the text is missing or not valid. */
   async probe({ signal }: { signal: AbortSignal }): Promise<void> {
-    const policy = await this.#read();
+    const policy = await readPolicyFile(this.#file);
     // The signal only ends the wait. It must not stop the worker thread, which may be evaluating a gate.
     const aborted = new Promise<never>((_resolve, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason), {
         once: true,
       });
     });
-    await Promise.race([
-      this.#rego.check(policy, new AbortController().signal),
-      aborted,
-    ]);
+    const checked = this.#rego
+      .check(policy, new AbortController().signal)
+      .catch(async error => {
+        // People can still decide at the gates of such a policy, so the backend must stay ready.
+        if (!(await this.#listFindings?.(policy))?.length) throw error;
+      });
+    await Promise.race([checked, aborted]);
   }
 
   async source(): Promise<{ text: string }> {
-    const { text } = await this.#read();
+    const { text } = await readPolicyFile(this.#file);
     return { text };
   }
 
   stop(): Promise<void> {
     return this.#rego.stop();
-  }
-
-  async #read(): Promise<PolicyText> {
-    const name = basename(this.#file);
-    try {
-      const read = readExactText(await readFile(this.#file));
-      if ('text' in read) return { name, text: read.text };
-      throw new Error(`${name}: ${read.problem}`);
-    } catch (error) {
-      throw new Error(
-        `Can't read the policy ${
-          this.#file
-        }. Check agentWorkloads.policy.file in app-config`,
-        { cause: error },
-      );
-    }
   }
 }

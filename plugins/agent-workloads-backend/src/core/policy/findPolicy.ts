@@ -13,6 +13,24 @@ export const getPolicyFileNames = (pipeline: string) => ({
   tests: `${pipeline}_test.rego`,
 });
 
+const POLICY_FILE_PATTERN = /^(.+)(?<!_test)\.rego$/;
+
+/** The pipeline whose policy has this key in the ConfigMap. Undefined for other files. */
+export function getPipelineOfFile(name: string): string | undefined {
+  return POLICY_FILE_PATTERN.exec(name)?.[1];
+}
+
+export function listPoliciesByPipeline(
+  files: PolicyFiles['files'],
+): Map<string, string> {
+  return new Map(
+    Object.entries(files).flatMap(([name, text]) => {
+      const pipeline = getPipelineOfFile(name);
+      return pipeline && text.trim() !== '' ? [[pipeline, text] as const] : [];
+    }),
+  );
+}
+
 /** The policy of a pipeline: its text, or why the backend can't use it. Undefined if the pipeline has none. */
 export type FoundPolicy = { name: string; text: string } | { problem: string };
 

@@ -71,6 +71,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   const { text } = limit(100);
   await store.changePolicies('good', { 'refunds.rego': text }, '');
   const policies = new PipelinePolicies({
+    policyUpgrade: { listFindings: async () => [] },
     policyChanges: { getLatest: async () => undefined },
     store,
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
@@ -87,29 +88,43 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   await policies.stop();
 });
 
-it.each([
-  ['%d EUR', '901.5 EUR'],
-  ['%.1f EUR', '901.5 EUR'],
-  ['%v of %v', '%v of %v [901.5]'],
-])(
-  'keeps a denial whose message has the format %s',
-  async (format, message) => {
-    const text = `package agent_workloads.gate
-deny contains {"code": "limit", "message": sprintf("${format}", [a.parameters.amount])} if some a in input.actions
-decision := {"verdict": "deny", "reasons": deny} if count(deny) > 0
-else := {"verdict": "allow"}`;
-    const { input } = aCase(901.5, 'Approved');
-    expect(
-      await rego.decide({ name: 'limit.rego', text }, input, signal),
-    ).toMatchObject({ verdict: 'deny', reasons: [{ message }] });
-  },
-);
+it('shares an idle thread between environments', async () => {
+  const store = new InMemoryClusterStore();
+  const openEngine = jest.fn(() => rego);
+  const policies = new PipelinePolicies({
+    policyUpgrade: { listFindings: async () => [] },
+    policyChanges: { getLatest: async () => undefined },
+    orphanedPolicies: { findPossiblePredecessors: async () => [] },
+    ...{ store, openEngine, clock: new FakeClock() },
+  });
+  const { input } = aCase(20, 'Approved');
+  for (const [namespace, max, flagged] of [
+    ['a', 100, 0],
+    ['b', 10, 1],
+    ['a', 100, 0],
+  ] as const) {
+    const { version } = await store.readPolicies(namespace);
+    await store.changePolicies(
+      namespace,
+      { 'refunds.rego': limit(max).text },
+      version,
+    );
+    const verdict = await policies.evaluate(
+      { namespace, pipeline: 'refunds' },
+      input,
+      { signal },
+    );
+    expect(verdict?.actions).toHaveLength(flagged);
+  }
+  expect(openEngine).toHaveBeenCalledTimes(1);
+});
 
 it('gives no verdict while the portal can not read the policy', async () => {
   const store = new InMemoryClusterStore();
   const unreadable = { 'refunds.rego': 'it is not UTF-8' };
   store.policies.set('demo', { files: {}, unreadable, version: '1' });
   const policies = new PipelinePolicies({
+    policyUpgrade: { listFindings: async () => [] },
     policyChanges: { getLatest: async () => undefined },
     store,
     orphanedPolicies: { findPossiblePredecessors: async () => [] },

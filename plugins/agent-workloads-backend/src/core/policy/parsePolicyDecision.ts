@@ -3,7 +3,11 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { z } from 'zod';
-import { MAX_ACTIONS_PER_DAY } from '../domain/rules/dailyLimits';
+import { limitReasons } from '../domain/gate/actionVerdicts';
+import {
+  MAX_ACTIONS_PER_DAY,
+  MAX_AMOUNT_PER_DAY,
+} from '../domain/rules/dailyLimits';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
 import { findUnknownFields } from '../domain/rules/unknownFields';
 import { truncate } from '../domain/text';
@@ -12,7 +16,6 @@ import { truncate } from '../domain/text';
 export const DECISION_PATH = 'agent_workloads/gate/decision';
 
 /** Limits of the custom resource for a verdict. */
-const MAX_REASONS = 8;
 const MAX_CODE_LENGTH = 64;
 const MAX_TEXT_LENGTH = 256;
 
@@ -39,7 +42,7 @@ const limits = {
   amountPerDay: z
     .record(
       z.string().regex(/^[^\p{Ll}]{1,10}$/u),
-      z.number().min(0).max(1e15),
+      z.number().min(0).max(MAX_AMOUNT_PER_DAY),
       AMOUNTS_HINT,
     )
     .refine(amounts => Object.keys(amounts).length > 0, AMOUNTS_HINT)
@@ -53,6 +56,7 @@ const decisionSchema = z.object({
   teamsMayOverrule: z
     .strictObject({ reasons: z.array(z.string()), ...limits })
     .optional(),
+  autoApprovalLimits: z.strictObject(limits).optional(),
 });
 const teamRulesSchema = z.record(
   z.string().regex(/^[a-z0-9-]{1,48}$/),
@@ -72,7 +76,10 @@ const teamRulesSchema = z.record(
  */
 export function parsePolicyDecision(
   result: unknown,
-): Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions' | 'teamsMayOverrule'> {
+): Pick<
+  PolicyVerdict,
+  'verdict' | 'reasons' | 'actions' | 'teamsMayOverrule' | 'autoApprovalLimits'
+> {
   if (result === undefined) {
     throw new Error('The policy has no decision for this input');
   }
@@ -89,10 +96,12 @@ export function parsePolicyDecision(
       `The policy's decision is invalid: Unrecognized key: "${name}". Did you mean "${typo.suggestion}"?`,
     );
   }
-  const { verdict, reasons, actions, teamsMayOverrule } = parsed.data;
+  const { verdict, reasons, actions, teamsMayOverrule, autoApprovalLimits } =
+    parsed.data;
   return {
     verdict,
     ...(teamsMayOverrule && { teamsMayOverrule }),
+    ...(autoApprovalLimits && { autoApprovalLimits }),
     reasons: truncateReasons(reasons),
     ...(actions && {
       actions: actions.map(action => ({
@@ -122,10 +131,5 @@ function truncateReasons(reasons: PolicyReason[]): PolicyReason[] {
     message: truncate(message, MAX_TEXT_LENGTH),
     ...(wouldPass && { wouldPass: truncate(wouldPass, MAX_TEXT_LENGTH) }),
   }));
-  if (shown.length <= MAX_REASONS) {
-    return shown;
-  }
-  const kept = shown.slice(0, MAX_REASONS - 1);
-  const omitted = shown.length - kept.length;
-  return [...kept, { code: 'more', message: `And ${omitted} more reasons.` }];
+  return limitReasons(shown);
 }

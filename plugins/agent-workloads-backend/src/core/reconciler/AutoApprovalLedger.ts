@@ -15,6 +15,8 @@ export interface AutoApprovalScope extends PipelineId, GateId {
   day: string;
   /** The name of the cluster in the config. */
   cluster?: string;
+  /** True if a limit covers all auto-approvals. Otherwise the usage has only those of team rules, which are bounded. */
+  countsAll?: boolean;
 }
 
 /** The usage of the daily limits, as seen from one gate. */
@@ -52,7 +54,7 @@ export interface SpotCheckLedger {
   ): Promise<void>;
 }
 
-/** Counts what team rules approve, so that daily limits hold across restarts and replicas. */
+/** Counts auto-approvals, so that daily limits hold across restarts and replicas. */
 export interface AutoApprovalLedger {
   readonly spotChecks: SpotCheckLedger;
   getUsage(scope: AutoApprovalScope): Promise<AutoApprovalUsage>;

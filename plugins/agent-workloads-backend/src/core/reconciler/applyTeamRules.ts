@@ -21,7 +21,9 @@ import {
 } from '../domain/gate/evaluateGate';
 import type { ObjectedActions } from '../domain/gate/objections';
 import { pauseTeamRules } from '../domain/restore/pauseTeamRules';
+import { ALL_AUTO_APPROVALS } from '../domain/rules/dailyLimits';
 import { toLocalDay } from '../domain/rules/days';
+import { listAutoApprovalLimits } from '../domain/rules/limitAutoApprovals';
 import type { PipelineVerdict } from '../domain/rules/overruleWithTeamRules';
 import type { AutoApproval } from '../domain/rules/teamRule';
 import type { ObservedWorkload } from '../domain/workload/observed';
@@ -58,7 +60,7 @@ interface TeamRulesResult {
 /** Other gates can use up the limits between reading and recording the usage. Each retry finds less of them left. */
 const MAX_TRIES = 5;
 
-/** Computes the verdict with the team rules. Their auto-approvals are counted before the verdict is published. */
+/** Computes the verdict with the team rules and daily limits. Auto-approvals are counted before it is published. */
 export async function applyTeamRules(
   ports: ReconcilerPorts,
   observed: ObservedWorkload,
@@ -71,21 +73,35 @@ export async function applyTeamRules(
     const checked = { ...rulesInput, ...checks };
     const result = evaluateTeamRules(observed, checked, usage);
     if (!isToday(usage.restoredAt, observed)) return result;
-    const ids = result.autoApprovals.flatMap(
-      ({ index }) => rulesInput.input.actions[index]?.id ?? [],
-    );
-    const held = { ...checked, platform: pauseTeamRules(platform, ids) };
+    const ids = result.autoApprovals
+      .filter(({ rule }) => rule !== ALL_AUTO_APPROVALS)
+      .flatMap(({ index }) => rulesInput.input.actions[index]?.id ?? []);
+    const held = {
+      ...checked,
+      isRestored: true,
+      platform: pauseTeamRules(platform, ids),
+    };
     return evaluateTeamRules(observed, held, usage);
   };
-  if (!platform.teamsMayOverrule || !pipelineVerdict?.rules?.length)
-    return apply({ usage: new Map(), counted: new Set() });
+  const { scope, link } = getAutoApprovalScope(observed, gate);
+  const hasRules = platform.teamsMayOverrule && pipelineVerdict?.rules?.length;
+  const countsAll = listAutoApprovalLimits(rulesInput).length > 0;
+  if (!hasRules && !countsAll) {
+    const result = apply({ usage: new Map(), counted: new Set() });
+    if (result.due.length > 0)
+      await autoApprovalLedger?.record(scope, {
+        autoApprovals: result.due,
+        link,
+      });
+    return result;
+  }
   if (!autoApprovalLedger)
     throw new Error("this backend doesn't track daily limits");
-  const { scope, link } = getAutoApprovalScope(observed, gate);
+  const limited = { ...scope, countsAll };
   const { spotChecks } = autoApprovalLedger;
   Object.assign(checks, await spotChecks.getState(scope));
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-    const current = await autoApprovalLedger.getUsage(scope);
+    const current = await autoApprovalLedger.getUsage(limited);
     // What is counted already has taken effect, so it can't be checked any more.
     if (!checks.isSpotCheck && current.counted.size === 0)
       checks.isSpotCheck = await startSpotCheck(ports, spotChecks, observed, {
@@ -99,11 +115,15 @@ export async function applyTeamRules(
       canonicalJson(result.autoApprovals);
     if (
       autoApprovals.length === 0 ||
-      (await autoApprovalLedger.record(scope, { autoApprovals, link }, isSame))
+      (await autoApprovalLedger.record(
+        limited,
+        { autoApprovals, link },
+        isSame,
+      ))
     )
       return result;
   }
-  throw new Error('too many gates count against the limits of the team');
+  throw new Error('too many gates count against the daily limits');
 }
 
 function isToday(
@@ -136,7 +156,8 @@ export function getAutoApprovalScope(
 
 function evaluateTeamRules(
   { settings, now }: ObservedWorkload,
-  rulesInput: TeamRulesInput & Partial<SpotCheckState>,
+  rulesInput: TeamRulesInput &
+    Partial<SpotCheckState> & { isRestored?: boolean },
   { usage, counted }: AutoApprovalUsage,
 ): TeamRulesResult {
   const { gate, input, reviewReasons } = rulesInput;

@@ -3,11 +3,15 @@ import type {
   GateDecision,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type {
+  PolicyInput,
+  PolicyReason,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { stringifyError } from '@backstage/errors';
 import { isDoneBefore } from '../domain/gate/doneBefore';
 import { POLICY_ACTOR, getEffectiveVotes } from '../domain/gate/evaluateGate';
 import { readSelection } from '../domain/gate/selection';
+import { ALL_AUTO_APPROVALS } from '../domain/rules/dailyLimits';
 import type { AutoApproval } from '../domain/rules/teamRule';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import { getAutoApprovalScope } from './applyTeamRules';
@@ -58,7 +62,12 @@ export async function recordGateEvaluations(
           });
         continue;
       }
-      await settleAutoApprovals(ports, observed, { record, input, ...verdict });
+      await settleAutoApprovals(ports, observed, {
+        record,
+        input,
+        forPeople,
+        ...verdict,
+      });
       const objected = [...new Set(decisions.flatMap(listObjectedIds))];
       const byPolicy = outcome.by.includes(POLICY_ACTOR);
       if (!byPolicy && outcome.state !== 'TimedOut')
@@ -109,8 +118,8 @@ function listObjectedIds(decision: Pick<GateDecision, 'selection'>): string[] {
 }
 
 /**
- * Approvers don't review what team rules allow, so those actions count against the limits even if people approve the
- * gate.
+ * Approvers don't review what is allowed already, so those actions count against the limits even if people approve the
+ * gate. The exception is a gate that needs a person whatever the policies say.
  */
 async function settleAutoApprovals(
   { autoApprovalLedger }: ReconcilerPorts,
@@ -118,6 +127,7 @@ async function settleAutoApprovals(
   gate: {
     record: WorkloadGate;
     input: PolicyInput;
+    forPeople?: readonly PolicyReason[];
     autoApprovals?: readonly AutoApproval[];
   },
 ): Promise<void> {
@@ -132,9 +142,11 @@ async function settleAutoApprovals(
   const objected = listObjectedIds(resolution);
   const autoApprovals = gate.autoApprovals.filter(
     autoApproval =>
+      !(autoApproval.rule === ALL_AUTO_APPROVALS && gate.forPeople?.length) &&
       !isDoneBefore(record.doneBefore, autoApproval.index) &&
       !objected.includes(input.actions[autoApproval.index]?.id ?? ''),
   );
+  if (autoApprovals.length === 0) return;
   const { scope, link } = getAutoApprovalScope(observed, record);
   await autoApprovalLedger?.record(scope, { autoApprovals, link });
 }

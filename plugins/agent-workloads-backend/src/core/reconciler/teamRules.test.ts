@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { ALL_RULES } from '../domain/rules/dailyLimits';
+import { ALL_AUTO_APPROVALS, ALL_RULES } from '../domain/rules/dailyLimits';
 import { DatabaseHistory } from '../storage/history';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
 import { PolicyChangeStore } from '../policy/PolicyChangeStore';
@@ -46,6 +48,7 @@ async function aGate({
   timeZone = 'UTC',
   acceptedRate = undefined as number | undefined,
   isDrawn = false,
+  restoredAt = undefined as string | undefined,
   mode = 'PolicyThenManual',
   /** Earlier spot checks of the rule, at gates that are gone. */
   checks = [] as Array<{ requester?: string; isRejected?: boolean }>,
@@ -77,7 +80,11 @@ async function aGate({
       small: { people, since, acceptedRate },
     },
   );
-  const autoApprovalStore = new AutoApprovalStore(knex);
+  const autoApprovalStore = new AutoApprovalStore(knex, {
+    detectRestore: async () => {},
+    restoredAt: async () => restoredAt,
+    record: (_, write) => knex.transaction(write),
+  });
   const pipeline = { ...KEY, clusterUid: store.clusterUid };
   for (const [day, value] of spent)
     await autoApprovalStore.record(
@@ -125,6 +132,7 @@ async function aGate({
   const settings = frame ? { teams_may_overrule: frame } : {};
   const shipped = new RegoPolicyEvaluator({ settings, timeoutMs });
   const own = new PipelinePolicies({
+    policyUpgrade: { listFindings: async () => [] },
     ...{ store, policyChanges, clock },
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
     openEngine: () => new RegoEngine({ timeoutMs }),
@@ -145,6 +153,13 @@ async function aGate({
         JSON.parse(row.record).rejected,
       ]),
     codes: () => cluster.gate()?.policy?.reasons?.map(({ code }) => code),
+    total: async () =>
+      (
+        await autoApprovalStore.getSpentBetween(
+          { ...pipeline, countsAll: true },
+          DAY,
+        )
+      ).get(ALL_AUTO_APPROVALS),
     counted: async (days = DAY) =>
       (await autoApprovalStore.getSpentBetween(pipeline, days))
         .get(ALL_RULES)
@@ -311,6 +326,112 @@ it.each([
     expect(await counted()).toEqual(sums);
   },
 );
+
+it("shows every reason, the pipeline's first", async () => {
+  const own = '{"code": "push", "message": "Pushes always need approval."}';
+  const actions = `[{"id": "refund-12", "verdict": "review", "reasons": [${own}]}]`;
+  const { gate, codes } = await aGate({
+    text: TEXT.replace('"allow"', `"allow", "actions": ${actions}`),
+    proposal: { questions: [{ id: 'q', text: 'Why?', type: 'string' }] },
+  });
+  expect(codes()).toEqual([
+    'push',
+    'confidence-low',
+    'question',
+    'action-confidence-low',
+  ]);
+  expect(gate()?.policy?.actionReasons).toBe('0');
+});
+
+describe('a limit on all auto-approvals', () => {
+  const confident = { proposal: { confidence: 0.97 } };
+  const limitedTo = (limits: object) =>
+    TEXT.replace(
+      '"allow"',
+      `"allow", "autoApprovalLimits": ${JSON.stringify(limits)}`,
+    );
+  const text = limitedTo({ amountPerDay: { EUR: 50 } });
+
+  it('holds a confident agent to the limit of the example', async () => {
+    const example = '../../../../../examples/policies/amount-limit.rego';
+    const { gate, codes, total } = await aGate({
+      ...confident,
+      text: readFileSync(join(__dirname, example), 'utf8'),
+      actions: Array.from({ length: 30 }, (_, index) =>
+        refund(99, { id: `a${index}` }),
+      ),
+    });
+    expect(gate()).toMatchObject({
+      state: 'Waiting',
+      policy: { actionVerdicts: 'a'.repeat(5) + 'r'.repeat(25) },
+    });
+    expect(codes()).toEqual(['daily-limit']);
+    expect(await total()).toMatchObject({ actions: 0 });
+  });
+
+  it.each([
+    ['the policies', confident, ['38']],
+    ['a team rule', {}, ['50']],
+  ])(
+    'counts what %s allowed, up to the last cent',
+    async (_, facts, byRules) => {
+      const fits = await aGate({ ...facts, text, spent: [[DAY[0], '38']] });
+      await fits.settle();
+      expect(fits.gate()?.state).toBe('Approved');
+      expect(await fits.total()).toEqual({
+        actions: 2,
+        sums: [{ value: '50', currency: 'EUR' }],
+      });
+      expect(await fits.counted()).toEqual(byRules);
+      const over = await aGate({ ...facts, text, spent: [[DAY[0], '38.01']] });
+      expect(over.gate()?.state).toBe('Waiting');
+      expect(over.codes()).toContain('daily-limit');
+    },
+  );
+
+  it.each([
+    ['a negative amount', { actions: [refund(-5)] }],
+    ['an amount that can be 1 or 1,000', { actions: [refund('1.000')] }],
+    [
+      'another currency',
+      { actions: [refund(1, { parameters: { amount: 1, currency: 'USD' } })] },
+    ],
+    ['cents', { actions: [refund(1, { parameters: { amount_cents: 1 } })] }],
+    [
+      'too many actions',
+      {
+        text: limitedTo({ actionsPerDay: 1 }),
+        actions: [refund(1), refund(2)],
+      },
+    ],
+    [
+      'a database that was restored today',
+      { restoredAt: `${DAY[0]}T01:00:00Z` },
+    ],
+    [
+      'a misspelled limit',
+      { text: text.replace('autoApprovalLimits', 'auto_approval_limit') },
+    ],
+  ])('auto-approves no gate with %s', async (_, facts) => {
+    const { gate } = await aGate({ ...confident, text, ...facts });
+    expect(gate()?.state).toBe('Waiting');
+  });
+
+  it("leaves a policy without one as it is, and still counts the day's total", async () => {
+    const actions = [refund(2970), refund(1e99)];
+    const { gate, total, counted } = await aGate({
+      ...confident,
+      actions,
+      frame: null,
+    });
+    expect(gate()?.state).toBe('Approved');
+    expect(await total()).toEqual({
+      actions: 2,
+      sums: [{ value: '2970', currency: 'EUR' }],
+    });
+    expect(await counted()).toEqual([]);
+  });
+});
 
 describe('spot checks', () => {
   const checked = { acceptedRate: 0, isDrawn: true };

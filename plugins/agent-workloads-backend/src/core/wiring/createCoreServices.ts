@@ -38,6 +38,7 @@ import type { PolicyHealth } from '../policy';
 import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import type { OrphanedPolicies } from '../policy/OrphanedPolicies';
 import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
+import type { PolicyUpgrade } from '../policy/upgrade/PolicyUpgrade';
 import type { TargetResolver } from '../reconciler/resolveTarget';
 import type { UsageSource } from '../reconciler/UsageSource';
 import type { Clock } from '../runtime/Clock';
@@ -85,6 +86,7 @@ export interface CoreOptions {
   gateEvaluations: GateEvaluationStore;
   policyChanges: PolicyChangeStore;
   orphanedPolicies: OrphanedPolicies;
+  policyUpgrade: PolicyUpgrade;
 
   settings: TermsSettings & { timeZone?: string };
   approvalsConfig: ApprovalsConfig;

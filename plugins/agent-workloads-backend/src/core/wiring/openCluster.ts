@@ -7,12 +7,13 @@ import type { OrphanedPolicies } from '../policy/OrphanedPolicies';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import { RegoEngine } from '../policy/RegoEngine';
+import type { PolicyUpgrade } from '../policy/upgrade/PolicyUpgrade';
 import type { ApiServerFetch } from '../kube/ApiServerFetch';
 import type { ClusterObjects } from '../kube/ClusterObjects';
 import type { ControlledCluster } from '../reconciler/ControllerManagerOptions';
 import type { LeaseNote } from '../kube/KubeLeaseNote';
 
-/** Timeout for a pipeline's own policy, including the start of its worker thread. */
+/** Timeout for one evaluation of a pipeline's own policy. */
 const PIPELINE_POLICY_MS = 3_000;
 
 /** Everything that the backend has for one cluster. */
@@ -40,6 +41,7 @@ export function openCluster(
     keyFingerprint: string;
     orphanedPolicies: OrphanedPolicies;
     policyChanges: PolicyChangeStore;
+    policyUpgrade: PolicyUpgrade;
     clock: Clock;
     logger: LoggerService;
   },

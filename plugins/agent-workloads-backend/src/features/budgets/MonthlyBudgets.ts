@@ -3,9 +3,8 @@ import {
   pipelineEntityName,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { InputError } from '@backstage/errors';
-import { readCatalogMetadata } from '../../core/api/inventory/readCatalogMetadata';
+import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
 import { readBudget } from '../../core/domain/pipeline/budget';
 import { toLocalDay } from '../../core/domain/rules/days';
 import type { WorkflowTemplate } from '../../core/domain/run/argo';
@@ -14,7 +13,6 @@ import { assertCacheSynced } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
   createTemplateLookup,
-  findEnvironment,
   findWorkloadTemplate,
 } from '../../core/kube/templates';
 import type { StartHold } from '../../core/reconciler/startGuards';
@@ -219,10 +217,7 @@ export class MonthlyBudgets {
     { cluster, namespace, pipeline: name }: BudgetKey,
     template: WorkflowTemplate,
   ): Parties {
-    const environment = findEnvironment(store, namespace);
-    const [owner] = [template, environment].flatMap(
-      object => readCatalogMetadata(object?.metadata ?? {}).owner ?? [],
-    );
+    const owner = findPipelineOwner(store, namespace, template);
     return {
       entity: pipelineEntityName({
         cluster,
@@ -230,9 +225,7 @@ export class MonthlyBudgets {
         name,
         kind: template.kind,
       }),
-      owners: owner
-        ? [stringifyEntityRef(parseEntityRef(owner, { defaultKind: 'group' }))]
-        : [...this.#options.settings.defaultApprovers],
+      owners: owner ? [owner] : [...this.#options.settings.defaultApprovers],
     };
   }
 

@@ -1,4 +1,4 @@
-import { InputError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import {
   agentWorkloadPipelineGovernPermission,
   proposalNotes,
@@ -38,6 +38,7 @@ import {
 } from '../../core/policy/OrphanedPolicies';
 import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
+import type { PolicyUpgrade } from '../../core/policy/upgrade/PolicyUpgrade';
 import { replayPolicy } from './replayPolicy';
 import { runTests } from './runTests';
 import { savePolicy } from './savePolicy';
@@ -66,6 +67,7 @@ export interface PolicyOptions extends PipelineAccessOptions {
     'getSpentBetween' | 'listExamples' | 'spotChecks'
   >;
   orphanedPolicies: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
+  policyUpgrade: Pick<PolicyUpgrade, 'listFindings' | 'confirm' | 'scan'>;
   /** Has its own thread, so that a trial never delays a gate. */
   rego: RegoEngine;
   platform: PolicyEvaluator;
@@ -93,7 +95,8 @@ export class AuthorizedPolicies {
     { store, editable }: PipelineAccess,
     signal: AbortSignal,
   ): Promise<PipelinePolicy> {
-    const { policyChanges, orphanedPolicies, rego } = this.#options;
+    const { policyChanges, orphanedPolicies, policyUpgrade, rego } =
+      this.#options;
     const { policies, found } = await readPolicy(store, toPipelineKey(ref));
     const { text, tests } = getPolicyDraft(policies.files, ref);
     const pipelines = listMissingPipelines(store, ref.namespace, policies);
@@ -108,9 +111,14 @@ export class AuthorizedPolicies {
     const decision =
       text &&
       (await rego.check({ name: ref.name, text }, signal).catch(() => {}));
+    const findings =
+      found && 'text' in found
+        ? await policyUpgrade.listFindings(store, toPipelineKey(ref), found)
+        : [];
     return {
       text,
       tests,
+      ...(findings.length > 0 && { upgradeReview: { findings } }),
       ...collectWarnings(text, decision),
       ...(found && 'problem' in found && { problem: found.problem }),
       ...(text !== '' && {
@@ -150,21 +158,10 @@ export class AuthorizedPolicies {
       proposedBy = [],
     }: Pick<PolicyEdit, 'changedRule'> & { proposedBy?: string[] } = {},
   ): Promise<PipelinePolicy> {
-    const { callers, rego, clock, policyChanges } = this.#options;
-    const { credentials, signal } = options;
-    const person = await callers.assertPerson(
-      credentials,
-      'Only users can change policies',
-    );
-    assertInteractive(person, 'save policies or team rules');
-    const { userEntityRef } = person;
-    const access = await authorizePipelineRead(this.#options, ref, credentials);
+    const { rego, clock, policyChanges, policyUpgrade } = this.#options;
+    const { signal } = options;
+    const { access, userEntityRef } = await this.#authorizeChange(ref, options);
     const { store } = access;
-    assertNamespacesAllowed(
-      [ref],
-      access.editable,
-      agentWorkloadPipelineGovernPermission,
-    );
     const keys = getPolicyFileNames(ref.name);
     const rules = await this.#check({ name: keys.text, text }, signal).catch(
       (error: Error) => {
@@ -174,6 +171,8 @@ export class AuthorizedPolicies {
     if (text.trim() !== '' && tests.trim() !== '') {
       await this.#assertTestsPass(keys, { text, tests }, signal);
     }
+    // Otherwise the new text would be taken for one from before the upgrade.
+    await policyUpgrade.scan(store, ref.namespace);
     const before = await savePolicy(store, ref, {
       text,
       tests,
@@ -202,6 +201,50 @@ export class AuthorizedPolicies {
       origins,
     );
     return this.#read(ref, access, signal);
+  }
+
+  /** Lets a policy from before the upgrade auto-approve again, with the meaning that it has in OPA. */
+  async confirm(
+    ref: PipelineRef,
+    { version }: { version: string },
+    options: PolicyCallOptions,
+  ): Promise<PipelinePolicy> {
+    const { access } = await this.#authorizeChange(ref, options);
+    const policy = await this.#read(ref, access, options.signal);
+    if (policy.version !== version)
+      throw new ConflictError(
+        `Somebody changed the policy of ${ref.name}. Reload the page, and check it again`,
+      );
+    const { upgradeReview, ...confirmed } = policy;
+    if (upgradeReview?.findings.some(({ isError }) => isError))
+      throw new ConflictError(
+        `The policy of ${ref.name} doesn't compile, so it can't be confirmed. Correct it, and save it`,
+      );
+    if (upgradeReview)
+      await this.#options.policyUpgrade.confirm(
+        access.store,
+        toPipelineKey(ref),
+        policy,
+      );
+    return confirmed;
+  }
+
+  async #authorizeChange(
+    ref: PipelineRef,
+    { credentials }: PolicyCallOptions,
+  ): Promise<{ access: PipelineAccess; userEntityRef: string }> {
+    const person = await this.#options.callers.assertPerson(
+      credentials,
+      'Only users can change policies',
+    );
+    assertInteractive(person, 'save policies or team rules');
+    const access = await authorizePipelineRead(this.#options, ref, credentials);
+    assertNamespacesAllowed(
+      [ref],
+      access.editable,
+      agentWorkloadPipelineGovernPermission,
+    );
+    return { access, userEntityRef: person.userEntityRef };
   }
 
   /** The authors of a deleted pipeline's rules. They remain the authors in the pipeline that replaces it. */
@@ -394,9 +437,10 @@ export class AuthorizedPolicies {
       at: now.iso,
     };
     const today = toLocalDay(now.iso, now.timeZone);
-    const usage =
-      team &&
-      (await autoApprovalStore.getSpentBetween(pipeline, [today, today]));
+    const usage = await autoApprovalStore.getSpentBetween(
+      { ...pipeline, countsAll: true },
+      [today, today],
+    );
     const results = reevaluateGates(rego, policy, [[gate]], {
       signal,
       team,

@@ -10,6 +10,7 @@ import type {
 import { ConflictError } from '@backstage/errors';
 import { listVerdictReasons } from '../../core/domain/gate/actionVerdicts';
 import {
+  ALL_AUTO_APPROVALS,
   ALL_RULES,
   clampToPlatformLimits,
   toLimitsView,
@@ -29,7 +30,7 @@ import type { TeamRule } from '../../core/domain/rules/teamRule';
 import { RULE_LIFETIME_DAYS } from './domain/generateTeamRule';
 import { getErrorMessage } from '../../core/domain/text';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
+import { buildEmptyGateInput, listPlatformRules } from './platformPolicy';
 import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
 import { checkSavedRules, type SavedRuleCheckOptions } from './checkSavedRules';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
@@ -76,16 +77,23 @@ export class AuthorizedRules {
       void problems.add(getErrorMessage(error));
     const { timeZone = 'UTC' } = settings;
     const now = clock.now();
-    const [platformPolicy, frame, { found }, gates] = await Promise.all([
-      listPlatformRules(platform).catch(addProblem),
-      readTeamRuleLimits(platform, ref, { now, timeZone, signal }).catch(
-        addProblem,
-      ),
-      readPolicy(access.store, toPipelineKey(ref)),
-      this.#listRecentEvaluations(ref, access, readable),
-    ]);
+    const emptyGate = buildEmptyGateInput(ref, { now, timeZone });
+    const [platformPolicy, platformVerdict, { found }, gates] =
+      await Promise.all([
+        listPlatformRules(platform).catch(addProblem),
+        platform.evaluate(emptyGate, { signal }).catch(addProblem),
+        readPolicy(access.store, toPipelineKey(ref)),
+        this.#listRecentEvaluations(ref, access, readable),
+      ]);
     if (found && 'problem' in found) problems.add(found.problem);
     const policy = found && 'text' in found ? found : undefined;
+    const frame = platformVerdict?.teamsMayOverrule;
+    // A policy may have no decision for a gate without actions. Its errors are reported with its rules.
+    const pipelineVerdict =
+      policy &&
+      (await this.#options.rego
+        .decide(policy, emptyGate, signal)
+        .catch(() => {}));
     const pipelineRules = splitRulesByUsage(policy?.text ?? '').used;
     const platformRules = platformPolicy?.rules ?? [];
     const viewer = person?.userEntityRef.toLowerCase();
@@ -106,7 +114,10 @@ export class AuthorizedRules {
         addProblem,
       ));
     const today = toLocalDay(now, timeZone);
-    const spent = await autoApprovalStore.getSpentBetween(id, [today, today]);
+    const spent = await autoApprovalStore.getSpentBetween(
+      { ...id, countsAll: true },
+      [today, today],
+    );
     return {
       mayEdit: access.editable.includes(ref),
       server: platformPolicy?.server,
@@ -137,6 +148,12 @@ export class AuthorizedRules {
         today: spent.get(ALL_RULES) ?? EMPTY_TOTALS,
       },
       teamRules: teamRules ?? [],
+      autoApprovals: {
+        today: spent.get(ALL_AUTO_APPROVALS) ?? EMPTY_TOTALS,
+        limits: [pipelineVerdict, platformVerdict]
+          .flatMap(verdict => verdict?.autoApprovalLimits ?? [])
+          .map(toLimitsView),
+      },
     };
   }
 

@@ -2,6 +2,7 @@ import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads
 import type { Knex } from 'knex';
 import {
   addAutoApprovals,
+  ALL_AUTO_APPROVALS,
   type DailyUsage,
 } from '../../core/domain/rules/dailyLimits';
 import type { AutoApproval } from '../../core/domain/rules/teamRule';
@@ -32,7 +33,7 @@ const MAX_EXAMPLES = 5;
 /** SQLite limits the number of variables in a statement. */
 const INSERT_BATCH_SIZE = 50;
 
-/** Records auto-approvals by team rules in the plugin's database, so that limits hold across restarts and replicas. */
+/** Records auto-approvals in the plugin's database, so that limits hold across restarts and replicas. */
 export class AutoApprovalStore implements AutoApprovalLedger {
   readonly spotChecks: SpotCheckStore;
   readonly #db: Knex;
@@ -65,15 +66,13 @@ export class AutoApprovalStore implements AutoApprovalLedger {
 
   /** Both days are inclusive. */
   async getSpentBetween(
-    pipeline: PipelineId,
+    pipeline: PipelineId & Pick<AutoApprovalScope, 'countsAll'>,
     days: [string, string],
     db = this.#db,
   ): Promise<DailyUsage> {
-    const rows = await this.#queryBetween(pipeline, days, db).select(
-      'rule',
-      'amount',
-      'currency',
-    );
+    const query = this.#queryBetween(pipeline, days, db);
+    if (!pipeline.countsAll) query.whereNot({ rule: ALL_AUTO_APPROVALS });
+    const rows = await query.select('rule', 'amount', 'currency');
     return addAutoApprovals(
       new Map(),
       rows.map(({ rule, amount: value, currency }) => ({
@@ -107,7 +106,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
       autoApprovals,
       link,
     }: { autoApprovals: readonly AutoApproval[]; link: GateLink },
-    fitsLimits: (usage: AutoApprovalUsage) => boolean = () => true,
+    fitsLimits?: (usage: AutoApprovalUsage) => boolean,
   ): Promise<boolean> {
     const { day } = scope;
     const pipeline = computePipelineKey(scope);
@@ -124,7 +123,8 @@ export class AutoApprovalStore implements AutoApprovalLedger {
         .insert({ pipeline, day })
         .onConflict('pipeline')
         .merge();
-      if (!fitsLimits(await this.#readUsage(scope, transaction))) return false;
+      if (fitsLimits && !fitsLimits(await this.#readUsage(scope, transaction)))
+        return false;
       for (let first = 0; first < rows.length; first += INSERT_BATCH_SIZE)
         await transaction<Row>('rule_passes')
           .insert(rows.slice(first, first + INSERT_BATCH_SIZE))
@@ -132,7 +132,10 @@ export class AutoApprovalStore implements AutoApprovalLedger {
           .ignore();
       return true;
     };
-    return this.#restores && scope.cluster
+    // Only a limit needs to know whether a restore has lost these rows.
+    const isLimited =
+      fitsLimits || rows.some(({ rule }) => rule !== ALL_AUTO_APPROVALS);
+    return isLimited && this.#restores && scope.cluster
       ? this.#restores.record(scope.cluster, write)
       : this.#db.transaction(write);
   }

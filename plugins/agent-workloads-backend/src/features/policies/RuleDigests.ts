@@ -1,8 +1,5 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import {
-  formatMoney,
-  pipelineEntityName,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { formatMoney } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { Clock } from '../../core/runtime/Clock';
@@ -32,6 +29,7 @@ import {
 import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
 import type { AutoApprovalStore } from './AutoApprovalStore';
+import { buildPolicyPageLink } from './buildPolicyPageLink';
 import { checkSavedRules, type SavedRuleCheckOptions } from './checkSavedRules';
 import {
   neutralizeMarkup,
@@ -208,21 +206,4 @@ function formatDigestText(
   ]
     .filter(Boolean)
     .join(' ');
-}
-
-function buildPolicyPageLink(
-  store: ClusterStore,
-  { namespace, pipeline: name }: PipelineKey,
-) {
-  const isShared =
-    !store.templates.get({ namespace, name }) &&
-    store.clusterTemplates?.get({ namespace: '', name });
-  const kind = isShared ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate';
-  const entity = pipelineEntityName({
-    cluster: store.name,
-    namespace,
-    kind,
-    name,
-  });
-  return `/catalog/default/resource/${entity}/agent-policy`;
 }

@@ -3,6 +3,7 @@ import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { ApprovalRequests, RequestStore } from '../requests';
 import { AuthorizedPolicies } from './AuthorizedPolicies';
 import { AuthorizedRules } from './AuthorizedRules';
+import { createUpgradeNotifier } from './createUpgradeNotifier';
 import { addPolicyRoutes } from './router';
 import { RuleDigests } from './RuleDigests';
 import { RuleOffers } from './RuleOffers';
@@ -33,6 +34,7 @@ export function policiesFeature(rego: RegoEngine): Feature {
       'notifications',
       'policy',
       'policyChanges',
+      'policyUpgrade',
       'execution',
       'portalUrl',
       'scheduler',
@@ -67,6 +69,9 @@ export function policiesFeature(rego: RegoEngine): Feature {
           rules: new AuthorizedRules(options),
           offers: new RuleOffers({ ...options, ruleRequests }),
         }),
+      );
+      extensions.addClusterController(store =>
+        createUpgradeNotifier(services, store),
       );
       const digests = new RuleDigests(options);
       // If the task is running already, the next run tells the authors.

@@ -1,5 +1,6 @@
 import type {
   PolicyEvaluator,
+  PolicyInput,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { toLocalTime } from '../../core/domain/gate/buildPolicyInput';
@@ -16,37 +17,29 @@ const PLACEHOLDER_TERMS = {
   opaPolicy: 'strict',
 } as const;
 
-/**
- * The platform's limits on a pipeline's team rules. Read by evaluating a gate without actions, which works with every
- * engine.
- */
+/** The input of a gate without actions. A policy's limits are read from its decision there, which works with every engine. */
+export function buildEmptyGateInput(
+  { cluster, namespace, name }: PipelineRef,
+  { now, timeZone }: { now: Date; timeZone: string },
+): PolicyInput {
+  return {
+    workload: { namespace, name: '', objective: '', jobId: '', targetUrls: [] },
+    pipeline: { name, approvedBefore: false },
+    gate: { name: '', attempt: 1, terms: PLACEHOLDER_TERMS },
+    ...{ steps: {}, artifacts: [], actions: [], cluster },
+    modelReadsInternet: false,
+    now: toLocalTime(now, timeZone),
+  };
+}
+
+/** The platform's limits on a pipeline's team rules. */
 export async function readTeamRuleLimits(
   platform: PolicyEvaluator,
-  { cluster, namespace, name }: PipelineRef,
-  {
-    now,
-    timeZone,
-    signal,
-  }: { now: Date; timeZone: string; signal: AbortSignal },
+  ref: PipelineRef,
+  { signal, ...time }: { now: Date; timeZone: string; signal: AbortSignal },
 ): Promise<TeamFrame | undefined> {
-  const { teamsMayOverrule } = await platform.evaluate(
-    {
-      workload: {
-        namespace,
-        name: '',
-        objective: '',
-        jobId: '',
-        targetUrls: [],
-      },
-      pipeline: { name, approvedBefore: false },
-      gate: { name: '', attempt: 1, terms: PLACEHOLDER_TERMS },
-      ...{ steps: {}, artifacts: [], actions: [], cluster },
-      modelReadsInternet: false,
-      now: toLocalTime(now, timeZone),
-    },
-    { signal },
-  );
-  return teamsMayOverrule;
+  const input = buildEmptyGateInput(ref, time);
+  return (await platform.evaluate(input, { signal })).teamsMayOverrule;
 }
 
 /** The effective rules of the platform's policy, or the server that holds them. */

@@ -5,9 +5,11 @@ import {
 } from '../../core/domain/gate/computeFinalVerdict';
 import {
   addAutoApprovals,
+  ALL_AUTO_APPROVALS,
   type DailyUsage,
 } from '../../core/domain/rules/dailyLimits';
 import { toLocalDay } from '../../core/domain/rules/days';
+import { listAutoApprovalLimits } from '../../core/domain/rules/limitAutoApprovals';
 import type { RuleOrigins } from '../../core/domain/rules/origins';
 import type { PipelineVerdict } from '../../core/domain/rules/overruleWithTeamRules';
 import {
@@ -38,6 +40,7 @@ export interface ReevaluatedGate {
   evaluation: GateEvaluation;
   pipelineVerdict: PipelineVerdict;
   finalVerdict: FinalVerdict;
+  /** Only those of team rules. */
   autoApprovals: AutoApproval[];
 }
 
@@ -47,17 +50,12 @@ const MAX_ACTIONS_PER_BATCH = 2_000;
 /** Before every gate. */
 const EPOCH = new Date(0).toISOString();
 
-/** Evaluates many inputs in one engine call, because each call starts a new program. */
-const REPLAY_MODULE: PolicyText = {
-  name: 'replay.rego',
-  text: `package agent_workloads.replay
-
-answers := [[decisions, rules] |
+/** Evaluates many inputs in one call of the engine. */
+const REPLAY_QUERY = `[[decisions, rules] |
 	some one in input
 	decisions := [found | found := data.agent_workloads.gate.decision with input as one]
 	rules := [found | found := data.agent_workloads.gate.${TEAM_RULES_ENTRYPOINT} with input as one]
-]`,
-};
+]`;
 
 /** Evaluates past gates as if the pipeline had always had this policy. The platform's verdicts stay as they were. */
 export async function* reevaluateGates(
@@ -77,41 +75,47 @@ export async function* reevaluateGates(
     usage?: DailyUsage;
   },
 ): AsyncGenerator<ReevaluatedGate, undefined> {
-  const query = 'data.agent_workloads.replay.answers';
   const written = parseRegoRules(policy.text);
   const byDay = new Map<string, DailyUsage>();
   for await (const page of pages)
     for (const cases of splitIntoBatches(page)) {
       const inputs = cases.map(({ input }) => input);
-      const answers = await rego.query(
-        [policy, REPLAY_MODULE],
-        query,
-        inputs,
-        signal,
-      );
+      const answers = await rego.query([policy], REPLAY_QUERY, inputs, signal);
       for (const [index, evaluation] of cases.entries()) {
         const pipelineVerdict = parsePipelineVerdict(
           getArrayItem(answers, index),
           written,
           team,
         );
-        const day = team
+        const platform = {
+          ...evaluation.platform,
+          teamsMayOverrule: team?.frame,
+        };
+        const isLimited =
+          team ||
+          listAutoApprovalLimits({ platform, pipelineVerdict }).length > 0;
+        const day = isLimited
           ? toLocalDay(evaluation.at, evaluation.input.now.timeZone)
           : '';
         const usage = byDay.get(day) ?? before;
-        const result = computeFinalVerdict({
+        const { finalVerdict, autoApprovals } = computeFinalVerdict({
           ...{
             pipelineVerdict,
             usage,
             input: evaluation.input,
             openedAt: evaluation.openedAt,
           },
-          platform: { ...evaluation.platform, teamsMayOverrule: team?.frame },
+          platform,
           reviewReasons: evaluation.forPeople ?? [],
           allowUnknownRequester: team?.allowUnknownRequester ?? false,
         });
-        byDay.set(day, addAutoApprovals(usage, result.autoApprovals));
-        yield { evaluation, pipelineVerdict, ...result };
+        if (isLimited) byDay.set(day, addAutoApprovals(usage, autoApprovals));
+        yield {
+          ...{ evaluation, pipelineVerdict, finalVerdict },
+          autoApprovals: autoApprovals.filter(
+            ({ rule }) => rule !== ALL_AUTO_APPROVALS,
+          ),
+        };
       }
     }
 }

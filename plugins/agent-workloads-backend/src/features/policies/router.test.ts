@@ -66,7 +66,11 @@ async function start() {
     rego,
     platform,
   };
-  const started = await startApi({ history: new InMemoryHistory(), policies });
+  const started = await startApi({
+    history: new InMemoryHistory(),
+    policies,
+    db: knex,
+  });
   return { ...started, gateEvaluations };
 }
 let api: Awaited<ReturnType<typeof start>>;

@@ -38,6 +38,18 @@ export function addPolicyRoutes(
   );
 
   router.post(
+    `${POLICY_PATH}/confirmations`,
+    mutate(req => ({
+      eventId: 'policy-change',
+      severityLevel: 'high',
+      meta: { change: 'confirm' },
+      act: caller =>
+        policies.confirm(parseObjectRefParams(req), req.body, caller),
+      resultMeta: ({ revision }) => ({ revision }),
+    })),
+  );
+
+  router.post(
     `${POLICY_PATH}/trials`,
     read((req, caller) =>
       policies.dryRun(parseObjectRefParams(req), req.body, caller),

@@ -334,14 +334,14 @@ it('says before a save which gates would still wait, and because of which rule',
   expect(body.past.verdicts.allow.Approved).toBe(10);
   expect(body.past.waiting).toMatchObject([
     {
-      source: 'platform',
-      count: 2,
-      message: expect.stringContaining('if the confidence is below'),
-    },
-    {
       source: 'pipeline',
       count: 2,
       gates: [{ workload: 'refund-1' }, { workload: 'refund-0' }],
+    },
+    {
+      source: 'platform',
+      count: 2,
+      message: expect.stringContaining('if the confidence is below'),
     },
   ]);
 });
@@ -349,8 +349,8 @@ it('says before a save which gates would still wait, and because of which rule',
 it.each(['{}', 'null', '{"eur": 5}'])(
   'says how to write the limit %s',
   async limit => {
-    const text = example('policies/amount-limit.rego').replace(
-      '{"EUR": 500}',
+    const text = example('policies/amount-limit.rego').replaceAll(
+      '{"EUR": daily_limit}',
       limit,
     );
     const { body } = await call('post', '/policy/trials').send({

@@ -9,6 +9,7 @@ import {
   type Proposal,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { UNCONFIRMED_POLICY_CODE } from '../../core/domain/gate/unconfirmedPolicy';
 import { canonicalJson } from '../../core/domain/digest';
 import type { Dossier } from '../../core/domain/gate/dossier';
 import {
@@ -255,9 +256,15 @@ function describeResults(
 }
 
 function listPolicyReasons({ terms, policy }: GateView): string[] {
-  return terms.mode === 'Manual'
-    ? ['The mode is Manual, so approval is always required']
-    : (policy?.reasons ?? []).map(({ message }) => message);
+  const { reasons = [] } = policy ?? {};
+  if (terms.mode !== 'Manual')
+    return [...new Set(reasons.map(({ message }) => message))];
+  return [
+    'The mode is Manual, so approval is always required',
+    ...reasons
+      .filter(({ code }) => code === UNCONFIRMED_POLICY_CODE)
+      .map(({ message }) => message),
+  ];
 }
 
 function getStatusBeforeGate({

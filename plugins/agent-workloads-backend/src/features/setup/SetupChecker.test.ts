@@ -25,6 +25,7 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
     body: { status: { allowed: true, userInfo: { username: 'portal' } } },
   });
   const setup = new SetupChecker({
+    policyUpgrade: { describePlatformProblem: async () => undefined },
     execution: {
       registry: { pluginSources: ['agent-workloads', 'scaffolder'] },
     },

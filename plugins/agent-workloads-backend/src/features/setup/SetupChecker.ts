@@ -12,6 +12,7 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { KINDS } from '../../core/kube/kinds';
 import type { Cluster } from '../../core/wiring/openCluster';
 import type { AllowedNamespaces } from '../../core/api/permissions';
+import type { PolicyUpgrade } from '../../core/policy/upgrade/PolicyUpgrade';
 import type { PolicyHealth } from '../../core/policy';
 import {
   checkEnvironment,
@@ -32,6 +33,7 @@ interface Options {
   clusters: readonly SetupCluster[];
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
   policyHealth: Pick<PolicyHealth, 'read'>;
+  policyUpgrade: Pick<PolicyUpgrade, 'describePlatformProblem'>;
   approverValidator: Pick<ApproverValidator, 'check'>;
   settings: { defaultApprovers: readonly string[] };
   execution: { registry: { pluginSources: readonly string[] } };
@@ -115,6 +117,10 @@ export class SetupChecker {
   async #checkBackend(): Promise<SetupLine[]> {
     const { policyHealth, approverValidator, settings } = this.#options;
     const policy = await policyHealth.read();
+    // The line about the engine reports a file that can't be read.
+    const reason = await this.#options.policyUpgrade
+      .describePlatformProblem()
+      .catch(() => undefined);
     const approvers = [...settings.defaultApprovers];
     const [check] = await approverValidator.check([{ approvers }]);
     const problems = check?.problems ?? [];
@@ -124,6 +130,15 @@ export class SetupChecker {
         healthy: policy.healthy,
         ...(policy.message && { reason: policy.message }),
       },
+      ...(reason
+        ? [
+            {
+              what: 'The platform policy can auto-approve',
+              healthy: false,
+              reason,
+            },
+          ]
+        : []),
       approvers.length === 0
         ? {
             what: 'Default approvers are set',

@@ -11,6 +11,7 @@ export function setupFeature(unknownKeys: readonly string[]): Feature {
       'connections',
       'namespacePermissions',
       'policyHealth',
+      'policyUpgrade',
       'execution',
       'settings',
     ],

@@ -22,6 +22,7 @@ const TRIALS = ['lintPipeline', 'tryPolicy'];
 const OWN_REQUESTS = ['withdrawApproval'];
 /** A valid body for each route that changes something. */
 const BODIES: Record<string, object> = {
+  confirmPolicy: { version: '1' },
   putPolicy: { text: '', tests: '', version: '1' },
   previewRule: { workflowUid: 'u', nodeId: 'n', actionId: 'a' },
   takeOffer: { workflowUid: 'u', nodeId: 'n', id: '1' },

@@ -70,6 +70,7 @@ describe('reportOn', () => {
       actions,
     });
     expect(report.reasons).toHaveLength(8);
+    expect(report.reasons.at(-1)?.message).toBe('And 993 more reasons.');
     expect(JSON.stringify(report).length).toBeLessThan(3000);
   });
 });

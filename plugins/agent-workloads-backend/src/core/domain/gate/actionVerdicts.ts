@@ -1,5 +1,6 @@
 import type { GatePolicyReport } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type {
+  ActionVerdict,
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
@@ -18,24 +19,34 @@ type VerdictReport = Pick<
   'verdict' | 'actionVerdicts' | 'actionReasons'
 > & { reasons: PolicyReason[] };
 
+/** Stands for reasons that did not fit into a verdict, and are therefore unknown. */
+export const MORE_REASONS_CODE = 'more';
+
 /**
  * Combines the verdicts on a run and on its actions. Approvers decide unless the policy allows every action. If it
- * denies every action, nothing is left to decide.
+ * denies every action, nothing is left to decide. Reports every distinct reason, and those in `leading` first.
  */
 export function buildVerdictReport(
   actions: ReadonlyArray<{ id: string }>,
   policyVerdict: Pick<PolicyVerdict, 'verdict' | 'reasons' | 'actions'>,
+  leading: readonly PolicyReason[] = [],
 ): VerdictReport {
-  const byActionId = new Map<
-    string,
-    { verdict: Verdict; reasons: PolicyReason[] }
-  >();
-  for (const entry of policyVerdict.actions ?? []) {
-    const known = byActionId.get(entry.id);
-    const explains =
-      entry.verdict === known?.verdict && known.reasons.length === 0;
-    if (!known || explains || isStricter(entry.verdict, known.verdict))
-      byActionId.set(entry.id, entry);
+  const ranks = new Map(
+    dedupeReasons(leading).map((reason, rank) => [
+      JSON.stringify(reason),
+      rank,
+    ]),
+  );
+  const getRank = (reason: PolicyReason) =>
+    ranks.get(JSON.stringify(reason)) ?? ranks.size;
+  const sort = (reasons: readonly PolicyReason[]) =>
+    dedupeReasons(reasons).sort((a, b) => getRank(a) - getRank(b));
+  const byActionId = new Map<string, Omit<ActionVerdict, 'id'>>();
+  for (const { id, verdict, reasons } of policyVerdict.actions ?? []) {
+    const known = byActionId.get(id) ?? { verdict, reasons: [] };
+    if (isStricter(known.verdict, verdict)) continue;
+    const others = known.verdict === verdict ? known.reasons : [];
+    byActionId.set(id, { verdict, reasons: sort([...others, ...reasons]) });
   }
   const evaluated = actions.map(
     ({ id }) =>
@@ -48,20 +59,19 @@ export function buildVerdictReport(
   // Reasons for an approval don't explain why a review is needed.
   const general =
     verdict === policyVerdict.verdict ? policyVerdict.reasons : [];
-  const isAllowed = (action: { verdict: Verdict }) =>
-    action.verdict === 'allow';
+  const listReasons = (isAllowed: boolean) =>
+    evaluated
+      .filter(action => (action.verdict === 'allow') === isAllowed)
+      .flatMap(action => action.reasons);
   const reasons = dedupeReasons([
-    ...general,
-    ...[
-      ...evaluated.filter(action => !isAllowed(action)),
-      ...evaluated.filter(isAllowed),
-    ].flatMap(action => action.reasons.slice(0, 1)),
+    ...limitReasons(sort([...general, ...listReasons(false)])),
+    ...listReasons(true),
   ]).slice(0, MAX_REASONS);
   const texts = reasons.map(reason => JSON.stringify(reason));
-  const encodeReasonIndex = ([reason]: PolicyReason[]) => {
-    const index = reason ? texts.indexOf(JSON.stringify(reason)) : -1;
-    return index === -1 ? '-' : String(index);
-  };
+  const encodeReasonIndex = (own: PolicyReason[]) =>
+    own
+      .map(reason => texts.indexOf(JSON.stringify(reason)))
+      .find(index => index !== -1) ?? '-';
   return {
     verdict,
     reasons,
@@ -74,6 +84,41 @@ export function buildVerdictReport(
         .join(''),
     }),
   };
+}
+
+/** Keeps as many reasons as the resource has room for. The last one says how many are left out. */
+export function limitReasons(reasons: PolicyReason[]): PolicyReason[] {
+  if (reasons.length <= MAX_REASONS) return reasons;
+  const kept = reasons.slice(0, MAX_REASONS - 1);
+  const omitted = reasons.slice(kept.length);
+  // A policy's own list may have been cut already.
+  const isCut = omitted.some(({ code }) => code === MORE_REASONS_CODE);
+  const message = isCut
+    ? 'And more reasons.'
+    : `And ${omitted.length} more reasons.`;
+  return [...kept, { code: MORE_REASONS_CODE, message }];
+}
+
+/** True if a report stops less than another one did, for the run or for an action. */
+export function isMoreLenient(
+  report: Pick<VerdictReport, 'verdict' | 'actionVerdicts'>,
+  other: Pick<VerdictReport, 'verdict' | 'actionVerdicts'>,
+  { onlyDenials = false }: { onlyDenials?: boolean } = {},
+): boolean {
+  const isLost = (now?: Verdict, before?: Verdict) =>
+    now !== undefined &&
+    before !== undefined &&
+    isStricter(before, now) &&
+    (before === 'deny' || !onlyDenials);
+  return (
+    isLost(report.verdict, other.verdict) ||
+    [...(other.actionVerdicts ?? '')].some((_, index) =>
+      isLost(
+        getActionVerdict(report.actionVerdicts, index),
+        getActionVerdict(other.actionVerdicts, index),
+      ),
+    )
+  );
 }
 
 /** The reasons of a verdict on a run and on its actions, one for each code. */

@@ -29,7 +29,7 @@ export type PolicyEvaluationResult =
       };
       /** Ids of the actions to start now, while approvers decide on the others. */
       early?: readonly string[];
-      /** The actions that only team rules allow. */
+      /** The actions that need no person. */
       autoApprovals?: readonly AutoApproval[];
     }
   /** No valid answer. The report says `review` and why. */

@@ -19,7 +19,7 @@ const POLICY_UPDATED_REASON = {
   message: 'Needs approval: the policy was upgraded after this gate opened.',
 };
 
-const INCOMPLETE_CODE = 'incomplete';
+export const INCOMPLETE_CODE = 'incomplete';
 
 export const NEEDS_PERSON_REASON = {
   code: 'needs-person',

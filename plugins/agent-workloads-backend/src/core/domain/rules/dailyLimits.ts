@@ -8,20 +8,24 @@ import type { AutoApproval, TeamRule } from './teamRule';
 
 /** The controller reads all of a day's auto-approvals to count them. */
 export const MAX_ACTIONS_PER_DAY = 10_000;
+export const MAX_AMOUNT_PER_DAY = 1e15;
 
 export type TeamRuleLimits = Pick<TeamRule, 'amountPerDay' | 'actionsPerDay'>;
 
-/** What team rules have auto-approved. */
+/** What was auto-approved. */
 export interface AutoApprovalTotals {
   actions: number;
   sums: Money[];
 }
 
-/** One day's auto-approvals in a pipeline: in total, and per rule. */
+/** One day's auto-approvals in a pipeline: per rule, and under the two keys below. */
 export type DailyUsage = ReadonlyMap<string, AutoApprovalTotals>;
 
 /** No rule has this name. */
 export const ALL_RULES = '';
+
+/** Also stands in place of the rule for an action that the policies allow without one. */
+export const ALL_AUTO_APPROVALS = '*';
 
 export const EMPTY_TOTALS: AutoApprovalTotals = { actions: 0, sums: [] };
 
@@ -39,11 +43,14 @@ export function addAutoApprovals(
 ): DailyUsage {
   const next = new Map(usage);
   for (const name of new Set([
+    ALL_AUTO_APPROVALS,
     ALL_RULES,
     ...autoApprovals.map(({ rule }) => rule),
   ])) {
     const matching = autoApprovals.filter(({ rule }) =>
-      [rule, ALL_RULES].includes(name),
+      name === ALL_RULES
+        ? rule !== ALL_AUTO_APPROVALS
+        : [rule, ALL_AUTO_APPROVALS].includes(name),
     );
     const { actions, sums } = usage.get(name) ?? EMPTY_TOTALS;
     next.set(name, {
@@ -58,7 +65,7 @@ export function addAutoApprovals(
 }
 
 /** The limit that one more action would exceed. */
-function findExceededDailyLimit(
+export function findExceededDailyLimit(
   { amountPerDay, actionsPerDay = MAX_ACTIONS_PER_DAY }: TeamRuleLimits,
   { actions, sums }: AutoApprovalTotals,
   money?: Money,

@@ -1,8 +1,4 @@
-import {
-  addAmounts,
-  SPOT_CHECK_REASON_CODE,
-  type Money,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { SPOT_CHECK_REASON_CODE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type {
   ActionVerdict,
   PolicyAction,
@@ -11,6 +7,12 @@ import type {
   PolicyVerdict,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { MORE_REASONS_CODE } from '../gate/actionVerdicts';
+import {
+  NO_AMOUNT_MESSAGE,
+  readCountableAmount,
+  type CountableAmount,
+} from './countableAmount';
 import {
   findDailyLimitBlocker,
   addAutoApprovals,
@@ -22,7 +24,6 @@ import {
   type AutoApproval,
   type TeamRule,
 } from './teamRule';
-import { splitIdentifier } from './unknownFields';
 
 /** The verdict of a pipeline's own policy, and its team rules. */
 export interface PipelineVerdict extends PolicyVerdict {
@@ -34,7 +35,7 @@ export interface OverruleContext {
   platform: PolicyVerdict;
   pipelineVerdict: PipelineVerdict | undefined;
   openedAt: string;
-  /** What the rules have auto-approved today. */
+  /** What was auto-approved today. */
   usage: DailyUsage;
   /** True if the action at this index does not use up the limits: it is already counted, or it does not run. */
   isExempt?(index: number): boolean;
@@ -50,15 +51,6 @@ const SPOT_CHECK_REASON = {
   message:
     'Spot check: an auto-approval rule matches, but one gate in ten still needs approval.',
 };
-
-/** Stands for reasons that did not fit into a verdict, and are therefore unknown. */
-const TRUNCATED_REASONS_CODE = 'more';
-
-/** Many people write one thousand as 1.000. */
-const AMBIGUOUS_THOUSANDS_PATTERN = /^[1-9]\d{0,2}\.\d{3}$/;
-
-const NO_AMOUNT_MESSAGE =
-  "the daily limit can't count an action without the parameters amount and currency";
 
 /**
  * The only place where a team rule overrules the platform's reasons. Returns the platform's verdict without the
@@ -164,56 +156,25 @@ function findMatchingRule(
   return candidates.find(({ reason }) => !reason) ?? candidates[0];
 }
 
-/** The amount that counts against the limits, or why they can't count the action. */
+/** The amount that counts against the platform's limits, or why they can't count the action. */
 function getCountableAmount(
   action: PolicyAction,
-  { amountPerDay = {}, actionsPerDay }: TeamFrame,
-): { amount?: Money; problem?: string } {
-  const { sums, unreadable } = addAmounts([action]);
-  const [amount] = sums;
-  const written = action.parameters?.amount;
-  if (typeof written === 'string' && AMBIGUOUS_THOUSANDS_PATTERN.test(written))
-    return {
-      problem: 'the point in the amount could be a thousands separator',
-    };
-  if (!amount && (unreadable > 0 || written !== undefined))
-    return {
-      problem:
-        "the amount isn't a number with a currency, in the top-level parameters amount and currency",
-    };
-  const isLimited = Object.keys(amountPerDay).length > 0;
-  if (!amount && isLimited && mentionsMoney(action.parameters))
-    return { problem: NO_AMOUNT_MESSAGE };
+  frame: TeamFrame,
+): CountableAmount {
+  const { amount, problem } = readCountableAmount(action, frame);
+  if (problem) return { problem };
   if (!amount)
-    return actionsPerDay === undefined
+    return frame.actionsPerDay === undefined
       ? {
           problem:
             'the platform only lets teams auto-approve actions with an amount',
         }
       : {};
-  // A negative amount would free up the limit for other actions.
-  if (amount.value.startsWith('-'))
-    return { problem: 'the amount is negative' };
-  return Object.hasOwn(amountPerDay, amount.currency)
+  return Object.hasOwn(frame.amountPerDay ?? {}, amount.currency)
     ? { amount }
     : {
         problem: `the platform doesn't let teams auto-approve amounts in ${amount.currency}`,
       };
-}
-
-/** True for a number beside a currency, or in a field such as `amount_cents`, at any depth. */
-function mentionsMoney(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  const fields = Object.entries(value);
-  const has = (name: string, ...words: string[]) =>
-    splitIdentifier(name).some(word => words.includes(word));
-  const hasCurrency = fields.some(([name]) => has(name, 'currency'));
-  return fields.some(([name, inner]) =>
-    typeof inner === 'object'
-      ? mentionsMoney(inner)
-      : /^-?\d[\d.,]*$/.test(String(inner)) &&
-        (hasCurrency || has(name, 'amount', 'cents')),
-  );
 }
 
 /** True if the platform requires a review of the action, and only for reasons that teams may overrule. */
@@ -234,7 +195,7 @@ function mayOverrule(
         reasons.length > 0 &&
         reasons.every(
           ({ code }) =>
-            code !== TRUNCATED_REASONS_CODE && frame.reasons.includes(code),
+            code !== MORE_REASONS_CODE && frame.reasons.includes(code),
         ),
     )
   );

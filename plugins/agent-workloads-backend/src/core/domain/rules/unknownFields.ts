@@ -2,7 +2,13 @@ type Fields = Record<string, unknown>;
 
 /** The fields that the backend reads at each level of a policy's decision. */
 const KNOWN_FIELDS = {
-  decision: ['verdict', 'reasons', 'actions', 'teamsMayOverrule'],
+  decision: [
+    'verdict',
+    'reasons',
+    'actions',
+    'teamsMayOverrule',
+    'autoApprovalLimits',
+  ],
   action: ['id', 'verdict', 'reasons'],
   reason: ['code', 'message', 'wouldPass'],
 };
@@ -48,7 +54,9 @@ export function listUnknownObjectFields(
           object.verdict !== 'deny' &&
           containsVerdicts(value)) ||
         // Without its verdict, a denied action would be open to approval.
-        (suggestion === 'verdict' && value === 'deny');
+        (suggestion === 'verdict' && value === 'deny') ||
+        (suggestion === 'autoApprovalLimits' &&
+          /"(amount|actions)PerDay":/.test(JSON.stringify(value)));
       return { name, suggestion, isUnsafe };
     });
 }

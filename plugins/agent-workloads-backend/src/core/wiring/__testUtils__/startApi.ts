@@ -38,6 +38,7 @@ import { createValidationRouter } from '../../api/rest/validation';
 import { InMemoryArtifactStore } from './InMemoryArtifactStore';
 import { provisioningSchema } from '../../config/provisioningConfig';
 import type { RegoEngine } from '../../policy/RegoEngine';
+import { PolicyUpgrade } from '../../policy/upgrade/PolicyUpgrade';
 import type { Signer } from '../../../features/attestation/Signer';
 import { attestationFeature } from '../../../features/attestation/feature';
 import { batchesFeature } from '../../../features/batches/feature';
@@ -53,6 +54,11 @@ import { setupFeature } from '../../../features/setup/feature';
 import { targetsFeature } from '../../../features/targets/feature';
 
 const VALIDATION = createValidationRouter({ responses: true });
+
+/** As in a new installation. */
+const NO_UPGRADE = new PolicyUpgrade({
+  legacyPolicies: { isNewInstallation: async () => true },
+} as ConstructorParameters<typeof PolicyUpgrade>[0]);
 
 /** The groups of each user. */
 const GROUPS: Record<string, string[]> = {
@@ -150,6 +156,7 @@ export async function startApi(options: {
     policyChanges: ApiOptions['policyChanges'];
     orphanedPolicies: ApiOptions['orphanedPolicies'];
     platform: ApiOptions['policy'];
+    policyUpgrade?: ApiOptions['policyUpgrade'];
     rego: RegoEngine;
   };
   /** Only for past gates, requests and team rules. */
@@ -272,6 +279,7 @@ export async function startApi(options: {
             gateEvaluations: policies.gateEvaluations,
             policyChanges: policies.policyChanges,
             orphanedPolicies: policies.orphanedPolicies,
+            policyUpgrade: policies.policyUpgrade ?? NO_UPGRADE,
             policy: policies.platform,
             approverValidator: new ApproverValidator({ ...deps, members }),
             settings: {

@@ -1,0 +1,60 @@
+import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { truncate } from '../text';
+
+/** Why OPA may decide differently than the engine that a policy was written for. */
+export interface UpgradeFinding {
+  line?: number;
+  message: string;
+  /** True if OPA can't compile the policy, so that confirming it wouldn't help. */
+  isError?: boolean;
+}
+
+export const UNCONFIRMED_POLICY_CODE = 'policy-unconfirmed';
+
+/** The message of a reason has room for this many. */
+const MAX_LINES = 10;
+
+/** E.g. "refunds.rego may decide differently since the upgrade (lines 4, 9)". */
+export function summarizeFindings(
+  file: string,
+  findings: readonly UpgradeFinding[],
+): string {
+  const lines = [...new Set(findings.flatMap(({ line }) => line ?? []))];
+  const list = lines.slice(0, MAX_LINES).join(', ');
+  const more = lines.length > MAX_LINES ? ' and more' : '';
+  const place = ` (${lines.length === 1 ? 'line' : 'lines'} ${list}${more})`;
+  const effect = findings.some(({ isError }) => isError)
+    ? "doesn't compile"
+    : 'may decide differently';
+  return `${truncate(file, 64)} ${effect} since the upgrade${
+    list ? place : ''
+  }`;
+}
+
+/** Keeps the denials of a verdict, and leaves everything else to people. Without a verdict, that is everything. */
+export function withholdApprovals(
+  verdict: PolicyVerdict = { verdict: 'review', reasons: [] },
+  { file, findings }: { file: string; findings: readonly UpgradeFinding[] },
+): PolicyVerdict {
+  const reason = {
+    code: UNCONFIRMED_POLICY_CODE,
+    message: `The policy ${summarizeFindings(
+      file,
+      findings,
+    )}, so a denial may be missing.`,
+    wouldPass: "The policy's owner confirms or corrects it.",
+  };
+  const isAllowed = verdict.verdict === 'allow';
+  return {
+    ...verdict,
+    ...(verdict.verdict !== 'deny' && {
+      verdict: 'review',
+      reasons: [reason, ...(isAllowed ? [] : verdict.reasons)],
+    }),
+    actions: verdict.actions?.map(action =>
+      action.verdict === 'allow'
+        ? { ...action, verdict: 'review', reasons: [] }
+        : action,
+    ),
+  };
+}

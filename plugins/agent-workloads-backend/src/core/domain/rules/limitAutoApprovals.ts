@@ -1,0 +1,85 @@
+import type {
+  ActionVerdict,
+  PolicyAction,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { getActionVerdict } from '../gate/actionVerdicts';
+import { readCountableAmount } from './countableAmount';
+import {
+  addAutoApprovals,
+  ALL_AUTO_APPROVALS,
+  EMPTY_TOTALS,
+  findExceededDailyLimit,
+  type DailyUsage,
+  type TeamRuleLimits,
+} from './dailyLimits';
+import type { OverruleContext } from './overruleWithTeamRules';
+import type { AutoApproval } from './teamRule';
+
+export interface LimitContext extends OverruleContext {
+  /** True if today's usage may be incomplete, because the database was lost or restored. */
+  isRestored?: boolean;
+}
+
+/** The limits on all auto-approvals of a pipeline. Each of its two policies can set one. */
+export function listAutoApprovalLimits(facts: {
+  platform: PolicyVerdict;
+  pipelineVerdict: PolicyVerdict | undefined;
+}): TeamRuleLimits[] {
+  return [facts.pipelineVerdict, facts.platform].flatMap(
+    verdict => verdict?.autoApprovalLimits ?? [],
+  );
+}
+
+/**
+ * Lists every action that is allowed without a person, whether by a team rule or by the policies themselves. Those that
+ * don't fit into `autoApprovalLimits` need approval instead.
+ */
+export function limitAutoApprovals(
+  facts: LimitContext,
+  allowed: { actionVerdicts?: string; byTeamRules: readonly AutoApproval[] },
+): { autoApprovals: AutoApproval[]; blocked: ActionVerdict[] } {
+  const { input, isExempt } = facts;
+  const limits = listAutoApprovalLimits(facts);
+  const rules = new Map(allowed.byTeamRules.map(one => [one.index, one.rule]));
+  const autoApprovals: AutoApproval[] = [];
+  const blocked: ActionVerdict[] = [];
+  if (input.gate.terms.mode === 'Manual') return { autoApprovals, blocked };
+  let { usage } = facts;
+  for (const [index, action] of input.actions.entries()) {
+    if (getActionVerdict(allowed.actionVerdicts, index) !== 'allow') continue;
+    const { amount } = readCountableAmount(action, {});
+    const rule = rules.get(index) ?? ALL_AUTO_APPROVALS;
+    const autoApproval = { index, rule, ...(amount && { amount }) };
+    const counts = limits.length > 0 && !isExempt?.(index);
+    const why = counts && findBlocker(action, limits, usage, facts);
+    if (why) {
+      const reasons = [
+        { code: 'daily-limit', message: `Needs approval: ${why}.` },
+      ];
+      blocked.push({ id: action.id, verdict: 'review', reasons });
+      continue;
+    }
+    autoApprovals.push(autoApproval);
+    if (counts) usage = addAutoApprovals(usage, [autoApproval]);
+  }
+  return { autoApprovals, blocked };
+}
+
+function findBlocker(
+  action: PolicyAction,
+  limits: readonly TeamRuleLimits[],
+  usage: DailyUsage,
+  { isRestored }: LimitContext,
+): string | undefined {
+  if (isRestored)
+    return "the database was lost or restored today, so it is unknown how much of today's limit is left";
+  const totals = usage.get(ALL_AUTO_APPROVALS) ?? EMPTY_TOTALS;
+  for (const limit of limits) {
+    const { amount, problem } = readCountableAmount(action, limit);
+    if (problem && limit.amountPerDay) return problem;
+    const exceeded = findExceededDailyLimit(limit, totals, amount);
+    if (exceeded) return `the limit for all auto-approvals allows ${exceeded}`;
+  }
+  return undefined;
+}

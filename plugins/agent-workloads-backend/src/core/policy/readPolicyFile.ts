@@ -1,0 +1,18 @@
+import { readFile } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PolicyText } from './RegoEngine';
+
+export async function readPolicyFile(file: string): Promise<PolicyText> {
+  const name = basename(file);
+  try {
+    const read = readExactText(await readFile(file));
+    if ('text' in read) return { name, text: read.text };
+    throw new Error(`${name}: ${read.problem}`);
+  } catch (error) {
+    throw new Error(
+      `Can't read the policy ${file}. Check agentWorkloads.policy.file in app-config`,
+      { cause: error },
+    );
+  }
+}

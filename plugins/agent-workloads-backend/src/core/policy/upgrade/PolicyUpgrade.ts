@@ -1,0 +1,281 @@
+import { computeDigest } from '../../domain/digest';
+import {
+  summarizeFindings,
+  type UpgradeFinding,
+} from '../../domain/gate/unconfirmedPolicy';
+import type { ClusterStore } from '../../kube/ClusterStore';
+import {
+  findPolicy,
+  listPoliciesByPipeline,
+  type PipelineKey,
+} from '../findPolicy';
+import { readPolicyFile } from '../readPolicyFile';
+import {
+  computePolicyRevision,
+  RegoEngine,
+  type PolicyText,
+} from '../RegoEngine';
+import { checkLegacyPolicy, type RecordedGate } from './checkLegacyPolicy';
+import type { LegacyPolicy, LegacyPolicyStore } from './LegacyPolicyStore';
+import {
+  listPipelineGates,
+  listPlatformGates,
+  type GateRecords,
+  type LegacyRevision,
+} from './recordedGates';
+
+interface Options extends GateRecords {
+  legacyPolicies: LegacyPolicyStore;
+  /** The next three are keys of `agentWorkloads.policy`. */
+  settings?: object;
+  file?: string;
+  confirmedRevision?: string;
+}
+
+type Store = Pick<ClusterStore, 'clusterUid' | 'readPolicies'>;
+type ListGates = (
+  legacy: LegacyRevision & { pipeline: string },
+) => AsyncIterable<RecordedGate>;
+
+const PLATFORM_KEY = { scope: 'platform', pipeline: '' };
+
+/** Generous, because a timeout on a busy machine would count as a finding. */
+const CHECK_TIMEOUT_MS = 30_000;
+
+function toNamespaceScope(
+  { clusterUid }: Pick<Store, 'clusterUid'>,
+  namespace: string,
+): string {
+  return `${clusterUid}/${namespace}`;
+}
+
+/** Throws until the caches know them all. */
+function listNamespaces({
+  name,
+  namespaces,
+  environments,
+  templates,
+}: ClusterStore): string[] {
+  if (!environments.synced || !templates.synced)
+    throw new Error(`The cluster ${name} hasn't responded yet`);
+  const objects = [...environments.list(), ...templates.list()];
+  return [
+    ...new Set([
+      ...namespaces,
+      ...objects.flatMap(({ metadata }) => metadata.namespace ?? []),
+    ]),
+  ];
+}
+
+/**
+ * Earlier releases evaluated policies with regorus, which differs from OPA. This remembers the policies that were in
+ * use at the upgrade, and finds those that may have become more permissive.
+ */
+export class PolicyUpgrade {
+  readonly #options: Options;
+  readonly #rego: RegoEngine;
+  /** By text and pipeline. All gates of a pipeline ask at once after a start. */
+  readonly #checks = new Map<string, Promise<UpgradeFinding[]>>();
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.#rego = new RegoEngine({ ...options, timeoutMs: CHECK_TIMEOUT_MS });
+  }
+
+  /** Empty if the policy is new, unaffected, corrected or confirmed. */
+  async listFindings(
+    store: Store,
+    key: PipelineKey,
+    policy: PolicyText,
+  ): Promise<UpgradeFinding[]> {
+    const legacy = await this.#findLegacyPolicy(store, key, policy);
+    const { clusterUid } = store;
+    return this.#getFindings(legacy, policy, ({ pipeline, ...old }) =>
+      listPipelineGates(this.#options, { ...key, clusterUid, pipeline }, old),
+    );
+  }
+
+  /**
+   * The same for `policy.file`. Its owner confirms it in the config. Call it without a policy too, so that a file that
+   * is added later counts as new.
+   */
+  async listPlatformFindings(policy?: PolicyText): Promise<UpgradeFinding[]> {
+    const { legacyPolicies, confirmedRevision } = this.#options;
+    const { scope, pipeline } = PLATFORM_KEY;
+    if (await legacyPolicies.isNewInstallation()) return [];
+    if (!(await legacyPolicies.isScanned([scope])))
+      await legacyPolicies.addScan(
+        scope,
+        new Map(policy && [[pipeline, policy.text]]),
+      );
+    if (!policy) return [];
+    const legacy = await legacyPolicies.find(
+      PLATFORM_KEY,
+      computeDigest(policy.text),
+    );
+    const findings = await this.#getFindings(legacy, policy, old =>
+      listPlatformGates(this.#options, old),
+    );
+    const isConfirmed =
+      confirmedRevision === computePolicyRevision(policy.text) &&
+      !findings.some(({ isError }) => isError);
+    if (findings.length === 0 || !isConfirmed) return findings;
+    await legacyPolicies.settle(PLATFORM_KEY);
+    return [];
+  }
+
+  /** Says what is wrong with `policy.file` and what to do, if it has findings. */
+  async describePlatformProblem(): Promise<string | undefined> {
+    const { file } = this.#options;
+    const policy = file === undefined ? undefined : await readPolicyFile(file);
+    const findings = await this.listPlatformFindings(policy);
+    if (!policy || findings.length === 0) return undefined;
+    const confirm = findings.some(({ isError }) => isError)
+      ? ''
+      : `, or confirm it: set agentWorkloads.policy.confirmedRevision to ${computePolicyRevision(
+          policy.text,
+        )}`;
+    return [
+      `The platform policy ${summarizeFindings(
+        policy.name,
+        findings,
+      )}, so nothing is auto-approved.`,
+      `Correct it${confirm}.`,
+      ...findings.map(({ line, message }) =>
+        line ? `Line ${line}: ${message}` : message,
+      ),
+    ].join(' ');
+  }
+
+  /** Tells the platform's owners once. */
+  async announcePlatform(
+    notify: (problem: string) => Promise<void>,
+  ): Promise<void> {
+    const { legacyPolicies } = this.#options;
+    const problem = await this.describePlatformProblem();
+    if (
+      !problem ||
+      (await legacyPolicies.listUnnotified(PLATFORM_KEY.scope)).length === 0
+    )
+      return;
+    await notify(problem);
+    await legacyPolicies.markNotified(PLATFORM_KEY);
+  }
+
+  async confirm(
+    store: Store,
+    key: PipelineKey,
+    policy: Pick<PolicyText, 'text'>,
+  ): Promise<void> {
+    const legacy = await this.#findLegacyPolicy(store, key, policy);
+    if (legacy) await this.#options.legacyPolicies.settle(legacy);
+  }
+
+  /** Remembers the policies of a namespace, the first time that the backend looks at it after the upgrade. */
+  async scan(store: Store, namespace: string): Promise<void> {
+    const { legacyPolicies } = this.#options;
+    const scope = toNamespaceScope(store, namespace);
+    if (await legacyPolicies.isNewInstallation()) return;
+    if (await legacyPolicies.isScanned([scope, store.clusterUid])) return;
+    const { files } = await store.readPolicies(namespace);
+    await legacyPolicies.addScan(scope, listPoliciesByPipeline(files));
+  }
+
+  /** Checks the policies of a cluster, and announces each affected one once. Rejects if some need another try. */
+  async announce(
+    store: ClusterStore,
+    notify: (key: PipelineKey, findings: UpgradeFinding[]) => Promise<void>,
+  ): Promise<void> {
+    const { legacyPolicies } = this.#options;
+    const { clusterUid } = store;
+    if (await legacyPolicies.isNewInstallation()) return;
+    if (!(await legacyPolicies.isScanned([clusterUid])))
+      await legacyPolicies.planScans(
+        clusterUid,
+        listNamespaces(store).map(name => toNamespaceScope(store, name)),
+      );
+    const errors: unknown[] = [];
+    for (const scope of await legacyPolicies.listUnfinishedScopes(clusterUid)) {
+      const namespace = scope.slice(clusterUid.length + 1);
+      // The backend may have no access to it any more.
+      if (!store.watches(namespace)) continue;
+      try {
+        await this.scan(store, namespace);
+        const policies = await store.readPolicies(namespace);
+        for (const pipeline of await legacyPolicies.listUnnotified(scope)) {
+          const key = { namespace, pipeline };
+          const found = findPolicy(policies, pipeline);
+          const findings =
+            found && 'text' in found
+              ? await this.listFindings(store, key, found)
+              : [];
+          if (findings.length > 0) await notify(key, findings);
+          await legacyPolicies.markNotified({ scope, pipeline });
+        }
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  stop(): Promise<void> {
+    return this.#rego.stop();
+  }
+
+  async #findLegacyPolicy(
+    store: Store,
+    { namespace, pipeline }: PipelineKey,
+    { text }: Pick<PolicyText, 'text'>,
+  ): Promise<LegacyPolicy | undefined> {
+    const { legacyPolicies } = this.#options;
+    if (await legacyPolicies.isNewInstallation()) return undefined;
+    await this.scan(store, namespace);
+    const scope = toNamespaceScope(store, namespace);
+    return legacyPolicies.find({ scope, pipeline }, computeDigest(text));
+  }
+
+  async #getFindings(
+    legacy: LegacyPolicy | undefined,
+    policy: PolicyText,
+    listGates: ListGates,
+  ): Promise<UpgradeFinding[]> {
+    if (!legacy || legacy.state === 'settled') return [];
+    const digest = computeDigest(policy.text);
+    // After a correction, only the old text counts again. GitOps can bring it back.
+    if (legacy.state === 'corrected' && digest !== legacy.digest) return [];
+    if (digest === legacy.checked_digest)
+      return JSON.parse(legacy.findings ?? '[]');
+    const id = JSON.stringify([legacy.scope, legacy.pipeline, digest]);
+    const check =
+      this.#checks.get(id) ??
+      this.#check(legacy, policy, listGates).finally(() => {
+        this.#checks.delete(id);
+        if (this.#checks.size === 0) void this.#rego.stop();
+      });
+    this.#checks.set(id, check);
+    return check;
+  }
+
+  async #check(
+    legacy: LegacyPolicy,
+    policy: PolicyText,
+    listGates: ListGates,
+  ): Promise<UpgradeFinding[]> {
+    const { legacyPolicies } = this.#options;
+    const old = { ...policy, text: await legacyPolicies.getText(legacy) };
+    const revision = this.#rego.getRevision(old);
+    const findings = await checkLegacyPolicy(this.#rego, policy, {
+      legacyText: old.text,
+      gates: listGates({ ...legacy, text: old.text, revision }),
+    });
+    const digest = computeDigest(policy.text);
+    const cleared = digest === legacy.digest ? 'settled' : 'corrected';
+    await legacyPolicies.saveCheck(legacy, {
+      state: findings.length > 0 ? 'open' : cleared,
+      checked_digest: digest,
+      findings,
+    });
+    return findings;
+  }
+}

@@ -1,0 +1,20 @@
+import { pipelineEntityName } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { PipelineKey } from '../../core/policy/findPolicy';
+
+export function buildPolicyPageLink(
+  store: ClusterStore,
+  { namespace, pipeline: name }: PipelineKey,
+): string {
+  const isShared =
+    !store.templates.get({ namespace, name }) &&
+    store.clusterTemplates?.get({ namespace: '', name });
+  const kind = isShared ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate';
+  const entity = pipelineEntityName({
+    cluster: store.name,
+    namespace,
+    kind,
+    name,
+  });
+  return `/catalog/default/resource/${entity}/agent-policy`;
+}

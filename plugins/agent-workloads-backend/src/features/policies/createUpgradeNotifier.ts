@@ -1,0 +1,124 @@
+import { stringifyError } from '@backstage/errors';
+import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
+import { computeDigest } from '../../core/domain/digest';
+import {
+  summarizeFindings,
+  type UpgradeFinding,
+} from '../../core/domain/gate/unconfirmedPolicy';
+import { truncate } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  getPolicyFileNames,
+  type PipelineKey,
+} from '../../core/policy/findPolicy';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  buildNotificationScope,
+  neutralizeMarkup,
+  TOPICS,
+} from '../notifications';
+import { buildPolicyPageLink } from './buildPolicyPageLink';
+
+type Options = Pick<
+  CoreServices,
+  | 'approvalsConfig'
+  | 'clock'
+  | 'logger'
+  | 'notifications'
+  | 'policyChanges'
+  | 'policyUpgrade'
+  | 'settings'
+>;
+
+/** Checks the policies of a cluster after the upgrade to OPA, and tells the owners of those that are affected. */
+export function createUpgradeNotifier(
+  options: Options,
+  store: ClusterStore,
+): Service {
+  const { approvalsConfig, clock, logger, policyUpgrade, settings } = options;
+  const { governors } = approvalsConfig;
+  const platformOwners =
+    governors.length > 0 ? governors : settings.defaultApprovers;
+
+  async function send(
+    owners: readonly string[],
+    subject: unknown,
+    notice: { title: string; description: string; link: string },
+  ) {
+    logger.warn(`${notice.title}. ${notice.description}`, {
+      cluster: store.name,
+    });
+    if (owners.length === 0) return;
+    await options.notifications.send({
+      recipients: { type: 'entity', entityRef: [...new Set(owners)] },
+      payload: {
+        // If two replicas send it, Backstage keeps one.
+        scope: buildNotificationScope('policy-upgrade', computeDigest(subject)),
+        topic: TOPICS.rules,
+        severity: 'high',
+        link: notice.link,
+        title: neutralizeMarkup(notice.title),
+        description: neutralizeMarkup(truncate(notice.description, 1_000)),
+      },
+    });
+  }
+
+  async function notifyPipelineOwners(
+    key: PipelineKey,
+    findings: UpgradeFinding[],
+  ) {
+    const { namespace, pipeline } = key;
+    const [change] = await options.policyChanges.listRecent(
+      store.clusterUid,
+      key,
+    );
+    const owner = findPipelineOwner(
+      store,
+      namespace,
+      store.templates.get({ namespace, name: pipeline }),
+    );
+    const owners = [
+      ...(owner ? [owner] : platformOwners),
+      ...(change ? [change.author] : []),
+    ];
+    const summary = summarizeFindings(
+      getPolicyFileNames(pipeline).text,
+      findings,
+    );
+    await send(owners, [store.clusterUid, key], {
+      title: `Check the policy of ${pipeline} in ${namespace}`,
+      description: `Policies are now evaluated by OPA itself, and ${summary}. It auto-approves nothing until you correct or confirm it.`,
+      link: buildPolicyPageLink(store, key),
+    });
+  }
+
+  const notifyPlatformOwners = (description: string) =>
+    send(platformOwners, 'platform', {
+      title: 'Check the platform policy',
+      description,
+      link: '/agent-workloads/setup',
+    });
+
+  return createControllerService(
+    {
+      ...{ clock, concurrency: 1, timeoutMs: 3_600_000 },
+      async reconcile(key) {
+        if (key === 'platform')
+          await policyUpgrade.announcePlatform(notifyPlatformOwners);
+        else await policyUpgrade.announce(store, notifyPipelineOwners);
+        return {};
+      },
+      onError: (_key, error) =>
+        logger.warn('Failed to check policies after the upgrade', {
+          cluster: store.name,
+          error: stringifyError(error),
+        }),
+    },
+    enqueue => {
+      ['platform', 'pipelines'].forEach(enqueue);
+      return [];
+    },
+  );
+}

@@ -1,0 +1,62 @@
+import Button from '@material-ui/core/Button';
+import Alert from '@material-ui/lab/Alert';
+import AlertTitle from '@material-ui/lab/AlertTitle';
+import type {
+  PipelinePolicy,
+  PipelineRef,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Failure } from '../shared/components/Failure';
+import { useText } from '../shared/hooks/useText';
+import { useConfirmPolicy } from './usePolicy';
+
+const STYLE = { marginBottom: 16, overflowWrap: 'anywhere' } as const;
+
+/** Says why a policy from before the upgrade auto-approves nothing, and lets its owner confirm it. */
+export const UpgradeReview = (props: {
+  pipeline: PipelineRef;
+  policy: PipelinePolicy;
+  onConfirmed(policy: PipelinePolicy): void;
+}) => {
+  const { upgradeReview, mayEdit, version } = props.policy;
+  const t = useText();
+  const confirm = useConfirmPolicy(props.pipeline, props.onConfirmed);
+  if (!upgradeReview)
+    return confirm.isSuccess ? (
+      <Alert severity="success" style={STYLE}>
+        {t('policy.upgrade.confirmed')}
+      </Alert>
+    ) : null;
+  const { findings } = upgradeReview;
+  const canConfirm = mayEdit && !findings.some(({ isError }) => isError);
+  const advice = canConfirm ? 'correctOrConfirm' : 'correct';
+  return (
+    <Alert severity="warning" style={STYLE}>
+      <AlertTitle>{t('policy.upgrade.title')}</AlertTitle>
+      {t('policy.upgrade.why')}
+      <ul style={{ paddingLeft: 16 }}>
+        {findings.map(({ line, message }, index) => (
+          <li key={index}>
+            {line && <b>{t('policy.upgrade.line', { line: String(line) })} </b>}
+            {message}
+          </li>
+        ))}
+      </ul>
+      {t(`policy.upgrade.${mayEdit ? advice : 'readOnly'}`)}
+      {canConfirm && (
+        <div style={{ marginTop: 8 }}>
+          <Button
+            variant="outlined"
+            color="inherit"
+            disabled={confirm.isPending}
+            onClick={() => confirm.mutate(version)}
+          >
+            {t('policy.upgrade.confirm')}
+          </Button>
+        </div>
+      )}
+      {confirm.error && (
+        <Failure title={t('policy.upgrade.failed')} error={confirm.error} />
+      )}
+    </Alert>
+  );
+};
