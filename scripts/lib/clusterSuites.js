@@ -15,6 +15,7 @@ const SUITES = {
       'tests/gate.test.ts',
       'tests/install.test.ts',
       'tests/litellm.test.ts',
+      'tests/opaConformance.test.ts',
       'tests/ownAgent.test.ts',
       'tests/policy.test.ts',
       'tests/privileges.test.ts',

@@ -267,6 +267,8 @@ class Answers {
     if (last === 'trials')
       return this.#changes.trial ?? answerOf(`POST ${path}`);
     if (last === 'policy') return this.#savePolicy(body as PipelinePolicy);
+    if (last === 'confirmations')
+      return { ...this.#policy, upgradeReview: undefined };
     if (last === 'previews') return this.#changes.offer;
     if (last === 'rules') return this.#takeOffer();
     if (path.endsWith('/rules/changes'))

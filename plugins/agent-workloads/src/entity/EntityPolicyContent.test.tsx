@@ -306,7 +306,7 @@ describe('the policy of a pipeline', () => {
     const rules = screen.getByRole('region', { name: 'Rules' });
     expect(rules).toHaveTextContent('Too much. Allowed with: 5 EUR');
     expect(rules).toHaveTextContent(
-      'up to 500.00 EUR a day. Today: 1 action, 12.00 EUR.',
+      'up to 500.00 EUR a day. They approved today: 1 action, 12.00 EUR.',
     );
     expect(rules).toHaveTextContent(
       'Up to 300.00 EUR a day. Valid through March 26, 2027.',
@@ -525,3 +525,56 @@ it('gives back a text that is not saved, and says if the policy has changed sinc
   );
   await waitFor(() => expect(localStorage.getItem(name)).toBeNull());
 });
+
+describe('a policy from before the upgrade', () => {
+  const finding = { line: 3, message: 'It is no longer true.' };
+  const CONFIRM = { name: 'Confirm this policy' };
+
+  it('shows the findings, and lets its owner confirm it', async () => {
+    await open({
+      policy: {
+        ...SAVED,
+        mayEdit: true,
+        upgradeReview: { findings: [finding] },
+      },
+    });
+    const item = (await screen.findByText('Line 3:')).closest('li');
+    expect(item).toHaveTextContent('Line 3: It is no longer true.');
+    await userEvent.click(screen.getByRole('button', CONFIRM));
+    expect(await screen.findByText(/^Confirmed\./)).toBeInTheDocument();
+    expect(item).not.toBeInTheDocument();
+  });
+
+  it.each([
+    ['that does not compile', true, true, /Correct the policy below, and save/],
+    ['without the permission', false, false, /confirming it needs/],
+  ])(
+    'offers no confirmation for one %s',
+    async (_, mayEdit, isError, advice) => {
+      const upgradeReview = { findings: [{ ...finding, isError }] };
+      await open({ policy: { ...SAVED, mayEdit, upgradeReview } });
+      expect(await screen.findByText(advice)).toBeInTheDocument();
+      expect(screen.queryByRole('button', CONFIRM)).not.toBeInTheDocument();
+    },
+  );
+});
+
+it.each([
+  [[], /count only what those rules approve/],
+  [
+    [{ amountPerDay: euros('5000') }],
+    /together are limited to 5,000.00 EUR a day/,
+  ],
+])(
+  "shows the day's total of all auto-approvals, with the limits %j",
+  async (limits, text) => {
+    const today = { actions: 30, sums: euros('2970') };
+    await open({
+      policy: SAVED,
+      rules: { teamRules: [TEAM_RULE], autoApprovals: { today, limits } },
+    });
+    expect(await screen.findByText(text)).toHaveTextContent(
+      '30 actions, 2,970.00 EUR',
+    );
+  },
+);

@@ -87,3 +87,26 @@ describe('a manual gate', () => {
     );
   });
 });
+
+it("leads with the pipeline's reason for an action, and still shows the platform's", () => {
+  const actions = [action('review', 'push')];
+  const codes = ['push', 'confidence-low', 'confidence-low'];
+  const say = jest.fn();
+  const { terms, policy } = aGate(0);
+  const { objections } = explainGate(
+    say as never,
+    {
+      terms: { ...terms, mode: 'PolicyThenManual' },
+      policy: policy && {
+        ...policy,
+        verdict: 'review',
+        reasons: codes.map(reason),
+      },
+    },
+    actions,
+  );
+  expect(say).toHaveBeenCalledWith('gate.reason.needed', {
+    why: reason('push').message,
+  });
+  expect(objections).toEqual([reason('confidence-low').message]);
+});

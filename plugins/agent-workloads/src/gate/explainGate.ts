@@ -51,6 +51,11 @@ export function explainGate(
   const ofActions = new Set(actions.map(({ reason }) => reason?.message));
   const reasons = (policy?.verdict === 'allow' ? [] : policy?.reasons ?? [])
     .filter(({ message }) => !ofActions.has(message))
+    // Two rules can have the same words.
+    .filter(
+      ({ message }, index, all) =>
+        index === all.findIndex(other => other.message === message),
+    )
     // The decision card shows this one.
     .filter(({ code }) => code !== 'proposal-invalid');
   const explain = (sentence: string, rest = reasons) => ({
@@ -98,9 +103,13 @@ export function explainGate(
     if (reasons.some(reason => reason.code === code))
       return explain(t(`gate.reason.${text}`), rest);
   }
-  const [first, ...others] = rest;
-  if (first)
-    return explain(t('gate.reason.needed', { why: first.message }), others);
+  // The first reason is the pipeline's, if it has one. A reason of the platform must not stand above it.
+  const [first] = policy.reasons;
+  if (first && rest.length > 0)
+    return explain(
+      t('gate.reason.needed', { why: first.message }),
+      rest.filter(({ message }) => message !== first.message),
+    );
   return explain(
     count > 0 ? t('gate.reason.all', { count }) : t('gate.reason.other'),
   );

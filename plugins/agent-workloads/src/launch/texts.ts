@@ -108,7 +108,7 @@ export const launchMessages = {
     failed: 'Couldn’t launch the workload',
   },
   terms: {
-    auto: 'The policy can auto-approve if the confidence is at least {{threshold}}.',
+    auto: 'The policy can auto-approve if the confidence is at least {{threshold}} and no rule objects.',
     policyOnly: 'Only the policy can approve. Nobody is asked.',
     manual: 'Every run needs approval.',
     needs_one: 'This gate needs {{count}} approval from {{from}}.',

@@ -18,7 +18,7 @@ export const policyMessages = {
   },
   upgrade: {
     title: 'This policy auto-approves nothing until its owner checks it',
-    why: 'Since the upgrade, OPA itself evaluates policies. It may allow what this one used to deny:',
+    why: 'Since the upgrade, OPA itself evaluates policies, and it may allow what this policy used to deny:',
     line: 'Line {{line}}:',
     correct:
       'Correct the policy below, and save it. If it comes from Git, correct it there.',

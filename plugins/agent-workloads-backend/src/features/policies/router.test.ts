@@ -16,6 +16,9 @@ import { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
 import { OrphanedPolicies } from '../../core/policy/OrphanedPolicies';
 import { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import { RegoEngine } from '../../core/policy/RegoEngine';
+import { LegacyPolicyStore } from '../../core/policy/upgrade/LegacyPolicyStore';
+import { PolicyUpgrade } from '../../core/policy/upgrade/PolicyUpgrade';
+import { FakeClock } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 // A busy machine may need seconds to start a thread.
@@ -59,7 +62,15 @@ async function start() {
     gateEvaluations,
     policyChanges,
   });
+  const legacyPolicies = new LegacyPolicyStore(knex, new FakeClock());
+  const history = new InMemoryHistory();
   const policies = {
+    policyUpgrade: new PolicyUpgrade({
+      gateEvaluations,
+      policyChanges,
+      history,
+      legacyPolicies,
+    }),
     gateEvaluations,
     policyChanges,
     orphanedPolicies,
@@ -67,11 +78,11 @@ async function start() {
     platform,
   };
   const started = await startApi({
-    history: new InMemoryHistory(),
+    history,
     policies,
     db: knex,
   });
-  return { ...started, gateEvaluations };
+  return { ...started, gateEvaluations, knex };
 }
 let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {
@@ -336,4 +347,31 @@ describe('the command agent-workloads-policy', () => {
       stderr: expect.stringContaining('line 2, column'),
     });
   });
+});
+
+it('lets only those who may govern confirm a policy from before the upgrade, in the version that they saw', async () => {
+  await api.knex('legacy_policy_scans').delete();
+  const text = `package agent_workloads.gate
+decision := {"verdict": "deny"} if not input.requester in {"ada"}`;
+  await api.store.changePolicies(
+    PLACE.namespace,
+    { [`${PLACE.pipeline}.rego`]: text },
+    '',
+  );
+  const { version, upgradeReview } = await read();
+  expect(upgradeReview.findings).toMatchObject([{ line: 2 }]);
+  const confirm = async (body: object) =>
+    (
+      await request(api.server)
+        .post(`${PATH}/confirmations`)
+        .set('Authorization', ada)
+        .send(body)
+    ).status;
+  expect(await confirm({ version: 'older' })).toBe(409);
+  api.decisions[GOVERN] = { result: AuthorizeResult.DENY };
+  expect(await confirm({ version })).toBe(403);
+  expect(await read()).toHaveProperty('upgradeReview');
+  delete api.decisions[GOVERN];
+  expect(await confirm({ version })).toBe(200);
+  expect(await read()).not.toHaveProperty('upgradeReview');
 });

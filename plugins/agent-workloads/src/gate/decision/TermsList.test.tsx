@@ -63,7 +63,7 @@ describe('TermsList', () => {
 
   it('says of a floor only what it sets', async () => {
     expect(await say({ threshold: '0.50' })).toBe(
-      'The policy can auto-approve if the confidence is at least 50%.',
+      'The policy can auto-approve if the confidence is at least 50% and no rule objects.',
     );
   });
 });

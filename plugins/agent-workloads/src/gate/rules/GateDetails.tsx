@@ -17,7 +17,7 @@ import { TermsList } from '../decision/TermsList';
 import type { JudgedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
 import { getLaunchParameters } from '../request';
-import { formatStopped } from './formatStopped';
+import { formatStopped, withGateReasons } from './formatStopped';
 import { pipelineOf } from './pipelineOf';
 
 const useStyles = makeStyles(theme => ({
@@ -113,9 +113,11 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
             ]}
           />
           <ul>
-            {policy.reasons.map(({ message }, index) => (
-              <li key={index}>{message}</li>
-            ))}
+            {[...new Set(policy.reasons.map(({ message }) => message))].map(
+              message => (
+                <li key={message}>{message}</li>
+              ),
+            )}
           </ul>
         </>
       )}
@@ -130,7 +132,7 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
         {loaded => (
           <RuleList
             environment={pipeline}
-            rules={loaded}
+            rules={withGateReasons(loaded, policy)}
             terms={terms}
             sayStopped={({ codes }) => formatStopped(t, codes, policy, actions)}
           />

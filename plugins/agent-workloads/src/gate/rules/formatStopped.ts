@@ -1,4 +1,7 @@
-import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  GateView,
+  PipelineRules,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../../shared/hooks/useText';
 import type { JudgedAction } from '../proposal/proposal';
 
@@ -28,4 +31,20 @@ export function formatStopped(
   return policy.reasons.some(({ code }) => codes.includes(code))
     ? t('gate.stopped.gate')
     : undefined;
+}
+
+/** The backend describes a rule without a title by the gates that have ended. This adds the words of an open one. */
+export function withGateReasons(
+  loaded: PipelineRules,
+  policy: GateView['policy'],
+): PipelineRules {
+  const rules = loaded.rules.map(rule => {
+    const reason = policy?.reasons.find(({ code }) =>
+      rule.codes.includes(code),
+    );
+    return rule.title
+      ? rule
+      : { ...rule, message: reason?.message ?? rule.message };
+  });
+  return { ...loaded, rules };
 }

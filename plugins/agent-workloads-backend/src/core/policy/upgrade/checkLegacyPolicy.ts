@@ -49,7 +49,7 @@ export async function checkLegacyPolicy(
       .slice(0, MAX_FINDINGS)
       .map(({ code = '', line, message: source }) => ({
         line,
-        message: `${truncate(source.replace(/\s+/g, ' '), 120)} ${
+        message: `“${truncate(source.replace(/\s+/g, ' '), 120)}” ${
           EXPLANATIONS[code]
         }.`,
       })),
