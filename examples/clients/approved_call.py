@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-import itertools
 import json
 import os
 import sqlite3
@@ -33,20 +32,18 @@ def remember(name: list[str | None], value: Any = None) -> Any:
 
 
 async def _ask(title: str, action: dict[str, Any], mode: str | None, destructive: bool | None, **fields: Any) -> Approval:
-    async def send(kind: str | None, mode: str | None, destructive: bool | None) -> Approval:
-        marks = {name: value for name, value in (("kind", kind), ("destructive", destructive)) if value is not None}
-        return await ask_approval_async(title, actions=[{**action, **marks}], **fields, **({"mode": mode} if mode else {}))
-
-    # A key resumes its request only with the same content. The request may be from before the author changed
-    # these options, or from an earlier version of this file, which sent no kind.
-    earlier = itertools.product([action["title"]], [None, "Manual", "PolicyThenManual"], [None, False, True])
-    for options in [(action["title"], mode, destructive), *earlier]:
+    # A key resumes its request only with the same content, so the options stay as they were when it was first used.
+    mode, destructive = remember(["options", fields["key"]], [mode, destructive])
+    with_kind = {**action, "kind": action["title"]}
+    marked = with_kind if destructive is None else {**with_kind, "destructive": destructive}
+    for content in ({"actions": [marked], **({"mode": mode} if mode else {})}, {"actions": [with_kind]}):
         try:
-            return await send(*options)
+            return await ask_approval_async(title, **content, **fields)
         except ApprovalError as error:
             if error.status != 409:
                 raise
-    return await send(None, None, None)
+    # Earlier versions of this file asked without options, and at first without a kind.
+    return await ask_approval_async(title, actions=[action], **fields)
 
 
 async def run_if_approved(

@@ -15,6 +15,7 @@ import {
   toPolicyActions,
 } from '../../core/domain/gate/buildPolicyInput';
 import type { TermsSettings } from '../../core/domain/gate/terms';
+import { hideGates } from '../../core/domain/gate/unconfirmedPolicy';
 import { toLocalDay } from '../../core/domain/rules/days';
 import {
   updateRuleOrigins,
@@ -111,6 +112,7 @@ export class AuthorizedPolicies {
     const decision =
       text &&
       (await rego.check({ name: ref.name, text }, signal).catch(() => {}));
+    const mayEdit = editable.includes(ref);
     const findings =
       found && 'text' in found
         ? await policyUpgrade.listFindings(store, toPipelineKey(ref), found)
@@ -118,14 +120,16 @@ export class AuthorizedPolicies {
     return {
       text,
       tests,
-      ...(findings.length > 0 && { upgradeReview: { findings } }),
+      ...(findings.length > 0 && {
+        upgradeReview: { findings: mayEdit ? findings : hideGates(findings) },
+      }),
       ...collectWarnings(text, decision),
       ...(found && 'problem' in found && { problem: found.problem }),
       ...(text !== '' && {
         revision: rego.getRevision({ name: ref.name, text }),
       }),
       version: computeDigest({ text, tests }),
-      mayEdit: editable.includes(ref),
+      mayEdit,
       changes: await policyChanges.listRecent(
         store.clusterUid,
         toPipelineKey(ref),

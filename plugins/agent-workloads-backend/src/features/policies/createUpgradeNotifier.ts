@@ -65,6 +65,18 @@ export function createUpgradeNotifier(
     });
   }
 
+  function findOwner({ namespace, pipeline: name }: PipelineKey) {
+    const template =
+      store.templates.get({ namespace, name }) ??
+      store.clusterTemplates?.get({ namespace: '', name });
+    try {
+      return findPipelineOwner(store, namespace, template);
+    } catch {
+      // The annotation is no entity ref, so the platform's owners are told instead.
+      return undefined;
+    }
+  }
+
   async function notifyPipelineOwners(
     key: PipelineKey,
     findings: UpgradeFinding[],
@@ -74,11 +86,7 @@ export function createUpgradeNotifier(
       store.clusterUid,
       key,
     );
-    const owner = findPipelineOwner(
-      store,
-      namespace,
-      store.templates.get({ namespace, name: pipeline }),
-    );
+    const owner = findOwner(key);
     const owners = [
       ...(owner ? [owner] : platformOwners),
       ...(change ? [change.author] : []),

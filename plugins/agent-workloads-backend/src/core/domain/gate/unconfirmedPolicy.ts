@@ -31,6 +31,33 @@ export function summarizeFindings(
   }`;
 }
 
+/** A finding without a line names a gate, which not everybody who sees the policy may read. */
+export function hideGates(
+  findings: readonly UpgradeFinding[],
+): UpgradeFinding[] {
+  const inText = findings.filter(({ line, isError }) => line || isError);
+  return inText.length === findings.length
+    ? inText
+    : [...inText, { message: 'It decides differently at a past gate.' }];
+}
+
+/** `policy.file` has no page of its own, so one text says everything. */
+export function describePlatformFindings(
+  { file, revision }: { file: string; revision: string },
+  findings: readonly UpgradeFinding[],
+): string {
+  const summary = summarizeFindings(file, findings);
+  return [
+    `The platform policy ${summary}, so nothing is auto-approved.`,
+    findings.some(({ isError }) => isError)
+      ? 'Correct it.'
+      : `Correct it, or confirm it: set agentWorkloads.policy.confirmedRevision to ${revision}.`,
+    ...findings.map(({ line, message }) =>
+      line ? `Line ${line}: ${message}` : message,
+    ),
+  ].join(' ');
+}
+
 /** Keeps the denials of a verdict, and leaves everything else to people. Without a verdict, that is everything. */
 export function withholdApprovals(
   verdict: PolicyVerdict = { verdict: 'review', reasons: [] },

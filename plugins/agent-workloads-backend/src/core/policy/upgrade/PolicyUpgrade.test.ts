@@ -142,6 +142,8 @@ describe.each(databases.eachSupportedId())('on %s', id => {
     for (const [text, expected] of [
       [`${AFFECTED}# later`, 'review'],
       [CORRECTED, 'allow'],
+      [`${AFFECTED}# from Git`, 'review'],
+      [CORRECTED, 'allow'],
       [AFFECTED, 'review'],
     ] as const) {
       await write(text);
@@ -219,7 +221,12 @@ describe.each(databases.eachSupportedId())('on %s', id => {
       expect(
         await open(restart('sha256:other')).evaluate(input, { signal }),
       ).toMatchObject({ verdict: 'review' });
-      const problem = (await policyUpgrade.describePlatformProblem()) ?? '';
+      expect(await policyUpgrade.describePlatformProblem()).not.toContain(
+        'earlier',
+      );
+      const problem =
+        (await policyUpgrade.describePlatformProblem({ forOwners: true })) ??
+        '';
       expect(problem).toContain(
         'allows more than it did at the gate of demo/earlier',
       );

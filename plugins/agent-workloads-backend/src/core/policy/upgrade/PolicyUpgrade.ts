@@ -1,6 +1,7 @@
 import { computeDigest } from '../../domain/digest';
 import {
-  summarizeFindings,
+  describePlatformFindings,
+  hideGates,
   type UpgradeFinding,
 } from '../../domain/gate/unconfirmedPolicy';
 import type { ClusterStore } from '../../kube/ClusterStore';
@@ -124,27 +125,18 @@ export class PolicyUpgrade {
     return [];
   }
 
-  /** Says what is wrong with `policy.file` and what to do, if it has findings. */
-  async describePlatformProblem(): Promise<string | undefined> {
+  /** Says what is wrong with `policy.file` and what to do, if it has findings. Only owners may learn at which gates. */
+  async describePlatformProblem({ forOwners = false } = {}): Promise<
+    string | undefined
+  > {
     const { file } = this.#options;
     const policy = file === undefined ? undefined : await readPolicyFile(file);
     const findings = await this.listPlatformFindings(policy);
     if (!policy || findings.length === 0) return undefined;
-    const confirm = findings.some(({ isError }) => isError)
-      ? ''
-      : `, or confirm it: set agentWorkloads.policy.confirmedRevision to ${computePolicyRevision(
-          policy.text,
-        )}`;
-    return [
-      `The platform policy ${summarizeFindings(
-        policy.name,
-        findings,
-      )}, so nothing is auto-approved.`,
-      `Correct it${confirm}.`,
-      ...findings.map(({ line, message }) =>
-        line ? `Line ${line}: ${message}` : message,
-      ),
-    ].join(' ');
+    return describePlatformFindings(
+      { file: policy.name, revision: computePolicyRevision(policy.text) },
+      forOwners ? findings : hideGates(findings),
+    );
   }
 
   /** Tells the platform's owners once. */
@@ -152,7 +144,7 @@ export class PolicyUpgrade {
     notify: (problem: string) => Promise<void>,
   ): Promise<void> {
     const { legacyPolicies } = this.#options;
-    const problem = await this.describePlatformProblem();
+    const problem = await this.describePlatformProblem({ forOwners: true });
     if (
       !problem ||
       (await legacyPolicies.listUnnotified(PLATFORM_KEY.scope)).length === 0
@@ -242,8 +234,6 @@ export class PolicyUpgrade {
   ): Promise<UpgradeFinding[]> {
     if (!legacy || legacy.state === 'settled') return [];
     const digest = computeDigest(policy.text);
-    // After a correction, only the old text counts again. GitOps can bring it back.
-    if (legacy.state === 'corrected' && digest !== legacy.digest) return [];
     if (digest === legacy.checked_digest)
       return JSON.parse(legacy.findings ?? '[]');
     const id = JSON.stringify([legacy.scope, legacy.pipeline, digest]);
@@ -265,14 +255,20 @@ export class PolicyUpgrade {
     const { legacyPolicies } = this.#options;
     const old = { ...policy, text: await legacyPolicies.getText(legacy) };
     const revision = this.#rego.getRevision(old);
-    const findings = await checkLegacyPolicy(this.#rego, policy, {
+    const digest = computeDigest(policy.text);
+    const isOriginal = digest === legacy.digest;
+    const all = await checkLegacyPolicy(this.#rego, policy, {
       legacyText: old.text,
       gates: listGates({ ...legacy, text: old.text, revision }),
     });
-    const digest = computeDigest(policy.text);
-    const cleared = digest === legacy.digest ? 'settled' : 'corrected';
+    // GitOps can bring back a corrected line. Any other change after a correction was made for OPA.
+    const isOpen = isOriginal || legacy.state === 'open';
+    const findings = all.filter(
+      ({ line, isError }) => isOpen || (line && !isError),
+    );
+    const cleared = isOriginal ? 'settled' : 'corrected';
     await legacyPolicies.saveCheck(legacy, {
-      state: findings.length > 0 ? 'open' : cleared,
+      state: isOpen && findings.length > 0 ? 'open' : cleared,
       checked_digest: digest,
       findings,
     });
