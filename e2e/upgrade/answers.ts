@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto';
 import type {
   ArtifactView,
   AttemptView,
+  BatchSummary,
+  EmergencyStop,
   PipelinePolicy,
   PipelineView,
   ScheduleView,
@@ -15,12 +17,14 @@ export type Answers = Record<string, unknown>;
 
 const API = '/agent-workloads';
 const WORKLOADS = `${API}/workloads?limit=100&sort=name`;
+const STOPS = `${API}/emergency-stops`;
 const LISTS = [
   `${API}/environments`,
   `${API}/workloads/filters`,
   `${API}/workloads/filters?archived=true`,
   `${API}/gates/decided`,
   `${API}/gates/report`,
+  `${API}/insights`,
   '/notifications/notifications?limit=100',
 ];
 
@@ -41,6 +45,10 @@ class Reader {
       await this.policy(pipeline);
     for (const schedule of await this.items<ScheduleView>(`${API}/schedules`))
       await this.json(pathOf('schedules', schedule));
+    for (const { id } of await this.items<BatchSummary>(`${API}/batches`))
+      await this.json(`${API}/batches/${id}`);
+    for (const { id } of await this.items<EmergencyStop>(STOPS))
+      await this.json(`${STOPS}/${id}/workloads`);
     const live = await this.items<WorkloadSummary>(WORKLOADS);
     const old = await this.items<WorkloadSummary>(`${WORKLOADS}&archived=true`);
     const paths = [...live, ...old].map(place => pathOf('workloads', place));
@@ -73,11 +81,12 @@ class Reader {
       if (type === 'Pod') await this.file(`${path}/nodes/${id}/log`);
   }
 
-  /** Reads a pipeline's policy, and what it says about past gates. */
+  /** Reads a pipeline's policy and rules, and what the policy says about past gates. */
   private async policy(pipeline: PipelineView): Promise<void> {
     const path = `${pathOf('pipelines', pipeline)}/policy`;
     const { text, tests, mayEdit } = await this.json<PipelinePolicy>(path);
     if (!text || !mayEdit) return;
+    await this.json(`${pathOf('pipelines', pipeline)}/rules`);
     const trial = this.person.client.tryPolicy(pipeline, { text, tests });
     this.answers[`${this.name} ${path}/trials`] = await trial;
   }
@@ -89,7 +98,10 @@ class Reader {
   private async json<T>(path: string): Promise<T> {
     const response = await this.person.ask(path);
     if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
-    const answer: T = await response.json();
+    // The longest wait of the insights grows each second.
+    const answer: T = JSON.parse(await response.text(), (key, value) =>
+      key === 'longestWait' ? undefined : value,
+    );
     this.answers[`${this.name} ${path}`] = answer;
     return answer;
   }

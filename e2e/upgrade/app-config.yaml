@@ -14,6 +14,8 @@ catalog:
     - type: file
       target: ../../examples/org/systems.yaml
     - type: file
+      target: ../../e2e/upgrade/batches/components.yaml
+    - type: file
       target: ../../examples/approvals/templates/*.yaml
       rules:
         - allow: [Template]
@@ -27,3 +29,7 @@ agentWorkloads:
     webhooks:
       - origin: http://127.0.0.1:25299
         secret: whsec_b25seS1mb3ItdGVzdHMtb25seS1mb3ItdGVzdHM=
+
+scaffolder:
+  # PostgreSQL's clock isn't turned back. After the default of one day, the scaffolder would close the recorded task as stale.
+  taskTimeout: { days: 10000 }

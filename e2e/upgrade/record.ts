@@ -19,6 +19,7 @@ import {
 } from './product';
 import { pack } from './recording';
 import { tellStories } from './stories';
+import { NEUTRAL_DATA_DIR, tidyCluster } from './tidyCluster';
 import { tidyDatabase } from './tidyDatabase';
 
 const PORT_BASE = 25_200;
@@ -51,14 +52,19 @@ async function main(version: string | undefined): Promise<void> {
     const portal = `http://127.0.0.1:${portalPort}`;
     const people = await signInAll(portal);
     const cluster = new EmbeddedApi(settings.kubeconfig);
-    await tellStories(people, cluster, product.cluster.endpoints.shop);
+    const { shop } = product.cluster.endpoints;
+    await tellStories(people, cluster, { shop, version });
     const answers = await settledAnswers(people);
     const recorded = { at: new Date().toISOString(), portBase: base, answers };
-    writeFileSync(join(dataDir, 'answers.json'), JSON.stringify(recorded));
+    writeFileSync(
+      join(dataDir, 'answers.json'),
+      JSON.stringify(recorded).replaceAll(dataDir, NEUTRAL_DATA_DIR),
+    );
   } finally {
     await product.stop();
     await server.stop();
   }
+  tidyCluster(dataDir);
   await tidyDatabase(dataDir, base + 3);
   pack(dataDir, join(__dirname, 'recordings', `${version}.tar.br`));
   rmSync(dataDir, { recursive: true });

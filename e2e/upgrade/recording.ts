@@ -8,6 +8,8 @@ import { postgresAccount } from '@agent-workloads/dev-cluster/src/services/postg
 const WINDOW = 27;
 /** The product writes these at each start. Most of them have absolute paths. */
 const REWRITTEN = [
+  './docs',
+  './repositories',
   'chrome',
   'cluster.json',
   'cluster.lock',

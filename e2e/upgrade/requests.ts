@@ -1,16 +1,14 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type {
   Approval,
   ApprovalRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { parse } from 'yaml';
 import type { EmbeddedApi } from '../browser/EmbeddedApi';
-import { refOf, type People, type Person } from '../Person';
+import type { People, Person } from '../Person';
 import { DOWNLOAD_URL, WEBHOOK_URL } from './ExternalServer';
+import { createRequestPipeline, readExample, savePolicy } from './pipelines';
 
-const EXAMPLES = join(__dirname, '../../examples');
 const TIMEOUT_MS = 180_000;
 /** Its team rule auto-approves refunds of up to 100 EUR each, and 500 EUR a day. */
 export const RULE_PIPELINE = 'small-refunds';
@@ -63,16 +61,35 @@ export async function submitRequest(
   return (await requester.client.requestApproval(body, options)).id;
 }
 
-/** Requests refunds in EUR that only the team rule can auto-approve, and waits for the policy's verdict. */
-export async function requestRefunds(
+/** Sends a request, and waits for the policy's verdict. Only the first call with a key creates one. */
+export async function askPolicy(
   requester: Person,
-  amounts: number[],
+  idempotencyKey: string,
+  request: ApprovalRequest,
 ): Promise<Approval> {
   const { id } = await requester.client.requestApproval(
-    {
+    { mode: 'PolicyThenManual', ...request },
+    { idempotencyKey },
+  );
+  return waitForApproval(
+    requester,
+    id,
+    ({ state, isEnded }) => isEnded || state === 'Waiting',
+  );
+}
+
+export const isSpotCheck = ({ policyReasons = [] }: Approval): boolean =>
+  policyReasons.some(reason => /spot check/i.test(reason));
+
+/** Requests refunds in EUR that only the team rule can auto-approve, and waits for the policy's verdict. */
+export async function requestRefunds(
+  { rita, adam }: People,
+  amounts: number[],
+): Promise<Approval> {
+  for (;;) {
+    const approval = await askPolicy(rita, randomUUID(), {
       title: 'Refunds',
       pipeline: RULE_PIPELINE,
-      mode: 'PolicyThenManual',
       confidence: 0.9,
       actions: amounts.map((amount, index) => ({
         id: `refund-${index}`,
@@ -80,14 +97,12 @@ export async function requestRefunds(
         destructive: false,
         parameters: { amount, currency: 'EUR' },
       })),
-    },
-    { idempotencyKey: `refunds-${amounts.join('-')}` },
-  );
-  return waitForApproval(
-    requester,
-    id,
-    ({ state, isEnded }) => isEnded || state === 'Waiting',
-  );
+    });
+    if (!isSpotCheck(approval)) return approval;
+    // It came by chance, and uses nothing of the daily limit.
+    await adam.decide(approval.id, { decision: 'approve' });
+    await waitForApproval(rita, approval.id, ({ isEnded }) => isEnded);
+  }
 }
 
 export async function waitForApproval(
@@ -105,33 +120,28 @@ export async function waitForApproval(
   }
 }
 
-/** Uses 430 EUR of the team rule's daily limit. */
+/** Uses 430 EUR of the team rule's daily limit. A refund that is too large for the rule waits. */
 async function useTeamRule(
-  { rita, petra }: People,
+  people: People,
   cluster: EmbeddedApi,
 ): Promise<void> {
-  const read = (file: string) => readFileSync(join(EXAMPLES, file), 'utf8');
-  const pipeline = parse(read('approvals/pipeline.yaml'));
-  pipeline.metadata.name = RULE_PIPELINE;
-  await cluster.create(
-    '/apis/argoproj.io/v1alpha1/namespaces/agent-workloads-demo/workflowtemplates',
-    pipeline,
+  const { petra } = people;
+  await createRequestPipeline(petra, cluster, RULE_PIPELINE);
+  await savePolicy(
+    petra,
+    RULE_PIPELINE,
+    readExample('policies/amount-limit.rego'),
+    readExample('policies/amount-limit_test.rego'),
   );
-  await petra.untilPipeline(RULE_PIPELINE);
-  const { version } = await petra.client.getPolicy(refOf(RULE_PIPELINE));
-  await petra.client.putPolicy(refOf(RULE_PIPELINE), {
-    text: read('policies/amount-limit.rego'),
-    tests: read('policies/amount-limit_test.rego'),
-    version,
-  });
   // A rule applies only to gates that open in a later second.
   await sleep(2_000);
   const { state, message } = await requestRefunds(
-    rita,
+    people,
     [100, 100, 100, 100, 30],
   );
   if (state !== 'Approved')
     throw new Error(`The team rule did not apply: ${message}`);
+  await requestRefunds(people, [200]);
 }
 
 /** Leaves a waiting request, one with one of two approvals, an action in progress, and a partly used daily limit. */

@@ -1,52 +1,39 @@
-import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import type {
-  LaunchRequest,
-  WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { parse } from 'yaml';
 import type { EmbeddedApi } from '../browser/EmbeddedApi';
-import { applyRefunds, runRefunds } from '../browser/refunds';
+import { runRefunds } from '../browser/refunds';
 import { isWaiting, refOf, type People } from '../Person';
+import { startBatches } from './batches/story';
+import { useUpBudget } from './budget/story';
+import { stopPipeline } from './emergencyStop/story';
+import {
+  answers,
+  approve,
+  isEnded,
+  launch,
+  PIPELINE,
+  requestOf,
+} from './launch';
+import {
+  createRefundsPipeline,
+  createRequestPipeline,
+  readExample,
+  savePolicy,
+  type Edit,
+} from './pipelines';
+import { LAST_BEFORE_OPA, usePolicies } from './policies/story';
 import { createRequests, failWebhook } from './requests';
+import { drawSpotChecks } from './spotChecks/story';
 
 const APPROVERS = 'group:default/approvers';
 const PLATFORM = 'group:default/platform';
-const OWNER = 'group:default/market-research';
-const PIPELINE = 'refunds';
-const APPROVALS = join(__dirname, '../../examples/approvals/pipeline.yaml');
-const POLICIES = join(__dirname, '../../examples/policies');
 /** The upgrade test has as much time after the escalation. */
 const ESCALATION_SECONDS = 780;
-/** The agent asks about it. */
-const answers = { voucher: true };
-
-type Launch = Omit<LaunchRequest, 'cluster' | 'namespace' | 'name'>;
-
-export const isEnded = ({ phase }: WorkloadDetail) =>
-  phase === 'Completed' || phase === 'Failed';
-
-const requestOf = (name: string, more: Partial<Launch> = {}) => ({
-  ...refOf(name),
-  objective: 'Refund the open complaints of this week.',
-  owner: OWNER,
-  pipeline: { name: PIPELINE },
-  ...more,
-});
-
-const launch = ({ rita }: People, name: string, more?: Partial<Launch>) =>
-  rita.client.launch(requestOf(name, more), { idempotencyKey: randomUUID() });
-
-async function approve({ adam }: People, name: string) {
-  const selection = { answers };
-  await adam.decide(name, { decision: 'approve', selection, comment: 'Fine' });
-  return adam.until(name, isEnded);
-}
 
 /** Creates the pipelines. Each is the example with a change. */
-async function makePipelines(cluster: EmbeddedApi): Promise<void> {
-  const changes: Record<string, [before: string, after: string][]> = {
+async function makePipelines(
+  { petra }: People,
+  cluster: EmbeddedApi,
+): Promise<void> {
+  const changes: Record<string, Edit[]> = {
     [PIPELINE]: [],
     broken: [['const done =', 'process.exit(3); const done =']],
     'short-lived': [
@@ -84,10 +71,7 @@ async function makePipelines(cluster: EmbeddedApi): Promise<void> {
     ],
   };
   for (const [name, edits] of Object.entries(changes))
-    await applyRefunds(
-      file => edits.reduce((text, edit) => text.replace(...edit), file),
-      { name, cluster },
-    );
+    await createRefundsPipeline(petra, cluster, name, edits);
 }
 
 /** Each makes one workload. The key is its name, and says how it is in the end. */
@@ -214,13 +198,11 @@ async function makeReport(people: People, shop: string): Promise<void> {
 }
 
 async function changePolicy({ petra }: People): Promise<void> {
-  const text = readFileSync(join(POLICIES, 'amount-limit.rego'), 'utf8');
-  const tests = readFileSync(join(POLICIES, 'amount-limit_test.rego'), 'utf8');
+  const text = readExample('policies/amount-limit.rego');
+  const tests = readExample('policies/amount-limit_test.rego');
   for (const limit of [50, 30]) {
-    const { version } = await petra.client.getPolicy(refOf(PIPELINE));
     const changed = text.replace('limit := 100', `limit := ${limit}`);
-    const policy = { text: changed, tests, version };
-    await petra.client.putPolicy(refOf(PIPELINE), policy);
+    await savePolicy(petra, PIPELINE, changed, tests);
   }
 }
 
@@ -238,36 +220,37 @@ async function askInTemplate(
   { rita, petra }: People,
   cluster: EmbeddedApi,
 ): Promise<void> {
-  const pipeline = parse(readFileSync(APPROVALS, 'utf8'));
-  await cluster.create(
-    '/apis/argoproj.io/v1alpha1/namespaces/agent-workloads-demo/workflowtemplates',
-    pipeline,
-  );
-  await rita.untilPipeline(pipeline.metadata.name);
+  await createRequestPipeline(petra, cluster, 'approvals');
   await rita.untilTemplate('approval-one-person');
   const answer = await rita.ask('/scaffolder/v2/tasks', {
     templateRef: 'template:default/approval-one-person',
     values: { name: 'shop', size: 'small' },
   });
   if (!answer.ok) throw new Error(await answer.text());
-  await petra.untilAsked(pipeline.metadata.name);
+  await petra.untilAsked('approvals');
 }
 
 /** Makes everything that people can store. */
 export async function tellStories(
   people: People,
   cluster: EmbeddedApi,
-  shop: string,
+  { shop, version }: { shop: string; version: string },
 ): Promise<void> {
-  await makePipelines(cluster);
-  await people.petra.untilPipeline(PIPELINE);
+  await makePipelines(people, cluster);
   await changePolicy(people);
   await makeSchedules(people);
   // No pipeline has this name.
   await runRefunds('missing', {}, { name: 'pending', cluster });
   await askInTemplate(people, cluster);
   await Promise.all([
-    createRequests(people, cluster),
+    ...[
+      createRequests,
+      stopPipeline,
+      useUpBudget,
+      startBatches,
+      drawSpotChecks,
+      ...(version === LAST_BEFORE_OPA ? [usePolicies] : []),
+    ].map(tell => tell(people, cluster)),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),
   ]);
   await makeReport(people, shop);

@@ -1,32 +1,29 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readAnswers, type Answers } from './answers';
-import {
-  isWaiting,
-  refOf,
-  signInAll,
-  type People,
-  type Person,
-} from '../Person';
-import { ExternalServer } from './ExternalServer';
-import { claimPlace, CONFIG_FILE, settingsFor, startProduct } from './product';
-import { unpack } from './recording';
+import { isWaiting, refOf, type People, type Person } from '../Person';
+import { readAnswers } from './answers';
+import { describeBatches } from './batches/describeBatches';
+import { describeBudget } from './budget/describeBudget';
+import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
+import { expectSameAnswers } from './expectSameAnswers';
+import { isEnded, PIPELINE } from './launch';
+import { describePolicies } from './policies/describePolicies';
+import { LAST_BEFORE_OPA } from './policies/story';
 import {
   requestRefunds,
   RULE_PIPELINE,
   submitRequest,
   waitForApproval,
 } from './requests';
-import { isEnded } from './stories';
+import { describeSpotChecks } from './spotChecks/describeSpotChecks';
+import { RECORDINGS, startOnRecording } from './startOnRecording';
 
-const RECORDINGS = join(__dirname, 'recordings');
 const FIRST = '0a21568.tar.br';
 const WITHOUT_REQUESTS = [FIRST, 'c36184e4.tar.br'];
 const WITHOUT_STORED_DEFAULTS = '15110028.tar.br';
-/** Of the recordings that don't name theirs. */
-const DEFAULT_PORT_BASE = 24_200;
+/** They also have no batches, budgets or spot checks. */
+const WITHOUT_STOPS = [...WITHOUT_REQUESTS, WITHOUT_STORED_DEFAULTS];
 const FIRST_ONLY = { excluded: ['T-2', 'T-3', 'T-4', 'T-5'] };
 const answers = { voucher: false };
 /** What people decide in the stories that only later recordings have. */
@@ -37,41 +34,6 @@ const SELECTIONS: Record<string, Selection> = {
   unsure: FIRST_ONLY,
 };
 
-/** Starts this version of the product on the data of another one, at the time when that one was stopped. */
-async function start(file: string) {
-  const dataDir = mkdtempSync(
-    join(__dirname, '../../.agent-workloads-upgrade-'),
-  );
-  unpack(join(RECORDINGS, file), dataDir);
-  const recorded: { at: string; portBase?: number; answers: Answers } =
-    JSON.parse(readFileSync(join(dataDir, 'answers.json'), 'utf8'));
-  // Runs keep the address of their object store, so the ports must be those of the recording.
-  const settings = settingsFor(dataDir, recorded.portBase ?? DEFAULT_PORT_BASE);
-  const env = {
-    ...process.env,
-    CLOCK_IS_LATE_MS: String(Date.now() - Date.parse(recorded.at)),
-    NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, 'clock.cjs'))}`,
-  };
-  await claimPlace(settings);
-  const server = new ExternalServer();
-  server.acceptsWebhooks = true;
-  await server.start();
-  const product = await startProduct({
-    tools: { node: process.execPath, env },
-    ...{ settings, example: false, configs: [CONFIG_FILE] },
-    signal: new AbortController().signal,
-    onDeath: (failure: Error) => console.error(failure.message),
-  });
-  const portal = `http://127.0.0.1:${settings.portalPort}`;
-  const people = await signInAll(portal);
-  const stop = async () => {
-    await product.stop();
-    await server.stop();
-    rmSync(dataDir, { recursive: true });
-  };
-  return { people, recorded, server, stop };
-}
-
 /** What the last step says that it paid. */
 async function paidIn({ client }: Person, name: string, attempt: number) {
   const workload = refOf(name);
@@ -81,82 +43,16 @@ async function paidIn({ client }: Person, name: string, attempt: number) {
   return (await log.text()).match(/(?<=^Paid ).*/gm);
 }
 
-/** Words that the portal finds anew for each answer, and what it writes when it asks the policy again. */
-const MADE_ANEW = new Set([
-  ...['message', 'missing', 'problems', 'refusals'],
-  ...['evaluatedAt', 'inputDigest', 'revision', 'actionReasons'],
-]);
-/** Reasons for people that older versions did not give. */
-const NEW_REASONS = ['earlier-unknown', 'sent-back'];
-const SAMPLE_CHANGES = 'agent-workloads-sample-changes';
-
-const lasting = (answer: unknown) =>
-  JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
-    if (MADE_ANEW.has(key)) return undefined;
-    // The embedded cluster adds this environment to existing data.
-    if (key === 'items' && Array.isArray(value))
-      return value.filter(item => item?.namespace !== SAMPLE_CHANGES);
-    if (key === 'reasons' && Array.isArray(value))
-      return value.filter(reason => !NEW_REASONS.includes(reason?.code));
-    // Newer versions say more exactly why a run has not ended.
-    return value === 'StepRetried' ? 'Running' : value;
-  });
-
-/** Why a user can't decide: the wording of released versions, and today's. */
-const REWORDED_REASONS: Array<[string, string]> = [
-  [' may decide.', ' can approve.'],
-  [
-    'You have already decided at this gate.',
-    "You've already submitted your decision.",
-  ],
-  [
-    'You requested this run. Another person must decide.',
-    "You can't approve your own request.",
-  ],
-];
-
-/** What an update changes on purpose: its new policy approves no gate that waits, and the embedded cluster installs the new example pipeline. */
-const updated = (answer: unknown) =>
-  JSON.parse(JSON.stringify(answer ?? null), (_, value) => {
-    if (value?.state === 'Waiting' && value.policy?.verdict === 'allow') {
-      const reasons = [{ code: 'policy-updated' }];
-      return {
-        ...value,
-        policy: { ...value.policy, verdict: 'review', reasons },
-      };
-    }
-    if (value?.mayDecide === false) {
-      const [before, now] =
-        REWORDED_REASONS.find(([old]) => value.reason?.includes(old)) ?? [];
-      if (before)
-        return { ...value, reason: value.reason.replace(before, now) };
-    }
-    return value?.name === 'visual-analysis-template' && value.gates
-      ? { name: value.name, namespace: value.namespace, gates: value.gates }
-      : value;
-  });
-
-/** Newer versions also list files that a step's own list leaves out. */
-function withMoreFiles(path: string, answer: ReturnType<typeof lasting>) {
-  return path.endsWith('/artifacts')
-    ? { items: expect.arrayContaining(answer.items) }
-    : answer;
-}
-
 describe.each(readdirSync(RECORDINGS))('the data of %s', file => {
-  let product: Awaited<ReturnType<typeof start>>;
+  let product: Awaited<ReturnType<typeof startOnRecording>>;
   beforeAll(async () => {
-    product = await start(file);
+    product = await startOnRecording(file);
   });
   afterAll(() => product?.stop());
 
   it('shows all that it showed then', async () => {
     const { people, recorded } = product;
-    const now = await readAnswers(people);
-    for (const [path, answer] of Object.entries(recorded.answers))
-      expect.soft({ [path]: lasting(now[path]) }).toMatchObject({
-        [path]: withMoreFiles(path, lasting(updated(answer))),
-      });
+    expectSameAnswers(file, recorded.answers, await readAnswers(people));
   });
 
   // Runs first, so that Petra's only open request in the later tests is that of the template.
@@ -356,22 +252,41 @@ describe.each(readdirSync(RECORDINGS))('the data of %s', file => {
     it.concurrent(
       'a team rule auto-approves only the rest of its daily limit',
       async () => {
-        const { petra, rita } = product.people;
-        const { frame } = await petra.client.getRules(refOf(RULE_PIPELINE));
+        const { people } = product;
+        const { frame } = await people.petra.client.getRules(
+          refOf(RULE_PIPELINE),
+        );
         expect(frame?.today).toEqual({
           actions: 5,
           sums: [{ value: '430', currency: 'EUR' }],
         });
-        expect(await requestRefunds(rita, [70])).toMatchObject({
+        expect(await requestRefunds(people, [70])).toMatchObject({
           state: 'Approved',
           by: ['policy'],
         });
-        expect(await requestRefunds(rita, [1])).toMatchObject({
+        expect(await requestRefunds(people, [1])).toMatchObject({
           state: 'Waiting',
         });
       },
     );
   }
+
+  const getPeople = () => product.people;
+  if (!WITHOUT_STOPS.includes(file)) {
+    describeEmergencyStop(getPeople);
+    describeBudget(getPeople);
+    describeBatches(getPeople);
+    describeSpotChecks(getPeople);
+  }
+  if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
+  if (file === FIRST)
+    it.concurrent("the example policy needs its owner's review", async () => {
+      const { client } = product.people.petra;
+      const { upgradeReview } = await client.getPolicy(refOf(PIPELINE));
+      expect(upgradeReview?.findings).toContainEqual(
+        expect.objectContaining({ line: 8 }),
+      );
+    });
 
   it.concurrent(
     'a run that was interrupted goes on until somebody stops it',
@@ -388,7 +303,7 @@ describe.each(readdirSync(RECORDINGS))('the data of %s', file => {
 
   it('no record looks forged', async () => {
     const { client } = product.people.adam;
-    const { items } = await client.listWorkloads({});
+    const { items } = await client.listWorkloads({ limit: 100 });
     for (const { name } of items) {
       const { conditions } = await client.getWorkload(refOf(name));
       const types = conditions.map(({ type }) => type);

@@ -1,0 +1,113 @@
+import { expect } from 'vitest';
+import type { Answers } from './answers';
+import {
+  withoutOpaChanges,
+  type Notification,
+} from './policies/expectedChanges';
+
+const WITH_OLDER_DEFAULT_POLICY = [
+  '0a21568.tar.br',
+  'c36184e4.tar.br',
+  '15110028.tar.br',
+];
+
+/** Words that the portal finds anew for each answer, and what it writes when it asks the policy again. */
+const MADE_ANEW = new Set([
+  ...['message', 'missing', 'problems', 'refusals'],
+  ...['evaluatedAt', 'inputDigest', 'revision', 'actionReasons'],
+]);
+const SAMPLE_CHANGES = 'agent-workloads-sample-changes';
+
+/** A recording has no catalog, so a batch's gate can be without approvers for a moment after the start. */
+const isLasting = ({ payload }: Notification) =>
+  !payload.title.startsWith('No approver available');
+
+const lasting = (answer: unknown) =>
+  JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
+    if (MADE_ANEW.has(key)) return undefined;
+    // The embedded cluster adds this environment to existing data.
+    if (key === 'items' && Array.isArray(value))
+      return value.filter(item => item?.namespace !== SAMPLE_CHANGES);
+    // Of a replay. Their order follows that of the reasons.
+    if (key === 'waiting' && Array.isArray(value))
+      return value.sort((a, b) => a.code.localeCompare(b.code));
+    if (Array.isArray(value?.notifications))
+      return value.notifications.filter(isLasting);
+    // Newer versions say more exactly why a run has not ended.
+    return value === 'StepRetried' ? 'Running' : value;
+  });
+
+/** Why a user can't decide: the wording of released versions, and today's. */
+const REWORDED_REASONS: Array<[string, string]> = [
+  [' may decide.', ' can approve.'],
+  [
+    'You have already decided at this gate.',
+    "You've already submitted your decision.",
+  ],
+  [
+    'You requested this run. Another person must decide.',
+    "You can't approve your own request.",
+  ],
+];
+
+/** What an update changes on purpose: a new default policy approves no gate that waits, and the embedded cluster installs the new example pipeline. */
+const updated = (answer: unknown, isPolicyNew: boolean) =>
+  JSON.parse(JSON.stringify(answer ?? null), (_, value) => {
+    if (
+      isPolicyNew &&
+      value?.state === 'Waiting' &&
+      value.policy?.verdict === 'allow'
+    ) {
+      const reasons = [{ code: 'policy-updated' }];
+      return {
+        ...value,
+        policy: { ...value.policy, verdict: 'review', reasons },
+      };
+    }
+    if (value?.mayDecide === false) {
+      const [before, now] =
+        REWORDED_REASONS.find(([old]) => value.reason?.includes(old)) ?? [];
+      if (before)
+        return { ...value, reason: value.reason.replace(before, now) };
+    }
+    return value?.name === 'visual-analysis-template' && value.gates
+      ? { name: value.name, namespace: value.namespace, gates: value.gates }
+      : value;
+  });
+
+/** Newer versions also list files that a step's own list leaves out. */
+function withMoreFiles(path: string, answer: ReturnType<typeof lasting>) {
+  return path.endsWith('/artifacts')
+    ? { items: expect.arrayContaining(answer.items) }
+    : answer;
+}
+
+/** A waiting gate is evaluated again. Newer versions give more reasons, in another order. */
+function withMoreReasons(answer: unknown) {
+  return JSON.parse(JSON.stringify(answer), (_, value) => {
+    if (value?.state !== 'Waiting' || !value.policy?.reasons) return value;
+    const reasons = expect.arrayContaining(
+      value.policy.reasons.map((reason: object) =>
+        expect.objectContaining(reason),
+      ),
+    );
+    return { ...value, policy: { ...value.policy, reasons } };
+  });
+}
+
+/** Compares today's answers with those of the recording `file`. */
+export function expectSameAnswers(
+  file: string,
+  recorded: Answers,
+  now: Answers,
+): void {
+  const isPolicyNew = WITH_OLDER_DEFAULT_POLICY.includes(file);
+  for (const [path, answer] of Object.entries(recorded)) {
+    const compared = (one: unknown) =>
+      lasting(withoutOpaChanges(file, path, one));
+    const expected = withMoreReasons(compared(updated(answer, isPolicyNew)));
+    expect
+      .soft({ [path]: compared(now[path]) })
+      .toMatchObject({ [path]: withMoreFiles(path, expected) });
+  }
+}

@@ -1,0 +1,38 @@
+import { randomUUID } from 'node:crypto';
+import type {
+  LaunchRequest,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { refOf, type People } from '../Person';
+
+export const PIPELINE = 'refunds';
+const OWNER = 'group:default/market-research';
+/** The agent asks about it. */
+export const answers = { voucher: true };
+
+type Launch = Omit<LaunchRequest, 'cluster' | 'namespace' | 'name'>;
+
+export const isEnded = ({ phase }: WorkloadDetail) =>
+  phase === 'Completed' || phase === 'Failed';
+
+export const requestOf = (name: string, more: Partial<Launch> = {}) => ({
+  ...refOf(name),
+  objective: 'Refund the open complaints of this week.',
+  owner: OWNER,
+  pipeline: { name: PIPELINE },
+  ...more,
+});
+
+export const launch = (
+  { rita }: People,
+  name: string,
+  more?: Partial<Launch>,
+) =>
+  rita.client.launch(requestOf(name, more), { idempotencyKey: randomUUID() });
+
+/** Approves all refunds of a run, and waits for its end. */
+export async function approve({ adam }: People, name: string) {
+  const selection = { answers };
+  await adam.decide(name, { decision: 'approve', selection, comment: 'Fine' });
+  return adam.until(name, isEnded);
+}

@@ -1,0 +1,50 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { signInAll } from '../Person';
+import type { Answers } from './answers';
+import { ExternalServer } from './ExternalServer';
+import { claimPlace, CONFIG_FILE, settingsFor, startProduct } from './product';
+import { unpack } from './recording';
+
+export const RECORDINGS = join(__dirname, 'recordings');
+/** Of the recordings that don't name theirs. */
+const DEFAULT_PORT_BASE = 24_200;
+
+/** Starts this version of the product on the data of another one, at the time when that one was stopped. */
+export async function startOnRecording(file: string) {
+  const dataDir = mkdtempSync(
+    join(__dirname, '../../.agent-workloads-upgrade-'),
+  );
+  unpack(join(RECORDINGS, file), dataDir);
+  const recorded: { at: string; portBase?: number; answers: Answers } =
+    JSON.parse(readFileSync(join(dataDir, 'answers.json'), 'utf8'));
+  // Runs keep the address of their object store, so the ports must be those of the recording.
+  const settings = settingsFor(dataDir, recorded.portBase ?? DEFAULT_PORT_BASE);
+  const env = {
+    ...process.env,
+    CLOCK_IS_LATE_MS: String(Date.now() - Date.parse(recorded.at)),
+    NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, 'clock.cjs'))}`,
+  };
+  await claimPlace(settings);
+  const server = new ExternalServer();
+  server.acceptsWebhooks = true;
+  await server.start();
+  const product = await startProduct({
+    tools: { node: process.execPath, env },
+    ...{ settings, example: false, configs: [CONFIG_FILE] },
+    signal: new AbortController().signal,
+    onDeath: (failure: Error) => console.error(failure.message),
+  }).catch(async (error: unknown) => {
+    // The next recording needs its port.
+    await server.stop();
+    throw error;
+  });
+  const portal = `http://127.0.0.1:${settings.portalPort}`;
+  const people = await signInAll(portal);
+  const stop = async () => {
+    await product.stop();
+    await server.stop();
+    rmSync(dataDir, { recursive: true });
+  };
+  return { people, recorded, server, stop };
+}
