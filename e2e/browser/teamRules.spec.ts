@@ -127,10 +127,13 @@ async function untilSpotCheck(
   );
   await petra.getByRole('link', { name: 'Policy', exact: true }).click();
   await click(petra, 'Amount limit');
-  await petra
-    .getByRole('textbox', { name: 'Policy of this pipeline' })
-    .press('ControlOrMeta+a');
-  await petra.keyboard.insertText(CHECKED_RULE);
+  for (const [name, text] of [
+    ['Policy of this pipeline', CHECKED_RULE],
+    ['Tests', 'package agent_workloads.gate_test'],
+  ] as const) {
+    await petra.getByRole('textbox', { name }).press('ControlOrMeta+a');
+    await petra.keyboard.insertText(text);
+  }
   await click(petra, 'Save');
   await expect(petra.getByText('No spot checks yet.')).toBeVisible();
   await afterThisSecond();

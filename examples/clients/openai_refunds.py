@@ -32,7 +32,7 @@ def require_approval(tool: FunctionTool, *, mode: str | None = None, destructive
         run_id, answered = vars(context.usage).setdefault("approved_calls", (uuid.uuid4(), set()))
         turn = context.usage.requests or context.tool_call_id
         earlier = _count_answered(context.turn_input) + Counter(other for when, other in answered if when != turn)
-        step = find_step(job, call, earlier, (run_id, context.usage.requests))
+        step = find_step(json.dumps(job), call, earlier, (run_id, context.usage.requests))
         result = await run_if_approved(job, tool.name, arguments, schema, run, step=step, mode=mode, destructive=destructive)
         answered.add((turn, call))
         return result

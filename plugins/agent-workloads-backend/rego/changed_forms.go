@@ -24,7 +24,7 @@ func findChangedForms(modules map[string]*ast.Module, entrypoints []string) ([]p
 		in.follow(ast.MustParseRef(entrypoint))
 	}
 	if in.usesGlob {
-		in.findings = append(in.findings, in.globs...)
+		in.findings = append(in.findings, findChangedGlobs(in.texts)...)
 	}
 	slices.SortStableFunc(in.findings, func(a, b problem) int { return a.Line - b.Line })
 	return in.findings, nil
@@ -34,8 +34,8 @@ type inspector struct {
 	rules    []*ast.Rule
 	seen     map[*ast.Rule]bool
 	findings []problem
-	// A pattern often stands in another rule than its call, so these count if any rule calls glob.match.
-	globs    []problem
+	// A pattern often stands in another rule than its call, so every text counts if any rule calls glob.match.
+	texts    []*ast.Term
 	usesGlob bool
 }
 
@@ -51,6 +51,11 @@ func (in *inspector) follow(ref ast.Ref) {
 			continue
 		}
 		in.seen[rule] = true
+		for _, arg := range rule.Head.Args {
+			if isObjectPattern(arg.Value) {
+				in.findings = append(in.findings, toFinding("object-pattern", arg.Location))
+			}
+		}
 		for branch := rule; branch != nil; branch = branch.Else {
 			in.inspectBody(branch.Body, scope{rules: in.rules}, branch.Head.Key, branch.Head.Value)
 		}
@@ -105,11 +110,20 @@ func (in *inspector) inspectTerm(term *ast.Term) {
 			in.follow(value)
 		}
 	case ast.String:
-		// In regorus, `**/` also matched no folder at all.
-		if strings.Contains(string(value), "**/") {
-			in.globs = append(in.globs, toFinding("glob", term.Location))
+		in.texts = append(in.texts, term)
+	}
+}
+
+// In regorus, `**/` also matched no folder at all. A second pattern without it covers that case.
+func findChangedGlobs(texts []*ast.Term) (findings []problem) {
+	known := ast.NewSet(texts...)
+	for _, term := range texts {
+		pattern := string(term.Value.(ast.String))
+		if !known.Contains(ast.StringTerm(strings.ReplaceAll(pattern, "**/", ""))) {
+			findings = append(findings, toFinding("glob", term.Location))
 		}
 	}
+	return findings
 }
 
 // In regorus, `{"name": name} := object` also matched an object with more keys.

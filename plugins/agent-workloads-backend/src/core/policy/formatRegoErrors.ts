@@ -24,7 +24,7 @@ export function formatRegoErrors(
     const { file, line, column } = error;
     const policy = policies.find(({ name }) => name === file);
     const message = explainRegoError(error, policy?.text);
-    return policy
+    return policy && line
       ? `${file}, line ${line}, column ${column}: ${message}`
       : message;
   });

@@ -112,6 +112,16 @@ export function parsePolicyDecision(
   };
 }
 
+/** Throws if a decision has limits that would stop every gate. The rest of it may need a real input to be valid. */
+export function assertValidLimits(result: unknown): void {
+  const schema = decisionSchema.pick({ autoApprovalLimits: true });
+  const { error } = schema.safeParse(Object(result));
+  if (error?.issues.some(({ path }) => path.length > 0))
+    throw new Error(
+      `The policy's decision is invalid: ${z.prettifyError(error)}`,
+    );
+}
+
 /** Checks the value of `pass_alone`. Throws if it is not valid. */
 export function readTeamRules(result: unknown = {}): TeamRule[] {
   const parsed = teamRulesSchema.safeParse(result);

@@ -410,7 +410,11 @@ describe('a limit on all auto-approvals', () => {
     ],
     [
       'a misspelled limit',
-      { text: text.replace('autoApprovalLimits', 'auto_approval_limit') },
+      {
+        text: text
+          .replace('autoApprovalLimits', 'auto_approval_limit')
+          .replace('amountPerDay', 'amount_per_day'),
+      },
     ],
   ])('auto-approves no gate with %s', async (_, facts) => {
     const { gate } = await aGate({ ...confident, text, ...facts });

@@ -37,6 +37,7 @@ import {
   listMissingPipelines,
   type OrphanedPolicies,
 } from '../../core/policy/OrphanedPolicies';
+import { assertValidLimits } from '../../core/policy/parsePolicyDecision';
 import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
 import type { PolicyUpgrade } from '../../core/policy/upgrade/PolicyUpgrade';
@@ -270,7 +271,7 @@ export class AuthorizedPolicies {
   async #check(policy: PolicyText, signal: AbortSignal): Promise<TeamRule[]> {
     const { rego } = this.#options;
     if (policy.text.trim() === '') return [];
-    await rego.check(policy, signal);
+    assertValidLimits(await rego.check(policy, signal));
     return rego.evaluateTeamRules(policy, {}, signal);
   }
 

@@ -26,6 +26,7 @@ type Options = Pick<
   | 'approvalsConfig'
   | 'clock'
   | 'logger'
+  | 'members'
   | 'notifications'
   | 'policyChanges'
   | 'policyUpgrade'
@@ -41,6 +42,22 @@ export function createUpgradeNotifier(
   const { governors } = approvalsConfig;
   const platformOwners =
     governors.length > 0 ? governors : settings.defaultApprovers;
+
+  /** Backstage silently drops a notification for a group without members, as it may be right after a start. */
+  async function findRecipients(owner?: string): Promise<readonly string[]> {
+    if (owner?.startsWith('user:')) return [owner];
+    const candidates = [...(owner ? [[owner]] : []), platformOwners];
+    const users = await options.members.expandToUsers(candidates.flat(), true);
+    const found = candidates.find(refs =>
+      refs.some(ref => users.get(ref)?.size),
+    );
+    if (found || users.size === 0) return found ?? [];
+    throw new Error(
+      `The catalog has no members of ${[...users.keys()].join(
+        ' or ',
+      )} to notify`,
+    );
+  }
 
   async function send(
     owners: readonly string[],
@@ -86,9 +103,8 @@ export function createUpgradeNotifier(
       store.clusterUid,
       key,
     );
-    const owner = findOwner(key);
     const owners = [
-      ...(owner ? [owner] : platformOwners),
+      ...(await findRecipients(findOwner(key))),
       ...(change ? [change.author] : []),
     ];
     const summary = summarizeFindings(
@@ -102,8 +118,8 @@ export function createUpgradeNotifier(
     });
   }
 
-  const notifyPlatformOwners = (description: string) =>
-    send(platformOwners, 'platform', {
+  const notifyPlatformOwners = async (description: string) =>
+    send(await findRecipients(), 'platform', {
       title: 'Check the platform policy',
       description,
       link: '/agent-workloads/setup',

@@ -30,6 +30,7 @@ export function policiesFeature(rego: RegoEngine): Feature {
       'orphanedPolicies',
       'liveWorkloads',
       'logger',
+      'members',
       'namespacePermissions',
       'notifications',
       'policy',

@@ -375,3 +375,29 @@ decision := {"verdict": "deny"} if not input.requester in {"ada"}`;
   expect(await confirm({ version })).toBe(200);
   expect(await read()).not.toHaveProperty('upgradeReview');
 });
+
+it.each([
+  [
+    'autoApprovalLimits',
+    { amountPerDay: { eur: 5 } },
+    400,
+    'currencies in capitals',
+  ],
+  ['autoApprovalLimits', { amountperday: { EUR: 5 } }, 400, 'amountperday'],
+  ['dailyLimit', 500, 200, 'which limits nothing'],
+])(
+  'says at Save that %s: %j is no limit',
+  async (field, value, status, why) => {
+    const decision = JSON.stringify({ verdict: 'allow', [field]: value });
+    const text = `package agent_workloads.gate\ndecision := ${decision}`;
+    const saved = await save({
+      text,
+      tests: '',
+      version: (await read()).version,
+    });
+    expect([saved.status, saved.text]).toEqual([
+      status,
+      expect.stringContaining(why),
+    ]);
+  },
+);

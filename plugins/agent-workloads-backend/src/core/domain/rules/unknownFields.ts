@@ -55,8 +55,7 @@ export function listUnknownObjectFields(
           containsVerdicts(value)) ||
         // Without its verdict, a denied action would be open to approval.
         (suggestion === 'verdict' && value === 'deny') ||
-        (suggestion === 'autoApprovalLimits' &&
-          /"(amount|actions)PerDay":/.test(JSON.stringify(value)));
+        (suggestion === 'autoApprovalLimits' && isObject(value));
       return { name, suggestion, isUnsafe };
     });
 }

@@ -71,8 +71,14 @@ it.each([
   'p.owner == {"name": a.title}',
   'glob.match("**.pem", ["/"], p.path)',
   'contains(p.path, "**/")',
+  'some g in ["src/**/*.pem", "src/*.pem"]; glob.match(g, ["/"], p.path)',
 ])('finds nothing in %s', async condition => {
   expect(await check(denyIf(condition))).toEqual([]);
+});
+
+it('finds an object pattern in the head of a function', async () => {
+  const text = `${denyIf('is_x(p.owner)')}is_x({"name": name}) if name == "x"`;
+  expect(await check(text)).toMatchObject([{ line: 14 }]);
 });
 
 it('finds nothing in a copy of the default policy or of an example', async () => {

@@ -44,6 +44,10 @@ function describeField({ name, suggestion }: UnknownField): string {
     name,
     MAX_NAME_LENGTH,
   )}"`;
+  if (suggestion === 'autoApprovalLimits')
+    return `${field}. Did you mean "${suggestion}"? Gates stop if this field holds limits.`;
+  if (!suggestion && /limit|per_?day/i.test(name))
+    return `${field}, which limits nothing. For a daily limit, write "autoApprovalLimits": {"amountPerDay": {"EUR": 500}}.`;
   if (!suggestion) return `${field}, which has no effect.`;
   return suggestion === 'actions' || suggestion === 'verdict'
     ? `${field}. Did you mean "${suggestion}"? Gates stop if this field holds a verdict.`
