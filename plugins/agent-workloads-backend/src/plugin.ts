@@ -30,7 +30,7 @@ import { addBuiltInEngines, PolicyEngines, PolicyHealth } from './core/policy';
 import { GateEvaluationStore } from './core/policy/GateEvaluationStore';
 import { OrphanedPolicies } from './core/policy/OrphanedPolicies';
 import { PolicyChangeStore } from './core/policy/PolicyChangeStore';
-import type { RegoPolicyOptions } from './core/policy/RegoPolicyEvaluator';
+import { RegoPolicyEvaluator } from './core/policy/RegoPolicyEvaluator';
 import { LegacyPolicyStore } from './core/policy/upgrade/LegacyPolicyStore';
 import { PolicyUpgrade } from './core/policy/upgrade/PolicyUpgrade';
 import {
@@ -92,10 +92,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         }
         let prepared: ReturnType<typeof prepare>;
         try {
-          // The check needs the database, which is opened only for a valid config.
-          prepared = prepare(rootConfig, policyEngines, file =>
-            policyUpgrade.listPlatformFindings(file),
-          );
+          prepared = prepare(rootConfig, policyEngines);
         } catch (error) {
           // Throwing here would keep the whole Backstage backend from becoming ready.
           const reason = `Agent Workloads is off: ${getErrorMessage(
@@ -121,19 +118,14 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           gateEvaluations,
           policyChanges,
         });
-        const policyUpgrade: PolicyUpgrade = new PolicyUpgrade({
+        const isBuiltIn = policy instanceof RegoPolicyEvaluator;
+        const policyUpgrade = new PolicyUpgrade({
           ...{ gateEvaluations, policyChanges, history },
-          ...(config.policy.engine === 'built-in'
-            ? config.policy
-            : { settings: config.policy.settings }),
+          ...config.policy,
+          file: isBuiltIn ? config.policy.file : undefined,
           legacyPolicies: new LegacyPolicyStore(db, clock),
         });
-        // OPA takes a second to start, which a health check must not mistake for an outage.
-        const warmUp =
-          policy.engine === 'built-in' &&
-          policy
-            .probe?.({ signal: AbortSignal.timeout(30_000) })
-            .catch(() => {});
+        const policyStarted = isBuiltIn && policy.start(policyUpgrade);
         const policyHealth = new PolicyHealth({
           engine: policy,
           clock,
@@ -223,7 +215,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           ...[api.signals, api.inventory, api.actionRunner],
           ...[controllerManager, restores, ...extensions.services],
         ];
-        await warmUp;
+        await policyStarted;
         httpRouter.use(api.router);
         httpRouter.addAuthPolicy({
           path: '/health',
@@ -259,18 +251,14 @@ export const agentWorkloadsPlugin = createBackendPlugin({
 });
 
 /** Reads everything that an administrator can get wrong. Throws with the path of the wrong value. */
-function prepare(
-  rootConfig: Config,
-  policyEngines: PolicyEngines,
-  listFindings: RegoPolicyOptions['listFindings'],
-) {
+function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
   const config = readConfig(rootConfig);
   const integrityKey = loadKey(config.integrity);
   const unknownKeys = findUnknownConfigKeys(
     rootConfig.get(CONFIG_ROOT_KEY),
     CONFIG_KEYS,
   );
-  addBuiltInEngines(policyEngines, config.policy, listFindings);
+  addBuiltInEngines(policyEngines, config.policy);
   return {
     config,
     integrityKey,

@@ -5,10 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { PolicyConfig } from '../config/policyConfig';
 import { OpaPolicyEvaluator } from './OpaPolicyEvaluator';
-import {
-  RegoPolicyEvaluator,
-  type RegoPolicyOptions,
-} from './RegoPolicyEvaluator';
+import { RegoPolicyEvaluator } from './RegoPolicyEvaluator';
 
 /** The policy engines of the plugin and of other backend modules. */
 export class PolicyEngines implements PolicyEnginesExtensionPoint {
@@ -41,12 +38,10 @@ export class PolicyEngines implements PolicyEnginesExtensionPoint {
 export function addBuiltInEngines(
   engines: PolicyEnginesExtensionPoint,
   { file, settings, opa }: PolicyConfig,
-  listFindings?: RegoPolicyOptions['listFindings'],
 ): void {
   engines.addEngine(
     'built-in',
-    options =>
-      new RegoPolicyEvaluator({ ...options, file, settings, listFindings }),
+    options => new RegoPolicyEvaluator({ ...options, file, settings }),
   );
   if (opa) {
     engines.addEngine(

@@ -4,14 +4,10 @@ import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { UpgradeFinding } from '../domain/gate/unconfirmedPolicy';
 import { readPolicyFile } from './readPolicyFile';
-import {
-  RegoEngine,
-  computePolicyRevision,
-  type PolicyText,
-} from './RegoEngine';
+import { RegoEngine, computePolicyRevision } from './RegoEngine';
 import { evaluateUnconfirmed } from './upgrade/evaluateUnconfirmed';
+import type { PolicyUpgrade } from './upgrade/PolicyUpgrade';
 
 /** The policy that comes with the plugin. */
 export const SHIPPED_POLICY = resolvePackagePath(
@@ -25,8 +21,6 @@ export interface RegoPolicyOptions {
   /** The policy reads them from `data.agent_workloads.settings`. */
   settings?: object;
   timeoutMs: number;
-  /** Why `file` may not approve anything since the upgrade. */
-  listFindings?(policy: PolicyText): Promise<UpgradeFinding[]>;
 }
 
 /** Evaluates a Rego policy in a thread of this process. */
@@ -34,12 +28,20 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   readonly engine = 'built-in';
   readonly #rego: RegoEngine;
   readonly #file: string;
-  readonly #listFindings: RegoPolicyOptions['listFindings'];
+  #upgrade: PolicyUpgrade | undefined;
 
-  constructor({ file, listFindings, ...options }: RegoPolicyOptions) {
-    this.#file = file ?? SHIPPED_POLICY;
-    this.#listFindings = file === undefined ? undefined : listFindings;
+  constructor({ file = SHIPPED_POLICY, ...options }: RegoPolicyOptions) {
+    this.#file = file;
     this.#rego = new RegoEngine(options);
+  }
+
+  /**
+   * Subjects an own file to the upgrade check, and compiles the policy. That takes a second, which a health check would
+   * mistake for an outage. Never rejects, because the health check reports what is wrong.
+   */
+  async start(upgrade: PolicyUpgrade): Promise<void> {
+    if (this.#file !== SHIPPED_POLICY) this.#upgrade = upgrade;
+    await this.probe({ signal: new AbortController().signal }).catch(() => {});
   }
 
   async evaluate(
@@ -47,7 +49,7 @@ export class RegoPolicyEvaluator implements PolicyEngine {
     { signal }: { signal: AbortSignal },
   ): Promise<PolicyVerdict> {
     const policy = await readPolicyFile(this.#file);
-    const findings = (await this.#listFindings?.(policy)) ?? [];
+    const findings = (await this.#upgrade?.listPlatformFindings(policy)) ?? [];
     const decide = () => this.#rego.decide(policy, input, signal);
     if (findings.length > 0)
       return evaluateUnconfirmed(
@@ -74,7 +76,8 @@ export class RegoPolicyEvaluator implements PolicyEngine {
       .check(policy, new AbortController().signal)
       .catch(async error => {
         // People can still decide at the gates of such a policy, so the backend must stay ready.
-        if (!(await this.#listFindings?.(policy))?.length) throw error;
+        if (!(await this.#upgrade?.listPlatformFindings(policy))?.length)
+          throw error;
       });
     await Promise.race([checked, aborted]);
   }

@@ -199,14 +199,9 @@ describe.each(databases.eachSupportedId())('on %s', id => {
   describe('policy.file', () => {
     const folder = createMockDirectory();
     const file = folder.resolve('gate.rego');
-    const open = (policyUpgrade: PolicyUpgrade) => {
-      const listFindings =
-        policyUpgrade.listPlatformFindings.bind(policyUpgrade);
-      const engine = new RegoPolicyEvaluator({
-        file,
-        listFindings,
-        timeoutMs: 30_000,
-      });
+    const open = async (policyUpgrade: PolicyUpgrade) => {
+      const engine = new RegoPolicyEvaluator({ file, timeoutMs: 30_000 });
+      await engine.start(policyUpgrade);
       running.push(engine);
       return engine;
     };
@@ -219,7 +214,7 @@ describe.each(databases.eachSupportedId())('on %s', id => {
       await recordDenial({ price: 33.35 }, 'platform', ROUNDING);
       const input = inputOf({ price: 1 });
       expect(
-        await open(restart('sha256:other')).evaluate(input, { signal }),
+        await (await open(restart('sha256:other'))).evaluate(input, { signal }),
       ).toMatchObject({ verdict: 'review' });
       expect(await policyUpgrade.describePlatformProblem()).not.toContain(
         'earlier',
@@ -231,7 +226,9 @@ describe.each(databases.eachSupportedId())('on %s', id => {
         'allows more than it did at the gate of demo/earlier',
       );
       await restart(/sha256:\w+/.exec(problem)?.[0]).describePlatformProblem();
-      expect(await open(restart()).evaluate(input, { signal })).toMatchObject({
+      expect(
+        await (await open(restart())).evaluate(input, { signal }),
+      ).toMatchObject({
         verdict: 'allow',
       });
     });
@@ -239,7 +236,7 @@ describe.each(databases.eachSupportedId())('on %s', id => {
     it("can't be confirmed while it does not compile, and the backend stays ready", async () => {
       folder.setContent({ 'gate.rego': INVALID });
       const { restart } = await upgrade('', { file });
-      const engine = open(restart(computePolicyRevision(INVALID)));
+      const engine = await open(restart(computePolicyRevision(INVALID)));
       await engine.probe({ signal });
       expect(await engine.evaluate(inputOf({}), { signal })).toMatchObject({
         verdict: 'review',
