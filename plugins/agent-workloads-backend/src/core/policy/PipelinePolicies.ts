@@ -43,7 +43,7 @@ interface Engine {
 /**
  * Evaluates the policies that pipeline owners write. No two environments use a worker thread at the same time, so a
  * policy that never terminates can only delay gates of the same environment. Idle threads are shared, because each
- * takes about 50 MB.
+ * takes about 40 MB.
  */
 export class PipelinePolicies {
   readonly #options: Options;
