@@ -183,6 +183,13 @@ for (const framework of ['langgraph', 'openai']) {
   );
 }
 
+scripted('openai never repeats a tool that raised', async ({ play }) => {
+  const args = ['openai', 'none', 'scale:99 scale:99'];
+  const { scaled, stdout } = await play(args, ['approve']);
+  expect(scaled).toBe('99');
+  expect(stdout).toMatch(/error.*outcome is unknown.*\n.*Not run again/);
+});
+
 scripted('langgraph counts calls that were trimmed away', async ({ play }) => {
   const args = ['langgraph', 'trimmed', 'scale:2 scale:0 scale:2'];
   expect((await play(args, [...THRICE])).scaled).toBe('2 0 2');

@@ -19,6 +19,8 @@ OPTIONS = {"mode": "PolicyThenManual", "destructive": False}
 def scale(count: int) -> str:
     """Scales the shop."""
     print(f"Scaled to {count}", flush=True)
+    if count == 99:
+        raise TimeoutError("The cluster didn't answer")
     return f"{count} replicas"
 
 

@@ -14,17 +14,25 @@ from collections import Counter
 from typing import Any
 
 from agents import Agent, FunctionTool, Runner, function_tool, set_default_openai_api, set_tracing_disabled
+from agents.tool import maybe_invoke_function_tool_failure_error_function, set_function_tool_failure_error_function
 from agents.tool_context import ToolContext
-from approved_call import run_if_approved
+from approved_call import STARTED, run_if_approved
 from call_steps import find_step, hash_call
 
 
 def require_approval(tool: FunctionTool, *, mode: str | None = None, destructive: bool | None = None) -> FunctionTool:
     """Use this instead of `needs_approval`: `state.approve(call)` runs the model's arguments, not the approver's."""
 
+    # The SDK turns an exception into a result. Such a call would count as finished, and a later one could repeat it.
+    raising = set_function_tool_failure_error_function(copy.copy(tool), None)
+
     async def invoke(context: ToolContext[str], text: str) -> str:
+        has_started = False
+
         async def run(arguments: dict[str, Any]) -> object:
-            return await tool.on_invoke_tool(context, json.dumps(arguments))
+            nonlocal has_started
+            has_started = True
+            return await raising.on_invoke_tool(context, json.dumps(arguments))
 
         job, arguments, schema = context.context, json.loads(text or "{}"), tool.params_json_schema
         call = hash_call(tool.name, arguments)
@@ -33,7 +41,15 @@ def require_approval(tool: FunctionTool, *, mode: str | None = None, destructive
         turn = context.usage.requests or context.tool_call_id
         earlier = _count_answered(context.turn_input) + Counter(other for when, other in answered if when != turn)
         step = find_step(json.dumps(job), call, earlier, (run_id, context.usage.requests))
-        result = await run_if_approved(job, tool.name, arguments, schema, run, step=step, mode=mode, destructive=destructive)
+        try:
+            result = await run_if_approved(job, tool.name, arguments, schema, run, step=step, mode=mode, destructive=destructive)
+        except Exception as error:
+            if not has_started:
+                raise
+            message = await maybe_invoke_function_tool_failure_error_function(function_tool=tool, context=context, error=error)
+            if message is None:
+                raise
+            result = f"{message} {STARTED}"
         answered.add((turn, call))
         return result
 

@@ -9,7 +9,10 @@ import {
   MAX_AMOUNT_PER_DAY,
 } from '../domain/rules/dailyLimits';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
-import { findUnknownFields } from '../domain/rules/unknownFields';
+import {
+  findUnknownFields,
+  type UnknownField,
+} from '../domain/rules/unknownFields';
 import { truncate } from '../domain/text';
 
 /** The Rego rule that every engine evaluates. */
@@ -89,13 +92,7 @@ export function parsePolicyDecision(
       `The policy's decision is invalid: ${z.prettifyError(parsed.error)}`,
     );
   }
-  const typo = findUnknownFields(result).find(({ isUnsafe }) => isUnsafe);
-  if (typo) {
-    const name = truncate(typo.name, MAX_CODE_LENGTH);
-    throw new Error(
-      `The policy's decision is invalid: Unrecognized key: "${name}". Did you mean "${typo.suggestion}"?`,
-    );
-  }
+  assertNoTypo(findUnknownFields(result));
   const { verdict, reasons, actions, teamsMayOverrule, autoApprovalLimits } =
     parsed.data;
   return {
@@ -112,8 +109,22 @@ export function parsePolicyDecision(
   };
 }
 
+function assertNoTypo(fields: readonly UnknownField[]): void {
+  const typo = fields.find(({ isUnsafe }) => isUnsafe);
+  if (!typo) return;
+  const name = truncate(typo.name, MAX_CODE_LENGTH);
+  throw new Error(
+    `The policy's decision is invalid: Unrecognized key: "${name}". Did you mean "${typo.suggestion}"?`,
+  );
+}
+
 /** Throws if a decision has limits that would stop every gate. The rest of it may need a real input to be valid. */
 export function assertValidLimits(result: unknown): void {
+  assertNoTypo(
+    findUnknownFields(result).filter(
+      ({ suggestion }) => suggestion === 'autoApprovalLimits',
+    ),
+  );
   const schema = decisionSchema.pick({ autoApprovalLimits: true });
   const { error } = schema.safeParse(Object(result));
   if (error?.issues.some(({ path }) => path.length > 0))

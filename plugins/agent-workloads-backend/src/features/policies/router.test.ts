@@ -384,6 +384,7 @@ it.each([
     'currencies in capitals',
   ],
   ['autoApprovalLimits', { amountperday: { EUR: 5 } }, 400, 'amountperday'],
+  ['auto_approval_limits', { amount_per_day: 5 }, 400, 'Did you mean'],
   ['dailyLimit', 500, 200, 'which limits nothing'],
 ])(
   'says at Save that %s: %j is no limit',

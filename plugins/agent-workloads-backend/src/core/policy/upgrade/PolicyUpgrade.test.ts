@@ -132,7 +132,7 @@ describe.each(databases.eachSupportedId())('on %s', id => {
     expect(await verdict()).toBe('allow');
   });
 
-  it('holds through an unrelated edit and a rename, ends with a correction, and holds again if the old text returns', async () => {
+  it('holds through edits and a rename, ends with a correction, and holds again if the old text returns', async () => {
     const { verdict, write } = await upgrade(AFFECTED);
     const dev = { env: 'dev' };
     expect(await verdict(dev)).toBe('review');
@@ -141,7 +141,9 @@ describe.each(databases.eachSupportedId())('on %s', id => {
     expect(await verdict(dev, renamed)).toBe('review');
     for (const [text, expected] of [
       [`${AFFECTED}# later`, 'review'],
+      [denyIf('not p.env in {"dev", "test"}'), 'review'],
       [CORRECTED, 'allow'],
+      [denyIf('not p.team in {"written for OPA"}'), 'allow'],
       [`${AFFECTED}# from Git`, 'review'],
       [CORRECTED, 'allow'],
       [AFFECTED, 'review'],

@@ -257,12 +257,12 @@ export class PolicyUpgrade {
     const revision = this.#rego.getRevision(old);
     const digest = computeDigest(policy.text);
     const isOriginal = digest === legacy.digest;
-    const all = await checkLegacyPolicy(this.#rego, policy, {
-      legacyText: old.text,
-      gates: listGates({ ...legacy, text: old.text, revision }),
-    });
     // GitOps can bring back a corrected line. Any other change after a correction was made for OPA.
     const isOpen = isOriginal || legacy.state === 'open';
+    const all = await checkLegacyPolicy(this.#rego, policy, {
+      gates: listGates({ ...legacy, text: old.text, revision }),
+      onlyFrom: isOpen ? undefined : old.text,
+    });
     const findings = all.filter(
       ({ line, isError }) => isOpen || (line && !isError),
     );

@@ -9,12 +9,8 @@ afterAll(() => rego.stop());
 
 async function* noGates() {}
 
-const check = (text: string, legacyText = text) =>
-  checkLegacyPolicy(
-    rego,
-    { name: 'own.rego', text },
-    { legacyText, gates: noGates() },
-  );
+const check = (text: string) =>
+  checkLegacyPolicy(rego, { name: 'own.rego', text }, { gates: noGates() });
 
 /** The condition is in line 4. */
 const denyIf = (condition: string) => `package agent_workloads.gate
@@ -91,13 +87,11 @@ it('finds nothing in a copy of the default policy or of an example', async () =>
     expect([file, await check(readFileSync(file, 'utf8'))]).toEqual([file, []]);
 });
 
-it('accepts the correction that it suggests, and lines that were written later', async () => {
+it('accepts the correction that it suggests', async () => {
   const old = denyIf('not p.env in {"dev"}');
   const [finding] = await check(old);
   const [, line] = /"(import .*)"/.exec(finding?.message ?? '') ?? [];
-  expect(await check(old.replace('\n', `\n${line}\n`), old)).toEqual([]);
-  expect(await check(denyIf('not p.team in {"a"}'), old)).toEqual([]);
-  expect(await check(`# A comment\n${old}`, old)).toMatchObject([{ line: 5 }]);
+  expect(await check(old.replace('\n', `\n${line}\n`))).toEqual([]);
 });
 
 it('reports where a policy no longer compiles', async () => {

@@ -22,11 +22,15 @@ const EXPLANATIONS: Record<string, string> = {
 const MAX_FINDINGS = 50;
 const MAX_EXAMPLES = 3;
 
-/** Finds where OPA may be more permissive with a policy than the old engine was. `legacyText` is its text back then. */
+/** Finds where OPA may be more permissive with a policy than the old engine was. */
 export async function checkLegacyPolicy(
   rego: RegoEngine,
   policy: PolicyText,
-  facts: { legacyText: string; gates: AsyncIterable<RecordedGate> },
+  facts: {
+    gates: AsyncIterable<RecordedGate>;
+    /** If set, only the expressions that this text has count. */
+    onlyFrom?: string;
+  },
 ): Promise<UpgradeFinding[]> {
   let forms;
   try {
@@ -44,8 +48,7 @@ export async function checkLegacyPolicy(
   }
   return [
     ...forms
-      // What was written since then was written for OPA.
-      .filter(({ message: source }) => facts.legacyText.includes(source))
+      .filter(({ message: source }) => facts.onlyFrom?.includes(source) ?? true)
       .slice(0, MAX_FINDINGS)
       .map(({ code = '', line, message: source }) => ({
         line,
