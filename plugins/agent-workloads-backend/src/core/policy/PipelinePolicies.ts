@@ -9,6 +9,7 @@ import {
   type OrphanedPolicies,
 } from './OrphanedPolicies';
 import type { PolicyChangeStore } from './PolicyChangeStore';
+import { PolicyInterruptedError } from './PolicyWorker';
 import type { RegoEngine } from './RegoEngine';
 import { evaluateUnconfirmed } from './upgrade/evaluateUnconfirmed';
 import type { PolicyUpgrade } from './upgrade/PolicyUpgrade';
@@ -88,7 +89,15 @@ export class PipelinePolicies {
           decide,
         );
       const verdict = await decide();
-      const rules = await rego.evaluateTeamRules(found, input, signal);
+      const rules = await rego
+        .evaluateTeamRules(found, input, signal)
+        .catch(error => {
+          // Team rules only allow more, so people can decide without them.
+          if (signal.aborted || !(error instanceof PolicyInterruptedError))
+            throw error;
+          return undefined;
+        });
+      if (!rules) return { ...verdict, areRulesSkipped: true };
       if (rules.length === 0) return verdict;
       const last = await this.#options.policyChanges.getLatest(
         store.clusterUid,

@@ -48,6 +48,7 @@ async function aGate({
   timeZone = 'UTC',
   acceptedRate = undefined as number | undefined,
   isDrawn = false,
+  pipelineTimeoutMs = 30_000,
   restoredAt = undefined as string | undefined,
   mode = 'PolicyThenManual',
   /** Earlier spot checks of the rule, at gates that are gone. */
@@ -135,7 +136,7 @@ async function aGate({
     policyUpgrade: { listFindings: async () => [] },
     ...{ store, policyChanges, clock },
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
-    openEngine: () => new RegoEngine({ timeoutMs }),
+    openEngine: () => new RegoEngine({ timeoutMs: pipelineTimeoutMs }),
   });
   running.push(shipped, own);
   Object.assign(ports, {
@@ -341,6 +342,17 @@ it("shows every reason, the pipeline's first", async () => {
     'action-confidence-low',
   ]);
   expect(gate()?.policy?.actionReasons).toBe('0');
+});
+
+it('leaves a gate to people if its team rules take too long', async () => {
+  const endless = 'n := numbers.range(1, 10000); n[_] + n[_] + n[_] < 0]}';
+  const { gate, codes } = await aGate({
+    text: TEXT.replace('input.actions]}', `input.actions; ${endless}`),
+    pipelineTimeoutMs: 2_000,
+  });
+  expect(gate()?.state).toBe('Waiting');
+  expect(codes()).toContain('team-timeout');
+  expect(codes()).not.toContain('engine-unavailable');
 });
 
 describe('a limit on all auto-approvals', () => {

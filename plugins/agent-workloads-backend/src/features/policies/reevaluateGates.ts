@@ -45,7 +45,7 @@ export interface ReevaluatedGate {
 }
 
 /** Actions in one call of the engine. */
-const MAX_ACTIONS_PER_BATCH = 2_000;
+const MAX_ACTIONS_PER_BATCH = 500;
 
 /** Before every gate. */
 const EPOCH = new Date(0).toISOString();
@@ -145,7 +145,7 @@ function parsePipelineVerdict(
   };
 }
 
-/** The engine limits the size of its answer, and that depends on the number of actions. */
+/** The engine limits the time and the size of an answer, and both depend on the number of actions. */
 function splitIntoBatches(
   evaluations: readonly GateEvaluation[],
 ): GateEvaluation[][] {

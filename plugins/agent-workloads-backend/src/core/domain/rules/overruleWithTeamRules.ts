@@ -28,6 +28,8 @@ import {
 /** The verdict of a pipeline's own policy, and its team rules. */
 export interface PipelineVerdict extends PolicyVerdict {
   rules?: readonly TeamRule[];
+  /** True if the team rules exceeded the time limit. */
+  areRulesSkipped?: boolean;
 }
 
 export interface OverruleContext {
@@ -46,6 +48,12 @@ export interface OverruleContext {
   paused?: { has(rule: string): boolean };
 }
 
+const RULES_SKIPPED_REASON = {
+  code: 'team-timeout',
+  message:
+    'The auto-approval rules took too long for this gate, so none applies.',
+};
+
 const SPOT_CHECK_REASON = {
   code: SPOT_CHECK_REASON_CODE,
   message:
@@ -63,6 +71,10 @@ export function overruleWithTeamRules(facts: OverruleContext): {
   const { input, platform, pipelineVerdict, isExempt } = facts;
   const frame = platform.teamsMayOverrule;
   const rules = pipelineVerdict?.rules ?? [];
+  if (pipelineVerdict?.areRulesSkipped && platform.verdict === 'review') {
+    const reasons = [...platform.reasons, RULES_SKIPPED_REASON];
+    return { platform: { ...platform, reasons }, autoApprovals: [] };
+  }
   if (
     !frame ||
     !pipelineVerdict ||

@@ -145,12 +145,11 @@ function listConditions({ kind, selected, free, limit }: RuleScope): string[] {
       ...(hasRanges && { ranges }),
       ...(currency && { maxAmount: Math.min(maxAmount, limit) }),
     }));
-  const removed = hasRanges
-    ? 'array.concat(free, [range.path | some range in approved.ranges])'
-    : 'free';
   return [
     `combinations := ${formatRego(combinations)}`,
     `free := ${formatRego(ignored)}`,
+    hasRanges &&
+      'ranged := {[range.path | some range in one.ranges] | some one in combinations}',
     'some action in input.actions',
     ...Object.entries(fields).map(
       ([field, value]) =>
@@ -162,11 +161,18 @@ function listConditions({ kind, selected, free, limit }: RuleScope): string[] {
       )}`,
     currency && `action.amount.currency == ${formatRego(currency)}`,
     'parameters := object.get(action, "parameters", {})',
-    // The engine's json.remove would also remove a text that stands in place of the object.
+    // A text in place of the object must not count as the object without its free fields.
     ...[...new Set(parents)].map(
       path => `is_object(object.get(parameters, ${path}, {}))`,
     ),
+    // json.remove is slow, so it doesn't run for every combination.
+    hasRanges && 'some paths in ranged',
+    `values := json.remove(parameters, ${
+      hasRanges ? 'array.concat(free, paths)' : 'free'
+    })`,
     'some approved in combinations',
+    'approved.values == values',
+    hasRanges && '[range.path | some range in approved.ranges] == paths',
     currency && 'action.amount.value <= approved.maxAmount',
     hasRanges &&
       [
@@ -177,7 +183,6 @@ function listConditions({ kind, selected, free, limit }: RuleScope): string[] {
         '\tvalue <= range.max',
         '}',
       ].join('\n'),
-    `json.remove(parameters, ${removed}) == approved.values`,
   ].filter(line => typeof line === 'string');
 }
 
