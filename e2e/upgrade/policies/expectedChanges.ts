@@ -1,5 +1,3 @@
-import { OWNER } from './story';
-
 export interface Notification {
   user: string;
   payload: { title: string; link?: string };
@@ -25,7 +23,6 @@ export function withoutOpaChanges(file: string, path: string, answer: unknown) {
   const isReplay = (name: string) => path.endsWith(`/${name}/policy/trials`);
   if ([...toReview, STRICTER].some(isReplay)) return {};
   const isNotice = (notification: Notification) =>
-    notification.user === OWNER &&
     toReview.some(pipeline => mentions(notification, pipeline));
   return JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
     if (key === 'notifications')
