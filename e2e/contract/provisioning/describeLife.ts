@@ -27,6 +27,9 @@ export interface LifeCluster extends Omit<ProvisionedCluster, 'authorizes'> {
 
 const PATIENCE_MS = 60_000;
 const NEW = 'a new environment';
+/** These have today's template. Remove a release from here when the template changes. */
+const UP_TO_DATE = [NEW, '4aff8503'];
+const WITH_VULNERABLE_LITELLM = ['0a21568', 'c36184e4', '15110028'];
 const MADE = { title: 'Market', owner: 'group:default/market' };
 const SHARED = { s3: 'shared', postgres: 'shared' };
 
@@ -71,68 +74,73 @@ export function describeLife(
   { enforces }: { enforces: boolean },
   open: () => Promise<LifeCluster>,
 ): void {
-  describe.each(RELEASES)(`LiteLLM of %s in ${title}`, release => {
-    const missing = whyMissing(release);
-    if (missing) {
-      it.skip(`left out: git can't show ${release}. ${missing}`, () => {});
-      return;
-    }
-
-    it('is flagged, and the form updates it with a new master key', async () => {
-      const { admin, kubeconfig: path, objects, shared } = await open();
-      const namespace = `litellm-${release}-${Date.now().toString(36)}`;
-      const access = { kind: 'kubeconfig' as const, path };
-      const { store } = connect({ access }, namespace);
-      store.start();
-      const forms = openForms({ namespace, objects, store, shared });
-      const check = () =>
-        eventually(
-          'the check of LiteLLM',
-          async () =>
-            (await forms.read()).checks.find(({ what }) =>
-              what.startsWith('LiteLLM'),
-            ),
-          PATIENCE_MS,
-        );
-      const secret = async (name: string) => {
-        const { data } = await admin.request<{ data: Record<string, string> }>({
-          path: `/api/v1/namespaces/${namespace}/secrets/${name}`,
-        });
-        return data;
-      };
-      try {
-        const values = {
-          ...shared.values,
-          ...MADE,
-          cluster: 'test',
-          namespace,
-          bucket: namespace,
-          installLitellm: true,
-          secrets: {
-            ...(shared.values.secrets as object),
-            litellm: 'generate',
-            litellmUpstream: 'config:litellm',
-          },
-        };
-        await forms.apply(folder => renderRelease(release, values, folder));
-        expect((await check()).reason).toMatch(/CVE-2026-42271.*master key/);
-        const stepsKey = await secret('agent-workloads-litellm');
-
-        expect(await forms.submit({}, false)).toContain(
-          'Deployment litellm configured',
-        );
-        // The old pod counts, and a cluster without a registry can't start the new one that replaces it.
-        if (!enforces) expect((await check()).healthy).toBe(true);
-        const { master_key } = await secret('agent-workloads-litellm-master');
-        expect(master_key).toMatch(/^\S{40,}$/);
-        expect(master_key).not.toBe(stepsKey.api_key);
-        expect(await secret('agent-workloads-litellm')).toEqual(stepsKey);
-      } finally {
-        await forms.remove(false);
-        await store.stop();
+  describe.each(WITH_VULNERABLE_LITELLM)(
+    `LiteLLM of %s in ${title}`,
+    release => {
+      const missing = whyMissing(release);
+      if (missing) {
+        it.skip(`left out: git can't show ${release}. ${missing}`, () => {});
+        return;
       }
-    });
-  });
+
+      it('is flagged, and the form updates it with a new master key', async () => {
+        const { admin, kubeconfig: path, objects, shared } = await open();
+        const namespace = `litellm-${release}-${Date.now().toString(36)}`;
+        const access = { kind: 'kubeconfig' as const, path };
+        const { store } = connect({ access }, namespace);
+        store.start();
+        const forms = openForms({ namespace, objects, store, shared });
+        const check = () =>
+          eventually(
+            'the check of LiteLLM',
+            async () =>
+              (await forms.read()).checks.find(({ what }) =>
+                what.startsWith('LiteLLM'),
+              ),
+            PATIENCE_MS,
+          );
+        const secret = async (name: string) => {
+          const { data } = await admin.request<{
+            data: Record<string, string>;
+          }>({
+            path: `/api/v1/namespaces/${namespace}/secrets/${name}`,
+          });
+          return data;
+        };
+        try {
+          const values = {
+            ...shared.values,
+            ...MADE,
+            cluster: 'test',
+            namespace,
+            bucket: namespace,
+            installLitellm: true,
+            secrets: {
+              ...(shared.values.secrets as object),
+              litellm: 'generate',
+              litellmUpstream: 'config:litellm',
+            },
+          };
+          await forms.apply(folder => renderRelease(release, values, folder));
+          expect((await check()).reason).toMatch(/CVE-2026-42271.*master key/);
+          const stepsKey = await secret('agent-workloads-litellm');
+
+          expect(await forms.submit({}, false)).toContain(
+            'Deployment litellm configured',
+          );
+          // The old pod counts, and a cluster without a registry can't start the new one that replaces it.
+          if (!enforces) expect((await check()).healthy).toBe(true);
+          const { master_key } = await secret('agent-workloads-litellm-master');
+          expect(master_key).toMatch(/^\S{40,}$/);
+          expect(master_key).not.toBe(stepsKey.api_key);
+          expect(await secret('agent-workloads-litellm')).toEqual(stepsKey);
+        } finally {
+          await forms.remove(false);
+          await store.stop();
+        }
+      });
+    },
+  );
 
   describe.each([NEW, ...RELEASES])(`the life of %s in ${title}`, beginning => {
     const isNew = beginning === NEW;
@@ -246,14 +254,15 @@ export function describeLife(
       }
       const before = await forms.read();
       expect(before.form?.answers).toMatchObject({ ...MADE, ...services });
-      expect(before.version).toBe(isNew ? 'current' : 'older');
+      const isUpToDate = UP_TO_DATE.includes(beginning);
+      expect(before.version).toBe(isUpToDate ? 'current' : 'older');
 
       // The form brings the template's version, and changes no answer.
       const touched = await forms.submit({}, enforces);
       const after = await forms.read();
       expect(after.form?.answers).toEqual(before.form?.answers);
       expect(after.version).toBe('current');
-      expect(touched.length === 0).toBe(isNew);
+      expect(touched.length === 0).toBe(isUpToDate);
 
       // A Job that ran again is still the one of the template.
       await runPrepareJob(cluster.objects, namespace);

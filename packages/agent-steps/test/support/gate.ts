@@ -27,6 +27,8 @@ export async function openGate(
   policy: NonNullable<Parameters<typeof aCluster>[0]>['policy'],
 ) {
   const cluster = aCluster({ policy });
+  // The first evaluation starts OPA.
+  cluster.ports.policyTimeoutMs = 30_000;
   cluster.artifacts.store = {
     list: async () => [],
     async read({ key }) {
