@@ -47,6 +47,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
           createApprovalAction({
             ...portal,
             catalog,
+            discovery,
             scaffolder,
             place: Object.fromEntries(
               ['cluster', 'namespace', 'pipeline'].map(key => [

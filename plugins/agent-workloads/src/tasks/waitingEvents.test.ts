@@ -9,6 +9,15 @@ const endingWith = (name: string) =>
       body: { message: 'Skipping', stepId: 'b', status: 'skipped' },
     },
     {
+      type: 'log',
+      body: {
+        message:
+          'Additional error occurred: Step c (C) of task 1 has been cancelled.',
+        stepId: 'c',
+        status: 'failed',
+      },
+    },
+    {
       type: 'completion',
       body: { message: '', error: { name, message: 'It waits' } },
     },

@@ -17,7 +17,7 @@ export function waitingEvents(retryUrl: string): (event: LogEvent) => LogEvent {
       const message = 'People decide';
       return { ...event, body: { ...body, message, status: 'open' } };
     }
-    if (type === 'log' && waits && body.status === 'skipped') {
+    if (type === 'log' && waits && didNotRun(body)) {
       const message = `Step ${body.stepId} waits for the decision`;
       return { ...event, body: { ...body, message, status: 'open' } };
     }
@@ -30,4 +30,12 @@ export function waitingEvents(retryUrl: string): (event: LogEvent) => LogEvent {
     const waiting = { ...rest, output };
     return { ...event, body: waiting };
   };
+}
+
+/** The approval step cancels its task to hold back steps with `always()` or `failure()`, which then fail to start. */
+function didNotRun({ status, message }: LogEvent['body']): boolean {
+  return (
+    status === 'skipped' ||
+    (status === 'failed' && message.includes('has been cancelled'))
+  );
 }

@@ -1,6 +1,7 @@
 import {
   createMockDirectory,
   mockCredentials,
+  mockServices,
   registerMswTestHooks,
 } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
@@ -44,7 +45,7 @@ const PROPOSAL = { confidence: 1, actions: INPUT.actions };
 
 const taskWith = (spec: object) => ({
   getTask: jest.fn().mockResolvedValue({
-    spec: { parameters: { size: 'large' }, ...spec },
+    spec: { parameters: { size: 'large' }, steps: [], ...spec },
   }),
 });
 
@@ -52,6 +53,7 @@ function anAction(options: object = {}) {
   return createApprovalAction({
     ...portal,
     catalog,
+    discovery: mockServices.discovery(),
     scaffolder: taskWith({ EXPERIMENTAL_recovery: RETRYABLE }),
     place: { cluster: 'embedded', namespace: 'demo' },
     keepsFiles: false,

@@ -1,18 +1,20 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
   decide,
+  holdLaterSteps,
   proposalInput,
   rehearse,
   type ApprovalOptions,
+  type HoldOptions,
 } from '../approval';
-import { namesOf, plainly } from '../support';
+import { namesOf, plainly, UndecidedError } from '../support';
 import { examples } from './approval.examples';
 
 /**
  * Asks for a decision and ends the task. After the decision, a person continues the task with Retry: it has the steps and
  * answers that it started with, and the sign-in of this person. So nothing waits, and no sign-in is stored.
  */
-export const createApprovalAction = (options: ApprovalOptions) =>
+export const createApprovalAction = (options: ApprovalOptions & HoldOptions) =>
   createTemplateAction({
     id: 'agent-workload:approval',
     description:
@@ -107,5 +109,8 @@ export const createApprovalAction = (options: ApprovalOptions) =>
           ctx.output('answers', answers);
           ctx.output('url', url);
         },
-      ),
+      ).catch(async error => {
+        if (error instanceof UndecidedError) await holdLaterSteps(options, ctx);
+        throw error;
+      }),
   });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { NotAllowedError } from '@backstage/errors';
+import { NotAllowedError, NotFoundError, toError } from '@backstage/errors';
 import type {
   ActionContext,
   ScaffolderService,
@@ -55,7 +55,15 @@ export async function decide(
   });
   const url = `${workloadPath(workload)}/gate?attempt=1`;
   const link = `[Open the gate](${url})`;
-  const approval = await follow(options, ctx, workload);
+  const approval = await follow(options, ctx, workload).catch(error => {
+    if (NotFoundError.is(error)) throw error;
+    // The request may still be open, so the steps that handle a failure must not run yet.
+    throw new UndecidedError(
+      `The decision can't be read: ${withoutPoint(
+        toError(error).message,
+      )}. ${link}. To read it again, select Retry here`,
+    );
+  });
   const said = await readable(options, ctx, approval?.message ?? 'a decision');
   if (!approval || approval.state === 'Waiting')
     throw new UndecidedError(

@@ -1,3 +1,4 @@
 export * from './assertContinues';
 export * from './decide';
+export * from './holdLaterSteps';
 export * from './proposalInput';

@@ -1,0 +1,90 @@
+import type {
+  AuthService,
+  DiscoveryService,
+} from '@backstage/backend-plugin-api';
+import { ResponseError, stringifyError } from '@backstage/errors';
+import type {
+  ActionContext,
+  ScaffolderService,
+} from '@backstage/plugin-scaffolder-node';
+import { poll } from '../support';
+
+/** What the step needs to cancel its own task. */
+export interface HoldOptions {
+  auth: AuthService;
+  discovery: Pick<DiscoveryService, 'getBaseUrl'>;
+  scaffolder: Pick<ScaffolderService, 'getTask'>;
+}
+
+type Context = Pick<ActionContext<{}>, 'task' | 'step' | 'logger' | 'signal'>;
+
+/** After a failure, Backstage runs only the steps whose `if` calls one of these functions. */
+const STATUS_CHECK = /\b(always|failure)\b/;
+const TIMEOUT_SECONDS = 30;
+
+/**
+ * Keeps the steps with `always()` or `failure()` from running while the approval waits. To Backstage, the wait is a
+ * failure. It starts no step of a cancelled task, though, and Retry continues such a task like a failed one.
+ */
+export async function holdLaterSteps(
+  options: HoldOptions,
+  ctx: Context,
+): Promise<void> {
+  // A task that can't be read may have such steps.
+  if (!(await hasLaterStatusCheck(options, ctx).catch(() => true))) return;
+  try {
+    await cancelTask(options, ctx);
+    ctx.logger.info(
+      'Cancelled this task until Retry, so that steps with always() or failure() wait for the decision too',
+    );
+  } catch (error) {
+    ctx.logger.warn(
+      `Steps with always() or failure() may run before the decision, and Retry will not repeat them. Failed to cancel this task: ${stringifyError(
+        error,
+      )}. To prevent this, add "and steps.${
+        ctx.step?.id
+      }.output.decision" to their conditions`,
+    );
+  }
+}
+
+async function hasLaterStatusCheck(
+  { auth, scaffolder }: HoldOptions,
+  { task, step }: Context,
+): Promise<boolean> {
+  const { spec } = await scaffolder.getTask(
+    { taskId: task.id },
+    { credentials: await auth.getOwnServiceCredentials() },
+  );
+  return spec.steps
+    .slice(spec.steps.findIndex(({ id }) => id === step?.id) + 1)
+    .some(later => STATUS_CHECK.test(String(later.if)));
+}
+
+/** Calls as the scaffolder itself, because many permission policies don't let users cancel tasks. */
+async function cancelTask(
+  { auth, discovery }: HoldOptions,
+  { task, logger, signal }: Context,
+): Promise<void> {
+  const { token } = await auth.getPluginRequestToken({
+    onBehalfOf: await auth.getOwnServiceCredentials(),
+    targetPluginId: 'scaffolder',
+  });
+  const baseUrl = await discovery.getBaseUrl('scaffolder');
+  const response = await fetch(
+    `${baseUrl}/v2/tasks/${encodeURIComponent(task.id)}/cancel`,
+    {
+      method: 'POST',
+      headers: { Authorization: `Bearer ${token}` },
+      signal: AbortSignal.timeout(TIMEOUT_SECONDS * 1000),
+    },
+  );
+  if (!response.ok) throw await ResponseError.fromResponse(response);
+  // The task's worker polls for the cancellation.
+  const isCancelled = await poll(
+    async () => signal?.aborted || undefined,
+    { logger },
+    { seconds: TIMEOUT_SECONDS, pace: { first: 50, most: 50 } },
+  );
+  if (!isCancelled) throw new Error('Its worker did not react in time');
+}
