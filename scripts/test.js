@@ -1,10 +1,12 @@
 'use strict';
 /**
  * `npm test`: runs every check and test of the project without questions. The last line is `N passed, N failed`.
- * For developers: `npm test -- --only types --only tests`.
+ * For developers: `npm test -- --only types --only tests`, or `npm test -- --changed`.
  */
+const { listChangedFiles } = require('./lib/changedFiles');
 const { bold, durations, green, red, seconds } = require('./lib/progress');
 const { counted, formatSlowestFiles } = require('./lib/reports');
+const { describeSelection, selectTests } = require('./lib/selectTests');
 const { readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
 const { PLAN, STAGES, contextFor } = require('./lib/stages');
@@ -25,17 +27,36 @@ function chosenStages(args) {
     throw new Error(
       `Unknown: ${
         unknown.join(', ') || 'nothing behind --only'
-      }. Usage: npm test -- [--only STAGE]…, with ${Object.keys(STAGES).join(
-        ', ',
-      )}.`,
+      }. Usage: npm test -- [--changed[=REF]] [--only STAGE]…, with ${Object.keys(
+        STAGES,
+      ).join(', ')}.`,
     );
   }
   return names.length > 0 ? names : Object.keys(STAGES);
 }
 
+const CHANGED = /^--changed(?:=(.+))?$/;
+
+/** The stages to run. With `--changed`, also what they leave out. */
+function chooseTests(args) {
+  const stages = chosenStages(args.filter(arg => !CHANGED.test(arg)));
+  const changed = args.map(arg => CHANGED.exec(arg)).find(Boolean);
+  if (!changed) return { stages };
+  const [, base = 'origin/main'] = changed;
+  const files = listChangedFiles(base);
+  const selection = selectTests(stages, files);
+  console.log(bold(`Files that differ from ${base}: ${files.length}`));
+  console.log(`${describeSelection(selection)}\n`);
+  return { ...selection, changedFiles: selection.unknown ? undefined : files };
+}
+
 async function main() {
   const since = Date.now();
-  const names = chosenStages(process.argv.slice(2));
+  const {
+    stages: names,
+    leftOut,
+    changedFiles,
+  } = chooseTests(process.argv.slice(2));
   const settings = readSettings();
   const abort = new AbortController();
   let product;
@@ -51,6 +72,8 @@ async function main() {
   const shared = {
     settings,
     tools,
+    leftOut,
+    changedFiles,
     base: TEST_BASE,
     signal: abort.signal,
     onStart: started => {

@@ -27,6 +27,15 @@ const check =
     return ONE_PASSED;
   };
 
+/** A check that judges each file on its own. With `--changed`, `some` gets only the changed files that `pattern` matches. */
+const checkFiles = (pattern, some, all) => context => {
+  if (!context.changedFiles) return all(context);
+  const files = context.changedFiles.filter(
+    file => pattern.test(file) && fs.existsSync(inRoot(file)),
+  );
+  return files.length > 0 ? check(...some, ...files)(context) : ONE_PASSED;
+};
+
 let compiling;
 /** Checks the types and writes the declarations, which other stages need too. The first stage does it for all. */
 function compile({ run: runCommand }) {
@@ -51,7 +60,9 @@ const vitest = (name, projects) => context =>
       runCommand(bin('vitest'), [
         ...['run', '--maxWorkers=2', '--reporter=default', '--reporter=json'],
         `--outputFile.json=${report}`,
-        ...projects.map(project => `--project=${project}`),
+        ...[...projects, ...context.leftOut.map(project => `!${project}`)].map(
+          project => `--project=${project}`,
+        ),
       ]),
     testCounts,
   );
@@ -66,6 +77,10 @@ const jest = context =>
         ...['repo', 'test', '--maxWorkers=2', '--silent'],
         ...['--config', inRoot('scripts/lib/jestBatches.js')],
         ...['--json', `--outputFile=${report}`],
+        ...context.leftOut.map(
+          folder =>
+            `--ignoreProjects=${require(inRoot(folder, 'package.json')).name}`,
+        ),
       ]),
     testCounts,
   );
@@ -110,6 +125,12 @@ async function browser(context) {
           [
             ...['test', '--config', inRoot('e2e/browser/playwright.config.ts')],
             ...(process.env.DOCS_IMAGES ? ['--project', 'pages'] : []),
+            ...(context.leftOut.includes('pages')
+              ? ['--project=journeys']
+              : []),
+            ...(context.leftOut.includes('journeys')
+              ? ['--project=pages']
+              : []),
           ],
           {
             PLAYWRIGHT_JSON_OUTPUT_NAME: report,
@@ -163,12 +184,20 @@ const STAGES = {
   'api-reports': withDeclarations(
     check(process.execPath, inRoot('scripts/api-reports.js'), '--check'),
   ),
-  lint: check('npm', 'run', '--silent', 'lint'),
+  lint: checkFiles(
+    /^(plugins|packages|e2e)\/.*\.[cm]?[jt]sx?$/,
+    [bin('eslint')],
+    check('npm', 'run', '--silent', 'lint'),
+  ),
   imports: check(
     bin('depcruise'),
     ...['--config', '.dependency-cruiser.cjs', 'plugins', 'packages'],
   ),
-  format: check(bin('prettier'), '--check', '.'),
+  format: checkFiles(
+    /./,
+    [bin('prettier'), '--check', '--ignore-unknown'],
+    check(bin('prettier'), '--check', '.'),
+  ),
   scripts,
   upgrade: vitest('upgrade', ['upgrade']),
   tests: vitest('tests', ['!install', '!upgrade']),
@@ -191,11 +220,14 @@ const PLAN = [
   [['browser']],
 ];
 
-/** The context of a stage. Its `run` writes the output of commands to `logs/test-<stage>.log`. */
+/** The context of a stage. Its `run` writes the output of commands to `logs/test-<stage>.log`, and `leftOut` names the projects that it skips. */
 function contextFor(name, shared) {
-  const { settings, tools, signal } = shared;
+  const { settings, tools, signal, leftOut = [] } = shared;
   return {
     ...shared,
+    leftOut: leftOut
+      .filter(({ stage }) => stage === name)
+      .map(({ project }) => project),
     run: (command, args, env = {}, cwd = undefined) =>
       run(command, args, {
         env: { ...tools.env, CI: '1', ...env },
