@@ -33,7 +33,7 @@ export interface StepRecord {
 /** PostgreSQL returns the sum of integers as a string. */
 type DayRow = DayKey & Amounts & { lowerBounds: number | string };
 
-const DAY_KEY = ['cluster', 'namespace', 'pipeline', 'day', 'owner'];
+const DAY_KEY = ['day', 'cluster', 'namespace', 'pipeline', 'owner'];
 const parseRecord = (json: string): StepRecord => JSON.parse(json);
 const countLowerBound = (step: Partial<StepRecord>) =>
   step.usage?.problem === undefined ? 0 : 1;
