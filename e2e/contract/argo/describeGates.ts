@@ -148,6 +148,39 @@ export function describeGates(argo: () => ArgoCluster): void {
     expect(nodeOf(done, 'beside')?.phase).toBe('Failed');
   });
 
+  it('rejected, is among the failures that the exit handler gets', async () => {
+    const report = {
+      ...TICK,
+      name: 'report',
+      inputs: { parameters: [{ name: 'text', value: '{{workflow.failures}}' }] },
+    };
+    await argo().submit('reported', dag([gate], [GATE, report], { onExit: 'report' }));
+    const { workflow, node } = await argo().untilGate('reported');
+    await argo().jsonPatch('reported', [
+      ...resolving(workflow.metadata, node.id, {
+        phase: 'Failed',
+        message: 'Rejected by ann: "no"',
+      }),
+      { op: 'add', path: '/spec/shutdown', value: 'Stop' },
+    ]);
+    const done = await argo().untilEnded('reported');
+    const [text] = nodeOf(done, 'reported.onExit')?.inputs?.parameters ?? [];
+    // It is JSON within a JSON string, in no particular order.
+    const failures = JSON.parse(JSON.parse(String(text?.value)));
+    expect(failures).toHaveLength(2);
+    expect(failures).toContainEqual({
+      displayName: 'gate',
+      message: 'Rejected by ann: "no"',
+      templateName: 'gate',
+      phase: 'Failed',
+      podName: node.id.replace('reported', 'reported-gate'),
+      finishedAt: '2026-01-01T00:00:00Z',
+    });
+    expect(failures).toContainEqual(
+      expect.objectContaining({ displayName: 'reported', phase: 'Failed' }),
+    );
+  });
+
   it('rejected alone, fails the run after its siblings', async () => {
     const tasks = [gate, tick('after', DECISION, { depends: 'gate' })];
     await argo().submit('failed', dag(tasks, [GATE, TICK]));

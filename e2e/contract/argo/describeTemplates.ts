@@ -170,7 +170,7 @@ export function describeTemplates(argo: () => ArgoCluster): void {
     const goodbye = {
       ...TICK,
       name: 'goodbye',
-      inputs: { parameters: [{ name: 'text', value: '{{workflow.status}}' }] },
+      inputs: { parameters: [{ name: 'text', value: '{{workflow.status}} {{workflow.failures}}' }] },
     };
     await argo().submit(
       'handled',
@@ -178,7 +178,7 @@ export function describeTemplates(argo: () => ArgoCluster): void {
     );
     const done = await argo().untilEnded('handled');
     expect(nodeOf(done, 'handled.onExit')?.inputs?.parameters).toEqual([
-      { name: 'text', value: 'Succeeded' },
+      { name: 'text', value: 'Succeeded "null"' },
     ]);
   });
 

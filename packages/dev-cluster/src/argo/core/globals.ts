@@ -6,6 +6,8 @@ import type {
   WorkflowSpec,
 } from '../model';
 import { millis, timestamp } from './duration';
+import { podName } from './naming';
+import { hasFailed } from './NodeTree';
 import { GlobalParameterError } from './Operation';
 import type { Facts, Operation } from './Operation';
 import { readConfigMap } from './processInputs';
@@ -57,22 +59,26 @@ export function globalParameters(
 /** Values for the exit handler only. */
 export function exitParameters(
   nodes: readonly NodeStatus[],
-  result: { phase: string; startedAt?: string | null; now: Date },
+  result: { workflow: string; phase: string; startedAt?: string | null; now: Date },
 ): Record<string, string> {
-  const failures = nodes
-    .filter(({ type, phase }) => type === 'Pod' && /Failed|Error/.test(phase))
-    .map(node => ({
+  const failures = nodes.filter(hasFailed).map(node => {
+    const templateName = node.templateRef?.template ?? node.templateName ?? '';
+    return {
       displayName: node.displayName,
       message: node.message ?? '',
-      templateName: node.templateName ?? '',
+      templateName,
       phase: node.phase,
-      podName: node.id,
+      podName: podName(result.workflow, node.name, templateName),
       finishedAt: node.finishedAt ?? timestamp(result.now),
-    }));
+    };
+  });
   const seconds = (result.now.getTime() - millis(result.startedAt)) / 1000;
   return {
     'workflow.status': result.phase,
-    'workflow.failures': JSON.stringify(failures),
+    // Argo quotes the JSON once more, so that a shell's `echo` prints it.
+    'workflow.failures': JSON.stringify(
+      JSON.stringify(failures.length > 0 ? failures : null),
+    ),
     'workflow.duration': seconds.toFixed(6),
   };
 }
