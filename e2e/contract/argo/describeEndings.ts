@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { aWorkload } from '../kubernetes/TestCluster';
 import { ArgoCluster, nodeOf, nodesOf, treeOf } from './ArgoCluster';
-import { dag, GATE, shell, TICK, tick } from './specs';
+import { dag, GATE, shell, TICK, tick, workflow } from './specs';
 
 const ARCHIVE = 'agent-workloads.io/archive';
 
@@ -72,6 +72,31 @@ export function describeEndings(argo: () => ArgoCluster): void {
     await argo().untilGone('owned');
     await argo().untilNoPods('owned');
   });
+
+  it.each([
+    { name: 'interrupted', phase: 'Failed' },
+    { name: 'tolerated', phase: 'Succeeded', continueOn: { failed: true } },
+  ])(
+    'is $phase after Terminate if its step exits with 0 and is $name',
+    async ({ name, phase, continueOn }) => {
+      const polite = shell('trap "exit 0" TERM; sleep 300 & wait', {
+        name: 'polite',
+      });
+      const steps = [[{ name: 'job', template: 'polite', continueOn }]];
+      await argo().submit(name, workflow([{ name: 'main', steps }, polite]));
+      await argo().until(
+        name,
+        'runs',
+        seen => nodeOf(seen, 'job')?.phase === 'Running',
+      );
+      await argo().merge(name, { spec: { shutdown: 'Terminate' } });
+      const done = await argo().untilEnded(name);
+      expect(done.status?.phase).toBe(phase);
+      expect(nodeOf(done, 'job')?.message).toBe(
+        'workflow shutdown with strategy:  Terminate',
+      );
+    },
+  );
 
   it('stays as it ended, whatever is written to it', async () => {
     await argo().submit('over', quick());

@@ -1,4 +1,6 @@
 import type { AgentWorkloadSpec } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArgoNode } from '../domain/run/argo';
+import { NODE_IDS } from '../../testUtils/aWorkflow';
 import { aWorkflow } from '../../testUtils';
 import {
   KEY,
@@ -42,6 +44,34 @@ it('goes from Stop to Terminate, and never back', async () => {
   await cluster.settle();
   expect(cluster.shutdown()).toBe('Terminate');
 });
+
+it.each<[string, string, Partial<ArgoNode> | undefined]>([
+  ['all steps had succeeded', 'Completed', {}],
+  ['no step has started', 'Failed', undefined],
+  ['a step with continueOn was killed', 'Failed', { phase: 'Failed' }],
+  [
+    'a step exited with 0 on SIGTERM',
+    'Failed',
+    { message: 'workflow shutdown with strategy:  Terminate' },
+  ],
+])(
+  'if Argo reports success for a terminated run, and %s, it is %s',
+  async (_, phase, change) => {
+    const cluster = await aRunningCluster();
+    cluster.ask('Terminate');
+    await cluster.settle();
+    const { status } = aWorkflow('succeeded');
+    const nodes = change && { ...status?.nodes };
+    Object.assign(nodes?.[NODE_IDS.synthesis] ?? {}, change);
+    const run = cluster.store.workflows.get(RUN) ?? aWorkflow();
+    cluster.store.put({ ...run, status: { ...status, nodes } });
+    await cluster.settle();
+    expect(cluster.status()).toMatchObject({
+      phase,
+      state: phase === 'Failed' ? 'Stopped' : phase,
+    });
+  },
+);
 
 it('does not stop another Workflow that took the name of the run', async () => {
   const cluster = await aRunningCluster();

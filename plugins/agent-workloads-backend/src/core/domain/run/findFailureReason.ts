@@ -88,6 +88,8 @@ function describeRunFailure(observed: ObservedWorkload): string {
   const step = observed.run?.graph.find(
     view => view.phase === 'Failed' || view.phase === 'Error',
   );
-  const run = observed.run?.message ?? 'The run failed';
+  const run =
+    observed.run?.message ??
+    (observed.run?.shutdown ? 'The run was stopped in Argo' : 'The run failed');
   return step ? `Step ${step.displayName}: ${step.message ?? step.phase}` : run;
 }

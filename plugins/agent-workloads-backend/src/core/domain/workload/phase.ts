@@ -1,6 +1,10 @@
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isExecutingActions, isWaiting } from '../gate/observedGates';
+import type { Run } from '../run/readWorkflow';
 import type { ObservedWorkload } from './observed';
+
+/** Argo leaves this message on a step that it interrupted, even if the step then exits with 0. */
+const INTERRUPTED_MESSAGE = 'workflow shutdown with strategy';
 
 /** True if the run waits at a gate. If its nodes are not readable, the last known states count. */
 export function isSuspended({ run, gates }: ObservedWorkload): boolean {
@@ -17,7 +21,22 @@ export function computePhase(observed: ObservedWorkload): Phase {
   if (workload.metadata.deletionTimestamp !== undefined && !run?.ended)
     return 'Failed';
   if (stage === 'new') return 'Pending';
-  if (run?.phase === 'Succeeded') return 'Completed';
+  if (run?.phase === 'Succeeded' && !wasCutShort(run)) return 'Completed';
   if (run?.ended) return 'Failed';
   return isSuspended(observed) ? 'Suspended' : 'Running';
+}
+
+/**
+ * True if the run was stopped before all its steps had succeeded. Argo still reports success if the run was waiting for
+ * a lock, or if the interrupted steps have `continueOn`.
+ */
+function wasCutShort({ shutdown, graph }: Run): boolean {
+  return (
+    shutdown !== undefined &&
+    graph.some(
+      ({ phase, message }) =>
+        !['Succeeded', 'Skipped', 'Omitted'].includes(phase) ||
+        message?.startsWith(INTERRUPTED_MESSAGE),
+    )
+  );
 }
