@@ -119,8 +119,8 @@ export function describeEndings(argo: () => ArgoCluster): void {
       dag([{ name: 'gate', template: 'gate' }], [GATE]),
     );
     expect(second.metadata.uid).not.toBe(first.metadata.uid);
-    const { workflow } = await argo().untilGate('again');
-    expect(treeOf(workflow)).toEqual([
+    const { workflow: waiting } = await argo().untilGate('again');
+    expect(treeOf(waiting)).toEqual([
       '@ DAG Running → @.gate',
       '@.gate Suspend Running',
     ]);
