@@ -9,7 +9,7 @@ const CORE_LAYERS =
   );
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
-  'targets cost batches notifications schedules requests budgets provisioning policies setup attestation logs mcp emergencyStop insights'.split(
+  'cost batches notifications schedules requests budgets provisioning policies setup attestation logs mcp emergencyStop insights'.split(
     ' ',
   );
 const COMMON = '^plugins/agent-workloads-common/';
@@ -135,10 +135,10 @@ module.exports = {
     {
       name: 'core-imports-no-feature',
       comment:
-        'Features plug into the core through core/wiring/createFeature.ts. Type imports count too.',
+        'Features plug into the core through core/wiring/ExtensionRegistry.ts. Type imports count too.',
       severity: 'error',
       from: { path: `${CORE}/`, pathNot: TESTS },
-      to: { path: [`${FEATURES}/`, `${BACKEND}/plugin[.]ts$`] },
+      to: { path: [`${FEATURES}/`, `${BACKEND}/(plugin|createBackend)[.]ts$`] },
     },
     ...CORE_LAYERS.map((layer, index) => ({
       name: `core-layer-${layer}`,
@@ -151,6 +151,13 @@ module.exports = {
         pathNot: `${CORE}/(${CORE_LAYERS.slice(0, index + 1).join('|')})/`,
       },
     })),
+    {
+      name: 'features-use-the-core-index',
+      comment: "core/index.ts is the core's API.",
+      severity: 'error',
+      from: { path: `${FEATURES}/`, pathNot: TESTS },
+      to: { path: `${CORE}/`, pathNot: `${CORE}/index[.]ts$` },
+    },
     {
       name: 'features-meet-in-index',
       comment: 'A feature uses only what another one exports in its index.ts.',
@@ -180,12 +187,8 @@ module.exports = {
         'domain/seals tells what the portal wrote. Whoever gets a record from there trusts it.',
       severity: 'error',
       from: {
-        path: [
-          `${CORE}/(domain|policy|storage/artifacts|api/(gates|artifacts|inventory|permissions|rest))/`,
-          `${FEATURES}/(logs|provisioning|policies)/`,
-        ],
-        // The notifier passes the sealer on, to find the owners of schedules.
-        pathNot: [`${CORE}/domain/seals/`, '/EnvironmentNotifier[.]ts$', TESTS],
+        path: `${CORE}/(domain|policy|storage/artifacts|api/(gates|artifacts|inventory|permissions|rest))/`,
+        pathNot: [`${CORE}/domain/seals/`, TESTS],
       },
       to: {
         path: [
@@ -214,10 +217,7 @@ module.exports = {
       name: 'rest-never-kube',
       comment: 'Handlers call services; only those know where objects live.',
       severity: 'error',
-      from: {
-        path: [`${CORE}/api/rest/`, `${FEATURES}/.*[rR]outer[.]ts$`],
-        pathNot: TESTS,
-      },
+      from: { path: `${CORE}/api/rest/`, pathNot: TESTS },
       to: {
         path: `${CORE}/(kube|reconciler)/`,
         pathNot: `${CORE}/kube/Clusters[.]ts$`,

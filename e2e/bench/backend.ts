@@ -1,5 +1,5 @@
 /* eslint-disable @backstage/no-forbidden-package-imports -- measures the backend's own code in this process */
-export { createApi } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/wiring/createApi';
+export { createApi } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/wiring/createRouter';
 export { InMemoryHistory } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryHistory';
 export {
   aGate,
@@ -40,7 +40,7 @@ export { ActionRunner } from '@agent-workloads/backstage-plugin-agent-workloads-
 export { ApproverCredentials } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/execution/ApproverCredentials';
 export { ActionStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/ActionStore';
 export { emergencyStopFeature } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/emergencyStop/feature';
-export { StopRegistry } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/emergencyStop/StopRegistry';
+export { StopRegistry } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/StopRegistry';
 export { InMemoryLeaseNote } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryLeaseNote';
 export {
   playHistory,

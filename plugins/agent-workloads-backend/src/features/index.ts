@@ -1,51 +1,39 @@
-import { EventEmitter } from 'node:events';
-import type { AgentWorkloadsConfig } from '../core/config/readConfig';
-import { RegoEngine } from '../core/policy/RegoEngine';
-import type { Feature } from '../core/wiring/createFeature';
-import { attestationFeature } from './attestation/feature';
-import { loadSigner } from './attestation/Signer';
-import { batchesFeature } from './batches/feature';
-import type { UsageEvents } from './cost';
-import { costFeature } from './cost/feature';
-import { insightsFeature } from './insights/feature';
-import { budgetsFeature } from './budgets/feature';
-import { emergencyStopFeature } from './emergencyStop/feature';
-import { logsFeature } from './logs/feature';
-import { mcpFeature } from './mcp/feature';
-import { notificationsFeature } from './notifications/feature';
-import { policiesFeature } from './policies/feature';
-import { provisioningFeature } from './provisioning/feature';
-import { requestsFeature } from './requests/feature';
-import { schedulesFeature } from './schedules/feature';
-import { setupFeature } from './setup/feature';
-import { targetsFeature } from './targets/feature';
+import { initAttestation } from './attestation/feature';
+import { initBatches } from './batches/feature';
+import { initBudgets } from './budgets/feature';
+import { initCost } from './cost/feature';
+import { initEmergencyStop } from './emergencyStop/feature';
+import { initInsights } from './insights/feature';
+import { initLogs } from './logs/feature';
+import { initMcp } from './mcp/feature';
+import { initNotifications } from './notifications/feature';
+import { initPolicies } from './policies/feature';
+import { initProvisioning } from './provisioning/feature';
+import { initRequests } from './requests/feature';
+import { initSchedules } from './schedules/feature';
+import { initSetup } from './setup/feature';
+import type { CoreServices, ExtensionRegistry } from '../core';
+import type { Signer } from './attestation/Signer';
 
-/** A trial evaluates many gates at once. */
-const TRIAL_TIMEOUT_MS = 30_000;
-
-/** The features of the backend plugin. Throws if a feature's config is invalid. */
-export function createFeatures(
-  config: AgentWorkloadsConfig,
-  unknownKeys: readonly string[],
-): Feature[] {
-  const { settings } = config.policy;
-  const usageEvents: UsageEvents = new EventEmitter();
-  return [
-    attestationFeature(loadSigner(config.signing)),
-    // Before batches, so that a run that waits for budget takes no slot.
-    budgetsFeature(),
-    batchesFeature(),
-    costFeature(usageEvents),
-    insightsFeature(),
-    emergencyStopFeature(),
-    logsFeature(),
-    mcpFeature(),
-    notificationsFeature(),
-    policiesFeature(new RegoEngine({ settings, timeoutMs: TRIAL_TIMEOUT_MS })),
-    provisioningFeature(config.provisioning),
-    requestsFeature(),
-    schedulesFeature(),
-    setupFeature(unknownKeys),
-    targetsFeature(),
-  ];
+/** Plugs the features of the backend plugin into its core. */
+export function initFeatures(
+  services: CoreServices,
+  extensions: ExtensionRegistry,
+  signer: Signer | undefined,
+): void {
+  initAttestation(services, extensions, signer);
+  // Before batches, so that a run that waits for budget takes no slot.
+  initBudgets(services, extensions);
+  initBatches(services, extensions);
+  initCost(services, extensions);
+  initEmergencyStop(services, extensions);
+  initInsights(services, extensions);
+  initLogs(services, extensions);
+  initMcp(services);
+  initNotifications(services, extensions);
+  initPolicies(services, extensions);
+  initProvisioning(services, extensions);
+  initRequests(services, extensions);
+  initSchedules(services, extensions);
+  initSetup(services, extensions);
 }

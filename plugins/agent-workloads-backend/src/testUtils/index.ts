@@ -1,6 +1,5 @@
 export * from './FakeClock';
 export * from './InMemoryClusterStore';
-export * from './InMemoryGateEvaluationStore';
 export * from './aGate';
 export * from './aTemplate';
 export * from './aWorkflow';
@@ -8,4 +7,3 @@ export * from './aSchedule';
 export * from './aScheduled';
 export * from './aWorkload';
 export * from './testSealer';
-export { IDLE_EXECUTION } from './idleExecution';

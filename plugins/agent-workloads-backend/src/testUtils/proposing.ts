@@ -4,8 +4,6 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Workflow } from '../core/domain/run/argo';
-import type { DomainSettings } from '../core/domain/workload/settings';
-import type { ExecutionServices } from '../core/execution/ExecutionServices';
 import { aTemplate, NODE_IDS } from './index';
 import { aCluster, launched, RUN } from './reconcilerHarness';
 
@@ -36,11 +34,9 @@ export async function proposing(
   text: string | Buffer,
   steps = DOM,
   requiredApprovals = 1,
-  execution: ExecutionServices | undefined = undefined,
   options: {
     mode?: 'Manual' | 'PolicyThenManual';
-    settings?: Partial<DomainSettings>;
-  } = {},
+  } & Parameters<typeof aCluster>[0] = {},
 ) {
   const asked: PolicyInput[] = [];
   const says: Partial<PolicyVerdict> & {
@@ -48,7 +44,7 @@ export async function proposing(
     denies?: (action: PolicyInput['actions'][number]) => boolean;
   } = {};
   const cluster = aCluster({
-    settings: options.settings,
+    ...options,
     policy: {
       engine: 'test',
       async evaluate(input) {
@@ -66,7 +62,6 @@ export async function proposing(
       },
     },
   });
-  cluster.ports.execution = execution;
   const stored: Record<'proposal' | 'result', string | Buffer> & {
     reads: number;
     /** Proposals of earlier attempts, by the uid of their Workflow. */

@@ -7,7 +7,6 @@ import type {
   PolicyEvaluator,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError } from '@backstage/errors';
 import type { Workflow } from '../core/domain/run/argo';
 import type { DomainSettings } from '../core/domain/workload/settings';
@@ -16,34 +15,25 @@ import {
   applyRunChanges,
 } from '../core/domain/workload/spec';
 import { sealLaunch } from '../core/domain/seals/launch';
-import { InMemoryHistory } from './InMemoryHistory';
-import { KubeGateResolver } from '../core/kube/KubeGateResolver';
 import {
+  aDecision,
+  anEnvironment,
+  aTemplate,
+  aWorkflow,
+  aWorkload,
   FakeClock,
   InMemoryClusterStore,
   NODE_IDS,
   TEST_SEALER,
   TEST_SEALS,
-  aDecision,
-  aTemplate,
-  aWorkflow,
-  aWorkload,
-  anEnvironment,
   type RunStage,
 } from './index';
-import { InMemoryGateEvaluationStore } from './InMemoryGateEvaluationStore';
-import { PendingPodInspector } from '../core/reconciler/PendingPodInspector';
 import type { ReconcilerPorts } from '../core/reconciler/ports';
 import { reconcile } from '../core/reconciler/reconcile';
-
-/** Discards everything. */
-export const SILENT_LOGGER: LoggerService = {
-  debug() {},
-  info() {},
-  warn() {},
-  error() {},
-  child: () => SILENT_LOGGER,
-};
+import {
+  type TestBackendOptions,
+  createTestBackend,
+} from './createTestBackend';
 
 /** The workload of `aWorkload()`, and the Workflow of its first attempt. */
 export const KEY = { namespace: 'demo', name: 'competitors' };
@@ -75,11 +65,13 @@ export function aCluster(
     /** The pipeline has none by default. */
     ownPolicy?: () => Promise<PolicyVerdict>;
     metrics?: ReconcilerPorts['metrics'];
-  } = {},
+  } & Pick<
+    TestBackendOptions,
+    'backstage' | 'config' | 'connection' | 'db' | 'pluginSources'
+  > = {},
 ) {
   const clock = new FakeClock(AT);
   const store = new InMemoryClusterStore({ now: () => clock.now() });
-  const history = new InMemoryHistory();
   const answers: { verdict: PolicyVerdict | Error; asked: number } = {
     verdict: REVIEW,
     asked: 0,
@@ -92,26 +84,26 @@ export function aCluster(
       return answers.verdict;
     },
   };
-  const gateEvaluations = new InMemoryGateEvaluationStore();
   const artifacts: { store?: ArtifactStore } = {};
   store.put(aTemplate());
   store.put(anEnvironment());
-  const ports: ReconcilerPorts = {
-    store,
-    pendingPods: new PendingPodInspector(),
-    resolver: new KubeGateResolver(store),
-    policy: options.policy ?? policy,
-    pipelinePolicies: { evaluate: async () => options.ownPolicy?.() },
-    gateEvaluations,
-    history,
-    sealer: TEST_SEALER,
-    settings: { ...SETTINGS, ...options.settings },
-    metrics: options.metrics,
+  const backend = createTestBackend({
+    ...options,
     clock,
-    logger: SILENT_LOGGER,
-    policyTimeoutMs: 1000,
-    artifactTimeoutMs: 1000,
-  };
+    connection: { store, ...options.connection },
+    policy: options.policy ?? policy,
+    settings: { ...SETTINGS, ...options.settings },
+    config: {
+      policy: { timeoutMs: 1000 },
+      artifacts: { timeoutMs: 1000 },
+      ...options.config,
+    },
+  });
+  const { ports } = backend;
+  const { history, gateEvaluations } = backend.services;
+  if (options.ownPolicy)
+    ports.pipelinePolicies = { evaluate: options.ownPolicy };
+  if (options.metrics) ports.metrics = options.metrics;
   const { signal } = new AbortController();
   const status = () => store.workloads.get(KEY)?.status;
   const gate = () => status()?.gates?.[0];
@@ -142,6 +134,7 @@ export function aCluster(
     );
   };
   return {
+    backend,
     ports,
     clock,
     store,
@@ -149,9 +142,7 @@ export function aCluster(
     answers,
     artifacts,
     /** Ended gates, as trials of policies see them. */
-    cases: gateEvaluations.all,
-    /** Pipelines whose open gates a policy judges. */
-    judged: gateEvaluations.opened,
+    cases: () => gateEvaluations.listNewest(100, '9999'),
     status,
     gate,
     condition: (type: string) =>

@@ -6,10 +6,10 @@ import {
 } from '../core/domain/seals/WorkloadSeals';
 import type { SealScope } from '../core/domain/seals/Sealer';
 
+export const TEST_KEY = 'a key for tests, long enough to be one';
+
 /** A real sealer with a key for tests. */
-export const TEST_SEALER = new HmacSealer(
-  'a key for tests, long enough to be one',
-);
+export const TEST_SEALER = new HmacSealer(TEST_KEY);
 
 /** The place of `aWorkload()`. */
 export const TEST_PLACE: SealScope = {

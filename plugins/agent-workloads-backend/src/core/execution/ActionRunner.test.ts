@@ -6,7 +6,6 @@ import {
 import type { ApprovedAction } from '../domain/actions/actionRecords';
 import { DatabaseHistory } from '../storage/history';
 import { FakeClock } from '../../testUtils';
-import { SILENT_LOGGER } from '../../testUtils/reconcilerHarness';
 import { aBackstage } from './__testUtils__/aBackstage';
 import { ActionRunner } from './ActionRunner';
 import type { InvocationResult } from './BackstageActions';
@@ -18,6 +17,8 @@ import {
   toGateKey,
   ActionStore,
 } from '../storage/ActionStore';
+import { SILENT_LOGGER } from '../../testUtils/backstageStubs';
+import { createTestBackend } from '../../testUtils/createTestBackend';
 
 const [ADAM, PETRA] = ['user:default/adam', 'user:default/petra'];
 const anAction = (id: string, more: Partial<ApprovedAction> = {}) => ({
@@ -40,7 +41,8 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
   beforeAll(async () => {
     const knex = await databases.init(database);
     await DatabaseHistory.create(mockServices.database({ knex }));
-    actionStore = new ActionStore(knex, clock);
+    actionStore = createTestBackend({ db: knex, clock }).services.execution
+      .actionStore;
   });
 
   /** A gate that `by` has approved, and the Backstage around it. */
@@ -121,6 +123,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
           actionStore,
           registry,
         }) as unknown as ExecutionServices,
+        findStop: async () => ({ periods: [] }),
         isOpen: async () => world.isOpen,
         withoutPeople: { actions: ['test:act'], templates: [] },
         ...{

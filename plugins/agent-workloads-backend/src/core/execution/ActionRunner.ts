@@ -46,7 +46,7 @@ export interface ActionRunnerOptions {
   /** Checks in the cluster whether the action may still start. */
   isOpen(start: ActionStartRequest): Promise<boolean>;
   /** Reads the emergency stops from the cluster. */
-  findStop?(gate: GateLocation): Promise<StopState>;
+  findStop(gate: GateLocation): Promise<StopState>;
   withoutPeople: WithoutPeople;
   auth: AuthService;
   auditor: AuditorService;
@@ -207,9 +207,9 @@ export class ActionRunner {
 
   /** Returns the message of the emergency stop in force. Rejects if the stops can't be read or verified. */
   async #findStop(location: GateLocation): Promise<string | undefined> {
-    const state = await this.#options.findStop?.(location);
-    const active = state?.periods.find(({ releasedAt }) => !releasedAt);
-    if (state?.blocker && !active) throw new Error(state.blocker);
+    const state = await this.#options.findStop(location);
+    const active = state.periods.find(({ releasedAt }) => !releasedAt);
+    if (state.blocker && !active) throw new Error(state.blocker);
     return active?.message;
   }
 

@@ -21,7 +21,7 @@ export interface ClusterConnection {
   marker: KubeRestoreMarker;
   stopNote: KubeLeaseNote;
   /** Queries the API server. Changes nothing, so it needs no lease. */
-  ask: ReturnType<typeof createApiServerFetch>;
+  apiFetch: ReturnType<typeof createApiServerFetch>;
 }
 
 export interface ConnectOptions extends Omit<ClusterWatchesOptions, 'http'> {
@@ -82,6 +82,6 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
       suffix: 'emergency-stops',
       annotation: 'agent-workloads.io/emergency-stops',
     }),
-    ask: createApiServerFetch(new KubeHttp(load)),
+    apiFetch: createApiServerFetch(new KubeHttp(load)),
   };
 }

@@ -35,7 +35,7 @@ export class ClusterController {
   readonly #cluster: ControlledCluster;
   readonly #store: ClusterStore;
   readonly #options: ControllerManagerOptions;
-  readonly #lease: LeaderElector | undefined;
+  readonly #lease: LeaderElector;
   readonly #pendingPods = new PendingPodInspector();
   readonly #featureControllers: readonly Service[];
   #controller: Controller | undefined;
@@ -47,34 +47,32 @@ export class ClusterController {
     this.#cluster = cluster;
     this.#store = store;
     this.#options = options;
-    this.#featureControllers = (options.clusterControllers ?? []).map(create =>
+    this.#featureControllers = options.clusterControllers.map(create =>
       create(store, ref =>
         ref ? this.#enqueueWorkload(ref) : this.#enqueueNotStarted(undefined),
       ),
     );
     const logger = options.logger.child({ cluster: store.name });
-    this.#lease =
-      port &&
-      new LeaderElector({
-        port,
-        clock: options.clock,
-        identity: options.identity,
-        isSoleCandidate: options.leaderElection === false,
-        onElected: () => {
-          logger.info('Acquired leader lease, starting controllers');
-          this.#startLeading();
-        },
-        onLost: () => {
-          // `stop()` stops the controller first and then releases the lease, which is not worth a warning.
-          if (!this.#controller) return;
-          logger.warn('Lost leader lease, stopping controllers');
-          void this.#stopLeading();
-        },
-        onError: error =>
-          logger.warn('Failed to update leader lease', {
-            error: stringifyError(error),
-          }),
-      });
+    this.#lease = new LeaderElector({
+      port,
+      clock: options.clock,
+      identity: options.identity,
+      isSoleCandidate: !options.leaderElection,
+      onElected: () => {
+        logger.info('Acquired leader lease, starting controllers');
+        this.#startLeading();
+      },
+      onLost: () => {
+        // `stop()` stops the controller first and then releases the lease, which is not worth a warning.
+        if (!this.#controller) return;
+        logger.warn('Lost leader lease, stopping controllers');
+        void this.#stopLeading();
+      },
+      onError: error =>
+        logger.warn('Failed to update leader lease', {
+          error: stringifyError(error),
+        }),
+    });
   }
 
   start(): void {
@@ -101,23 +99,20 @@ export class ClusterController {
       }),
     ];
     // A restore changes no object in the cluster, but it may have lost what a waiting gate needs.
-    const unsubscribe = this.#options.execution?.restores?.onRestore(
-      cluster => {
-        if (cluster === this.#store.name)
-          workloads
-            .list()
-            .forEach(({ metadata }) => this.#enqueueWorkload(metadata));
-      },
-    );
-    if (unsubscribe) this.#unsubscribe.push(unsubscribe);
-    if (this.#lease) this.#lease.start();
-    else this.#startLeading();
+    const unsubscribe = this.#options.execution.restores.onRestore(cluster => {
+      if (cluster === this.#store.name)
+        workloads
+          .list()
+          .forEach(({ metadata }) => this.#enqueueWorkload(metadata));
+    });
+    this.#unsubscribe.push(unsubscribe);
+    this.#lease.start();
   }
 
   async stop(): Promise<void> {
     this.#unsubscribe.forEach(unsubscribe => unsubscribe());
     await this.#stopLeading();
-    await this.#lease?.stop();
+    await this.#lease.stop();
   }
 
   health(): ClusterHealth {

@@ -9,19 +9,19 @@ type ClusterPort = 'store' | 'resolver' | 'pipelinePolicies';
 
 /** What the controller needs of one cluster. */
 export interface ControlledCluster extends Pick<ReconcilerPorts, ClusterPort> {
-  /** Elects the replica that reconciles. Without it, this replica reconciles. */
-  lease?: LeaseLock;
+  /** Elects the replica that reconciles. */
+  lease: LeaseLock;
 }
 
 /** Options and dependencies of the reconcilers of all clusters. */
 export interface ControllerManagerOptions
   extends Omit<ReconcilerPorts, ClusterPort | 'artifacts' | 'pendingPods'> {
   clusters: readonly ControlledCluster[];
-  /** Default: true. If false, this replica takes the lease from any holder. */
-  leaderElection?: boolean;
+  /** If false, this replica takes the lease from any holder. */
+  leaderElection: boolean;
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
   /** The features' controllers. They run while this replica leads the cluster. */
-  clusterControllers?: ReadonlyArray<
+  clusterControllers: ReadonlyArray<
     (store: ClusterStore, wake: WakeWorkloads) => Service
   >;
   concurrency: number;

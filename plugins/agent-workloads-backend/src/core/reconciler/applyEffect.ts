@@ -62,10 +62,10 @@ export async function applyEffect(
       );
     case 'startActions':
       await assertCurrent(ports, observed);
-      await ports.execution?.actionStore.enqueue(effect.gate, effect);
+      await ports.execution.actionStore.enqueue(effect.gate, effect);
       return undefined;
     case 'cancelActions':
-      await ports.execution?.actionStore.cancelPending(toGateKey(effect.gate));
+      await ports.execution.actionStore.cancelPending(toGateKey(effect.gate));
       return undefined;
     case 'stopWorkflow':
       if (await stopWorkflow(store, effect.workflow, effect.strategy))
@@ -105,7 +105,7 @@ async function createRun(
 ): Promise<EffectProblem | undefined> {
   const { workload, attempt } = observed;
   const start = { store: ports.store, workload, attempt, signal };
-  const hold = await checkStartGuards(ports.startGuards ?? [], start);
+  const hold = await checkStartGuards(ports.startGuards, start);
   if (hold) return hold;
   let earlier: EarlierAttempt[] = [];
   try {

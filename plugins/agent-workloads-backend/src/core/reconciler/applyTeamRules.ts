@@ -31,7 +31,7 @@ import type {
   AutoApprovalUsage,
   AutoApprovalScope,
   SpotCheckState,
-} from './AutoApprovalLedger';
+} from '../domain/rules/autoApprovalUsage';
 import type { ReconcilerPorts } from './ports';
 import { startSpotCheck } from './startSpotCheck';
 
@@ -66,7 +66,6 @@ export async function applyTeamRules(
   observed: ObservedWorkload,
   rulesInput: TeamRulesInput,
 ): Promise<TeamRulesResult> {
-  const { autoApprovalLedger } = ports;
   const { gate, platform, pipelineVerdict } = rulesInput;
   const checks: Partial<SpotCheckState> = {};
   const apply = (usage: AutoApprovalUsage) => {
@@ -89,19 +88,17 @@ export async function applyTeamRules(
   if (!hasRules && !countsAll) {
     const result = apply({ usage: new Map(), counted: new Set() });
     if (result.due.length > 0)
-      await autoApprovalLedger?.record(scope, {
+      await ports.autoApprovals.record(scope, {
         autoApprovals: result.due,
         link,
       });
     return result;
   }
-  if (!autoApprovalLedger)
-    throw new Error("this backend doesn't track daily limits");
   const limited = { ...scope, countsAll };
-  const { spotChecks } = autoApprovalLedger;
+  const { spotChecks } = ports.autoApprovals;
   Object.assign(checks, await spotChecks.getState(scope));
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-    const current = await autoApprovalLedger.getUsage(limited);
+    const current = await ports.autoApprovals.getUsage(limited);
     // What is counted already has taken effect, so it can't be checked any more.
     if (!checks.isSpotCheck && current.counted.size === 0)
       checks.isSpotCheck = await startSpotCheck(ports, spotChecks, observed, {
@@ -115,7 +112,7 @@ export async function applyTeamRules(
       canonicalJson(result.autoApprovals);
     if (
       autoApprovals.length === 0 ||
-      (await autoApprovalLedger.record(
+      (await ports.autoApprovals.record(
         limited,
         { autoApprovals, link },
         isSame,

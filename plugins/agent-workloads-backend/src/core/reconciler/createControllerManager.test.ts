@@ -1,62 +1,37 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import type { LeaseLock } from '../runtime/LeaderElector';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { KubeGateResolver } from '../kube/KubeGateResolver';
 import {
-  FakeClock,
-  InMemoryClusterStore,
-  InMemoryGateEvaluationStore,
-  TEST_SEALER,
+  anEnvironment,
   aSchedule,
   aTemplate,
   aWorkflow,
   aWorkload,
-  anEnvironment,
+  FakeClock,
+  InMemoryClusterStore,
 } from '../../testUtils';
-import {
-  RUN,
-  SETTINGS,
-  SILENT_LOGGER,
-} from '../../testUtils/reconcilerHarness';
-import { createControllerManager } from './createControllerManager';
-import { createScheduleController } from '../../features/schedules/createScheduleController';
+import { RUN, SETTINGS } from '../../testUtils/reconcilerHarness';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
+import { SILENT_LOGGER } from '../../testUtils/backstageStubs';
+import { createTestBackend } from '../../testUtils/createTestBackend';
 
 const KEY = { namespace: 'demo', name: 'competitors' };
 
 function anOperator(
   lease?: LeaseLock,
-  history = new InMemoryHistory(),
+  db = openTestDatabase(),
   logger = SILENT_LOGGER,
 ) {
   const clock = new FakeClock();
   const store = new InMemoryClusterStore({ now: () => clock.now() });
-  const operator = createControllerManager({
-    clusters: [{ store, lease, resolver: new KubeGateResolver(store) }],
-    artifactStores: { forNamespace: () => undefined },
-    gateEvaluations: new InMemoryGateEvaluationStore(),
-    history,
-    sealer: TEST_SEALER,
-    policy: {
-      engine: 'none',
-      evaluate: () => Promise.reject(new Error('none')),
-    },
-    settings: SETTINGS,
-    clusterControllers: [
-      () =>
-        createScheduleController({
-          ...{ store, clock, logger, sealer: TEST_SEALER, settings: SETTINGS },
-          approverValidator: { check: async () => [] },
-        }),
-    ],
-    concurrency: 2,
-    policyTimeoutMs: 1000,
-    artifactTimeoutMs: 1000,
-    identity: 'me',
-    clock,
-    logger,
+  const {
+    controllers: operator,
+    services: { history },
+  } = createTestBackend({
+    ...{ db, clock, settings: SETTINGS, backstage: { logger } },
+    connection: { store, ...(lease && { lease }) },
   });
   store.put(anEnvironment());
-  return { clock, store, history, operator };
+  return { clock, store, db, history, operator };
 }
 
 /** Lets queues and passes run. */
@@ -183,7 +158,7 @@ it('lets go of such a Workflow, too, when it was removed while nobody led', asyn
 });
 
 it('ends in the archive what was removed against its finalizer, at once and while nobody led', async () => {
-  const { clock, store, history, operator } = anOperator();
+  const { clock, store, db, history, operator } = anOperator();
   const phases = async () =>
     (await history.list({ limit: 5 })).items.map(({ phase }) => phase);
   store.put(aTemplate());
@@ -214,7 +189,7 @@ it('ends in the archive what was removed against its finalizer, at once and whil
     phase: 'Suspended',
     ended: false,
   });
-  const restarted = anOperator(undefined, history);
+  const restarted = anOperator(undefined, db);
   restarted.operator.start();
   await settle(restarted.clock);
   expect(await phases()).toEqual(['Failed', 'Failed']);

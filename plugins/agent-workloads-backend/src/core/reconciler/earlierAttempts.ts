@@ -127,8 +127,8 @@ async function findLostAttempt(
   );
   if (lost === undefined) return undefined;
   // Attempts that never started have no record either.
-  await execution?.restores?.detectRestore(cluster);
-  const restoredAt = await execution?.restores?.restoredAt(
+  await execution.restores.detectRestore(cluster);
+  const restoredAt = await execution.restores.restoredAt(
     seals.scope.clusterUid,
   );
   const { creationTimestamp } = workload.metadata;

@@ -3,37 +3,19 @@ import type {
   Selection,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizedApprovals } from '../api/gates/AuthorizedApprovals';
 import { listActionsToRun } from '../domain/gate/dossier';
-import { DatabaseHistory } from '../storage/history';
 import { aBackstage } from '../execution/__testUtils__/aBackstage';
-import { ActionRunner } from '../execution/ActionRunner';
 import type { InvocationResult } from '../execution/BackstageActions';
-import { canRunActionNow } from '../api/gates/canRunAction';
-import { ApproverCredentials } from '../execution/ApproverCredentials';
-import { ObjectionStore } from '../storage/ObjectionStore';
 import { computeObjectionKey } from '../domain/gate/objections';
-import { toGateKey, ActionStore } from '../storage/ActionStore';
+import { toGateKey } from '../storage/ActionStore';
 import { toApprovalView } from '../../features/requests/toApprovalView';
-import { RequestStore } from '../../features/requests/RequestStore';
 import { RunFiles } from '../storage/runFiles/RunFiles';
 import { toArchivedRun } from '../storage/runFiles/storedRun';
-import { FakeClock, TEST_SEALER } from '../../testUtils';
 import { DOM, proposing } from '../../testUtils/proposing';
-import {
-  KEY,
-  RUN,
-  SILENT_LOGGER,
-  workloadOf,
-} from '../../testUtils/reconcilerHarness';
-import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
+import { KEY, RUN, workloadOf } from '../../testUtils/reconcilerHarness';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const GRACE = 'user:default/grace';
 const refund = (id: string, amount: number, more: object = {}) => ({
   ...{ id, title: `Refund ${id}`, use: 'shop:refund', independent: true },
@@ -49,20 +31,22 @@ async function aGate({
   mode = 'PolicyThenManual' as 'Manual' | 'PolicyThenManual',
   listed = ['shop:refund'],
 } = {}) {
-  const knex = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex }));
-  const clock = new FakeClock();
-  const actionStore = new ActionStore(knex, clock);
-  const { registry } = aBackstage();
-  const execution = { actionStore, registry, requests: new RequestStore(knex) };
   const withoutPeople = { actions: listed, templates: [] };
   const text = JSON.stringify({ actions: ACTIONS, ...proposal });
-  const options = { mode, settings: { withoutPeople } };
-  const cluster = await proposing(text, DOM, 1, execution, options);
+  const cluster = await proposing(text, DOM, 1, {
+    ...aBackstage().options,
+    mode,
+    config: { approvals: { withoutPeople } },
+  });
   const { store, history, says, settle } = cluster;
-  const objections = new ObjectionStore(knex);
+  const {
+    services,
+    actionRunner: runner,
+    approverCredentials,
+  } = cluster.backend;
+  const { execution, objections } = services;
+  const { actionStore, registry } = execution;
   const addObjections = jest.spyOn(objections, 'add');
-  cluster.ports.objections = objections;
   says.verdict = 'allow';
   says.actions = [{ id: 'big', verdict: 'review', reasons: [] }];
   await settle();
@@ -78,27 +62,6 @@ async function aGate({
       ran.push(`${id} by ${Object(principal).userEntityRef ?? 'portal'}`);
       return answers[String(id)]?.() ?? { kind: 'done', output: {} };
     });
-  const clusters = new Map([[store.name, store]]);
-  const liveWorkloads = new LiveWorkloads({
-    clusters,
-    history,
-    sealer: TEST_SEALER,
-  });
-  const approverCredentials = new ApproverCredentials(clock);
-  const runner = new ActionRunner({
-    ...{
-      execution,
-      approverCredentials,
-      withoutPeople,
-      clock,
-      logger: SILENT_LOGGER,
-    },
-    isOpen: start => canRunActionNow(liveWorkloads, start),
-    auth: mockServices.auth(),
-    auditor: {
-      createEvent: async () => ({ async success() {}, async fail() {} }),
-    },
-  });
   const gate = () => {
     const found = cluster.gate();
     if (!found) throw new Error('there is no gate');
@@ -153,7 +116,7 @@ async function aGate({
     async approve(selection?: Selection) {
       const stored = await files();
       const approvals = new AuthorizedApprovals({
-        ...{ liveWorkloads, approverCredentials, clock: cluster.clock },
+        ...{ ...services, approverCredentials },
         callers: {
           resolve: jest.fn().mockResolvedValue({
             person,

@@ -1,8 +1,10 @@
 import { waitingCluster } from '../../testUtils/reconcilerHarness';
+import { GateEvaluationStore } from '../policy/GateEvaluationStore';
 
 /** Thousands of runs wait at once, so each write counts. */
 it('writes once for each change until a gate waits, and then nothing', async () => {
-  const { store, judged, pass } = await waitingCluster();
+  const judged = jest.spyOn(GateEvaluationStore.prototype, 'recordOpened');
+  const { store, pass } = await waitingCluster();
   expect(store.writes).toEqual([
     'setFinalizers AgentWorkload',
     'createWorkflow',
@@ -12,10 +14,11 @@ it('writes once for each change until a gate waits, and then nothing', async () 
     'replaceStatus',
   ]);
   expect(store.events).toHaveLength(3);
-  expect(judged).toHaveLength(1);
+  expect(judged).toHaveBeenCalledTimes(1);
   // The first pass after a restart of the portal.
   await pass();
   expect(store.writes).toHaveLength(5);
   expect(store.events).toHaveLength(3);
-  expect(judged).toHaveLength(1);
+  expect(judged).toHaveBeenCalledTimes(1);
+  judged.mockRestore();
 });

@@ -17,10 +17,10 @@ import type { EvidenceCheck } from '../domain/gate/evidence';
 import { toKubeTimestamp } from '../domain/time';
 import {
   ENGINE_UNAVAILABLE_CODE,
-  POLICY_ACTOR,
   getEffectiveVotes,
-  type PolicyEvaluationResult,
+  POLICY_ACTOR,
   type GateWithDecisions,
+  type PolicyEvaluationResult,
 } from '../domain/gate/evaluateGate';
 import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
 import {
@@ -35,11 +35,10 @@ import { getInitialPolicyRevision } from '../domain/gate/shippedPolicy';
 import type { OtherGate } from '../domain/gate/sharedActions';
 import { readSelection, applySelection } from '../domain/gate/selection';
 import { canRunWithoutPeople } from '../domain/actions/actionRecords';
-import { truncate } from '../domain/text';
+import { truncate, getErrorMessage } from '../domain/text';
 import type { PipelineKey } from '../policy/findPolicy';
 import { applyTeamRules } from './applyTeamRules';
 import type { GateReconcileContext } from './gateEvidence';
-import { getErrorMessage } from '../domain/text';
 import type { ReconcilerPorts } from './ports';
 import { findObjectedActions } from './trackObjections';
 
@@ -86,7 +85,7 @@ export async function evaluateGatePolicy(
     ]);
     const [platform, pipelineVerdict] = await Promise.all([
       policy.evaluate(policyInput, { signal }),
-      pipelinePolicies?.evaluate(pipelineKey, policyInput, { signal }),
+      pipelinePolicies.evaluate(pipelineKey, policyInput, { signal }),
     ]);
     return { platform, pipelineVerdict };
   };

@@ -15,33 +15,29 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import * as fc from 'fast-check';
 import { AuthorizedApprovals } from '../api/gates';
 import type { Workflow } from '../domain/run/argo';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { KubeGateResolver } from '../kube/KubeGateResolver';
 import {
-  FakeClock,
-  InMemoryClusterStore,
-  InMemoryGateEvaluationStore,
-  NODE_IDS,
-  TEST_SEALER,
+  anEnvironment,
   aTemplate,
   aWorkflow,
-  anEnvironment,
+  FakeClock,
+  InMemoryClusterStore,
+  NODE_IDS,
 } from '../../testUtils';
 import { InMemoryCache } from '../../testUtils/InMemoryCache';
 import {
   KEY,
   RUN,
   SETTINGS,
-  SILENT_LOGGER,
   launched,
 } from '../../testUtils/reconcilerHarness';
 import type { CallerWith } from '../api/workloads/CallerResolver';
-import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
 import { WorkloadControl } from '../api/workloads/WorkloadControl';
-import { PendingPodInspector } from './PendingPodInspector';
-import type { ReconcilerPorts } from './ports';
 import { reconcile } from './reconcile';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
+import { aConnection } from '../../testUtils/aConnection';
+import { createTestBackend } from '../../testUtils/createTestBackend';
 
 /** 1,000 in every test run. `GATE_SEQUENCES=100000` tests more, and `GATE_SEED=…` repeats a failure. */
 const SEQUENCES = Number(process.env.GATE_SEQUENCES ?? 1_000);
@@ -213,7 +209,7 @@ function viewOf(store: InMemoryClusterStore, scheduler: fc.Scheduler) {
 async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   const clock = new FakeClock();
   const store = new InMemoryClusterStore({ now: () => clock.now() });
-  const history = new InMemoryHistory();
+  const db = openTestDatabase();
   const policy: { says: PolicyVerdict['verdict'] | 'nothing' } = {
     says: 'review',
   };
@@ -223,29 +219,26 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   ] as const;
   store.put(aTemplate());
   store.put(anEnvironment());
-  const portsOf = ({ view }: (typeof replicas)[number]): ReconcilerPorts => ({
-    store: view,
-    pendingPods: new PendingPodInspector(),
-    resolver: new KubeGateResolver(view),
-    policy: {
-      engine: 'test',
-      async evaluate() {
-        await scheduler.schedule(Promise.resolve(), 'the policy');
-        if (policy.says === 'nothing') throw new Error('no answer');
-        return { verdict: policy.says, reasons: [] };
+  const shared = aConnection(store);
+  const backendOf = ({ view }: (typeof replicas)[number]) =>
+    createTestBackend({
+      ...{ db, clock, settings: SETTINGS },
+      connection: {
+        ...shared,
+        store: view,
+        resolver: new KubeGateResolver(view),
       },
-    },
-    gateEvaluations: new InMemoryGateEvaluationStore(),
-    history,
-    sealer: TEST_SEALER,
-    settings: SETTINGS,
-    clock,
-    logger: SILENT_LOGGER,
-    policyTimeoutMs: 1000,
-    artifactTimeoutMs: 1000,
-  });
-  const [first, second] = replicas;
-  const ports = [portsOf(first), portsOf(second)] as const;
+      policy: {
+        engine: 'test',
+        async evaluate() {
+          await scheduler.schedule(Promise.resolve(), 'the policy');
+          if (policy.says === 'nothing') throw new Error('no answer');
+          return { verdict: policy.says, reasons: [] };
+        },
+      },
+    });
+  const [first, second] = [backendOf(replicas[0]), backendOf(replicas[1])];
+  const ports = [first.ports, second.ports] as const;
   const { signal } = new AbortController();
   const pass = async (replica: 0 | 1) => {
     try {
@@ -267,11 +260,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
     throw new Error('no gate has a proposal');
   };
   const parts = {
-    liveWorkloads: new LiveWorkloads({
-      clusters: new Map([[store.name, replicas[1].view]]),
-      sealer: TEST_SEALER,
-      history,
-    }),
+    ...second.services,
     callers: {
       async resolve<Name extends string>(
         { principal }: BackstageCredentials,

@@ -92,7 +92,6 @@ async function recordActionDescriptors(
   proposal: Proposal,
   restoredAt?: string,
 ): Promise<void> {
-  if (!execution) throw new Error("this backend doesn't run actions");
   const { namespace, name, uid: workloadUid } = observed.workload.metadata;
   const { cluster } = observed;
   const { nodeId } = gate;
@@ -120,8 +119,8 @@ async function recoverGateActions(
   const { execution } = ports;
   const { cluster, now } = context.observed;
   const { nodeId, record } = context.gate;
-  if (!execution || !record) return;
-  await execution.restores?.detectRestore(cluster);
+  if (!record) return;
+  await execution.restores.detectRestore(cluster);
   const stored = (await files.listGateActions()).find(
     gateActions => gateActions.nodeId === nodeId,
   );

@@ -13,7 +13,6 @@ import {
 } from '../storage/restore/__testUtils__/restorableGate';
 import { aTemplate } from '../../testUtils';
 import { HmacSealer } from '../config/integrity/HmacSealer';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import {
   aCluster,
   KEY,
@@ -22,13 +21,14 @@ import {
   runAgain,
   waitingCluster,
 } from '../../testUtils/reconcilerHarness';
-import { RequestStore } from '../../features/requests/RequestStore';
+import { RequestStore } from '../storage/RequestStore';
+import { anArchive } from '../../testUtils/openTestDatabase';
 
 /** docs/how-to/back-up-and-restore.md promises these. */
 describe('a portal that lost', () => {
   it('its database goes on with waiting runs, and archives them again', async () => {
     const cluster = await waitingCluster();
-    const history = new InMemoryHistory();
+    const history = anArchive();
     cluster.ports.history = history;
     await cluster.decide();
     await cluster.settle();
@@ -154,8 +154,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
     it('lets team rules pass nothing more that day', async () => {
       const gate = await aGate([refund('a')]);
       const strike = await gate.prepare(disaster);
-      const { autoApprovalLedger, policy } = gate.ports;
-      await autoApprovalLedger?.record(
+      const { autoApprovals, policy } = gate.ports;
+      await autoApprovals.record(
         {
           ...{
             cluster: 'embedded',

@@ -40,7 +40,7 @@ import type { ReconcilerPorts } from './ports';
 import { listFailedWorkflowUids, readGateRecords } from './readArchive';
 import { resolveTarget } from './resolveTarget';
 import { applyEmergencyStops } from '../domain/workload/emergencyStops';
-import { toStopTarget } from './StopSource';
+import { toStopTarget } from '../domain/workload/storedStops';
 
 const TARGET_RETRY_MS = 30_000;
 
@@ -95,7 +95,7 @@ export async function observe(
   });
   const environment = findEnvironment(store, key.namespace);
   const annotations = environment?.metadata.annotations;
-  const stops = await ports.stops?.getCached(toStopTarget(store.name, started));
+  const stops = await ports.stops.getCached(toStopTarget(store.name, started));
   const observed = applyEmergencyStops({
     now: ports.clock.now(),
     cluster: store.name,
@@ -197,7 +197,7 @@ async function gatherExternalState(
 ): Promise<Partial<ObservedWorkload>> {
   const { store, history } = ports;
   const { run, stage, seals, attempt } = observed;
-  const usage = await ports.usage?.observe(observed, signal);
+  const usage = await ports.usage.observe(observed, signal);
   return {
     ...usage,
     ...(stage === 'ended' &&

@@ -76,11 +76,11 @@ it.each([
   'keeps what the policies saw when people %s, for later trials',
   async (decision, outcome) => {
     const cluster = await gateWith('allow', async () => says('review'));
-    expect(cluster.cases).toEqual([]);
+    expect(await cluster.cases()).toEqual([]);
     await cluster.decide({ decision, comment: 'Because' });
     await cluster.settle();
     expect(cluster.gate()?.state).toBe(outcome);
-    expect(cluster.cases).toMatchObject([
+    expect(await cluster.cases()).toMatchObject([
       {
         outcome,
         byPolicy: false,
@@ -93,9 +93,13 @@ it.each([
 
 it('keeps the gates that the policy ended, and those that nobody decided', async () => {
   const passed = await gateWith('allow', async () => says('allow'));
-  expect(passed.cases).toMatchObject([{ outcome: 'Approved', byPolicy: true }]);
+  expect(await passed.cases()).toMatchObject([
+    { outcome: 'Approved', byPolicy: true },
+  ]);
   const late = await gateWith('allow', async () => says('review'));
   await late.clock.advance(7 * 86_400_000);
   await late.settle();
-  expect(late.cases).toMatchObject([{ outcome: 'TimedOut', byPolicy: false }]);
+  expect(await late.cases()).toMatchObject([
+    { outcome: 'TimedOut', byPolicy: false },
+  ]);
 });

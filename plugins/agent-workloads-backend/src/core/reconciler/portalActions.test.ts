@@ -1,39 +1,23 @@
-import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from '../storage/history';
 import { aBackstage, aDatabase } from '../execution/__testUtils__/aBackstage';
-import {
-  toGateKey,
-  ActionStore,
-  type ActionResult,
-} from '../storage/ActionStore';
-import { RequestStore } from '../../features/requests/RequestStore';
-import { FakeClock } from '../../testUtils';
+import { toGateKey, type ActionResult } from '../storage/ActionStore';
 import { DOM, proposing } from '../../testUtils/proposing';
 import { RUN, workloadOf } from '../../testUtils/reconcilerHarness';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const OF_STEP = { id: 'tell', title: 'Tell Sam' };
 
 async function aGate(
   values: object = { name: 'shop' },
   backstage = aBackstage(),
 ) {
-  const knex = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex }));
-  const actionStore = new ActionStore(knex, new FakeClock());
-  const execution = {
-    actionStore,
-    requests: new RequestStore(knex),
-    registry: backstage.registry,
-  };
   const claimed = { destructive: false, schema: { type: 'object' } };
   const actions = [{ ...aDatabase(values), ...claimed }, OF_STEP];
   const cluster = await proposing(
     JSON.stringify({ actions }),
     DOM,
     1,
-    execution,
+    backstage.options,
   );
+  const { actionStore } = cluster.ports.execution;
   const key = () =>
     toGateKey({ workflowUid: '', nodeId: '', ...cluster.gate() });
   const items = async () => (await actionStore.getByGate(key()))?.items ?? [];

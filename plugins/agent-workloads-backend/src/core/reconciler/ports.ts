@@ -15,11 +15,11 @@ import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import type { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { ExecutionServices } from '../execution/ExecutionServices';
 import type { PendingPodInspector } from './PendingPodInspector';
-import type { AutoApprovalLedger } from './AutoApprovalLedger';
 import type { StartGuard } from './startGuards';
 import type { TargetResolver } from './resolveTarget';
-import type { UsageSource } from './UsageSource';
-import type { StopSource } from './StopSource';
+import type { AutoApprovalStore } from '../storage/AutoApprovalStore';
+import type { StopRegistry } from '../kube/StopRegistry';
+import type { UsageCollector } from './usage/UsageCollector';
 
 /** Dependencies of the reconciler of one cluster. */
 export interface ReconcilerPorts {
@@ -27,30 +27,22 @@ export interface ReconcilerPorts {
   resolver: GateResolver;
   /** The platform's policy. */
   policy: PolicyEvaluator;
-  /** If absent, only the platform policy applies. */
-  pipelinePolicies?: Pick<PipelinePolicies, 'evaluate'>;
-  gateEvaluations: Pick<
-    GateEvaluationStore,
-    'recordOpened' | 'add' | 'hasApproved'
-  >;
-  /** If absent, no gate at which team rules could apply is auto-approved. */
-  autoApprovalLedger?: AutoApprovalLedger;
-  /** If absent, objections apply only at their own gate. */
-  objections?: Pick<ObjectionStore, 'add' | 'find' | 'clear'>;
-  /** Reads the file lists of steps. If absent, gates show artifact keys without checksums. */
-  artifacts?: ArtifactStore;
-  /** If absent, no gate opens for a request, or for actions that the backend runs. */
-  execution?: ExecutionServices;
-  startGuards?: readonly StartGuard[];
-  stops?: StopSource;
-  /** If absent, no run of a pipeline with a target starts. */
-  targets?: TargetResolver;
-  usage?: UsageSource;
+  pipelinePolicies: Pick<PipelinePolicies, 'evaluate'>;
+  gateEvaluations: GateEvaluationStore;
+  autoApprovals: AutoApprovalStore;
+  objections: ObjectionStore;
+  /** Undefined if the config has no S3. Gates then show artifact keys without checksums. */
+  artifacts: ArtifactStore | undefined;
+  execution: ExecutionServices;
+  startGuards: readonly StartGuard[];
+  stops: StopRegistry;
+  targets: TargetResolver;
+  usage: UsageCollector;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;
   sealer: Sealer;
   settings: DomainSettings;
-  metrics?: Pick<Metrics, 'recordStatusChange'>;
+  metrics: Metrics;
   clock: Clock;
   logger: LoggerService;
   policyTimeoutMs: number;

@@ -101,7 +101,7 @@ async function writeStatus(
   if (workload.metadata.deletionTimestamp) return;
   if (canonicalJson(status) === canonicalJson(workload.status ?? {})) return;
   const written = await store.replaceStatus(workload, status);
-  metrics?.recordStatusChange(store.name, workload.status, status);
+  metrics.recordStatusChange(store.name, workload.status, status);
   for (const transition of listStatusTransitions(workload.status, status)) {
     store.recordEvent(written, transition);
     logger.info('Workload status changed', {

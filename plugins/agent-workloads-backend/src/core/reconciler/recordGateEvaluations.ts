@@ -71,7 +71,7 @@ export async function recordGateEvaluations(
       const objected = [...new Set(decisions.flatMap(listObjectedIds))];
       const byPolicy = outcome.by.includes(POLICY_ACTOR);
       if (!byPolicy && outcome.state !== 'TimedOut')
-        await ports.autoApprovalLedger?.spotChecks.settle(
+        await ports.autoApprovals.spotChecks.settle(
           getAutoApprovalScope(observed, record).scope,
           {
             at: outcome.at,
@@ -122,7 +122,7 @@ function listObjectedIds(decision: Pick<GateDecision, 'selection'>): string[] {
  * gate. The exception is a gate that needs a person whatever the policies say.
  */
 async function settleAutoApprovals(
-  { autoApprovalLedger }: ReconcilerPorts,
+  ports: ReconcilerPorts,
   observed: ObservedWorkload,
   gate: {
     record: WorkloadGate;
@@ -135,7 +135,7 @@ async function settleAutoApprovals(
   const { resolution } = record;
   if (!gate.autoApprovals || !resolution) return;
   if (resolution.state !== 'Approved') {
-    await autoApprovalLedger?.release(record);
+    await ports.autoApprovals.release(record);
     return;
   }
   if (resolution.by.includes(POLICY_ACTOR)) return;
@@ -148,5 +148,5 @@ async function settleAutoApprovals(
   );
   if (autoApprovals.length === 0) return;
   const { scope, link } = getAutoApprovalScope(observed, record);
-  await autoApprovalLedger?.record(scope, { autoApprovals, link });
+  await ports.autoApprovals.record(scope, { autoApprovals, link });
 }

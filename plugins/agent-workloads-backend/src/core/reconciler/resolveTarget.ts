@@ -44,7 +44,7 @@ export interface TargetResolution extends EffectiveTerms {
 
 /** Resolves the target of the next attempt. Undefined if the pipeline has none. */
 export async function resolveTarget(
-  resolver: TargetResolver | undefined,
+  resolver: TargetResolver,
   options: TermsOptions &
     Parameters<TargetResolver['resolve']>[1] & { template?: WorkflowTemplate },
 ): Promise<TargetResolution | undefined> {
@@ -66,7 +66,6 @@ export async function resolveTarget(
       message: 'Enter the ref of a component, such as component:default/shop',
     });
   try {
-    if (!resolver) throw new Error('no feature resolves targets');
     const target = await resolver.resolve(entityRef, options);
     if ('code' in target) return toResolution(target);
     const { terms } = toResolution(undefined, target);

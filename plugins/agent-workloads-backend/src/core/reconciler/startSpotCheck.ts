@@ -9,13 +9,14 @@ import {
 } from '../domain/rules/spotChecks';
 import type { AutoApproval } from '../domain/rules/teamRule';
 import type { ObservedWorkload } from '../domain/workload/observed';
-import type { AutoApprovalScope, SpotCheckLedger } from './AutoApprovalLedger';
+import type { AutoApprovalScope } from '../domain/rules/autoApprovalUsage';
 import type { ReconcilerPorts } from './ports';
+import type { SpotCheckStore } from '../storage/SpotCheckStore';
 
 /** Makes the gate a spot check if it is drawn, or if its requester has one that nobody decided. Returns whether it did. */
 export async function startSpotCheck(
   { store }: ReconcilerPorts,
-  ledger: SpotCheckLedger,
+  ledger: SpotCheckStore,
   { seals }: ObservedWorkload,
   facts: Pick<OverruleContext, 'input' | 'pipelineVerdict' | 'paused'> & {
     gate: Omit<WorkloadGate, 'decisions'>;

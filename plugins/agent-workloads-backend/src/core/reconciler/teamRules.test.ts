@@ -1,17 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ALL_AUTO_APPROVALS, ALL_RULES } from '../domain/rules/dailyLimits';
-import { DatabaseHistory } from '../storage/history';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
-import { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import { RegoEngine } from '../policy/RegoEngine';
 import { RegoPolicyEvaluator } from '../policy/RegoPolicyEvaluator';
-import { AutoApprovalStore } from '../../features/policies/AutoApprovalStore';
 import { DOM, proposing } from '../../testUtils/proposing';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const KEY = { namespace: 'demo', pipeline: 'visual-analysis-template' };
 const FRAME = {
   reasons: ['confidence-low', 'action-confidence-low'],
@@ -54,11 +49,9 @@ async function aGate({
   /** Earlier spot checks of the rule, at gates that are gone. */
   checks = [] as Array<{ requester?: string; isRejected?: boolean }>,
 } = {}) {
-  const knex = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex }));
   const written = JSON.stringify({ confidence: 0.9, actions, ...proposal });
   const options = { mode: mode as never, settings: { timeZone } };
-  const cluster = await proposing(written, DOM, 1, undefined, options);
+  const cluster = await proposing(written, DOM, 1, options);
   const { store, ports, clock } = cluster;
   const { version } = await store.readPolicies(KEY.namespace);
   await store.changePolicies(
@@ -66,7 +59,8 @@ async function aGate({
     { [`${KEY.pipeline}.rego`]: text },
     version,
   );
-  const policyChanges = new PolicyChangeStore(knex);
+  const { policyChanges, autoApprovals: autoApprovalStore } =
+    cluster.backend.services;
   await policyChanges.add(
     store.clusterUid,
     KEY,
@@ -81,12 +75,14 @@ async function aGate({
       small: { people, since, acceptedRate },
     },
   );
-  const autoApprovalStore = new AutoApprovalStore(knex, {
-    detectRestore: async () => {},
-    restoredAt: async () => restoredAt,
-    record: (_, write) => knex.transaction(write),
-  });
-  const pipeline = { ...KEY, clusterUid: store.clusterUid };
+  jest
+    .spyOn(ports.execution.restores, 'restoredAt')
+    .mockResolvedValue(restoredAt);
+  const pipeline = {
+    ...KEY,
+    cluster: store.name,
+    clusterUid: store.clusterUid,
+  };
   for (const [day, value] of spent)
     await autoApprovalStore.record(
       { ...pipeline, day, workflowUid: day + value, nodeId: 'gate' },
@@ -142,17 +138,15 @@ async function aGate({
   Object.assign(ports, {
     policy: shipped,
     pipelinePolicies: own,
-    autoApprovalLedger: autoApprovalStore,
   });
   ports.policyTimeoutMs = timeoutMs;
   await cluster.settle();
   return {
     ...{ ...cluster, draw },
     checks: async () =>
-      (await knex('spot_checks').orderBy('at')).map(row => [
-        row.state,
-        JSON.parse(row.record).rejected,
-      ]),
+      (await cluster.backend.services.db('spot_checks').orderBy('at')).map(
+        row => [row.state, JSON.parse(row.record).rejected],
+      ),
     codes: () => cluster.gate()?.policy?.reasons?.map(({ code }) => code),
     total: async () =>
       (

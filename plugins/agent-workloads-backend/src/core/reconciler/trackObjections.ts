@@ -28,7 +28,7 @@ export async function recordObjections(
   const { objections, logger } = ports;
   const { observed, gate } = context;
   const { record, trusted, decisions } = gate;
-  if (!objections || !trusted || record?.state !== 'Waiting') return;
+  if (!trusted || record?.state !== 'Waiting') return;
   if (!record.proposalDigest || !decisions.some(hasObjection)) return;
   // People must be able to reject while the bucket is unavailable.
   const dossier = await openRunFiles(ports, context)
@@ -56,8 +56,7 @@ export async function findObjectedActions(
   actions: readonly PolicyAction[],
 ): Promise<ObjectedActions | undefined> {
   // In Policy mode nobody can vote, so the gate must not wait for approvers.
-  if (!objections || gate.terms.mode === 'Policy' || actions.length === 0)
-    return undefined;
+  if (gate.terms.mode === 'Policy' || actions.length === 0) return undefined;
   const keys = actions.map(computeObjectionKey);
   try {
     const found = await objections.find(toObjectionScope(observed, gate), keys);
@@ -86,7 +85,7 @@ export async function clearObjections(
   const keys = listActionsToRun(buildDossier(gate, { actions })).map(
     computeObjectionKey,
   );
-  await objections?.clear(toObjectionScope(observed, gate), keys, last.at);
+  await objections.clear(toObjectionScope(observed, gate), keys, last.at);
 }
 
 function toObjectionScope(

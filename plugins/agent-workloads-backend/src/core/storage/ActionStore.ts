@@ -77,11 +77,9 @@ export function toGateKey({ workflowUid, nodeId }: GateId): string {
 export class ActionStore {
   readonly #db: Knex;
   readonly #clock: Clock;
-  readonly #restores:
-    | Pick<RestoreGuard, 'detectRestore' | 'record'>
-    | undefined;
+  readonly #restores: RestoreGuard;
 
-  constructor(db: Knex, clock: Clock, restores?: RestoreGuard) {
+  constructor(db: Knex, clock: Clock, restores: RestoreGuard) {
     this.#restores = restores;
     this.#db = db;
     this.#clock = clock;
@@ -173,7 +171,7 @@ export class ActionStore {
 
   /** Resolves when the records of the gate can be trusted. Rejects if the restore marker is not readable. */
   async checkRestore(gate: string): Promise<void> {
-    await this.#restores?.detectRestore(await this.#getClusterName(gate));
+    await this.#restores.detectRestore(await this.#getClusterName(gate));
   }
 
   /** With `checkRestore`, a restored database can't claim that an action never started. That costs a call to the cluster. */
@@ -181,7 +179,7 @@ export class ActionStore {
     workflowUid: string,
     { checkRestore = false } = {},
   ): Promise<GateActions[]> {
-    if (checkRestore && this.#restores) {
+    if (checkRestore) {
       const active: Pick<GateRow, 'cluster'> | undefined =
         await selectActiveGates(this.#db)
           .where({ workflow_uid: workflowUid })
@@ -279,7 +277,6 @@ export class ActionStore {
       (await this.#actions(db)
         .where({ gate, place: index, by, state: 'queued' })
         .update({ state: 'running', claim, message: null })) > 0;
-    if (!this.#restores) return start(this.#db);
     try {
       return await this.#restores.record(
         await this.#getClusterName(gate),

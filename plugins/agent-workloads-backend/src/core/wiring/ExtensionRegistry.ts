@@ -1,85 +1,54 @@
-import type { RequestHandler } from 'express';
-import type { PipelineCheck } from '../api/inventory/PipelineCheck';
-import type { AutoApprovalLedger } from '../reconciler/AutoApprovalLedger';
-import type { TargetResolver } from '../reconciler/resolveTarget';
-import type { UsageSource } from '../reconciler/UsageSource';
+import type { RequestHandler, Router } from 'express';
+import type { RouteHelpers } from '../api/rest/handlers';
+import type { ClusterStore } from '../kube/ClusterStore';
+import type { WakeWorkloads, StartGuard } from '../reconciler/startGuards';
 import type { Service } from '../runtime/Service';
-import type { RequestSource } from '../storage/runFiles/RequestFiles';
-import type { ExtensionPoints } from './createFeature';
-import type { StopSource } from '../reconciler/StopSource';
+import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 
-type Added<Point extends keyof ExtensionPoints> = Array<
-  Parameters<ExtensionPoints[Point]>[0]
->;
+type AddRoutes = (router: Router, helpers: RouteHelpers) => void;
+type CreateController = (store: ClusterStore, wake: WakeWorkloads) => Service;
+type Prune = (before: Date) => Promise<void>;
 
-/** Collects what the features add. Core services are created first, so they read it only when they are called. */
+/** How a feature plugs into the core. This is internal, so it can change with every release. */
 export class ExtensionRegistry {
-  readonly routes: Added<'addRoutes'> = [];
+  readonly routes: AddRoutes[] = [];
   readonly bodyParsers: RequestHandler[] = [];
   readonly services: Array<Partial<Service>> = [];
-  readonly clusterControllers: Added<'addClusterController'> = [];
-  readonly startGuards: Added<'addStartGuard'> = [];
-  readonly pruners: Added<'addPruner'> = [];
+  readonly clusterControllers: CreateController[] = [];
+  readonly startGuards: StartGuard[] = [];
+  readonly pruners: Prune[] = [];
   readonly pipelineChecks: PipelineCheck[] = [];
-  autoApprovalLedger: AutoApprovalLedger | undefined;
-  #targetResolver: TargetResolver | undefined;
-  #requestSource: RequestSource | undefined;
-  #stopSource: StopSource | undefined;
 
-  /** Without a source, nothing is stopped. */
-  readonly stops: StopSource = {
-    getCached: async target =>
-      this.#stopSource?.getCached(target) ?? { periods: [] },
-    read: async target => this.#stopSource?.read(target) ?? { periods: [] },
-  };
-  #usageSource: UsageSource | undefined;
-
-  /** Without a source, no run has usage. */
-  readonly usage: UsageSource = {
-    observe: async (...args) => this.#usageSource?.observe(...args) ?? {},
-    get: async (...args) => this.#usageSource?.get(...args),
-  };
-
-  /** Without a source, no request has content, so its gate can't be approved. */
-  readonly requestSource: RequestSource = {
-    getContent: async key => this.#requestSource?.getContent(key),
-    recordDeletion: async (...args) =>
-      this.#requestSource?.recordDeletion(...args),
-  };
-
-  /** Without a resolver, no run of a pipeline with a target starts. */
-  readonly targets: TargetResolver = {
-    resolve: (...args) => this.#getTargetResolver().resolve(...args),
-    checkOwner: (...args) => this.#getTargetResolver().checkOwner(...args),
-  };
-
-  #getTargetResolver(): TargetResolver {
-    if (!this.#targetResolver) throw new Error('no feature resolves targets');
-    return this.#targetResolver;
+  /** The routes only get requests that match openapi.yaml. */
+  addRoutes(add: AddRoutes): void {
+    this.routes.push(add);
   }
 
-  readonly points: ExtensionPoints = {
-    addRoutes: add => this.routes.push(add),
-    addBodyParser: parser => this.bodyParsers.push(parser),
-    addService: service => this.services.push(service),
-    addClusterController: create => this.clusterControllers.push(create),
-    addStartGuard: guard => this.startGuards.push(guard),
-    addPruner: prune => this.pruners.push(prune),
-    addPipelineCheck: check => this.pipelineChecks.push(check),
-    setStopSource: source => {
-      this.#stopSource = source;
-    },
-    setTargetResolver: resolver => {
-      this.#targetResolver = resolver;
-    },
-    setUsageSource: source => {
-      this.#usageSource = source;
-    },
-    setRequestSource: source => {
-      this.#requestSource = source;
-    },
-    setAutoApprovalLedger: ledger => {
-      this.autoApprovalLedger = ledger;
-    },
-  };
+  /** Runs before the validation, for a route that must read the bytes of its body itself. */
+  addBodyParser(parser: RequestHandler): void {
+    this.bodyParsers.push(parser);
+  }
+
+  /** Runs on every replica. */
+  addService(service: Partial<Service>): void {
+    this.services.push(service);
+  }
+
+  /** Runs for each cluster while this replica is its leader. It can be started again after it was stopped. */
+  addClusterController(create: CreateController): void {
+    this.clusterControllers.push(create);
+  }
+
+  addStartGuard(guard: StartGuard): void {
+    this.startGuards.push(guard);
+  }
+
+  /** Deletes what is older than `history.retention`, after the archive was pruned. */
+  addPruner(prune: Prune): void {
+    this.pruners.push(prune);
+  }
+
+  addPipelineCheck(check: PipelineCheck): void {
+    this.pipelineChecks.push(check);
+  }
 }

@@ -1,168 +1,190 @@
-import type {
-  AuditorService,
-  AuthService,
-  HttpAuthService,
-  LoggerService,
-  PermissionsRegistryService,
-  PermissionsService,
-  SchedulerService,
-  UserInfoService,
-} from '@backstage/backend-plugin-api';
-import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
-import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { CatalogService } from '@backstage/plugin-catalog-node';
-import type { EventsService } from '@backstage/plugin-events-node';
-import type { NotificationService } from '@backstage/plugin-notifications-node';
-import type { SignalsService } from '@backstage/plugin-signals-node';
 import type { Knex } from 'knex';
-import { AuthorizedArtifacts } from '../api/artifacts/AuthorizedArtifacts';
-import type { GroupMembership } from '../api/gates/GroupMembership';
-import { createPermissions } from '../api/permissions';
+import type { BackstageServices } from './backstageServices';
+import type { LoadedConfig } from '../config/loadConfig';
+import type { Edges } from './edges';
+import type { PipelineCheck } from '../api/inventory/PipelineCheck';
+import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
+import { GroupMembership } from '../api/gates/GroupMembership';
 import { withReadAuthCache } from '../api/permissions/withReadAuthCache';
-import type { WorkloadRef } from '../api/permissions/resource';
-import type { ApproverValidator } from '../api/workloads/ApproverValidator';
+import { createPermissions } from '../api/permissions/createPermissions';
+import { loadResources } from '../api/workloads/loadResources';
+import { ApproverValidator } from '../api/workloads/ApproverValidator';
 import { AttemptReader } from '../api/workloads/AttemptReader';
 import { ActiveViewers } from '../api/workloads/ActiveViewers';
-import { AuthorizedWorkloads } from '../api/workloads/AuthorizedWorkloads';
 import { CallerResolver } from '../api/workloads/CallerResolver';
-import { Launcher } from '../api/workloads/Launcher';
-import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
-import { loadResources } from '../api/workloads/loadResources';
+import { CatalogTargets } from '../api/targets/CatalogTargets';
+import { AuthorizedWorkloads } from '../api/workloads/AuthorizedWorkloads';
+import { AuthorizedArtifacts } from '../api/artifacts/AuthorizedArtifacts';
 import { WorkloadControl } from '../api/workloads/WorkloadControl';
-import type { ApprovalsConfig } from '../config/approvalsConfig';
-import type { TermsSettings } from '../domain/gate/terms';
-import type { Sealer } from '../domain/seals/Sealer';
-import type { ExecutionServices } from '../execution/ExecutionServices';
+import { Launcher } from '../api/workloads/Launcher';
 import type { Clusters } from '../kube/Clusters';
-import type { PolicyHealth } from '../policy';
-import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
-import type { OrphanedPolicies } from '../policy/OrphanedPolicies';
-import type { PolicyChangeStore } from '../policy/PolicyChangeStore';
-import type { PolicyUpgrade } from '../policy/upgrade/PolicyUpgrade';
-import type { TargetResolver } from '../reconciler/resolveTarget';
-import type { UsageSource } from '../reconciler/UsageSource';
-import type { Clock } from '../runtime/Clock';
-import type { ArtifactStores } from '../storage/artifacts/ArtifactStores';
-import type { History } from '../storage/history/History';
-import type { Cluster } from './openCluster';
-import type { PipelineCheck } from '../api/inventory/PipelineCheck';
-import type { RequestSource } from '../storage/runFiles/RequestFiles';
-import type { StopSource } from '../reconciler/StopSource';
+import { listConfigSecrets } from '../config/listConfigSecrets';
+import { HmacSealer } from '../config/integrity/HmacSealer';
+import { Metrics } from '../reconciler/metrics/Metrics';
+import type { NamespaceRef } from '../api/permissions/namespaceResource';
+import { RestoreGuard } from '../storage/restore/RestoreGuard';
+import { UsageStore } from '../storage/usage/UsageStore';
+import type { ExecutionServices } from '../execution/ExecutionServices';
+import { ActionStore } from '../storage/ActionStore';
+import { RequestStore } from '../storage/RequestStore';
+import { BackstageActions } from '../execution/BackstageActions';
+import { ScaffolderTemplates } from '../execution/ScaffolderTemplates';
+import { AutoApprovalStore } from '../storage/AutoApprovalStore';
+import { GateEvaluationStore } from '../policy/GateEvaluationStore';
+import { DatabaseHistory } from '../storage/history/DatabaseHistory';
+import { ObjectionStore } from '../storage/ObjectionStore';
+import { PolicyChangeStore } from '../policy/PolicyChangeStore';
+import { StopRegistry } from '../kube/StopRegistry';
+import { UsageCollector } from '../reconciler/usage/UsageCollector';
+import { OrphanedPolicies } from '../policy/OrphanedPolicies';
+import { PolicyHealth } from '../policy/PolicyHealth';
+import { PolicyUpgrade } from '../policy/upgrade/PolicyUpgrade';
+import { RegoPolicyEvaluator } from '../policy/RegoPolicyEvaluator';
+import { LegacyPolicyStore } from '../policy/upgrade/LegacyPolicyStore';
+import { PipelinePolicies } from '../policy/PipelinePolicies';
 
-/** Backstage's services, and the adapters that the plugin opens from its config. */
+/** Timeout for one evaluation of a pipeline's own policy. */
+const PIPELINE_POLICY_MS = 3_000;
+
 export interface CoreOptions {
-  actionsRegistry: ActionsRegistryService;
-  auditor: AuditorService;
-  auth: AuthService;
-  catalog: CatalogService;
-  events: EventsService;
-  httpAuth: HttpAuthService;
-  logger: LoggerService;
-  notifications: NotificationService;
-  permissions: PermissionsService;
-  permissionsRegistry: PermissionsRegistryService;
-  scheduler: Pick<SchedulerService, 'scheduleTask' | 'triggerTask'>;
-  signals: SignalsService;
-  userInfo: UserInfoService;
-
-  clock: Clock;
-  /** The plugin's database. */
+  backstage: BackstageServices;
+  /** The plugin's database, migrated. */
   db: Knex;
-  connections: ReadonlyArray<
-    Pick<Cluster, 'store' | 'provisioner' | 'apiFetch' | 'stopNote'>
-  >;
-  history: History;
-  sealer: Sealer;
-  artifactStores: Pick<ArtifactStores, 'forNamespace' | 'listSecrets'>;
-  execution: Omit<ExecutionServices, 'requests'>;
-  members: Pick<
-    GroupMembership,
-    'getOwnershipRefs' | 'expandToUsers' | 'loadDisplayNames'
-  >;
-  approverValidator: ApproverValidator;
-  /** The platform's policy. */
-  policy: PolicyEvaluator;
-  policyHealth: Pick<PolicyHealth, 'read'>;
-  gateEvaluations: GateEvaluationStore;
-  policyChanges: PolicyChangeStore;
-  orphanedPolicies: OrphanedPolicies;
-  policyUpgrade: PolicyUpgrade;
-
-  settings: TermsSettings & { timeZone?: string };
-  approvalsConfig: ApprovalsConfig;
-  /** The base URL of the frontend. */
-  portalUrl: string;
-  /** How long people have at each gate by default. */
-  gateSeconds: number;
-  artifactTimeoutMs: number;
-  /** Globs of the namespaces that templates may create. */
-  newNamespaces: readonly string[];
-  /** Values that no log may show. */
-  secrets: readonly string[];
+  config: LoadedConfig;
+  edges: Edges;
 }
 
-/** Everything that a feature can name in its `deps`. */
+/** What every feature gets. It has no approver's credentials. */
 export type CoreServices = ReturnType<typeof createCoreServices>;
 
+/** Declares each service of the core once. A service gets those before it. */
 export function createCoreServices(
   options: CoreOptions,
-  {
-    requestSource,
-    stops,
-    targets,
-    pipelineChecks,
-    usage,
-  }: {
-    requestSource: RequestSource;
-    stops: StopSource;
-    targets: TargetResolver;
-    pipelineChecks: readonly PipelineCheck[];
-    usage: UsageSource;
-  },
+  pipelineChecks: readonly PipelineCheck[],
 ) {
-  const { artifactStores, clock, history } = options;
-  const clusters: Clusters = new Map(
-    options.connections.map(({ store }) => [store.name, store]),
-  );
-  const liveWorkloads = new LiveWorkloads({ ...options, clusters });
-  const cachedAuth = withReadAuthCache(options);
-  const { permissions, namespacePermissions } = createPermissions({
-    ...options,
+  const base = withPolicies(withStores(withSettings(options)));
+  const { clusters, history, clock } = base;
+  const liveWorkloads = new LiveWorkloads(base);
+  const members = new GroupMembership(base);
+  const cachedAuth = withReadAuthCache(base);
+  const authorized = {
+    ...base,
     ...cachedAuth,
-    clusters,
-    loadWorkloads: refs => loadResources(refs, { liveWorkloads, history }),
-  });
-  const base = {
-    ...options,
-    ...cachedAuth,
-    clusters,
+    ...createPermissions({
+      ...base,
+      ...cachedAuth,
+      clusters,
+      loadWorkloads: refs => loadResources(refs, { liveWorkloads, history }),
+    }),
     liveWorkloads,
-    permissions,
-    namespacePermissions,
-    stops,
-    targets,
-    execution: { ...options.execution, requests: requestSource },
-    callers: new CallerResolver({ ...options, ...cachedAuth, permissions }),
-    attempts: new AttemptReader(options),
+    members,
+    pipelineChecks,
+  };
+  const api = {
+    ...authorized,
+    approverValidator: new ApproverValidator(authorized),
+    attempts: new AttemptReader(authorized),
     audience: new ActiveViewers(clock),
-    getArtifactStore({ cluster, namespace }: WorkloadRef) {
+    callers: new CallerResolver(authorized),
+    targets: new CatalogTargets(authorized),
+  };
+  const workloads = new AuthorizedWorkloads(api);
+  return {
+    ...api,
+    workloads,
+    artifacts: new AuthorizedArtifacts({ ...api, workloads }),
+    control: new WorkloadControl(api),
+    launcher: new Launcher(api),
+  };
+}
+
+function withSettings({ backstage, db, config, edges }: CoreOptions) {
+  const { connections, artifactStores, policy, openRegoEngine, clock } = edges;
+  const clusters: Clusters = new Map(
+    connections.map(({ store }) => [store.name, store]),
+  );
+  const secrets = [config.integrityKey, ...listConfigSecrets(config)];
+  return {
+    ...backstage,
+    ...{ connections, artifactStores, policy, openRegoEngine, clock },
+    ...{ db, config, clusters },
+    sealer: new HmacSealer(config.integrityKey),
+    metrics: new Metrics(),
+    settings: config.settings,
+    approvalsConfig: config.approvals,
+    portalUrl: config.portalUrl,
+    gateSeconds: config.gateSeconds,
+    artifactTimeoutMs: config.artifacts.timeoutMs,
+    policyTimeoutMs: config.policy.timeoutMs,
+    /** Globs of the namespaces that templates may create. */
+    newNamespaces: config.provisioning.namespaces,
+    getArtifactStore({ cluster, namespace }: NamespaceRef) {
       const store = clusters.get(cluster);
       return store && artifactStores.forNamespace(store, namespace);
     },
-    async getSecrets({ cluster, namespace }: WorkloadRef) {
+    /** The values that no log of this namespace may show. */
+    async getSecrets({ cluster, namespace }: NamespaceRef) {
       const store = clusters.get(cluster);
-      const environmentSecrets = store
-        ? await artifactStores.listSecrets(store, namespace)
-        : [];
-      return [...options.secrets, ...environmentSecrets];
+      const own = store && (await artifactStores.listSecrets(store, namespace));
+      return [...secrets, ...(own ?? [])];
     },
   };
-  const workloads = new AuthorizedWorkloads({ ...base, usage });
+}
+
+function withStores(base: ReturnType<typeof withSettings>) {
+  const { db, clock, config } = base;
+  const restores = new RestoreGuard({ ...base, clusters: base.connections });
+  const usageStore = new UsageStore(db);
+  const execution: ExecutionServices = {
+    actionStore: new ActionStore(db, clock, restores),
+    requests: new RequestStore(db),
+    restores,
+    withoutPeople: config.approvals.withoutPeople,
+    registry: new BackstageActions({
+      ...base,
+      pluginSources: config.pluginSources,
+      templates: new ScaffolderTemplates(base),
+    }),
+  };
   return {
     ...base,
-    workloads,
-    artifacts: new AuthorizedArtifacts({ ...base, workloads }),
-    control: new WorkloadControl(base),
-    launcher: new Launcher({ ...base, pipelineChecks }),
+    execution,
+    usageStore,
+    autoApprovals: new AutoApprovalStore(db, restores),
+    gateEvaluations: new GateEvaluationStore(db),
+    history: new DatabaseHistory(db),
+    objections: new ObjectionStore(db),
+    policyChanges: new PolicyChangeStore(db),
+    stops: new StopRegistry(base),
+    usage: new UsageCollector({ ...base, store: usageStore }),
+  };
+}
+
+function withPolicies(base: ReturnType<typeof withStores>) {
+  const { db, clock, config, policy } = base;
+  const policies = {
+    ...base,
+    orphanedPolicies: new OrphanedPolicies(base),
+    policyHealth: new PolicyHealth({ ...base, engine: policy }),
+    policyUpgrade: new PolicyUpgrade({
+      ...base,
+      settings: config.policy.settings,
+      confirmedRevision: config.policy.confirmedRevision,
+      file:
+        policy instanceof RegoPolicyEvaluator ? config.policy.file : undefined,
+      legacyPolicies: new LegacyPolicyStore(db, clock),
+    }),
+  };
+  const openEngine = () => base.openRegoEngine(PIPELINE_POLICY_MS);
+  return {
+    ...policies,
+    connections: base.connections.map(connection => ({
+      ...connection,
+      pipelinePolicies: new PipelinePolicies({
+        ...policies,
+        store: connection.store,
+        openEngine,
+      }),
+    })),
   };
 }

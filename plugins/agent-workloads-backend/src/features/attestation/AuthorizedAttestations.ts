@@ -8,19 +8,19 @@ import type {
   SigningKey,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type {
-  AttemptRef,
-  AuthorizedArtifacts,
-  ReadOptions,
-} from '../../core/api/artifacts/AuthorizedArtifacts';
-import type { Clock } from '../../core/runtime/Clock';
-import { listUpstreamNodes } from '../../core/domain/gate/evidence';
-import { listStartedEarlyActions } from '../../core/domain/actions/actionRecords';
-import { toKubeTimestamp } from '../../core/domain/time';
-import { POLICY_ACTOR } from '../../core/domain/gate/evaluateGate';
-import type { RecordedResolution } from '../../core/domain/gate/resolution';
-import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import {
+  listStartedEarlyActions,
+  listUpstreamNodes,
+  POLICY_ACTOR,
+  toKubeTimestamp,
+  type AttemptRef,
+  type AttemptSnapshot,
+  type AuthorizedArtifacts,
+  type Clock,
+  type ReadOptions,
+  type RecordedResolution,
+  type RunFiles,
+} from '../../core';
 import { buildGateStatement, type Subject } from './buildGateStatement';
 import { hashFiles } from './hashFiles';
 import {

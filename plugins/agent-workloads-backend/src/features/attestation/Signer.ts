@@ -11,8 +11,7 @@ import type {
   SigningKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import type { SigningConfig } from '../../core/config/readConfig';
-import { readKey } from '../../core/config/integrity/loadKey';
+import { type SigningConfig, readKey } from '../../core';
 
 const PAYLOAD_TYPE = 'application/vnd.in-toto+json';
 

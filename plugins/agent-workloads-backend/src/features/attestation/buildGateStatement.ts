@@ -2,14 +2,17 @@ import type {
   StepResult,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { serializeApprovedFile } from '../../core/domain/gate/buildApprovedFiles';
-import type { Proposal } from '../../core/domain/contract/proposal';
-import { canonicalJson, sha256Hex } from '../../core/domain/digest';
-import { buildDossier } from '../../core/domain/gate/dossier';
-import type { Evidence } from '../../core/domain/gate/evidence';
-import type { RecordedResolution } from '../../core/domain/gate/resolution';
-import type { ActionRecord } from '../../core/domain/actions/actionRecords';
-import { toDecisionView } from '../../core/api/workloads/toGateView';
+import {
+  buildDossier,
+  canonicalJson,
+  serializeApprovedFile,
+  sha256Hex,
+  toDecisionView,
+  type ActionRecord,
+  type Evidence,
+  type Proposal,
+  type RecordedResolution,
+} from '../../core';
 
 /** A change that old readers would misunderstand needs a new version. */
 export const PREDICATE_TYPE = 'https://agent-workloads.io/attestation/gate/v1';

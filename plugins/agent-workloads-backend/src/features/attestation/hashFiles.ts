@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { NotFoundError } from '@backstage/errors';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { mapLimited } from '../../core/storage/runFiles/mapLimited';
-import type { Evidence } from '../../core/domain/gate/evidence';
+import { mapLimited, type Evidence } from '../../core';
 import { toStatementSubject, type Subject } from './buildGateStatement';
 
 const HASH_CONCURRENCY = 8;

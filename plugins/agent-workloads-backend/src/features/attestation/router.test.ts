@@ -26,9 +26,9 @@ import {
   TEST_SEALS,
 } from '../../testUtils';
 import { openRecord } from '../../testUtils/openRecord';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import type { DatabaseHistory } from '../../core/storage/history/DatabaseHistory';
 
 const RUN = 'runs/demo/workload-uid-1/competitors/workflow-uid-1';
 const ATTEMPT =
@@ -51,11 +51,11 @@ const sha256 = (text: string) =>
   createHash('sha256').update(text).digest('hex');
 
 const signer = new Signer(generatePrivateKey());
-let history: InMemoryHistory;
+let history: DatabaseHistory;
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  history = new InMemoryHistory();
-  api = await startApi({ history, signer });
+  api = await startApi({ signer });
+  ({ history } = api);
 });
 afterEach(() => api.stop());
 
@@ -112,7 +112,7 @@ async function anApprovedGate(
   const files = new RunFiles(
     api.artifactStore,
     { ...run, bucket: 'artifacts' },
-    { timeoutMs: 1000, signal: new AbortController().signal },
+    { ...api.services, timeoutMs: 1000, signal: new AbortController().signal },
   );
   const place = { nodeId: NODE_IDS.gate };
   const found = await files.readEvidence(place);
@@ -336,7 +336,8 @@ const hasJq = spawnSync('jq', ['--version']).status === 0;
 
 it('says what to configure if the portal has no key', async () => {
   await api.stop();
-  api = await startApi({ history });
+  api = await startApi();
+  ({ history } = api);
   await anApprovedGate();
   const { status, body } = await download();
   expect([status, body.error.message]).toEqual([

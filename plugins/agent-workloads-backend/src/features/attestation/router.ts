@@ -1,7 +1,9 @@
 import type { Router } from 'express';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { DownloadLimiter } from '../../core/api/rest/DownloadLimiter';
-import { parseAttemptParams } from '../../core/api/rest/requestParams';
+import {
+  type RouteHelpers,
+  DownloadLimiter,
+  parseAttemptParams,
+} from '../../core';
 import type { AuthorizedAttestations } from './AuthorizedAttestations';
 
 interface Options extends RouteHelpers {

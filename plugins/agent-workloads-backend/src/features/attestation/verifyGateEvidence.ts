@@ -1,16 +1,16 @@
 import { ConflictError } from '@backstage/errors';
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Proposal } from '../../core/domain/contract/proposal';
 import {
-  listUpstreamNodes,
-  computeEvidenceDigest,
   buildEvidence,
+  computeEvidenceDigest,
+  hasTruncatedOutput,
+  listUpstreamNodes,
+  REQUEST_LOST_MESSAGE,
+  type AttemptSnapshot,
   type Evidence,
-} from '../../core/domain/gate/evidence';
-import { REQUEST_LOST_MESSAGE } from '../../core/domain/restore/lostActions';
-import { hasTruncatedOutput } from '../../core/domain/run/buildStepGraph';
-import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+  type Proposal,
+  type RunFiles,
+} from '../../core';
 
 export interface VerifiedGateEvidence {
   proposal?: Proposal;

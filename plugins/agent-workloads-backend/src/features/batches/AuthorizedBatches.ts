@@ -7,16 +7,14 @@ import {
   type BatchTarget,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  mapLimited,
+  toWorkloadSummary,
+  truncateObjective,
   VIEW_PERMISSIONS,
   type CallerWith,
   type CallOptions,
-} from '../../core/api/workloads/CallerResolver';
-import {
-  toWorkloadSummary,
-  truncateObjective,
-} from '../../core/api/workloads/workloadViews';
-import { mapLimited } from '../../core/storage/runFiles/mapLimited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+  type CoreServices,
+} from '../../core';
 import type { BatchReader, TargetStatus } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
 import type { TargetResults } from './TargetResults';

@@ -9,15 +9,19 @@ import {
   LABELS,
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { HttpCaller } from '../../core/api/rest/handlers';
-import type { CallOptions } from '../../core/api/workloads/CallerResolver';
-import { computeDigest } from '../../core/domain/digest';
-import { getErrorMessage, truncate } from '../../core/domain/text';
-import { computeSpecDigest } from '../../core/domain/workload/spec';
-import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
-import { createTemplateLookup } from '../../core/kube/templates';
-import { mapLimited } from '../../core/storage/runFiles/mapLimited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  assertCacheSynced,
+  computeDigest,
+  computeSpecDigest,
+  createTemplateLookup,
+  getClusterOrThrow,
+  getErrorMessage,
+  mapLimited,
+  truncate,
+  type CallOptions,
+  type CoreServices,
+  type HttpCaller,
+} from '../../core';
 import type { BatchReader, TargetStatus } from './BatchReader';
 import type { BatchRecord, TargetRecord } from './BatchStore';
 import { defineBatch } from './defineBatch';

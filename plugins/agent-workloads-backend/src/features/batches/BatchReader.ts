@@ -3,10 +3,12 @@ import {
   type AgentWorkload,
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
-import { verifyLaunchRequester } from '../../core/domain/seals/launch';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  type LiveWorkload,
+  type WorkloadSnapshot,
+  verifyLaunchRequester,
+  type CoreServices,
+} from '../../core';
 import { BatchStore, type BatchRecord, type TargetRecord } from './BatchStore';
 import { getRunState, type RunState } from './getRunState';
 

@@ -1,6 +1,6 @@
 import type { LaunchRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import { decodeCursor, encodeCursor } from '../../core/storage/history/cursor';
+import { decodeCursor, encodeCursor } from '../../core';
 
 export interface TargetRecord {
   entityRef: string;

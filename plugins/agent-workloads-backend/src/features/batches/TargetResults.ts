@@ -1,9 +1,11 @@
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
-import { getErrorMessage } from '../../core/domain/text';
-import { RunFiles } from '../../core/storage/runFiles/RunFiles';
-import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  getErrorMessage,
+  RunFiles,
+  toArchivedRun,
+  type CoreServices,
+  type WorkloadSnapshot,
+} from '../../core';
 
 type Options = Pick<
   CoreServices,

@@ -3,14 +3,14 @@ import {
   ANNOTATIONS,
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { generateWorkloadName } from '../../core/api/workloads/buildLaunchSpec';
-import { sha256Hex } from '../../core/domain/digest';
-import { readGateSeconds } from '../../core/domain/pipeline/gateSeconds';
-import type { WorkflowTemplate } from '../../core/domain/run/argo';
 import {
+  generateWorkloadName,
   getTargetParameter,
   normalizeTargetRef,
-} from '../../core/domain/target/target';
+  readGateSeconds,
+  sha256Hex,
+  type WorkflowTemplate,
+} from '../../core';
 import type { BatchRecord } from './BatchStore';
 
 /** Validates what all targets share, and names their workloads. The launcher validates each target. */

@@ -216,7 +216,7 @@ describe('results', () => {
 
     const tomorrow = new Date(portal.clock.now().getTime() + 86_400_000);
     const prune = () =>
-      Promise.all(portal.extensions?.pruners.map(one => one(tomorrow)) ?? []);
+      Promise.all(portal.extensions.pruners.map(one => one(tomorrow)) ?? []);
     await prune();
     await portal.get(id);
     await portal.history.prune(tomorrow);

@@ -3,8 +3,7 @@ import type {
   Batch,
   BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { getValidatedQuery } from '../../core/api/rest/requestParams';
+import { type RouteHelpers, getValidatedQuery } from '../../core';
 import type { AuthorizedBatches } from './AuthorizedBatches';
 import type { BatchControl } from './BatchControl';
 

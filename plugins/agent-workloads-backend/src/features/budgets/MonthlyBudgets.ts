@@ -4,21 +4,22 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
-import { readBudget } from '../../core/domain/pipeline/budget';
-import { toLocalDay } from '../../core/domain/rules/days';
-import type { WorkflowTemplate } from '../../core/domain/run/argo';
-import { getErrorMessage, truncate } from '../../core/domain/text';
-import { assertCacheSynced } from '../../core/kube/Clusters';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
+  assertCacheSynced,
   createTemplateLookup,
+  findPipelineOwner,
   findWorkloadTemplate,
-} from '../../core/kube/templates';
-import type { StartHold } from '../../core/reconciler/startGuards';
-import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
-import type { UsageStore } from '../cost';
+  getErrorMessage,
+  ignoreNotFound,
+  readBudget,
+  toLocalDay,
+  truncate,
+  type ClusterStore,
+  type CoreServices,
+  type StartHold,
+  type UsageStore,
+  type WorkflowTemplate,
+} from '../../core';
 import { buildNotificationScope, TOPICS } from '../notifications';
 import {
   isUndecided,

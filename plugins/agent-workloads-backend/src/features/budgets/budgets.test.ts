@@ -8,23 +8,16 @@ import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
 import { ConflictError } from '@backstage/errors';
 import request from 'supertest';
 import { parse } from 'yaml';
-import { approvalsSchema } from '../../core/config/approvalsConfig';
 import { toKubeTimestamp } from '../../core/domain/time';
-import { aBackstage } from '../../core/execution/__testUtils__/aBackstage';
-import { KubeGateResolver } from '../../core/kube/KubeGateResolver';
 import { reconcile } from '../../core/reconciler/reconcile';
-import { ActionStore } from '../../core/storage/ActionStore';
 import { migrate } from '../../core/storage/history/migrate';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aTemplate, aWorkload, FakeClock } from '../../testUtils';
 import { advanceWorkflow } from '../../testUtils/advanceWorkflow';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { aCluster, SETTINGS } from '../../testUtils/reconcilerHarness';
+import { SETTINGS } from '../../testUtils/reconcilerHarness';
 import { until } from '../../testUtils/until';
-import { UsageStore } from '../cost';
-import { RequestStore } from '../requests';
 import { CHECK_INTERVAL_MS } from './createBudgetController';
-import { budgetsFeature } from './feature';
+import { UsageStore } from '../../core/storage/usage/UsageStore';
 
 const DAY_MS = 86_400_000;
 const PIPELINE = aTemplate().metadata.name;
@@ -46,30 +39,18 @@ async function start({
   const db = await databases.init('SQLITE_3');
   await migrate(db);
   const clock = new FakeClock('2026-11-10T00:00:00Z');
-  const history = new InMemoryHistory();
   const settings = {
     ...SETTINGS,
     timeZone: 'Asia/Tokyo',
     unknownRequester: 'refuse' as const,
     defaultApprovers: ['user:default/linus'],
   };
-  const execution = {
-    actionStore: new ActionStore(db, clock),
-    registry: aBackstage().registry,
-    requests: new RequestStore(db),
-  };
-  const api = await startApi({
-    ...{ history, clock, db, settings, features: [budgetsFeature()] },
-    requests: { execution, approvalsConfig: approvalsSchema.parse({}) },
-  });
+  const api = await startApi({ clock, db, settings });
   stop = api.stop;
   const { store, extensions } = api;
   const ports = {
-    ...aCluster().ports,
-    ...{ store, clock, history, execution, artifacts: api.artifactStore },
-    resolver: new KubeGateResolver(store),
+    ...api.ports,
     settings: { ...settings, unknownRequester: 'allow' as const },
-    startGuards: extensions?.startGuards,
   };
   const setBudget = (budget: object) => {
     const { metadata } = aTemplate();
@@ -131,7 +112,7 @@ async function start({
     await advanceRequests();
     const woken: string[] = [];
     const controllers = Array.from({ length: replicas }, () =>
-      extensions?.clusterControllers.at(-1)?.(store, ref =>
+      extensions.clusterControllers.at(-1)?.(store, ref =>
         woken.push(ref?.name ?? ''),
       ),
     );

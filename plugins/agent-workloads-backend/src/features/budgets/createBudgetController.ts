@@ -1,10 +1,12 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { WakeWorkloads } from '../../core/reconciler/startGuards';
-import { createControllerService } from '../../core/runtime/createControllerService';
-import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  createControllerService,
+  type ClusterStore,
+  type CoreServices,
+  type Service,
+  type WakeWorkloads,
+} from '../../core';
 import type { BudgetStore } from './BudgetStore';
 import {
   BUDGET_USED_UP,

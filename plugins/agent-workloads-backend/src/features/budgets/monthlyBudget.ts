@@ -2,8 +2,7 @@ import type {
   Approval,
   ApprovalRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { addDays } from '../../core/domain/rules/days';
-import type { PipelineScope, UsageSum } from '../cost';
+import { addDays, type PipelineScope, type UsageSum } from '../../core';
 
 export type BudgetKey = PipelineScope & { month: string };
 

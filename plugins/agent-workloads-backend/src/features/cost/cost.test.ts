@@ -1,34 +1,24 @@
-import { EventEmitter } from 'node:events';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import type { ArgoNode, Workflow } from '../../core/domain/run/argo';
-import { KubeGateResolver } from '../../core/kube/KubeGateResolver';
 import { reconcile } from '../../core/reconciler/reconcile';
-import { DatabaseHistory } from '../../core/storage/history';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aTemplate, aWorkflow, NODE_IDS, type RunStage } from '../../testUtils';
 import {
-  aCluster,
   KEY,
   launched,
   RUN,
   runAgain,
+  SETTINGS,
   workloadOf,
 } from '../../testUtils/reconcilerHarness';
-import { costFeature } from './feature';
-import type { UsageEvents } from './usage';
-import { UsageStore } from './UsageStore';
+import { UsageStore } from '../../core/storage/usage/UsageStore';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const PIPELINE = {
   cluster: 'embedded',
   namespace: 'demo',
@@ -46,22 +36,13 @@ async function start(
   verdict: PolicyVerdict['verdict'] = 'review',
   mode: 'Policy' | 'PolicyThenManual' = 'PolicyThenManual',
 ) {
-  const db = await databases.init('SQLITE_3');
-  const history = await DatabaseHistory.create(
-    mockServices.database({ knex: db }),
-  );
-  const events: UsageEvents = new EventEmitter();
-  const onChange = jest.fn();
-  events.on('change', onChange);
-  const api = await startApi({ history, db, features: [costFeature(events)] });
+  const api = await startApi({ settings: SETTINGS });
   stops.push(api.stop);
-  const { store, clock, artifactStore: artifacts, extensions } = api;
+  const { store, artifactStore: artifacts, db } = api;
   const inputs: PolicyInput[] = [];
   const reasons = [{ code: 'own', message: 'The policy has a reason.' }];
   const ports = {
-    ...{ ...aCluster().ports, store, clock, history, artifacts },
-    usage: extensions?.usage,
-    resolver: new KubeGateResolver(store),
+    ...api.ports,
     policy: {
       engine: 'test',
       async evaluate(input: PolicyInput) {
@@ -127,7 +108,7 @@ async function start(
       )
       .set('Authorization', mockCredentials.user.header('user:default/ada'));
   return {
-    ...{ ...api, db, argo, settle, inputs, onChange },
+    ...{ ...api, db, argo, settle, inputs },
     gate: () => store.workloads.get(KEY)?.status?.gates?.[0],
     month: () => new UsageStore(db).getMonth(PIPELINE, '2026-11'),
     detail: async (query?: string): Promise<WorkloadDetail> =>
@@ -171,7 +152,6 @@ it('adds up all tries once, for the page, the policy and the month', async () =>
   expect(await run.month()).toEqual(sum);
   const { reads } = run.artifactStore;
   expect(reads.filter(key => key.endsWith('usage.json'))).toHaveLength(3);
-  expect(run.onChange.mock.calls).toEqual(Array(3).fill([PIPELINE]));
 });
 
 it('has no usage if no step reports any', async () => {
@@ -227,17 +207,11 @@ it('counts a workload that was deleted during an S3 outage', async () => {
   await run.argo('waiting', [{ usage: PAID }, { phase: 'Running' }]);
   await run.delete();
   outage.mockRestore();
-  const retrier = run.extensions?.clusterControllers.at(-1)?.(
-    run.store,
-    () => {},
-  );
-  retrier?.start();
-  const counted = new Promise(resolve =>
-    run.onChange.mockImplementation(resolve),
-  );
+  const counted = new Promise(resolve => {
+    void run.services.usage.createRetrier(run.store.name, resolve).start();
+  });
   await run.clock.advance(60_000);
   await counted;
-  await retrier?.stop();
   expect((await run.detail()).usage).toMatchObject({
     costUsd: 0.1,
     problem: 'Step agent ended without reporting its usage.',

@@ -1,7 +1,5 @@
 import { metrics, type Meter } from '@opentelemetry/api';
-import { toLocalDay } from '../../core/domain/rules/days';
-import { addUp } from './usage';
-import type { DailyUsage, UsageStore } from './UsageStore';
+import { toLocalDay, addUp, type UsageStore, type UsageOfDay } from '../../core';
 
 /** Gauges from the database, because a counter loses a pipeline's first run after each restart. No label comes from a step. */
 export function watchUsage(
@@ -23,7 +21,7 @@ export function watchUsage(
     async result => {
       const month = toLocalDay(options.now(), options.timeZone).slice(0, 7);
       const days = await options.store.listDays(`${month}-01`, `${month}-31`);
-      const pipelines = new Map<string, [DailyUsage, ...DailyUsage[]]>();
+      const pipelines = new Map<string, [UsageOfDay, ...UsageOfDay[]]>();
       for (const day of days) {
         const key = `${day.cluster}/${day.namespace}/${day.pipeline}`;
         pipelines.set(key, [day, ...(pipelines.get(key) ?? [])]);

@@ -9,20 +9,22 @@ import {
   type EmergencyStopRequest,
   type WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
 import {
   assertInteractive,
   assertPerson,
+  canonicalJson,
+  getClusterOrThrow,
+  isReachable,
+  paginateRows,
+  queryLiveWorkloads,
+  toWorkloadSummary,
   VIEW_PERMISSIONS,
+  type AllowedNamespaces,
   type Caller,
   type CallOptions,
-} from '../../core/api/workloads/CallerResolver';
-import { paginateRows } from '../../core/api/workloads/paginateRows';
-import { queryLiveWorkloads } from '../../core/api/workloads/queryLiveWorkloads';
-import { toWorkloadSummary } from '../../core/api/workloads/workloadViews';
-import { canonicalJson } from '../../core/domain/digest';
-import { getClusterOrThrow, isReachable } from '../../core/kube/Clusters';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+  type CoreServices,
+  type StoredStop,
+} from '../../core';
 import {
   findRemainingWork,
   listCoveredWorkloads,
@@ -30,7 +32,6 @@ import {
   type RemainingWork,
   type RemainingWorkOptions,
 } from './findRemainingWork';
-import type { StoredStop } from './stops';
 import { terminateRunning } from './terminateRunning';
 
 type Options = RemainingWorkOptions &

@@ -1,7 +1,7 @@
 import { TestDatabases } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
 import { TEST_SEALER } from '../../testUtils';
-import { StopRegistry } from './StopRegistry';
+import { StopRegistry } from '../../core/kube/StopRegistry';
 import {
   PROPOSE,
   REFUNDS,

@@ -169,7 +169,7 @@ it('deletes the Workflow of a pod that ignores SIGTERM, and no other', async () 
   await portal.pull();
   await portal.wait();
   portal.pods.workflows = ['run-1-1'];
-  const controllers = (portal.api.extensions?.clusterControllers ?? [])
+  const controllers = (portal.api.extensions.clusterControllers ?? [])
     .slice(-1)
     .map(create => create(portal.store, () => {}));
   controllers.forEach(controller => controller.start());

@@ -1,99 +1,82 @@
 import { metrics } from '@opentelemetry/api';
-import { getValidatedQuery } from '../../core/api/rest/requestParams';
-import { toStopTarget } from '../../core/reconciler/StopSource';
-import { repeat } from '../../core/runtime/repeat';
-import { createFeature, type Feature } from '../../core/wiring/createFeature';
+import {
+  getValidatedQuery,
+  repeat,
+  StopRegistry,
+  toStopTarget,
+  type CoreServices,
+  type ExtensionRegistry,
+} from '../../core';
 import { AuthorizedStops } from './AuthorizedStops';
 import { killLingeringPods } from './killLingeringPods';
-import { StopRegistry } from './StopRegistry';
 
 const KILL_INTERVAL_MS = 10_000;
 
 /** Stops everything, one environment or one pipeline, until a person releases it. */
-export function emergencyStopFeature(): Feature {
-  return createFeature({
-    deps: [
-      'callers',
-      'clock',
-      'clusters',
-      'connections',
-      'execution',
-      'liveWorkloads',
-      'logger',
-      'namespacePermissions',
-      'sealer',
-    ],
-    init(services, extensions) {
-      const registry = new StopRegistry(services);
-      const options = { ...services, registry };
-      const stops = new AuthorizedStops(options);
-      extensions.setStopSource(registry);
-      extensions.addService(registry);
-      extensions.addService({ start: () => watchMetrics(registry) });
-      extensions.addClusterController((store, wake) =>
-        registry.createController(store, wake),
+export function initEmergencyStop(
+  services: CoreServices,
+  extensions: ExtensionRegistry,
+): void {
+  const registry = services.stops;
+  const options = { ...services, registry };
+  const stops = new AuthorizedStops(options);
+  extensions.addService({ start: () => watchMetrics(registry) });
+  extensions.addClusterController(store => {
+    const { clock, logger } = services;
+    const kill = () =>
+      killLingeringPods(options, store, clock.now().getTime()).catch(error =>
+        logger.warn('Failed to kill the pods of stopped runs', error),
       );
-      extensions.addClusterController(store => {
-        const { clock, logger } = services;
-        const kill = () =>
-          killLingeringPods(options, store, clock.now().getTime()).catch(
-            error =>
-              logger.warn('Failed to kill the pods of stopped runs', error),
-          );
-        let stop = () => {};
-        return {
-          start() {
-            stop = repeat(clock, KILL_INTERVAL_MS, kill);
-          },
-          stop: () => stop(),
-        };
-      });
-      // A stop ends the attempt before this. Stops that can't be verified only hold it.
-      extensions.addStartGuard(async ({ store, workload }) => {
-        const { blocker } = await registry.getCached(
-          toStopTarget(store.name, workload),
-        );
-        return blocker
-          ? { reason: 'EmergencyStop', message: blocker }
-          : undefined;
-      });
-      extensions.addRoutes((router, { read, mutate }) => {
-        router.get(
-          '/emergency-stops',
-          read((_req, caller) => stops.list(caller)),
-        );
-        router.post(
-          '/emergency-stops',
-          mutate(({ body }) => ({
-            eventId: 'emergency-stop',
-            severityLevel: 'critical',
-            meta: body,
-            status: 201,
-            act: caller => stops.create(body, caller),
-            resultMeta: ({ id }) => ({ id }),
-          })),
-        );
-        router.post(
-          '/emergency-stops/:id/release',
-          mutate(({ params }) => ({
-            eventId: 'emergency-stop-release',
-            severityLevel: 'critical',
-            act: caller => stops.release(params.id ?? '', caller),
-            resultMeta: ({ scope }) => ({ scope }),
-          })),
-        );
-        router.get(
-          '/emergency-stops/:id/workloads',
-          read((req, caller) =>
-            stops.listWorkloads(
-              req.params.id ?? '',
-              getValidatedQuery(req),
-              caller,
-            ),
-          ),
-        );
-      });
-    },
+    let stop = () => {};
+    return {
+      start() {
+        stop = repeat(clock, KILL_INTERVAL_MS, kill);
+      },
+      stop: () => stop(),
+    };
+  });
+  // A stop ends the attempt before this. Stops that can't be verified only hold it.
+  extensions.addStartGuard(async ({ store, workload }) => {
+    const { blocker } = await registry.getCached(
+      toStopTarget(store.name, workload),
+    );
+    return blocker ? { reason: 'EmergencyStop', message: blocker } : undefined;
+  });
+  extensions.addRoutes((router, { read, mutate }) => {
+    router.get(
+      '/emergency-stops',
+      read((_req, caller) => stops.list(caller)),
+    );
+    router.post(
+      '/emergency-stops',
+      mutate(({ body }) => ({
+        eventId: 'emergency-stop',
+        severityLevel: 'critical',
+        meta: body,
+        status: 201,
+        act: caller => stops.create(body, caller),
+        resultMeta: ({ id }) => ({ id }),
+      })),
+    );
+    router.post(
+      '/emergency-stops/:id/release',
+      mutate(({ params }) => ({
+        eventId: 'emergency-stop-release',
+        severityLevel: 'critical',
+        act: caller => stops.release(params.id ?? '', caller),
+        resultMeta: ({ scope }) => ({ scope }),
+      })),
+    );
+    router.get(
+      '/emergency-stops/:id/workloads',
+      read((req, caller) =>
+        stops.listWorkloads(
+          req.params.id ?? '',
+          getValidatedQuery(req),
+          caller,
+        ),
+      ),
+    );
   });
 }
 

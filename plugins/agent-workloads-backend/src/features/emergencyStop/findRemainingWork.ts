@@ -2,16 +2,20 @@ import {
   LABELS,
   type EmergencyStop,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkloadResource } from '../../core/api/permissions/resource';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import type { Workflow } from '../../core/domain/run/argo';
-import { getErrorMessage, truncate } from '../../core/domain/text';
-import { isReachable } from '../../core/kube/Clusters';
-import { toStopTarget } from '../../core/reconciler/StopSource';
-import { mapLimited } from '../../core/storage/runFiles/mapLimited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
-import type { StopRegistry } from './StopRegistry';
-import { covers, type StoredStop } from './stops';
+import {
+  covers,
+  getErrorMessage,
+  isReachable,
+  mapLimited,
+  toStopTarget,
+  truncate,
+  type CoreServices,
+  type LiveWorkload,
+  type StopRegistry,
+  type StoredStop,
+  type Workflow,
+  type WorkloadResource,
+} from '../../core';
 
 export type RemainingWorkOptions = Pick<
   CoreServices,

@@ -1,5 +1,5 @@
 import { ARCHIVE_FINALIZER } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ClusterStore } from '../../core';
 import {
   findRemainingWork,
   type RemainingWorkOptions,

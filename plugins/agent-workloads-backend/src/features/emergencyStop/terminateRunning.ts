@@ -1,6 +1,4 @@
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { buildShutdownPatch } from '../../core/kube/stopWorkflow';
-import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+import { type LiveWorkload, buildShutdownPatch, mapLimited } from '../../core';
 
 const CONCURRENCY = 32;
 

@@ -1,14 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
-import {
-  agentWorkloadReadPermission,
-  type Insights,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findClusterProblem } from '../../core/api/inventory/cacheGaps';
-import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import { addDays, toLocalDay } from '../../core/domain/rules/days';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
-import type { DailyUsage, UsageStore } from '../cost';
+import { agentWorkloadReadPermission, type Insights } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { addDays, findClusterProblem, toLocalDay, type AllowedWorkloads, type CoreServices, type UsageOfDay, type UsageStore } from '../../core';
 import { SCOPE_COLUMNS, type DayKey, type InsightStore } from './InsightStore';
 import { narrowFilter } from './narrowFilter';
 import { addUp, getWait, toFigures, type Sums } from './sums';
@@ -126,7 +119,7 @@ export class AuthorizedInsights {
 }
 
 /** Runs of a pipeline that reported no usage that day have an unknown cost, so any sum with them is a lower bound. */
-function joinCosts(days: readonly Row[], costs: readonly DailyUsage[]): Row[] {
+function joinCosts(days: readonly Row[], costs: readonly UsageOfDay[]): Row[] {
   const rows: Row[] = [...days];
   const byKey = new Map<string, Row>();
   for (const row of days) {

@@ -1,9 +1,12 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import { stringifyError } from '@backstage/errors';
 import type { Knex } from 'knex';
-import { addDays, toLocalDay } from '../../core/domain/rules/days';
-import { applyFilter } from '../../core/storage/history/filterSql';
-import type { HistoryFilter } from '../../core/storage/history/History';
+import {
+  addDays,
+  toLocalDay,
+  applyFilter,
+  type HistoryFilter,
+} from '../../core';
 import { narrowFilter } from './narrowFilter';
 import { addUp, listEvents, type Sums } from './sums';
 

@@ -24,9 +24,9 @@ import { migrate } from '../../core/storage/history/migrate';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aGate, aWorkload, InMemoryClusterStore } from '../../testUtils';
-import { UsageStore } from '../cost';
 import { InsightStore, SCOPE_COLUMNS } from './InsightStore';
 import { narrowFilter } from './narrowFilter';
+import { UsageStore } from '../../core/storage/usage/UsageStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 const ADA = 'user:default/ada';
@@ -70,7 +70,7 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
     const history = await DatabaseHistory.create(
       mockServices.database({ knex: db }),
     );
-    const api = await startApi({ history, db, settings: { timeZone } });
+    const api = await startApi({ db, settings: { timeZone } });
     stop = api.stop;
     const send = (query: string) =>
       request(api.server)
@@ -290,7 +290,7 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
     const { add, get, api, db } = await start();
     await add(anAttempt('old'), 1);
     await get();
-    for (const prune of api.extensions?.pruners ?? [])
+    for (const prune of api.extensions.pruners ?? [])
       await prune(new Date('2026-11-21T08:00:00Z'));
     const { days, prunedBefore, pipelines } = await get();
     expect([prunedBefore, pipelines]).toEqual(['2026-11-22', []]);

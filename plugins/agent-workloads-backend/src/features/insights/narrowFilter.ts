@@ -1,4 +1,4 @@
-import type { HistoryFilter } from '../../core/storage/history/History';
+import type { HistoryFilter } from '../../core';
 
 /**
  * Rewrites a filter for rows that have only these columns. The result matches a row only if the original matches every

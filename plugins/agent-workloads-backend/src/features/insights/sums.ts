@@ -3,11 +3,13 @@ import type {
   LongestWait,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { POLICY_ACTOR } from '../../core/domain/gate/evaluateGate';
-import type { RecordedResolution } from '../../core/domain/gate/resolution';
-import { readSelection } from '../../core/domain/gate/selection';
-import { truncate } from '../../core/domain/text';
-import type { AttemptRecord } from '../../core/storage/history/History';
+import {
+  POLICY_ACTOR,
+  readSelection,
+  truncate,
+  type AttemptRecord,
+  type RecordedResolution,
+} from '../../core';
 
 const COUNTS = [
   ...(['runs', 'autoApproved', 'rejectedByPolicy'] as const),

@@ -1,15 +1,17 @@
-import { type RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AttemptRef } from '../../core/api/artifacts/AuthorizedArtifacts';
-import { getLastEventTime } from '../../core/domain/pods/KubeEvent';
-import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
-import { listRunPods } from '../../core/domain/run/stepLog';
-import type { Clusters } from '../../core/kube/Clusters';
+import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  buildRunEvents,
+  getLastEventTime,
+  listRunPods,
+  type AttemptRef,
+  type AttemptSnapshot,
+  type AuthorizedWorkloads,
+  type CallOptions,
+  type Clusters,
+  type EventTarget,
+  type WorkloadRef,
+} from '../../core';
 import { createSecretMask } from './createSecretMask';
-import type { EventTarget } from '../../core/kube/ClusterStore';
-import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
-import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
-import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 
 interface Options {
   workloads: Pick<AuthorizedWorkloads, 'loadAttempt'>;

@@ -7,11 +7,14 @@ import {
   agentWorkloadReadPermission,
   isSafeKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AttemptRef } from '../../core/api/artifacts/AuthorizedArtifacts';
-import { findTry, type StepTry } from '../../core/domain/run/stepLog';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
-import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  findTry,
+  ignoreNotFound,
+  type AttemptRef,
+  type AttemptSnapshot,
+  type CoreServices,
+  type StepTry,
+} from '../../core';
 import { LogMask } from './LogMask';
 import { readPodLog } from './readPodLog';
 import { openStoredLog } from './openStoredLog';

@@ -3,7 +3,6 @@ import { agentWorkloadReadPermission } from '@agent-workloads/backstage-plugin-a
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import type { KubeEvent } from '../../core/domain/pods/KubeEvent';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { aWorkflow, aWorkload, NODE_IDS } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
@@ -13,7 +12,7 @@ const SCRAPER_POD = 'competitors-1-scraper-1001';
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
   const argoWorkflow = {
     name: 'competitors-1',
     namespace: 'demo',

@@ -3,8 +3,7 @@ import type {
   ArtifactLocation,
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { readAll } from '../../core/storage/artifacts/readAll';
-import { takeLastLines } from '../../core/kube/TailStream';
+import { readAll, takeLastLines } from '../../core';
 
 const MAX_TAIL_BYTES = 8 * 1024 * 1024;
 const MIN_TAIL_BYTES = 64 * 1024;

@@ -4,7 +4,6 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { aWorkflow, aWorkload, NODE_IDS } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
@@ -17,7 +16,7 @@ const lines = (...text: string[]) => [Buffer.from(`${text.join('\n')}\n`)];
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
   api.store.put(
     aWorkload({
       status: {

@@ -1,11 +1,11 @@
 import { pipeline } from 'node:stream/promises';
 import type { Router } from 'express';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { DownloadLimiter } from '../../core/api/rest/DownloadLimiter';
 import {
+  type RouteHelpers,
+  DownloadLimiter,
   parseAttemptParams,
   getValidatedQuery,
-} from '../../core/api/rest/requestParams';
+} from '../../core';
 import type { AuthorizedEvents } from './AuthorizedEvents';
 import type { AuthorizedLogs } from './AuthorizedLogs';
 

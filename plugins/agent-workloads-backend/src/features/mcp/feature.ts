@@ -1,17 +1,7 @@
-import { createFeature, type Feature } from '../../core/wiring/createFeature';
 import { registerActions } from './registerActions';
+import type { CoreServices } from '../../core';
 
 /** Offers environments and workloads in Backstage's actions registry, where MCP clients find them. */
-export function mcpFeature(): Feature {
-  return createFeature({
-    deps: [
-      'actionsRegistry',
-      'auditor',
-      'clusters',
-      'launcher',
-      'namespacePermissions',
-      'workloads',
-    ],
-    init: registerActions,
-  });
+export function initMcp(services: CoreServices): void {
+  registerActions(services);
 }

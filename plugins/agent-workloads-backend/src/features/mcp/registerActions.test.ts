@@ -1,7 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import type { JsonObject } from '@backstage/types';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { InMemoryObjects } from '../provisioning/__testUtils__/InMemoryObjects';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
@@ -17,7 +16,6 @@ beforeEach(async () => {
   });
   const provisioner = { plan: remove, apply: remove, status: remove };
   api = await startApi({
-    history: new InMemoryHistory(),
     provisioning: {
       objects: new InMemoryObjects(),
       provisioner,

@@ -1,7 +1,9 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { withAuditEvent } from '../../core/runtime/audited';
-import { listEnvironments } from '../../core/api/inventory/Environments';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  withAuditEvent,
+  listEnvironments,
+  type CoreServices,
+} from '../../core';
 
 /** The services behind the routes. Actions use the same ones, so they apply the same rules. */
 type ActionsOptions = Pick<

@@ -1,7 +1,6 @@
 import DataLoader from 'dataloader';
 import type { Knex } from 'knex';
-import { toStorableRow } from '../../core/storage/history/storable';
-import type { ObjectRef } from '../../core/kube/ClusterStore';
+import { toStorableRow, type ObjectRef } from '../../core';
 
 /** The last notification with one scope. */
 export interface SentNotification {

@@ -1,12 +1,11 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import {
+  aGate,
+  aWorkload,
   FakeClock,
   InMemoryClusterStore,
   TEST_PLACE,
-  aGate,
-  aWorkload,
 } from '../../testUtils';
 import {
   KEY,
@@ -17,6 +16,7 @@ import { anOrg } from './__testUtils__/anOrg';
 import { soon } from './__testUtils__/soon';
 import { startNotifications } from './__testUtils__/startNotifications';
 import type { Notifier, NotifierOptions } from './Notifier';
+import { anArchive } from '../../testUtils/openTestDatabase';
 
 const crowd = Array.from({ length: 500 }, (_, index) => `person-${index}`);
 const org = anOrg({
@@ -220,7 +220,7 @@ it('asks all 500 members of a group', async () => {
 
 it('asks the right people about 200 gates that open together, in 10 seconds of work', async () => {
   const store = new InMemoryClusterStore();
-  const history = new InMemoryHistory();
+  const history = anArchive();
   const clock = new FakeClock('2026-11-23T12:06:00Z');
   notify({ store, history, clock });
   const people = crowd.slice(0, 200);

@@ -6,28 +6,32 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
-import type { GroupMembership } from '../../core/api/gates/GroupMembership';
-import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
-import type { Clock } from '../../core/runtime/Clock';
-import { Controller } from '../../core/runtime/Controller';
-import { isOverdue } from '../../core/domain/gate/deadlines';
-import { buildDossier, type Dossier } from '../../core/domain/gate/dossier';
-import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
-import { truncate } from '../../core/domain/text';
-import type { StepReport } from '../../core/domain/workload/findResultProblems';
-import type {
-  AttemptKey,
-  AttemptRecord,
-  History,
-} from '../../core/storage/history/History';
-import type { Sealer } from '../../core/domain/seals/Sealer';
-import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
-import type { ExecutionServices } from '../../core/execution/ExecutionServices';
+import {
+  buildDossier,
+  Controller,
+  createWorkloadSeals,
+  isOverdue,
+  parseQueueKey,
+  RunFiles,
+  toArchivedRun,
+  toQueueKey,
+  truncate,
+  type ArtifactStores,
+  type AttemptKey,
+  type AttemptRecord,
+  type Clock,
+  type ClusterStore,
+  type Dossier,
+  type ExecutionServices,
+  type GateActions,
+  type GroupMembership,
+  type History,
+  type ObjectRef,
+  type Sealer,
+  type StepReport,
+  type StoredRun,
+} from '../../core';
 import { buildContinueNotification } from './buildContinueNotification';
-import type { GateActions } from '../../core/domain/actions/actionRecords';
-import { toQueueKey, parseQueueKey } from '../../core/reconciler/queueKeys';
-import { RunFiles, type StoredRun } from '../../core/storage/runFiles/RunFiles';
-import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
 import type { BatchReader, BatchRecord } from '../batches';
 import { BATCH_NAME_PREFIX } from './batchNotifications';
 import { BatchNotifier } from './BatchNotifier';
@@ -39,12 +43,12 @@ import {
 import type { NotificationStore, SentNotification } from './NotificationStore';
 import {
   buildApproverNotification,
-  getGateNotificationScope,
-  buildNoApproverNotification,
-  listMentionedUsers,
   buildAssigneeNotification,
-  getReminderTime,
+  buildNoApproverNotification,
   buildNotificationScope,
+  getGateNotificationScope,
+  getReminderTime,
+  listMentionedUsers,
   type NotificationDraft,
 } from './gateNotifications';
 import { neutralizeMarkup } from './neutralizeMarkup';
@@ -69,8 +73,8 @@ export interface NotifierOptions {
   logger: LoggerService;
   artifactTimeoutMs: number;
   artifactStores: Pick<ArtifactStores, 'forNamespace'>;
-  execution?: Pick<ExecutionServices, 'requests' | 'actionStore'>;
-  batches?: BatchReader;
+  execution: Pick<ExecutionServices, 'requests' | 'actionStore'>;
+  batches: BatchReader;
 }
 
 /** Pages throughout Backstage wait on its notifications backend, so few are sent at a time. */
@@ -178,7 +182,7 @@ export class Notifier {
     const { batches, clock, notifications } = this.#options;
     const { name: cluster, clusterUid } = this.#store;
     const id = ref.name.slice(BATCH_NAME_PREFIX.length);
-    const batch = await batches?.store.get(id);
+    const batch = await batches.store.get(id);
     // A copied label can name a batch that another key or leader is responsible for.
     const isHere =
       batch?.launch.cluster === cluster &&
@@ -203,7 +207,7 @@ export class Notifier {
     const { batches, log, history, clock } = this.#options;
     const { clusterUid, workloads } = this.#store;
     const workload = workloads.get(ref);
-    const member = workload && (await batches?.findMembership(workload));
+    const member = workload && (await batches.findMembership(workload));
     const sent = await log.listForWorkload(clusterUid, ref);
     const times: number[] = [];
     for (const attempt of listAttemptsToNotify(workload, sent, clock.now())) {
@@ -248,7 +252,7 @@ export class Notifier {
         ({ state, proposalDigest }) => state !== 'Waiting' && proposalDigest,
       ) ?? approved[0];
     const gateActions =
-      (ended && (await execution?.actionStore.listByRun(ended.workflowUid))) ??
+      (ended && (await execution.actionStore.listByRun(ended.workflowUid))) ??
       [];
     if (!run.ended)
       await this.#notifyPausedActions(run, approved, gateActions, sent, signal);

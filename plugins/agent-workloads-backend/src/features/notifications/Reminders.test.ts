@@ -7,7 +7,6 @@ import {
 } from '../../core/wiring/__testUtils__/putWorkloads';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aGate } from '../../testUtils';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { getGateNotificationScope } from './gateNotifications';
 import { NotificationStore } from './NotificationStore';
 
@@ -16,7 +15,7 @@ const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 async function startWithWaitingGate() {
   const db = await databases.init('SQLITE_3');
   await migrate(db);
-  const api = await startApi({ history: new InMemoryHistory(), db });
+  const api = await startApi({ db });
   const { metadata, status } = putWaiting(api.store);
   putLaunched(api.store, metadata.name, {
     metadata: { uid: metadata.uid },

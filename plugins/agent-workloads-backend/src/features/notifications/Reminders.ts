@@ -1,13 +1,13 @@
 import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { GateRef } from '../../core/api/gates/AuthorizedApprovals';
 import {
   assertPerson,
+  getCurrentApprovers,
   VIEW_PERMISSIONS,
   type CallOptions,
-} from '../../core/api/workloads/CallerResolver';
-import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+  type CoreServices,
+  type GateRef,
+} from '../../core';
 import type { BatchReader } from '../batches';
 import {
   BATCH_NAME_PREFIX,
@@ -16,11 +16,11 @@ import {
 import { listEligibleApprovers } from './recipients';
 import type { NotificationStore } from './NotificationStore';
 import {
-  getGateNotificationScope,
   buildGateLink,
   buildNotificationScope,
   formatNotificationTitle,
   formatTimeLeft,
+  getGateNotificationScope,
   TOPICS,
 } from './gateNotifications';
 import { neutralizeMarkup } from './neutralizeMarkup';

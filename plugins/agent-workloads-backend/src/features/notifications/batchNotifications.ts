@@ -1,4 +1,4 @@
-import { computeDigest } from '../../core/domain/digest';
+import { computeDigest } from '../../core';
 import {
   isUnfinished,
   type BatchRecord,

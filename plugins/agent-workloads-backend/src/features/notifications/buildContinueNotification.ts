@@ -1,10 +1,10 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { computeDigest } from '../../core/domain/digest';
 import {
+  computeDigest,
   findCurrentAction,
   type ActionRecord,
-} from '../../core/domain/actions/actionRecords';
-import type { AttemptRecord } from '../../core/storage/history/History';
+  type AttemptRecord,
+} from '../../core';
 import {
   buildGateLink,
   buildNotificationScope,

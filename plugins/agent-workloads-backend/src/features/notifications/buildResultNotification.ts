@@ -5,22 +5,20 @@ import {
   type ShownState,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { computeDigest } from '../../core/domain/digest';
 import {
-  POLICY_ACTOR,
-  getEffectiveVotes,
-} from '../../core/domain/gate/evaluateGate';
-import { readSelection } from '../../core/domain/gate/selection';
-import {
+  computeDigest,
+  computeStanding,
   describeEarlyActions,
+  getEffectiveVotes,
+  POLICY_ACTOR,
+  readSelection,
+  type AttemptRecord,
   type GateActions,
-} from '../../core/domain/actions/actionRecords';
-import { computeStanding } from '../../core/domain/workload/standing';
-import type { AttemptRecord } from '../../core/storage/history/History';
+} from '../../core';
 import {
   buildGateLink,
-  buildWorkloadLink,
   buildNotificationScope,
+  buildWorkloadLink,
   formatNotificationTitle,
   TOPICS,
   type DisplayNameLookup,

@@ -1,10 +1,12 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { RESULT_ARTIFACT } from '../../core/domain/contract/result';
-import { findReachable } from '../../core/domain/findReachable';
-import type { RunArtifact } from '../../core/domain/run/RunArtifact';
-import { truncate } from '../../core/domain/text';
-import type { StepReport } from '../../core/domain/workload/findResultProblems';
-import type { AttemptRecord } from '../../core/storage/history/History';
+import {
+  findReachable,
+  RESULT_ARTIFACT,
+  truncate,
+  type AttemptRecord,
+  type RunArtifact,
+  type StepReport,
+} from '../../core';
 import {
   buildWorkloadLink,
   buildNotificationScope,

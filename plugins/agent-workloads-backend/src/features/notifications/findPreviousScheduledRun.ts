@@ -1,8 +1,8 @@
-import { isScheduledRunName } from '../../core/domain/schedule/scheduledNames';
-import type {
-  AttemptRecord,
-  History,
-} from '../../core/storage/history/History';
+import {
+  isScheduledRunName,
+  type AttemptRecord,
+  type History,
+} from '../../core';
 import type { ScheduleHistory } from './buildResultNotification';
 
 /** Undefined unless a schedule launched the run. Later attempts are started by a person, who waits for the result. */

@@ -3,7 +3,6 @@ import { buildDossier } from '../../core/domain/gate/dossier';
 import { buildRequestArtifacts } from '../../core/domain/request/requestKey';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { InMemoryClusterStore, aGate } from '../../testUtils';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import {
   buildApproverNotification,
   formatTimeLeft,
@@ -13,6 +12,7 @@ import {
 } from './gateNotifications';
 import { buildResultNotification } from './buildResultNotification';
 import { findPreviousScheduledRun } from './findPreviousScheduledRun';
+import { anArchive } from '../../testUtils/openTestDatabase';
 
 const POLICY: WorkloadGate['policy'] = {
   verdict: 'review',
@@ -269,7 +269,7 @@ describe('the notification to the requester', () => {
     });
 
     it('comes from a schedule for the first failure, and for the next success', async () => {
-      const history = new InMemoryHistory();
+      const history = anArchive();
       const phases = [
         'Completed',
         'Failed',

@@ -4,14 +4,17 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
-import { computeDigest } from '../../core/domain/digest';
-import { findActiveClaim } from '../../core/domain/gate/claim';
-import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
-import { listActionsToRun, type Dossier } from '../../core/domain/gate/dossier';
-import { listStartedEarlyActions } from '../../core/domain/actions/actionRecords';
-import { getArchivedRequestKey } from '../../core/domain/request/requestKey';
-import { truncate } from '../../core/domain/text';
-import type { AttemptRecord } from '../../core/storage/history/History';
+import {
+  computeDigest,
+  findActiveClaim,
+  getArchivedRequestKey,
+  getCurrentDeadline,
+  listActionsToRun,
+  listStartedEarlyActions,
+  truncate,
+  type AttemptRecord,
+  type Dossier,
+} from '../../core';
 
 export type Payload = NotificationSendOptions['payload'];
 

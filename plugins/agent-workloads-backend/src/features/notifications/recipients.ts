@@ -1,7 +1,9 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { GroupMembership } from '../../core/api/gates/GroupMembership';
-import { getViewerPermissions } from '../../core/api/gates/viewer';
-import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
+import {
+  type GroupMembership,
+  getViewerPermissions,
+  getCurrentApprovers,
+} from '../../core';
 
 /** Backstage's notification service accepts no more recipients per call. */
 export const MAX_NOTIFICATION_RECIPIENTS = 1_000;

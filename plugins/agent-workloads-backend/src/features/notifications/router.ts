@@ -1,6 +1,5 @@
 import type { Router } from 'express';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { parseWorkloadParams } from '../../core/api/rest/requestParams';
+import { type RouteHelpers, parseWorkloadParams } from '../../core';
 import type { Reminders } from './Reminders';
 
 export function addReminderRoutes(

@@ -7,53 +7,49 @@ import {
   type PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { Clock } from '../../core/runtime/Clock';
-import { computeDigest } from '../../core/domain/digest';
-import { parseProposal } from '../../core/domain/contract/proposal';
-import {
-  toLocalTime,
-  toPolicyActions,
-} from '../../core/domain/gate/buildPolicyInput';
-import type { TermsSettings } from '../../core/domain/gate/terms';
-import { hideGates } from '../../core/domain/gate/unconfirmedPolicy';
-import { toLocalDay } from '../../core/domain/rules/days';
-import {
-  updateRuleOrigins,
-  type PolicyEdit,
-} from '../../core/domain/rules/origins';
-import type { TeamRule } from '../../core/domain/rules/teamRule';
-import { listPolicyWarnings } from './domain/listPolicyWarnings';
-import { assertNamespacesAllowed } from '../../core/api/permissions';
-import type { AutoApprovalStore } from './AutoApprovalStore';
 import {
   assertInteractive,
-  type CallerResolver,
-} from '../../core/api/workloads/CallerResolver';
-import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
-import type { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
-import { getPolicyFileNames, readPolicy } from '../../core/policy/findPolicy';
-import { reevaluateGates, type TeamRuleContext } from './reevaluateGates';
-import {
+  assertNamespacesAllowed,
+  assertValidLimits,
+  computeDigest,
+  getPolicyFileNames,
+  hideGates,
   listMissingPipelines,
+  parseProposal,
+  readPolicy,
+  toLocalDay,
+  toLocalTime,
+  toPolicyActions,
+  updateRuleOrigins,
+  type AutoApprovalStore,
+  type CallerResolver,
+  type Clock,
+  type GateEvaluationStore,
   type OrphanedPolicies,
-} from '../../core/policy/OrphanedPolicies';
-import { assertValidLimits } from '../../core/policy/parsePolicyDecision';
-import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
-import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
-import type { PolicyUpgrade } from '../../core/policy/upgrade/PolicyUpgrade';
+  type PipelineId,
+  type PolicyChangeStore,
+  type PolicyEdit,
+  type PolicyText,
+  type PolicyUpgrade,
+  type RegoEngine,
+  type TeamRule,
+  type TermsSettings,
+} from '../../core';
+import { listPolicyWarnings } from './domain/listPolicyWarnings';
+import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
+import { reevaluateGates, type TeamRuleContext } from './reevaluateGates';
 import { replayPolicy } from './replayPolicy';
 import { runTests } from './runTests';
 import { savePolicy } from './savePolicy';
 import {
+  authorizePipelineRead,
   getPolicyDraft,
   toPipelineKey,
-  authorizePipelineRead,
-  type PolicyCallOptions,
-  type PipelineRef,
-  type PipelineAccessOptions,
   type PipelineAccess,
+  type PipelineAccessOptions,
+  type PipelineRef,
+  type PolicyCallOptions,
 } from './authorizePipelineRead';
-import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
 
 /** How many past gates a trial evaluates by default. */
 const DEFAULT_TRIAL_GATES = 200;

@@ -8,42 +8,42 @@ import type {
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError } from '@backstage/errors';
-import { listVerdictReasons } from '../../core/domain/gate/actionVerdicts';
 import {
+  addDays,
   ALL_AUTO_APPROVALS,
   ALL_RULES,
   clampToPlatformLimits,
-  toLimitsView,
   EMPTY_TOTALS,
-} from '../../core/domain/rules/dailyLimits';
-import { toLocalDay, addDays } from '../../core/domain/rules/days';
+  findRuleOrigin,
+  getClusterOrThrow,
+  getErrorMessage,
+  listVerdictReasons,
+  needsReview,
+  parseRegoRules,
+  readPolicy,
+  summarizeSpotChecks,
+  toLimitsView,
+  toLocalDay,
+  type AllowedWorkloads,
+  type GateEvaluation,
+  type PolicyText,
+  type SpotCheck,
+  type TeamRule,
+} from '../../core';
 import { setRuleExpiry, removeTeamRule } from './domain/editRules';
-import { findRuleOrigin, needsReview } from '../../core/domain/rules/origins';
-import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
 import { describePolicyRules } from './domain/describePolicyRules';
 import { splitRulesByUsage } from './domain/ruleUsage';
-import {
-  summarizeSpotChecks,
-  type SpotCheck,
-} from '../../core/domain/rules/spotChecks';
-import type { TeamRule } from '../../core/domain/rules/teamRule';
 import { RULE_LIFETIME_DAYS } from './domain/generateTeamRule';
-import { getErrorMessage } from '../../core/domain/text';
-import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
 import { buildEmptyGateInput, listPlatformRules } from './platformPolicy';
 import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
 import { checkSavedRules, type SavedRuleCheckOptions } from './checkSavedRules';
-import { getClusterOrThrow } from '../../core/kube/Clusters';
-import { readPolicy } from '../../core/policy/findPolicy';
-import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
 import { reevaluateGates } from './reevaluateGates';
-import type { PolicyText } from '../../core/policy/RegoEngine';
 import {
-  toPipelineKey,
   authorizePipelineRead,
-  type PolicyCallOptions,
-  type PipelineRef,
+  toPipelineKey,
   type PipelineAccess,
+  type PipelineRef,
+  type PolicyCallOptions,
 } from './authorizePipelineRead';
 
 interface Options extends PolicyOptions, Pick<SavedRuleCheckOptions, 'db'> {

@@ -2,33 +2,27 @@ import type { LoggerService } from '@backstage/backend-plugin-api';
 import { formatMoney } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
-import type { Clock } from '../../core/runtime/Clock';
-import { computeDigest } from '../../core/domain/digest';
 import {
-  EMPTY_TOTALS,
-  type AutoApprovalTotals,
-} from '../../core/domain/rules/dailyLimits';
-import {
-  toLocalDay,
   addDays,
-  getWeekStart,
-} from '../../core/domain/rules/days';
-import {
-  needsReview,
-  type LastPolicyChange,
-} from '../../core/domain/rules/origins';
-import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
-import type { TeamRule } from '../../core/domain/rules/teamRule';
-import { truncate } from '../../core/domain/text';
-import type { Clusters } from '../../core/kube/Clusters';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import {
+  computeDigest,
+  EMPTY_TOTALS,
   getPolicyFileNames,
+  getWeekStart,
+  needsReview,
+  parseRegoRules,
+  toLocalDay,
+  truncate,
+  type AutoApprovalStore,
+  type AutoApprovalTotals,
+  type Clock,
+  type Clusters,
+  type ClusterStore,
+  type LastPolicyChange,
+  type PipelineId,
   type PipelineKey,
-} from '../../core/policy/findPolicy';
-import type { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
-import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
-import type { AutoApprovalStore } from './AutoApprovalStore';
+  type PolicyChangeStore,
+  type TeamRule,
+} from '../../core';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
 import { checkSavedRules, type SavedRuleCheckOptions } from './checkSavedRules';
 import {

@@ -11,11 +11,14 @@ import {
   NotAllowedError,
   NotFoundError,
 } from '@backstage/errors';
-import { toLocalDay, addDays } from '../../core/domain/rules/days';
-import { findRuleOrigin } from '../../core/domain/rules/origins';
-import { getPolicyFileNames } from '../../core/policy/findPolicy';
-import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
-import type { GateId } from '../../core/storage/ActionStore';
+import {
+  addDays,
+  findRuleOrigin,
+  getPolicyFileNames,
+  toLocalDay,
+  type GateEvaluation,
+  type GateId,
+} from '../../core';
 import { addRule, type NewRule } from './addRule';
 import type { AuthorizedPolicies, PolicyOptions } from './AuthorizedPolicies';
 import {

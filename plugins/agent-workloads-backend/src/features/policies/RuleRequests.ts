@@ -8,16 +8,16 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import type { Knex } from 'knex';
-import type { Clock } from '../../core/runtime/Clock';
-import { computeDigest } from '../../core/domain/digest';
+import {
+  assertInteractive,
+  computeDigest,
+  withAuditEvent,
+  type CallerResolver,
+  type Clock,
+} from '../../core';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
 import type { PolicyCallOptions, PipelineRef } from './authorizePipelineRead';
 import type { ApprovalRequests } from '../requests';
-import { withAuditEvent } from '../../core/runtime/audited';
-import {
-  assertInteractive,
-  type CallerResolver,
-} from '../../core/api/workloads/CallerResolver';
 import { addRule, type NewRule } from './addRule';
 
 interface Options {

@@ -5,16 +5,15 @@ import {
   agentWorkloadPipelineGovernPermission,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type {
-  AllowedNamespaces,
-  NamespacePermissions,
-} from '../../core/api/permissions';
 import {
+  getClusterOrThrow,
   getPolicyFileNames,
+  type AllowedNamespaces,
+  type Clusters,
+  type ClusterStore,
+  type NamespacePermissions,
   type PipelineKey,
-} from '../../core/policy/findPolicy';
+} from '../../core';
 
 export interface PipelineRef {
   cluster: string;

@@ -1,6 +1,5 @@
 import { pipelineEntityName } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { PipelineKey } from '../../core/policy/findPolicy';
+import type { ClusterStore, PipelineKey } from '../../core';
 
 export function buildPolicyPageLink(
   store: ClusterStore,

@@ -1,10 +1,12 @@
 import type { Knex } from 'knex';
-import type { RuleOrigins } from '../../core/domain/rules/origins';
-import { getErrorMessage } from '../../core/domain/text';
-import { getPolicyFileNames } from '../../core/policy/findPolicy';
-import type { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
-import type { RegoEngine } from '../../core/policy/RegoEngine';
-import type { PipelineId } from '../../core/reconciler/AutoApprovalLedger';
+import {
+  getErrorMessage,
+  getPolicyFileNames,
+  type GateEvaluationStore,
+  type PipelineId,
+  type RegoEngine,
+  type RuleOrigins,
+} from '../../core';
 import { approvesRejectedCommand } from './domain/approvesRejectedCommand';
 import { loadDecisions, MAX_GATES } from './ruleHistory';
 

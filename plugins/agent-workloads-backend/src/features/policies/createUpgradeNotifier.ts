@@ -1,19 +1,17 @@
 import { stringifyError } from '@backstage/errors';
-import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
-import { computeDigest } from '../../core/domain/digest';
 import {
-  summarizeFindings,
-  type UpgradeFinding,
-} from '../../core/domain/gate/unconfirmedPolicy';
-import { truncate } from '../../core/domain/text';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import {
+  computeDigest,
+  createControllerService,
+  findPipelineOwner,
   getPolicyFileNames,
+  summarizeFindings,
+  truncate,
+  type ClusterStore,
+  type CoreServices,
   type PipelineKey,
-} from '../../core/policy/findPolicy';
-import { createControllerService } from '../../core/runtime/createControllerService';
-import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+  type Service,
+  type UpgradeFinding,
+} from '../../core';
 import {
   buildNotificationScope,
   neutralizeMarkup,

@@ -3,8 +3,7 @@ import type {
   PolicyInput,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { toLocalTime } from '../../core/domain/gate/buildPolicyInput';
-import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
+import { toLocalTime, type RegoRule } from '../../core';
 import { splitRulesByUsage } from './domain/ruleUsage';
 import type { PipelineRef } from './authorizePipelineRead';
 

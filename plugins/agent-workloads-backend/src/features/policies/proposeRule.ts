@@ -3,9 +3,7 @@ import {
   type RuleChoices,
   type RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { computeDigest } from '../../core/domain/digest';
-import { toLimitsView } from '../../core/domain/rules/dailyLimits';
-import { addDays } from '../../core/domain/rules/days';
+import { computeDigest, toLimitsView, addDays } from '../../core';
 import type { NewRule } from './addRule';
 import { describeCombination } from './domain/combinations';
 import { getCommand } from './domain/commands';

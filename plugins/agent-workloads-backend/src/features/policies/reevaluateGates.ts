@@ -1,31 +1,24 @@
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
-  computeFinalVerdict,
-  type FinalVerdict,
-} from '../../core/domain/gate/computeFinalVerdict';
-import {
   addAutoApprovals,
   ALL_AUTO_APPROVALS,
-  type DailyUsage,
-} from '../../core/domain/rules/dailyLimits';
-import { toLocalDay } from '../../core/domain/rules/days';
-import { listAutoApprovalLimits } from '../../core/domain/rules/limitAutoApprovals';
-import type { RuleOrigins } from '../../core/domain/rules/origins';
-import type { PipelineVerdict } from '../../core/domain/rules/overruleWithTeamRules';
-import {
-  parseRegoRules,
-  type RegoRule,
-} from '../../core/domain/rules/parseRegoRules';
-import {
-  TEAM_RULES_ENTRYPOINT,
-  type AutoApproval,
-} from '../../core/domain/rules/teamRule';
-import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
-import {
+  computeFinalVerdict,
+  listAutoApprovalLimits,
   parsePolicyDecision,
+  parseRegoRules,
   readTeamRules,
-} from '../../core/policy/parsePolicyDecision';
-import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
+  TEAM_RULES_ENTRYPOINT,
+  toLocalDay,
+  type AutoApproval,
+  type DailyUsage,
+  type FinalVerdict,
+  type GateEvaluation,
+  type PipelineVerdict,
+  type PolicyText,
+  type RegoEngine,
+  type RegoRule,
+  type RuleOrigins,
+} from '../../core';
 
 /** What team rules need besides their text. */
 export interface TeamRuleContext {

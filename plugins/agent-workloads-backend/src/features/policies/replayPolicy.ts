@@ -3,20 +3,21 @@ import type {
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { listVerdictReasons } from '../../core/domain/gate/actionVerdicts';
-import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
-import { splitRulesByUsage } from './domain/ruleUsage';
-import { RULE_REASON_PREFIX } from '../../core/domain/rules/teamRule';
 import {
+  listVerdictReasons,
+  RULE_REASON_PREFIX,
   toGateLink,
   type GateEvaluation,
-} from '../../core/policy/GateEvaluationStore';
+  type PolicyText,
+  type RegoEngine,
+  type RegoRule,
+} from '../../core';
+import { splitRulesByUsage } from './domain/ruleUsage';
 import {
   reevaluateGates,
   type ReevaluatedGate,
   type TeamRuleContext,
 } from './reevaluateGates';
-import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
 
 type Verdict = PolicyVerdict['verdict'];
 type ReplayReport = Required<NonNullable<PolicyTrial['past']>>;

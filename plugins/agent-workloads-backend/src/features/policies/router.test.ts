@@ -11,14 +11,7 @@ import {
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { DatabaseHistory } from '../../core/storage/history';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
-import { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
-import { OrphanedPolicies } from '../../core/policy/OrphanedPolicies';
-import { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import { RegoEngine } from '../../core/policy/RegoEngine';
-import { LegacyPolicyStore } from '../../core/policy/upgrade/LegacyPolicyStore';
-import { PolicyUpgrade } from '../../core/policy/upgrade/PolicyUpgrade';
-import { FakeClock } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 // A busy machine may need seconds to start a thread.
@@ -52,37 +45,19 @@ afterAll(() => rego.stop());
 async function start() {
   const knex = await databases.init('SQLITE_3');
   await DatabaseHistory.create(mockServices.database({ knex }));
-  const gateEvaluations = new GateEvaluationStore(knex);
-  const platform = {
-    engine: 'test',
-    evaluate: async () => ({ verdict: 'allow' as const, reasons: [] }),
-  };
-  const policyChanges = new PolicyChangeStore(knex);
-  const orphanedPolicies = new OrphanedPolicies({
-    gateEvaluations,
-    policyChanges,
-  });
-  const legacyPolicies = new LegacyPolicyStore(knex, new FakeClock());
-  const history = new InMemoryHistory();
-  const policies = {
-    policyUpgrade: new PolicyUpgrade({
-      gateEvaluations,
-      policyChanges,
-      history,
-      legacyPolicies,
-    }),
-    gateEvaluations,
-    policyChanges,
-    orphanedPolicies,
-    rego,
-    platform,
-  };
   const started = await startApi({
-    history,
-    policies,
     db: knex,
+    openRegoEngine: () => rego,
+    policy: {
+      engine: 'test',
+      evaluate: async () => ({ verdict: 'allow', reasons: [] }),
+    },
   });
-  return { ...started, gateEvaluations, knex };
+  return {
+    ...started,
+    gateEvaluations: started.services.gateEvaluations,
+    knex,
+  };
 }
 let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {

@@ -1,6 +1,5 @@
 import type { Router } from 'express';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { parseObjectRefParams } from '../../core/api/rest/requestParams';
+import { type RouteHelpers, parseObjectRefParams } from '../../core';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
 import type { AuthorizedRules } from './AuthorizedRules';
 import type { RuleOffers } from './RuleOffers';

@@ -3,16 +3,16 @@ import {
   type PolicyDraft,
   type RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { daysBetween, toLocalDay } from '../../core/domain/rules/days';
 import {
+  daysBetween,
   RULE_REASON_PREFIX,
-  type TeamRule,
-} from '../../core/domain/rules/teamRule';
-import {
   toGateLink,
+  toLocalDay,
   type GateEvaluation,
-} from '../../core/policy/GateEvaluationStore';
-import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
+  type PolicyText,
+  type RegoEngine,
+  type TeamRule,
+} from '../../core';
 import { getActionKind, type ActionKind } from './domain/actionKind';
 import {
   listDecidedActions,

@@ -1,29 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { parse } from 'yaml';
-import { approvalsSchema } from '../../core/config/approvalsConfig';
-import { DatabaseHistory } from '../../core/storage/history';
-import { GateEvaluationStore } from '../../core/policy/GateEvaluationStore';
-import { OrphanedPolicies } from '../../core/policy/OrphanedPolicies';
-import { PolicyChangeStore } from '../../core/policy/PolicyChangeStore';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
-import type { ExecutionServices } from '../../core/execution/ExecutionServices';
-import { ActionStore } from '../../core/storage/ActionStore';
-import { RequestStore } from '../requests/RequestStore';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
 import { EMPTY_POLICY, getRuleVersion } from './domain/editRules';
 import { RuleDigests } from './RuleDigests';
-import { AutoApprovalStore } from './AutoApprovalStore';
-import { aTemplate, FakeClock } from '../../testUtils';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import { aTemplate } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const BASE =
@@ -35,7 +21,6 @@ const LAST = { workflowUid: 'refund-11', nodeId: 'gate' };
 const example = (file: string) =>
   readFileSync(join(__dirname, '../../../../../examples', file), 'utf8');
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const timeoutMs = 30_000;
 const rego = new RegoEngine({ timeoutMs });
 const platform = new RegoPolicyEvaluator({
@@ -45,14 +30,6 @@ const platform = new RegoPolicyEvaluator({
 afterAll(() => Promise.all([rego.stop(), platform.stop()]));
 
 async function start(requiredClaim?: string) {
-  const db = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex: db }));
-  const gateEvaluations = new GateEvaluationStore(db);
-  const policyChanges = new PolicyChangeStore(db);
-  const orphanedPolicies = new OrphanedPolicies({
-    gateEvaluations,
-    policyChanges,
-  });
   const use = {
     title: 'Add',
     readOnly: false,
@@ -60,28 +37,22 @@ async function start(requiredClaim?: string) {
     idempotent: true,
     input: {},
   };
-  const execution = {
-    requests: new RequestStore(db),
-    actionStore: new ActionStore(db, new FakeClock()),
-    registry: { loadDescriptors: async () => () => use },
-  } as unknown as ExecutionServices;
-  const approvalsConfig = approvalsSchema.parse({
-    ...{ cluster: 'embedded', namespace: 'demo' },
-    governors: ['group:default/risk'],
-    requiredClaim,
-  });
   const started = await startApi({
-    ...{ db, history: new InMemoryHistory() },
-    policies: {
-      gateEvaluations,
-      policyChanges,
-      orphanedPolicies,
-      rego,
-      platform,
+    policy: platform,
+    openRegoEngine: () => rego,
+    config: {
+      approvals: {
+        ...{ cluster: 'embedded', namespace: 'demo' },
+        governors: ['group:default/risk'],
+        requiredClaim,
+      },
     },
-    requests: { execution, approvalsConfig },
   });
-  return { ...started, db, gateEvaluations, policyChanges };
+  const { execution, gateEvaluations, policyChanges } = started.services;
+  jest
+    .spyOn(execution.registry, 'loadDescriptors')
+    .mockResolvedValue(() => use);
+  return { ...started, gateEvaluations, policyChanges };
 }
 let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {
@@ -107,7 +78,7 @@ const preview = (choices?: object, as?: string) =>
 const sendNotifications = () =>
   new RuleDigests({
     ...{ ...api, rego, settings: {} },
-    autoApprovalStore: new AutoApprovalStore(api.db),
+    autoApprovalStore: api.services.autoApprovals,
     clusters: new Map([[api.store.name, api.store]]),
     logger: mockServices.logger.mock(),
   }).send();
@@ -378,8 +349,14 @@ it('saves a policy although somebody saves that of another pipeline at the same 
 
 it('tries a proposal with what is left of the limit today', async () => {
   await decided();
-  await new AutoApprovalStore(api.db).record(
-    { ...KEY, ...LAST, clusterUid: api.store.clusterUid, day: '2026-11-23' },
+  await api.services.autoApprovals.record(
+    {
+      ...KEY,
+      ...LAST,
+      cluster: 'embedded',
+      clusterUid: api.store.clusterUid,
+      day: '2026-11-23',
+    },
     {
       autoApprovals: [
         { index: 0, rule: 'other', amount: { value: '450', currency: 'EUR' } },
@@ -523,7 +500,7 @@ it('shows spot checks, tells the authors of a pause once, and resumes', async ()
   const rule = 'checked';
   const text = `${EMPTY_POLICY.text}\npass_alone["${rule}"] := {"actions": [], "spotChecks": true}\n`;
   await save(text);
-  const { spotChecks } = new AutoApprovalStore(api.db);
+  const { spotChecks } = api.services.autoApprovals;
   for (const [index, isRejected] of [false, true, true, true].entries()) {
     const at = `2026-11-23T10:0${index}:00Z`;
     const scope = {
@@ -819,10 +796,16 @@ it('tells the people behind a rule once a week what it passed', async () => {
   await decided();
   await take();
   const [{ name: rule }] = (await rules()).teamRules;
-  const { db, store, clock, notifications } = api;
-  const autoApprovalStore = new AutoApprovalStore(db);
+  const { store, clock, notifications } = api;
+  const autoApprovalStore = api.services.autoApprovals;
   await autoApprovalStore.record(
-    { ...KEY, ...LAST, clusterUid: store.clusterUid, day: '2026-11-24' },
+    {
+      ...KEY,
+      ...LAST,
+      cluster: 'embedded',
+      clusterUid: store.clusterUid,
+      day: '2026-11-24',
+    },
     {
       autoApprovals: [0, 1].map(index => ({
         index,

@@ -1,5 +1,5 @@
 import type { PolicyTrial } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { PolicyText, RegoEngine } from '../../core/policy/RegoEngine';
+import type { PolicyText, RegoEngine } from '../../core';
 
 const RUNNER_PACKAGE = 'agent_workloads.tests_runner';
 

@@ -1,9 +1,11 @@
 import type { PolicyDraft } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
-import { computeDigest } from '../../core/domain/digest';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { getPolicyFileNames } from '../../core/policy/findPolicy';
-import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
+import {
+  computeDigest,
+  type ClusterStore,
+  getPolicyFileNames,
+  listMissingPipelines,
+} from '../../core';
 import { getPolicyDraft, type PipelineRef } from './authorizePipelineRead';
 
 /** All pipelines of an environment share one ConfigMap. Each conflict means that another save has completed. */

@@ -2,7 +2,7 @@ import type {
   ManifestRequest,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KindInfo } from '../../core/kube/kinds';
+import type { KindInfo } from '../../core';
 import type { Manifest } from './manifests';
 import type { SecretPlan } from './secretValues';
 

@@ -1,27 +1,27 @@
 import {
-  ANNOTATIONS,
   agentWorkloadCreatePermission,
   agentWorkloadEnvironmentDeletePermission,
   agentWorkloadEnvironmentReadPermission,
   agentWorkloadManifestApplyPermission,
+  ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
   isFinalPhase,
   TEMPLATE_VERSION,
-  type ObjectMeta,
   type EnvironmentContent,
   type EnvironmentDetail,
+  type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { NotFoundError } from '@backstage/errors';
-import { getClusterOrThrow } from '../../core/kube/Clusters';
-import { toEnvironmentView } from '../../core/api/inventory/Environments';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type {
-  NamespacePermissions,
-  NamespaceRef,
-} from '../../core/api/permissions';
-import { findEnvironment } from '../../core/kube/templates';
+import {
+  findEnvironment,
+  getClusterOrThrow,
+  toEnvironmentView,
+  type ClusterStore,
+  type KubeObject,
+  type NamespacePermissions,
+  type NamespaceRef,
+} from '../../core';
 import type { ClusterProvisioning } from './AuthorizedProvisioning';
 import { checkEnvironment } from './checkEnvironment';
 import {

@@ -15,19 +15,19 @@ import {
   type ObjectReadiness,
   type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { CallOptions } from '../../core/api/workloads/CallerResolver';
-import { isRecord } from '../../core/domain/run/nodeShape';
-import { getClusterOrThrow } from '../../core/kube/Clusters';
-import type { EnvironmentNotifier } from './EnvironmentNotifier';
 import {
   assertNamespacesAllowed,
+  getClusterOrThrow,
+  hasClaim,
+  isRecord,
+  type CallOptions,
+  type ClusterObjects,
+  type ClusterStore,
   type NamespacePermission,
   type NamespacePermissions,
   type NamespaceRef,
-} from '../../core/api/permissions';
-import { hasClaim } from '../../core/api/workloads/hasClaim';
-import type { ClusterObjects } from '../../core/kube/ClusterObjects';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+} from '../../core';
+import type { EnvironmentNotifier } from './EnvironmentNotifier';
 import type { SharedValues } from './buildEnvironmentForm';
 import type { EnvironmentRemover } from './EnvironmentRemover';
 import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';

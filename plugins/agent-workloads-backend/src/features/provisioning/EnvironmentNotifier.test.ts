@@ -8,7 +8,6 @@ import {
 } from '../../core/wiring/__testUtils__/putWorkloads';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { anEnvironment } from '../../testUtils';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 
 const as = (user: string) =>
   mockCredentials.user.header(`user:default/${user}`);
@@ -26,7 +25,6 @@ const toldBy = (send: jest.Mock): Record<string, string> =>
 
 it('tells each person once what they lose with an environment', async () => {
   const api = await startApi({
-    history: new InMemoryHistory(),
     provisioning: {
       objects: new InMemoryObjects(),
       provisioner: {} as never,
@@ -86,7 +84,6 @@ it('tells each person once what they lose with an environment', async () => {
 
 it('tells a team that it gets an environment, and not of each change', async () => {
   const api = await startApi({
-    history: new InMemoryHistory(),
     provisioning: {
       objects: new InMemoryObjects(),
       provisioner: { apply: async () => ({ complete: true, objects: [] }) },

@@ -1,13 +1,15 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
-import { truncate } from '../../core/domain/text';
-import { getClusterOrThrow } from '../../core/kube/Clusters';
-import { toEnvironmentView } from '../../core/api/inventory/Environments';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { NamespaceRef } from '../../core/api/permissions';
-import type { WorkloadResource } from '../../core/api/permissions/resource';
-import { findEnvironment } from '../../core/kube/templates';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import {
+  findEnvironment,
+  getClusterOrThrow,
+  toEnvironmentView,
+  truncate,
+  type ClusterStore,
+  type CoreServices,
+  type NamespaceRef,
+  type WorkloadResource,
+} from '../../core';
 import { toLiveSchedule } from '../schedules';
 import {
   MAX_NOTIFICATION_RECIPIENTS,

@@ -3,20 +3,21 @@ import {
   ANNOTATIONS,
   ARCHIVE_FINALIZER,
   ENVIRONMENT_CONFIGMAP,
-  type EnvironmentRemoval,
   KIND,
   LABELS,
+  type EnvironmentRemoval,
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
-import type { Clock } from '../../core/runtime/Clock';
-import type {
-  ClusterObjects,
-  KubeObject,
-} from '../../core/kube/ClusterObjects';
-import { KINDS, type KindInfo } from '../../core/kube/kinds';
-import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
+import {
+  KINDS,
+  type Clock,
+  type ClusterObjects,
+  type KindInfo,
+  type KubeObject,
+  type ProvisioningConfig,
+} from '../../core';
 import { CONTENT_KINDS } from './environmentKinds';
 import {
   isProvisionableNamespace,

@@ -7,24 +7,25 @@ import {
   type ObjectReadiness,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import type { Clock } from '../../core/runtime/Clock';
-import type {
-  ClusterObjects,
-  KubeObject,
-} from '../../core/kube/ClusterObjects';
-import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
-import { KubeApiError } from '../../core/kube/errors';
-import { KINDS, type KindInfo } from '../../core/kube/kinds';
+import {
+  KINDS,
+  KubeApiError,
+  type Clock,
+  type ClusterObjects,
+  type KindInfo,
+  type KubeObject,
+  type ProvisioningConfig,
+} from '../../core';
 import { isManualEditManager } from './fieldManagers';
 import { fillSecret, withMissingValues } from './fillSecret';
 import { getManifestNamespace, type Manifest } from './manifests';
 import {
-  waitForPermissions,
   canDryRun,
-  formatMissingRoleBinding,
   describeSkippedDryRun,
+  formatMissingRoleBinding,
   isNamespacePrerequisite,
   readNamespaceAccess,
+  waitForPermissions,
   type AccessByNamespace,
 } from './namespaceAccess';
 import { assertGovernanceChangeAllowed } from './governancePermissions';

@@ -1,6 +1,5 @@
 import { parseDocument } from 'yaml';
-import { findSecretReferences } from '../../core/domain/pipeline/lint';
-import { OBJECT_STORE_SECRET } from '../../core/kube/parseObjectStoreSecret';
+import { findSecretReferences, OBJECT_STORE_SECRET } from '../../core';
 
 /** The ConfigMap that says where Argo stores the logs and files of an environment. */
 export const ARGO_CONFIGMAP = 'artifact-repositories';

@@ -3,15 +3,18 @@ import type {
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError, NotAllowedError } from '@backstage/errors';
-import type { ClusterObjects } from '../../core/kube/ClusterObjects';
-import { KINDS, type KindInfo } from '../../core/kube/kinds';
-import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
+import {
+  type ClusterObjects,
+  KINDS,
+  type KindInfo,
+  type ProvisioningConfig,
+} from '../../core';
 import { sortByApplyOrder } from './environmentKinds';
 import { checkAllowlist, checkManifestSafety } from './manifestRestrictions';
 import {
-  toObjectKey,
   formatKindAndName,
   getManifestNamespace,
+  toObjectKey,
   type Manifest,
   type ManifestProblem,
 } from './manifests';

@@ -7,7 +7,7 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { JsonObject } from '@backstage/types';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
+import type { KubeObject } from '../../core';
 import {
   extractEnvironmentValues,
   type ExtractedValues,

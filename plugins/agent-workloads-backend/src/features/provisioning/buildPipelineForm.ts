@@ -5,19 +5,19 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import { canonicalJson } from '../../core/domain/digest';
-import { readPipelineApproval } from '../../core/domain/gate/floor';
-import { readBudget } from '../../core/domain/pipeline/budget';
-import type {
-  ArgoParameter,
-  ArgoTemplate,
-  WorkflowTemplate,
-} from '../../core/domain/run/argo';
-import { splitCommaList } from '../../core/domain/text';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
+import {
+  canonicalJson,
+  readBudget,
+  readParameterTypes,
+  readPipelineApproval,
+  splitCommaList,
+  type ArgoParameter,
+  type ArgoTemplate,
+  type KubeObject,
+  type WorkflowTemplate,
+} from '../../core';
 import { isManualEditManager } from './fieldManagers';
 import { formatFieldManager } from './kubeFailures';
-import { readParameterTypes } from '../../core/api/inventory/readParameterTypes';
 
 /**
  * Digests of what `templates/new-pipeline/skeleton` writes besides the answers. Anything else was added by someone

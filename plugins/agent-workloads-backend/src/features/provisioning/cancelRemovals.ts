@@ -4,8 +4,7 @@ import {
   type ManifestOutcome,
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterObjects } from '../../core/kube/ClusterObjects';
-import { KINDS, type KindInfo } from '../../core/kube/kinds';
+import { type ClusterObjects, KINDS, type KindInfo } from '../../core';
 import { REMOVAL_MANAGER, REMOVAL_QUOTA } from './EnvironmentRemover';
 import { toObjectKey } from './manifests';
 import { tryKubeCallAfterWrite } from './kubeFailures';

@@ -3,22 +3,20 @@ import {
   LABELS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listStepRequirements } from '../../core/domain/pipeline/lint';
-import { findLocalS3Service } from '../../core/domain/pipeline/findLocalS3Service';
-import type { WorkflowTemplate } from '../../core/domain/run/argo';
-import { getErrorMessage } from '../../core/domain/text';
-import { assertCacheSynced } from '../../core/kube/Clusters';
 import {
+  assertCacheSynced,
   createTemplateLookup,
   findEnvironment,
-} from '../../core/kube/templates';
-import type {
-  ClusterObjects,
-  KubeObject,
-} from '../../core/kube/ClusterObjects';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { KubeApiError } from '../../core/kube/errors';
-import { KINDS } from '../../core/kube/kinds';
+  findLocalS3Service,
+  getErrorMessage,
+  KINDS,
+  KubeApiError,
+  listStepRequirements,
+  type ClusterObjects,
+  type ClusterStore,
+  type KubeObject,
+  type WorkflowTemplate,
+} from '../../core';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import { checkLitellm } from './checkLitellm';
 import { CONTENT_KINDS } from './environmentKinds';

@@ -3,10 +3,12 @@ import {
   ENVIRONMENT_IMAGES,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findSecretReferences } from '../../core/domain/pipeline/lint';
-import { MASTER_KEY_SECRET } from '../../core/domain/pipeline/masterKey';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
-import type { ConfigMap } from '../../core/kube/ClusterStore';
+import {
+  findSecretReferences,
+  MASTER_KEY_SECRET,
+  type KubeObject,
+  type ConfigMap,
+} from '../../core';
 import { skippedCheck } from './environmentChecks';
 import { compareWithShipped } from './litellmImage';
 

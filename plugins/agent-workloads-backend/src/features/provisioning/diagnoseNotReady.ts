@@ -1,7 +1,10 @@
-import type { KubeEvent } from '../../core/domain/pods/KubeEvent';
-import { formatBlockedStep } from '../../core/domain/pods/findPodStartProblem';
-import { findPendingCause } from '../../core/domain/pods/findPendingCause';
-import type { KubeObject, ObjectStatus } from '../../core/kube/ClusterObjects';
+import {
+  findPendingCause,
+  formatBlockedStep,
+  type KubeEvent,
+  type KubeObject,
+  type ObjectStatus,
+} from '../../core';
 import { findPodBlocker } from './findPodBlocker';
 
 /** The label selector of an object's pods. Undefined if it has none. */

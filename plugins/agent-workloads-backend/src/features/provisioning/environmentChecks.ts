@@ -3,9 +3,11 @@ import {
   readQuantity,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { StepRequirements } from '../../core/domain/pipeline/lint';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
-import { OBJECT_STORE_SECRET } from '../../core/kube/parseObjectStoreSecret';
+import {
+  type StepRequirements,
+  type KubeObject,
+  OBJECT_STORE_SECRET,
+} from '../../core';
 import { ARGO_CONFIGMAP } from './argoSecrets';
 import {
   findMissingSecrets,

@@ -4,8 +4,7 @@ import {
   type EnvironmentValues,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
-import { readBudget } from '../../core/domain/pipeline/budget';
-import { isRecord } from '../../core/domain/run/nodeShape';
+import { readBudget, isRecord } from '../../core';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import type { Manifest } from './manifests';
 

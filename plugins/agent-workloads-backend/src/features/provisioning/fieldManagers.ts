@@ -1,4 +1,4 @@
-import type { KubeObject, ManagedFields } from '../../core/kube/ClusterObjects';
+import type { KubeObject, ManagedFields } from '../../core';
 import { SECRETS_MANAGER } from './fillSecret';
 import { isBackendFieldManager } from './objectNames';
 

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type {
-  ClusterObjects,
-  KubeObject,
-  NewObject,
-} from '../../core/kube/ClusterObjects';
-import { KubeApiError } from '../../core/kube/errors';
-import type { KindInfo } from '../../core/kube/kinds';
+import {
+  KubeApiError,
+  type ClusterObjects,
+  type KindInfo,
+  type KubeObject,
+  type NewObject,
+} from '../../core';
 import type { Manifest } from './manifests';
 import { buildMissingSecretData, type SecretPlan } from './secretValues';
 

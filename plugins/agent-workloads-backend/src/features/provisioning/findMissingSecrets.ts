@@ -2,8 +2,7 @@ import {
   secretCommand,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findSecretReferences } from '../../core/domain/pipeline/lint';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
+import { findSecretReferences, type KubeObject } from '../../core';
 
 /** The placeholders in the suggested commands, in case one was run without filling them in. */
 const PLACEHOLDERS: readonly unknown[] = [

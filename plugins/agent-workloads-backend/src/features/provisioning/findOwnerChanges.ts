@@ -4,7 +4,7 @@ import {
   type ManifestRequest,
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRecord } from '../../core/domain/run/nodeShape';
+import { isRecord } from '../../core';
 
 /** The environments whose owner a request sets or changes. The request has not been validated yet. */
 export function findOwnerChanges(

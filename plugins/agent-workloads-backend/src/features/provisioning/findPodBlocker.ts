@@ -1,11 +1,11 @@
 import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { formatRawEvent } from '../../core/domain/pods/KubeEvent';
-import { findPodStartProblem } from '../../core/domain/pods/findPodStartProblem';
-import type {
-  Condition,
-  ContainerStatus,
-  ObjectStatus,
-} from '../../core/kube/ClusterObjects';
+import {
+  findPodStartProblem,
+  formatRawEvent,
+  type Condition,
+  type ContainerStatus,
+  type ObjectStatus,
+} from '../../core';
 
 /** The condition of a type, if it has this value. */
 export function findConditionWithStatus(

@@ -1,5 +1,5 @@
 import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
-import { formatKubeApiError, KubeApiError } from '../../core/kube/errors';
+import { formatKubeApiError, KubeApiError } from '../../core';
 import { PLATFORM_MANAGER } from './objectNames';
 
 /** Why something was not applied, as a message for the author. */

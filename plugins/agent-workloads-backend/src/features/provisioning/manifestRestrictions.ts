@@ -2,7 +2,7 @@ import {
   ANNOTATIONS,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRecord } from '../../core/domain/run/nodeShape';
+import { isRecord } from '../../core';
 import { ENVIRONMENT_KINDS } from './environmentKinds';
 import { matchesGlob, NAMESPACE_NAME } from './objectNames';
 import type { Manifest, ManifestProblem } from './manifests';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ObjectKey } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
+import type { KubeObject } from '../../core';
 
 /** One object to apply. */
 export interface Manifest {

@@ -1,12 +1,11 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterAll(() => api.stop());
 

@@ -4,14 +4,16 @@ import {
   agentWorkloadManifestApplyPermission,
   agentWorkloadPipelineApplyPermission,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getClusterOrThrow } from '../../core/kube/Clusters';
+import {
+  assertNamespacesAllowed,
+  getClusterOrThrow,
+  parseObjectRefParams,
+  type Clusters,
+  type NamespacePermissions,
+  type RouteHelpers,
+} from '../../core';
 import { buildPipelineForm } from './buildPipelineForm';
-import { assertNamespacesAllowed } from '../../core/api/permissions';
 import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { parseObjectRefParams } from '../../core/api/rest/requestParams';
-import type { Clusters } from '../../core/kube/Clusters';
-import type { NamespacePermissions } from '../../core/api/permissions';
 
 interface Options extends RouteHelpers {
   clusters: Clusters;

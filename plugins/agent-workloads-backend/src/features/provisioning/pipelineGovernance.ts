@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listStepsAfterGate } from '../../core/domain/pipeline/lint/parts';
 import {
+  findReachable,
+  listStepsAfterGate,
+  listTaskDependencies,
+  listTemplateTasks,
   readPipeline,
   type Pipeline,
   type PipelineTask,
   type PipelineTemplate,
-} from '../../core/domain/pipeline/lint/shape';
-import { listTaskDependencies } from '../../core/domain/pipeline/depends';
-import { listTemplateTasks } from '../../core/domain/pipeline/walkPipeline';
-import { findReachable } from '../../core/domain/findReachable';
+} from '../../core';
 
 /**
  * Names the changed parts of a pipeline that affect decisions: its floor, its gates, and which tasks wait for them.

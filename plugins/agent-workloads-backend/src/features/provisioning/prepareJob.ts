@@ -3,11 +3,7 @@ import type {
   RequestResult,
   SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type {
-  ClusterObjects,
-  KubeObject,
-} from '../../core/kube/ClusterObjects';
-import { KINDS } from '../../core/kube/kinds';
+import { type ClusterObjects, type KubeObject, KINDS } from '../../core';
 import { skippedCheck } from './environmentChecks';
 import { PLATFORM_MANAGER } from './objectNames';
 import { computeReadiness } from './readiness';

@@ -1,7 +1,4 @@
-import type {
-  ClusterObjects,
-  KubeObject,
-} from '../../core/kube/ClusterObjects';
+import type { ClusterObjects, KubeObject } from '../../core';
 import { CONTENT_KINDS } from './environmentKinds';
 
 /** All objects that an environment is made of. Secrets come without their values. */

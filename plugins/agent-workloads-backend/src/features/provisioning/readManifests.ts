@@ -1,4 +1,4 @@
-import { isRecord } from '../../core/domain/run/nodeShape';
+import { isRecord } from '../../core';
 import { NAMESPACE_NAME, OBJECT_NAME } from './objectNames';
 import {
   getObjectIdentity,

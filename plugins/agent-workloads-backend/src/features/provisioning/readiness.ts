@@ -1,6 +1,5 @@
 import type { ObjectReadiness } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { formatBlockedStep } from '../../core/domain/pods/findPodStartProblem';
-import type { KubeObject } from '../../core/kube/ClusterObjects';
+import { formatBlockedStep, type KubeObject } from '../../core';
 import { findConditionWithStatus, findPodBlocker } from './findPodBlocker';
 
 /** Whether an object is ready, by the rules of its kind. */

@@ -1,5 +1,4 @@
-import { withAuditEvent } from '../../core/runtime/audited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import { withAuditEvent, type CoreServices } from '../../core';
 import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
 
 type Options = Pick<CoreServices, 'actionsRegistry' | 'auditor' | 'callers'> & {

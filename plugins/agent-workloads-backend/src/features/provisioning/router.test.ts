@@ -1,7 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import { InMemoryObjects, refusal } from './__testUtils__/InMemoryObjects';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
@@ -26,7 +25,6 @@ let api: Awaited<ReturnType<typeof startApi>>;
 
 beforeAll(async () => {
   api = await startApi({
-    history: new InMemoryHistory(),
     provisioning: {
       objects: account,
       provisioner: calls,
@@ -302,7 +300,7 @@ describe('DELETE /environments/:cluster/:namespace', () => {
 });
 
 it('says plainly that a cluster has no account to provision with', async () => {
-  const without = await startApi({ history: new InMemoryHistory() });
+  const without = await startApi();
   const path = '/api/agent-workloads/environments/embedded/team-a';
   const response = await request(without.server)
     .delete(path)

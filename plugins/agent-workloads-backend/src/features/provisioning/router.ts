@@ -5,8 +5,7 @@ import type {
   ManifestResult,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
-import { getValidatedQuery } from '../../core/api/rest/requestParams';
+import { type RouteHelpers, getValidatedQuery } from '../../core';
 import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
 import type { AuthorizedEnvironments } from './AuthorizedEnvironments';
 

@@ -2,8 +2,7 @@ import {
   ANNOTATIONS,
   SECRET_SOURCES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ProvisioningConfig } from '../../core/config/provisioningConfig';
-import { splitCommaList } from '../../core/domain/text';
+import { type ProvisioningConfig, splitCommaList } from '../../core';
 import type { Manifest, ManifestProblem } from './manifests';
 import { matchesGlob } from './objectNames';
 

@@ -6,34 +6,31 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError, NotFoundError } from '@backstage/errors';
-import type {
-  AuthorizedArtifacts,
-  ReadOptions,
-} from '../../core/api/artifacts/AuthorizedArtifacts';
-import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
-import type { Clock } from '../../core/runtime/Clock';
 import {
-  listGateNodes,
-  haveSameProposal,
-} from '../../core/domain/gate/unopenedGates';
-import {
-  isRequestId,
   getRequestKey,
-} from '../../core/domain/request/requestKey';
-import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
-import type { LiveWorkloads } from '../../core/api/workloads/LiveWorkloads';
-import { WorkloadControl } from '../../core/api/workloads/WorkloadControl';
-import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
+  haveSameProposal,
+  ignoreNotFound,
+  isRequestId,
+  listGateNodes,
+  WorkloadControl,
+  type ApprovalsConfig,
+  type AuthorizedArtifacts,
+  type AuthorizedWorkloads,
+  type Clock,
+  type LiveWorkloads,
+  type ReadOptions,
+  type RequestStore,
+  type StoredRequest,
+  type WorkloadRef,
+} from '../../core';
 import {
-  toApprovalView,
   hasResult,
   isCarriedOut,
   isUndecided,
+  toApprovalView,
   type Interruption,
 } from './toApprovalView';
 import { mergeApprovals } from './mergeApprovals';
-import type { RequestStore, StoredRequest } from './RequestStore';
 import { formatServiceCaller } from './formatServiceCaller';
 
 type Options = ConstructorParameters<typeof WorkloadControl>[0] & {

@@ -15,33 +15,33 @@ import {
   NotAllowedError,
   ServiceUnavailableError,
 } from '@backstage/errors';
-import { computeDigest } from '../../core/domain/digest';
-import { readGateSeconds } from '../../core/domain/pipeline/gateSeconds';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
-import { normalizeRequest } from './normalizeRequest';
 import {
+  areSpecsEquivalent,
+  assertCacheSynced,
+  assertNoProblems,
   buildRequestContent,
-  type RequestContent,
-} from '../../core/domain/request/requestContent';
-import { buildRequestParameters } from './buildRequestParameters';
-import type { Problem } from '../../core/domain/pipeline/problem';
-import { areSpecsEquivalent } from '../../core/domain/workload/spec';
-import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
-import { listReadsUserWarnings } from '../../core/domain/actions/actionDescriptors';
-import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
-import type { Person } from '../../core/api/workloads/CallerResolver';
-import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
-import { createWorkload } from '../../core/api/workloads/createWorkload';
-import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
-import {
+  computeDigest,
+  computeLaunchId,
+  createWorkload,
+  getClusterOrThrow,
+  listReadsUserWarnings,
   prepareLaunch,
+  readGateSeconds,
+  resolveActionDescriptors,
+  type CoreServices,
   type LaunchOptions,
+  type Person,
   type PreparedLaunch,
-} from '../../core/api/workloads/prepareLaunch';
+  type Problem,
+  type RequestContent,
+  type RequestStore,
+  type StoredRequest,
+} from '../../core';
+import { normalizeRequest } from './normalizeRequest';
+import { buildRequestParameters } from './buildRequestParameters';
 import { toAskedApproval } from './toApprovalView';
 import { formatServiceCaller } from './formatServiceCaller';
 import { isAbandoned, OpenRequestLimiter } from './OpenRequestLimiter';
-import type { RequestStore, StoredRequest } from './RequestStore';
 import { getWebhookTarget } from './getWebhookTarget';
 
 type Options = LaunchOptions &

@@ -1,8 +1,6 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
-import type { OpenRequest } from './RequestStore';
-import type { RequestStore } from './RequestStore';
+import type { CoreServices, OpenRequest, RequestStore } from '../../core';
 
 type Options = Pick<
   CoreServices,

@@ -6,9 +6,9 @@ import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { Webhook } from 'standardwebhooks';
 import { DatabaseHistory } from '../../core/storage/history';
 import { FakeClock } from '../../testUtils';
-import { SILENT_LOGGER } from '../../testUtils/reconcilerHarness';
-import { RequestStore } from './RequestStore';
+import { RequestStore } from '../../core/storage/RequestStore';
 import { WebhookDispatcher } from './WebhookDispatcher';
+import { SILENT_LOGGER } from '../../testUtils/backstageStubs';
 
 const SECRET = `whsec_${'a'.repeat(32)}`;
 const [HOUR, DAY] = [3_600_000, 86_400_000];

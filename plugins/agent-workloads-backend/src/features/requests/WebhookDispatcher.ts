@@ -5,21 +5,21 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError, stringifyError } from '@backstage/errors';
 import { Webhook } from 'standardwebhooks';
-import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
-import type { Clock } from '../../core/runtime/Clock';
-import { Controller } from '../../core/runtime/Controller';
-import { repeat } from '../../core/runtime/repeat';
-import { describeFetchError } from '../../core/domain/text';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  Controller,
+  describeFetchError,
+  repeat,
+  type ApprovalsConfig,
+  type Clock,
+  type ClusterStore,
+  type RequestStore,
+  type StoredRequest,
+  type WebhookDelivery,
+  type WebhookEvent,
+} from '../../core';
 import type { ApprovalAnswers } from './ApprovalAnswers';
 import { hasResult, isUndecided } from './toApprovalView';
-import type {
-  WebhookDelivery,
-  StoredRequest,
-  WebhookEvent,
-} from './RequestStore';
 import { getWebhookTarget } from './getWebhookTarget';
-import type { RequestStore } from './RequestStore';
 
 interface Options {
   clusters: ReadonlyMap<string, Pick<ClusterStore, 'workloads'>>;

@@ -4,8 +4,7 @@ import {
   type Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { listUserParameters } from '../../core/domain/pipeline/preflightParameters';
-import type { WorkflowTemplate } from '../../core/domain/run/argo';
+import { listUserParameters, type WorkflowTemplate } from '../../core';
 
 /** The maximum length of a workload parameter. A pipeline with a request step has `MAX_PARTS` such parameters. */
 const PART_LENGTH = 768;

@@ -2,7 +2,7 @@ import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-wor
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { buildRequestContent } from '../../core/domain/request/requestContent';
 import { startPipeline } from '../../core/wiring/__testUtils__/startPipeline';
-import { RequestStore } from './RequestStore';
+import { RequestStore } from '../../core/storage/RequestStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const ID = 'approval-0123456789abcdef';

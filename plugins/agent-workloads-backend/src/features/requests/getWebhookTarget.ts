@@ -1,5 +1,5 @@
 import { InputError } from '@backstage/errors';
-import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import type { ApprovalsConfig } from '../../core';
 
 /** The webhook config for this URL. Throws unless the config lists its origin. */
 export function getWebhookTarget(

@@ -5,8 +5,7 @@ import {
 import { InputError } from '@backstage/errors';
 import { raw, Router } from 'express';
 import { assertShallow } from './normalizeRequest';
-import { isRecord } from '../../core/domain/run/nodeShape';
-import { getErrorMessage } from '../../core/domain/text';
+import { isRecord, getErrorMessage } from '../../core';
 import { spec } from '../../schema/openapi.generated';
 
 interface Schema {

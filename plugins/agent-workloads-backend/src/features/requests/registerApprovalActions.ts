@@ -6,7 +6,7 @@ import type { z as zod, ZodTypeAny } from 'zod/v3';
 import { assertShallow } from './normalizeRequest';
 import type { ApprovalAnswers } from './ApprovalAnswers';
 import type { ApprovalRequests } from './ApprovalRequests';
-import { withAuditEvent } from '../../core/runtime/audited';
+import { withAuditEvent } from '../../core';
 
 export interface ApprovalActionsOptions {
   actionsRegistry: ActionsRegistryService;

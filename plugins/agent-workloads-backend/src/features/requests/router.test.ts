@@ -1,26 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { InputError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import type { JsonObject } from '@backstage/types';
 import type { Knex } from 'knex';
 import request from 'supertest';
 import { parse } from 'yaml';
-import { approvalsSchema } from '../../core/config/approvalsConfig';
-import { DatabaseHistory } from '../../core/storage/history';
 import {
   aBackstage,
   aDatabase,
 } from '../../core/execution/__testUtils__/aBackstage';
-import { ActionStore } from '../../core/storage/ActionStore';
-import { RequestStore } from './RequestStore';
-import { aTemplate, FakeClock, requesterOf } from '../../testUtils';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
+import { RequestStore } from '../../core/storage/RequestStore';
+import { aTemplate, requesterOf } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/approvals';
@@ -38,25 +30,15 @@ const service = (subject: string) =>
     targetPluginId: 'agent-workloads',
   });
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 let api: Awaited<ReturnType<typeof startApi>>;
 let requests: RequestStore;
 let knex: Knex;
 beforeEach(async () => {
-  knex = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex }));
-  requests = new RequestStore(knex);
-  const actionStore = new ActionStore(knex, new FakeClock());
   const labels = { type: 'object', properties: { team: { type: 'string' } } };
-  const { registry } = aBackstage({
-    bucket: { parameters: { properties: { labels } } },
-  });
   api = await startApi({
-    history: new InMemoryHistory(),
-    db: knex,
-    requests: {
-      execution: { actionStore, registry },
-      approvalsConfig: approvalsSchema.parse({
+    offered: aBackstage({ bucket: { parameters: { properties: { labels } } } }),
+    config: {
+      approvals: {
         ...{
           cluster: 'embedded',
           namespace: 'demo',
@@ -64,9 +46,11 @@ beforeEach(async () => {
         },
         maxOpenRequests: 3,
         webhooks: [{ origin: 'https://bot.example', secret: 'a'.repeat(32) }],
-      }),
+      },
     },
   });
+  knex = api.db;
+  ({ requests } = api.services.execution);
   putPipeline(PIPELINE);
 });
 afterEach(() => api.stop());

@@ -1,12 +1,12 @@
 import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Router } from 'express';
-import { withAuditEvent } from '../../core/runtime/audited';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
+import type { AuditorService } from '@backstage/backend-plugin-api';
 import {
+  withAuditEvent,
+  type RouteHelpers,
   getValidatedQuery,
   parseWorkloadParams,
-} from '../../core/api/rest/requestParams';
-import type { AuditorService } from '@backstage/backend-plugin-api';
+} from '../../core';
 import type { ApprovalRequests } from './ApprovalRequests';
 import type { ApprovalAnswers } from './ApprovalAnswers';
 

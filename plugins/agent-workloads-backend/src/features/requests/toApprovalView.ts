@@ -9,15 +9,15 @@ import {
   type Proposal,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { UNCONFIRMED_POLICY_CODE } from '../../core/domain/gate/unconfirmedPolicy';
-import { canonicalJson } from '../../core/domain/digest';
-import type { Dossier } from '../../core/domain/gate/dossier';
 import {
-  listStartedEarlyActions,
+  canonicalJson,
   describeEarlyActions,
+  listStartedEarlyActions,
   toPortalResult,
-} from '../../core/domain/actions/actionRecords';
-import { truncate } from '../../core/domain/text';
+  truncate,
+  UNCONFIRMED_POLICY_CODE,
+  type Dossier,
+} from '../../core';
 
 type ApprovalStatus = Pick<Approval, 'state' | 'message'>;
 

@@ -10,19 +10,17 @@ import {
   type SchedulePage,
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getClusterOrThrow } from '../../core/kube/Clusters';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type {
-  AllowedWorkloads,
-  AllowedNamespaces,
-} from '../../core/api/permissions';
 import {
+  getClusterOrThrow,
+  paginateRows,
   toResourceRef,
+  type AllowedNamespaces,
+  type AllowedWorkloads,
+  type CallOptions,
+  type ClusterStore,
+  type CoreServices,
   type WorkloadRef,
-} from '../../core/api/permissions/resource';
-import type { CallOptions } from '../../core/api/workloads/CallerResolver';
-import { paginateRows } from '../../core/api/workloads/paginateRows';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+} from '../../core';
 import { getScheduleDenials } from './getScheduleDenials';
 import { indexRunsBySchedule } from './indexRunsBySchedule';
 import { findScheduleGaps } from './findScheduleGaps';

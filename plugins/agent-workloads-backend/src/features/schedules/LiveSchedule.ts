@@ -1,17 +1,15 @@
 import type { AgentWorkloadSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
-import { isRecord } from '../../core/domain/run/nodeShape';
 import {
-  verifyScheduleRequester,
-  type ScheduleRequester,
-} from '../../core/domain/seals/schedule';
-import type { Sealer } from '../../core/domain/seals/Sealer';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import {
+  isRecord,
   toResourceRef,
+  verifyScheduleRequester,
+  type ClusterStore,
+  type ScheduleRequester,
+  type Sealer,
   type WorkloadRef,
   type WorkloadResource,
-} from '../../core/api/permissions/resource';
+} from '../../core';
 
 /** A schedule with the facts that permission rules can check. They are those of the workloads that it launches. */
 export interface LiveSchedule {

@@ -1,11 +1,13 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import type { Clock } from '../../core/runtime/Clock';
-import type { TermsSettings } from '../../core/domain/gate/terms';
-import type { Sealer } from '../../core/domain/seals/Sealer';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { ApproverValidator } from '../../core/api/workloads/ApproverValidator';
-import type { TargetResolver } from '../../core/reconciler/resolveTarget';
-import type { StopSource } from '../../core/reconciler/StopSource';
+import type {
+  ApproverValidator,
+  Clock,
+  ClusterStore,
+  Sealer,
+  StopRegistry,
+  TargetResolver,
+  TermsSettings,
+} from '../../core';
 
 /** Dependencies of the schedules of one cluster. */
 export interface ScheduleDependencies {
@@ -13,8 +15,8 @@ export interface ScheduleDependencies {
   sealer: Sealer;
   settings: TermsSettings;
   approverValidator: Pick<ApproverValidator, 'check'>;
-  targets?: TargetResolver;
-  stops?: StopSource;
+  targets: TargetResolver;
+  stops: StopRegistry;
   clock: Clock;
   logger: LoggerService;
 }

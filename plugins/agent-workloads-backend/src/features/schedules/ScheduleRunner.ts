@@ -1,25 +1,25 @@
 import { randomUUID } from 'node:crypto';
 import { ConflictError } from '@backstage/errors';
 import {
+  agentWorkloadCreatePermission,
   ANNOTATIONS,
   LABELS,
-  agentWorkloadCreatePermission,
   type AgentWorkload,
   type ScheduleChange,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRunning } from './planSchedule';
 import {
+  assertNotBeingRemoved,
+  computeLaunchId,
   getNextMinute,
   getScheduledTime,
   getScheduledWorkloadName,
-} from '../../core/domain/schedule/scheduledNames';
-import { toKubeTimestamp } from '../../core/domain/time';
-import { listByLabel } from '../../core/kube/listByLabel';
-import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { CallOptions } from '../../core/api/workloads/CallerResolver';
-import type { LaunchedWorkload } from '../../core/api/workloads/Launcher';
-import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
-import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
+  listByLabel,
+  toKubeTimestamp,
+  type CallOptions,
+  type LaunchedWorkload,
+  type WorkloadRef,
+} from '../../core';
 import { createScheduledWorkload } from './launchScheduled';
 import {
   assertGenerationMatches,

@@ -6,9 +6,9 @@ import {
   ServiceUnavailableError,
 } from '@backstage/errors';
 import {
-  ANNOTATIONS,
   agentWorkloadCreatePermission,
   agentWorkloadSchedulePermission,
+  ANNOTATIONS,
   validateScheduleName,
   type AgentWorkloadSchedule,
   type LaunchRequest,
@@ -18,21 +18,17 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findTimingProblem } from './planSchedule';
 import {
-  computeScheduleDigest,
-  sealScheduleRequester,
-} from '../../core/domain/seals/schedule';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type {
-  CallOptions,
-  Person,
-} from '../../core/api/workloads/CallerResolver';
-import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
-import {
-  generateWorkloadName,
+  assertNoProblems,
   computeLaunchId,
-} from '../../core/api/workloads/buildLaunchSpec';
-import { prepareLaunch } from '../../core/api/workloads/prepareLaunch';
+  computeScheduleDigest,
+  generateWorkloadName,
+  prepareLaunch,
+  sealScheduleRequester,
+  type CallOptions,
+  type ClusterStore,
+  type Person,
+  type WorkloadRef,
+} from '../../core';
 import { USER_REQUIRED_MESSAGE } from './getScheduleDenials';
 import {
   assertGenerationMatches,

@@ -3,13 +3,16 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, stringifyError } from '@backstage/errors';
-import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
-import type { ObjectRef } from '../../core/kube/ClusterStore';
-import { getNamespaceState } from '../../core/kube/getNamespaceState';
-import { toQueueKey, parseQueueKey } from '../../core/reconciler/queueKeys';
-import { type ControllerOptions } from '../../core/runtime/Controller';
-import { createControllerService } from '../../core/runtime/createControllerService';
-import type { Service } from '../../core/runtime/Service';
+import {
+  createControllerService,
+  getNamespaceState,
+  getScheduledTime,
+  parseQueueKey,
+  toQueueKey,
+  type ControllerOptions,
+  type ObjectRef,
+  type Service,
+} from '../../core';
 import { reconcileSchedule } from './reconcileSchedule';
 import type { ScheduleDependencies } from './ScheduleDependencies';
 

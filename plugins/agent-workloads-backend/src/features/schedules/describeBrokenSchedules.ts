@@ -1,11 +1,13 @@
-import {
-  type AgentWorkloadSchedule,
-  type AgentWorkloadSpec,
+import type {
+  AgentWorkloadSchedule,
+  AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { checkParameters } from '../../core/domain/pipeline/preflightParameters';
-import type { WorkflowTemplate } from '../../core/domain/run/argo';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { findEnvironment } from '../../core/kube/templates';
+import {
+  checkParameters,
+  type WorkflowTemplate,
+  type ClusterStore,
+  findEnvironment,
+} from '../../core';
 import { summarizeWorkloadTemplate } from './LiveSchedule';
 
 type Store = Pick<ClusterStore, 'schedules' | 'environments'>;

@@ -1,10 +1,10 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Clusters } from '../../core/kube/Clusters';
 import {
+  type Clusters,
   findClusterProblem,
   findNamespaceGaps,
-} from '../../core/api/inventory/cacheGaps';
-import type { AllowedNamespaces } from '../../core/api/permissions';
+  type AllowedNamespaces,
+} from '../../core';
 
 /** The clusters and namespaces whose schedules may be missing from a list. */
 export function findScheduleGaps(

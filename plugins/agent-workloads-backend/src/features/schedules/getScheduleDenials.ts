@@ -4,7 +4,7 @@ import {
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Permission } from '@backstage/plugin-permission-common';
-import type { AllowedNamespaces } from '../../core/api/permissions';
+import type { AllowedNamespaces } from '../../core';
 import type { LiveSchedule } from './LiveSchedule';
 
 /** What a caller may do with schedules. */

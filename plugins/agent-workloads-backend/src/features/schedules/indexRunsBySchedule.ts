@@ -1,8 +1,10 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
-import { toResourceRef } from '../../core/api/permissions/resource';
-import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import {
+  getScheduledTime,
+  toResourceRef,
+  type AllowedWorkloads,
+  type LiveWorkload,
+} from '../../core';
 import type { LiveSchedule } from './LiveSchedule';
 
 /** Finds the workloads of a schedule that the caller may read, newest first. */

@@ -6,16 +6,16 @@ import {
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, ForwardedError, InputError } from '@backstage/errors';
-import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
-import { sealScheduledBy } from '../../core/domain/seals/scheduledBy';
-import type { NewCondition } from '../../core/domain/workload/conditions';
-import { findWorkloadTemplate } from '../../core/kube/templates';
 import {
   assertNoProblems,
+  assertNotBeingRemoved,
+  createWorkload,
+  findWorkloadTemplate,
+  getScheduledTime,
+  sealScheduledBy,
   validateRunStart,
-} from '../../core/api/workloads/validateRunStart';
-import { createWorkload } from '../../core/api/workloads/createWorkload';
-import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
+  type NewCondition,
+} from '../../core';
 import type { ScheduleDependencies } from './ScheduleDependencies';
 import { toLiveSchedule } from './LiveSchedule';
 

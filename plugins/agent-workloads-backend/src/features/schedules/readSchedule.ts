@@ -4,13 +4,15 @@ import {
   agentWorkloadReadPermission,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { LaunchOptions } from '../../core/api/workloads/prepareLaunch';
-import type { Sealer } from '../../core/domain/seals/Sealer';
-import { getClusterOrThrow } from '../../core/kube/Clusters';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { WorkloadPermissions } from '../../core/api/permissions/WorkloadPermissions';
-import type { Clock } from '../../core/runtime/Clock';
+import {
+  getClusterOrThrow,
+  type Clock,
+  type ClusterStore,
+  type LaunchOptions,
+  type Sealer,
+  type WorkloadPermissions,
+  type WorkloadRef,
+} from '../../core';
 import { scheduleNotFoundError, toLiveSchedule } from './LiveSchedule';
 
 export interface ScheduleOptions extends LaunchOptions {

@@ -17,9 +17,10 @@ import {
   requesterOf,
   TEST_SEALER,
 } from '../../testUtils';
-import { SETTINGS, SILENT_LOGGER } from '../../testUtils/reconcilerHarness';
+import { SETTINGS } from '../../testUtils/reconcilerHarness';
 import { reconcileSchedule } from './reconcileSchedule';
 import type { ScheduleDependencies } from './ScheduleDependencies';
+import { createTestBackend } from '../../testUtils/createTestBackend';
 
 const KEY = { namespace: 'demo', name: 'nightly' };
 const ADA = 'user:default/ada';
@@ -45,12 +46,10 @@ function aCluster(overrides: Parameters<typeof aSchedule>[0] = {}) {
     metadata: { ...schedule.metadata, annotations },
   });
   const ports: ScheduleDependencies = {
+    ...createTestBackend({ clock, connection: { store } }).services,
     store,
-    clock,
-    sealer: TEST_SEALER,
     settings: SETTINGS,
     approverValidator: { check: async () => [] },
-    logger: SILENT_LOGGER,
   };
   const now = () => {
     const found = store.schedules.cache.get(KEY);

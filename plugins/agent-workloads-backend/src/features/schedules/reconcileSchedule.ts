@@ -3,14 +3,17 @@ import type {
   AgentWorkloadSchedule,
   AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canonicalJson } from '../../core/domain/digest';
-import { toKubeTimestamp } from '../../core/domain/time';
-import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
-import { getScheduledTime } from '../../core/domain/schedule/scheduledNames';
+import {
+  canonicalJson,
+  createWorkloadSeals,
+  getScheduledTime,
+  getStopIntent,
+  toKubeTimestamp,
+  withCondition,
+  type ObjectRef,
+  type StopState,
+} from '../../core';
 import { planSchedule, type DueRun, type SchedulePlan } from './planSchedule';
-import { withCondition } from '../../core/domain/workload/conditions';
-import { getStopIntent, type StopState } from '../../core/domain/workload/stop';
-import type { ObjectRef } from '../../core/kube/ClusterStore';
 import {
   launchScheduled,
   notLaunchedCondition,
@@ -40,7 +43,7 @@ export async function reconcileSchedule(
   const { orchestration } = schedule.spec.workloadTemplate.spec;
   const pipeline = orchestration?.workflowTemplateRef?.name;
   const target = { cluster: store.name, namespace: ref.namespace, pipeline };
-  const stops = isDue ? await ports.stops?.read(target) : undefined;
+  const stops = isDue ? await ports.stops.read(target) : undefined;
   const plan = planFromCache(ports, schedule, stops);
   for (const workload of plan.stop)
     await requestStop(ports, workload, ref.name);

@@ -6,7 +6,6 @@ import {
   type ScheduleTiming,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../testUtils/InMemoryHistory';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
@@ -38,7 +37,7 @@ const REQUEST = {
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterEach(() => api.stop());
 

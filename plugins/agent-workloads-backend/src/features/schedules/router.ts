@@ -3,12 +3,12 @@ import type {
   ListSchedulesQuery,
   ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { RouteHelpers } from '../../core/api/rest/handlers';
 import {
+  type RouteHelpers,
   parseObjectRefParams,
   getValidatedQuery,
-} from '../../core/api/rest/requestParams';
-import type { AuthorizedWorkloads } from '../../core/api/workloads/AuthorizedWorkloads';
+  type AuthorizedWorkloads,
+} from '../../core';
 import type { AuthorizedSchedules } from './AuthorizedSchedules';
 import type { ScheduleWriter } from './ScheduleWriter';
 import type { ScheduleRunner } from './ScheduleRunner';

@@ -3,12 +3,14 @@ import {
   type ScheduleView,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { toKubeTimestamp } from '../../core/domain/time';
+import {
+  createTemplateLookup,
+  toKubeTimestamp,
+  truncateObjective,
+  type LiveWorkload,
+  type PipelineTitleLookup,
+} from '../../core';
 import { isRunning, findTimingProblem } from './planSchedule';
-import { createTemplateLookup } from '../../core/kube/templates';
-import type { PipelineTitleLookup } from '../../core/api/workloads/collectFilterValues';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { truncateObjective } from '../../core/api/workloads/workloadViews';
 import { findParameterProblem } from './describeBrokenSchedules';
 import { LAUNCHED_CONDITION } from './launchScheduled';
 import { summarizeWorkloadTemplate, type LiveSchedule } from './LiveSchedule';

@@ -4,24 +4,26 @@ import {
   type SetupReport,
   type SetupSection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
-import { getErrorMessage } from '../../core/domain/text';
-import { listVisibleNamespaces } from '../../core/api/inventory/cacheGaps';
-import type { ClusterObjects } from '../../core/kube/ClusterObjects';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { KINDS } from '../../core/kube/kinds';
-import type { Cluster } from '../../core/wiring/openCluster';
-import type { AllowedNamespaces } from '../../core/api/permissions';
-import type { PolicyUpgrade } from '../../core/policy/upgrade/PolicyUpgrade';
-import type { PolicyHealth } from '../../core/policy';
+import {
+  getErrorMessage,
+  KINDS,
+  listVisibleNamespaces,
+  type AllowedNamespaces,
+  type ApproverValidator,
+  type ArtifactStores,
+  type Cluster,
+  type ClusterObjects,
+  type ClusterStore,
+  type PolicyHealth,
+  type PolicyUpgrade,
+} from '../../core';
 import {
   checkEnvironment,
   checkRecordedLitellm,
   kubeCallOrThrow,
-  toCheckResults,
   skippedCheck,
+  toCheckResults,
 } from '../provisioning';
-import type { ApproverValidator } from '../../core/api/workloads/ApproverValidator';
 import { checkActionSources } from './checkActionSources';
 import { checkCluster } from './checkCluster';
 import { checkOAuthClaim, type OAuthSettings } from './checkOAuthClaim';

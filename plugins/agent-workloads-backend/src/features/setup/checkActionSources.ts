@@ -2,7 +2,7 @@ import {
   PLUGIN_ID,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { PLUGIN_SOURCES_KEY } from '../../core/config/configValues';
+import { PLUGIN_SOURCES_KEY } from '../../core';
 
 const REQUIRED_PLUGIN_SOURCES = [
   [PLUGIN_ID, 'MCP clients can’t request approvals'],

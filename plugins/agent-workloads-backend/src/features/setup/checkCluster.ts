@@ -1,8 +1,5 @@
 import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type {
-  ApiServerFetch,
-  SetupProblem,
-} from '../../core/kube/ApiServerFetch';
+import type { ApiServerFetch, SetupProblem } from '../../core';
 import { checkCrds } from './checkCrds';
 import { checkRbac, chooseNamespaces } from './checkRbac';
 

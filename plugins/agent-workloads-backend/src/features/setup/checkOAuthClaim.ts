@@ -1,5 +1,5 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import type { ApprovalsConfig } from '../../core';
 
 export type OAuthSettings = Pick<
   ApprovalsConfig,

@@ -2,11 +2,13 @@ import {
   POLICIES_CONFIGMAP,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getErrorMessage } from '../../core/domain/text';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { assertCacheSynced } from '../../core/kube/Clusters';
-import { getPolicyFileNames } from '../../core/policy/findPolicy';
-import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
+import {
+  assertCacheSynced,
+  getErrorMessage,
+  getPolicyFileNames,
+  listMissingPipelines,
+  type ClusterStore,
+} from '../../core';
 
 /** Finds policies without a pipeline, which restrict nothing, and unreadable policies, which block every gate. */
 export async function checkPipelinePolicies(

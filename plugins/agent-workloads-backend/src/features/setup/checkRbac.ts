@@ -1,8 +1,5 @@
 import { PORTAL_RIGHTS } from './rights.generated';
-import type {
-  ApiServerFetch,
-  SetupProblem,
-} from '../../core/kube/ApiServerFetch';
+import type { ApiServerFetch, SetupProblem } from '../../core';
 
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 

@@ -44,8 +44,8 @@ import {
   assertInteractive,
   assertPerson,
   VIEW_PERMISSIONS,
-  type CallerWith,
   type CallerResolver,
+  type CallerWith,
 } from '../workloads/CallerResolver';
 import type { LiveWorkload, LiveWorkloads } from '../workloads/LiveWorkloads';
 import {
@@ -54,18 +54,19 @@ import {
   checkIdempotentRetry,
   checkRecordLimit,
   checkSelection,
-  toDecisionFields,
   computeDecisionId,
+  toDecisionFields,
 } from './decisionRecord';
 import type { GroupMembership } from './GroupMembership';
 import {
+  getViewerPermissions,
   mayWithdraw,
   RUN_STOPPING_DENIAL,
-  getViewerPermissions,
   type Viewer,
   type ViewerPermissions,
 } from './viewer';
-import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
+import { assertNotStopped } from '../../reconciler/StopSource';
+import type { StopRegistry } from '../../kube/StopRegistry';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;
@@ -74,7 +75,7 @@ interface Options {
   liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   clock: Clock;
-  stops?: StopSource;
+  stops: StopRegistry;
   members: Pick<GroupMembership, 'getOwnershipRefs'>;
   attempts: Pick<AttemptReader, 'getLive'>;
   artifacts: Pick<AuthorizedArtifacts, 'getRunFiles'>;

@@ -11,8 +11,8 @@ import type { GateSnapshot } from '../workloads/WorkloadSnapshot';
 import {
   assertInteractive,
   assertPerson,
-  VIEW_PERMISSIONS,
   toGateViewer,
+  VIEW_PERMISSIONS,
   type CallerResolver,
   type CallOptions,
 } from '../workloads/CallerResolver';
@@ -21,14 +21,15 @@ import { canRunAction } from './canRunAction';
 import type { ExecutionServices } from '../../execution/ExecutionServices';
 import type { ApproverCredentials } from '../../execution/ApproverCredentials';
 import { toGateKey } from '../../storage/ActionStore';
-import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
+import { assertNotStopped } from '../../reconciler/StopSource';
+import type { StopRegistry } from '../../kube/StopRegistry';
 
 interface Options {
   liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   execution: Pick<ExecutionServices, 'actionStore'>;
   approverCredentials: ApproverCredentials;
-  stops?: StopSource;
+  stops: StopRegistry;
 }
 
 /** Lets approvers continue paused actions with their own credentials. */

@@ -6,7 +6,6 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
 import type { ArgoArtifact } from '../../domain/run/argo';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
@@ -18,7 +17,7 @@ const PNG = Buffer.from('89504e470d0a1a0a', 'hex');
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
   api.store.put(
     aWorkload({
       status: {
@@ -458,9 +457,7 @@ describe('GET …/nodes/{nodeId}/artifacts/{artifact}', () => {
   });
 
   it('serves archived attempts, after the run and its workload are gone', async () => {
-    const history = new InMemoryHistory();
-    await api.stop();
-    api = await startApi({ history });
+    const { history } = api;
     runWith({});
     api.store.vanish('Workflow', { namespace: 'demo', name: 'competitors-1' });
     const { spec } = aWorkload();

@@ -3,7 +3,6 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { agentWorkloadGateDecidePermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
@@ -15,7 +14,7 @@ const as = (name: string) =>
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterEach(() => api.stop());
 

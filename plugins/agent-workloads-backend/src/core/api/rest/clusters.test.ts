@@ -1,7 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aTemplate, anEnvironment, aWorkflow } from '../../../testUtils';
 import {
   putLaunched,
@@ -15,7 +14,7 @@ const as = (user: string) =>
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterEach(() => api.stop());
 
@@ -70,11 +69,11 @@ describe('GET /clusters and /pipelines', () => {
 
   it('tells when the policy engine does not answer', async () => {
     expect((await get('/clusters')).body.policy).toEqual({
-      engine: 'opa',
+      engine: 'test',
       healthy: true,
     });
     const down = { engine: 'opa', healthy: false, message: 'unreachable' };
-    api.policyHealth.read.mockResolvedValue(down);
+    jest.spyOn(api.services.policyHealth, 'read').mockResolvedValue(down);
     expect((await get('/clusters')).body.policy).toEqual(down);
   });
 

@@ -5,7 +5,6 @@ import type {
   RunControls,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { requesterOf } from '../../../testUtils';
 import {
   putLaunched,
@@ -21,7 +20,7 @@ const as = (user: string) =>
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterEach(() => api.stop());
 

@@ -3,7 +3,6 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { ConflictError } from '@backstage/errors';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import {
   aDecision,
   aGate,
@@ -22,7 +21,7 @@ const REF = { namespace: 'demo', name: 'competitors' };
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
   put(GATE);
 });
 afterEach(() => api.stop());

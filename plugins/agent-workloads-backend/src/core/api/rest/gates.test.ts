@@ -8,7 +8,6 @@ import {
   aWorkload,
   NODE_IDS,
 } from '../../../testUtils';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const refund = (id: string, amount: number) => ({
@@ -23,7 +22,7 @@ const reason = { code: 'much', message: 'It is much' };
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
   const { name, namespace, uid } = aWorkflow().metadata;
   const opened = aGate({
     ...{ attempt: 3, doneBefore: '-1-' },

@@ -3,7 +3,6 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
 import { parse } from 'yaml';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { anEnvironment, aTemplate, requesterOf } from '../../../testUtils';
 import { InMemoryObjects } from '../../../features/provisioning/__testUtils__/InMemoryObjects';
 import { startApi } from '../../wiring/__testUtils__/startApi';
@@ -15,7 +14,7 @@ const as = (user: string) =>
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterEach(() => api.stop());
 
@@ -102,7 +101,7 @@ describe('POST /workloads', () => {
     await api.stop();
     const objects = new InMemoryObjects();
     const provisioning = { objects, namespaces: [] } as never;
-    api = await startApi({ history: new InMemoryHistory(), provisioning });
+    api = await startApi({ provisioning });
     const { body } = await launch({}, as('ada'), '?dryRun=true');
     expect(body.problems).toEqual([]);
     expect(body.warnings).toContainEqual(

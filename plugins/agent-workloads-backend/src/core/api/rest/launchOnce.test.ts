@@ -1,7 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { ServiceUnavailableError } from '@backstage/errors';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aTemplate } from '../../../testUtils';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
@@ -18,7 +17,7 @@ const as = (user: string) =>
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterEach(() => api.stop());
 

@@ -2,7 +2,6 @@ import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-c
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { InMemoryObjects } from '../../../features/provisioning/__testUtils__/InMemoryObjects';
 import {
   anEnvironment,
@@ -15,7 +14,7 @@ import { startApi } from '../../wiring/__testUtils__/startApi';
 const BASE = '/api/agent-workloads/clusters';
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
 });
 afterEach(() => api.stop());
 
@@ -140,7 +139,7 @@ describe('POST /clusters/{cluster}/pipelines/lint', () => {
     await api.stop();
     const objects = new InMemoryObjects();
     const provisioning = { objects, namespaces: [] } as never;
-    api = await startApi({ history: new InMemoryHistory(), provisioning });
+    api = await startApi({ provisioning });
     const envFrom = [{ secretRef: { name: 'crm-login' } }];
     const container = {
       image: 'a:1',

@@ -5,7 +5,6 @@ import {
   agentWorkloadReadPermission,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
@@ -17,6 +16,7 @@ import {
   putWaiting,
 } from '../../wiring/__testUtils__/putWorkloads';
 import { startApi } from '../../wiring/__testUtils__/startApi';
+import type { DatabaseHistory } from '../../storage/history/DatabaseHistory';
 
 const BASE = '/api/agent-workloads';
 const DENY = { result: AuthorizeResult.DENY } as const;
@@ -24,10 +24,10 @@ const as = (user: string) =>
   mockCredentials.user.header(`user:default/${user}`);
 
 let api: Awaited<ReturnType<typeof startApi>>;
-let history: InMemoryHistory;
+let history: DatabaseHistory;
 beforeEach(async () => {
-  history = new InMemoryHistory();
-  api = await startApi({ history });
+  api = await startApi();
+  ({ history } = api);
 });
 afterEach(() => api.stop());
 

@@ -1,32 +1,17 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { DatabaseHistory } from '../../storage/history';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import {
-  GateEvaluationStore,
-  type GateEvaluation,
-} from '../../policy/GateEvaluationStore';
+import type { GateEvaluation } from '../../policy/GateEvaluationStore';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/gates';
 const START = Date.parse('2026-11-20T12:00:00Z');
 const MINUTE = 60_000;
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
-
 async function start() {
-  const knex = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex }));
-  const gateEvaluations = new GateEvaluationStore(knex);
-  const history = new InMemoryHistory();
-  const started = await startApi({ history, db: knex });
-  return { ...started, gateEvaluations };
+  const started = await startApi();
+  return { ...started, gateEvaluations: started.services.gateEvaluations };
 }
 let api: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {

@@ -6,21 +6,11 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
-
+import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
 import { formatResolution } from '../../domain/gate/resolution';
 import { WorkloadSeals } from '../../domain/seals/WorkloadSeals';
-import { DatabaseHistory } from '../../storage/history';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { GateEvaluationStore } from '../../policy/GateEvaluationStore';
-import { OrphanedPolicies } from '../../policy/OrphanedPolicies';
-import { PolicyChangeStore } from '../../policy/PolicyChangeStore';
 import { RegoEngine } from '../../policy/RegoEngine';
 import {
   aDecision,
@@ -88,7 +78,6 @@ const REPORT = `# Prices of two outdoor shops
 
 type Formatter = { format(text: string, options: object): string };
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const rego = new RegoEngine({ timeoutMs: 30_000 });
 afterAll(() => rego.stop());
 
@@ -120,32 +109,20 @@ function named<T>(value: T, name: string): T {
 }
 
 async function start() {
-  const knex = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex }));
-  const gateEvaluations = new GateEvaluationStore(knex);
-  const policyChanges = new PolicyChangeStore(knex);
   const platform = {
     engine: 'built-in',
     evaluate: async () => ({ verdict: 'review' as const, reasons: [] }),
   };
-  const history = new InMemoryHistory();
   const api = await startApi({
-    history,
     settings: { defaultApprovers: ['group:default/approvers'] },
-    policies: {
-      ...{ gateEvaluations, policyChanges, rego, platform },
-      orphanedPolicies: new OrphanedPolicies({
-        gateEvaluations,
-        policyChanges,
-      }),
-    },
-    db: knex,
+    policy: platform,
+    openRegoEngine: () => rego,
   });
   const { store } = api;
   store.namespaces = [NAMESPACE];
   store.templates.receive(aTemplate(), true);
   store.environments.receive(anEnvironment(), true);
-  return { ...api, history, gateEvaluations };
+  return { ...api, gateEvaluations: api.services.gateEvaluations };
 }
 type Api = Awaited<ReturnType<typeof start>>;
 

@@ -1,9 +1,7 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import { emergencyStopFeature } from '../../../features/emergencyStop/feature';
 import { spec } from '../../../schema/openapi.generated';
 import { aGate, aWorkload } from '../../../testUtils';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const GATE = aGate();
@@ -61,10 +59,7 @@ const ROUTES = Object.entries(spec.paths)
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {
-  api = await startApi({
-    history: new InMemoryHistory(),
-    features: [emergencyStopFeature()],
-  });
+  api = await startApi({});
   const status = { phase: 'Suspended' as const, attempt: 1, gates: [GATE] };
   api.store.put(aWorkload({ status }));
 });

@@ -1,7 +1,6 @@
 import type { DecisionRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { aGate, aWorkload, TEST_SEALS } from '../../../testUtils';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
@@ -17,7 +16,7 @@ function withTerms(terms: Partial<ReturnType<typeof aGate>['terms']>) {
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
   put();
 });
 afterEach(() => api.stop());

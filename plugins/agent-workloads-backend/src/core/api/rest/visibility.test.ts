@@ -5,7 +5,6 @@ import {
   ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import {
   agentWorkloadNamespaceConditions,
   createAgentWorkloadNamespaceConditionalDecision,
@@ -18,7 +17,7 @@ const ADA = mockCredentials.user.header('user:default/ada');
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeEach(async () => {
-  api = await startApi({ history: new InMemoryHistory() });
+  api = await startApi();
   api.store.namespaces = ['demo', 'secret'];
   const { metadata, ...environment } = anEnvironment();
   const annotations = { [ANNOTATIONS.owner]: 'group:default/risk' };

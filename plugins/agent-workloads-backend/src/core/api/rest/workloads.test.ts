@@ -2,7 +2,6 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { agentWorkloadReadPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
@@ -14,16 +13,17 @@ import {
   putWaiting,
 } from '../../wiring/__testUtils__/putWorkloads';
 import { startApi } from '../../wiring/__testUtils__/startApi';
+import type { DatabaseHistory } from '../../storage/history/DatabaseHistory';
 
 const BASE = '/api/agent-workloads';
 const as = (user: string) =>
   mockCredentials.user.header(`user:default/${user}`);
 
 let api: Awaited<ReturnType<typeof startApi>>;
-let history: InMemoryHistory;
+let history: DatabaseHistory;
 beforeEach(async () => {
-  history = new InMemoryHistory();
-  api = await startApi({ history });
+  api = await startApi();
+  ({ history } = api);
 });
 afterEach(() => api.stop());
 

@@ -8,7 +8,6 @@ import {
   type WorkloadFilters,
   type WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { UsageSource } from '../../reconciler/UsageSource';
 import type { Clock } from '../../runtime/Clock';
 import { computeStanding } from '../../domain/workload/standing';
 import type {
@@ -48,6 +47,7 @@ import {
   toWorkloadSummary,
   type ViewContext,
 } from './workloadViews';
+import type { UsageCollector } from '../../reconciler/usage/UsageCollector';
 
 interface Options {
   liveWorkloads: LiveWorkloads;
@@ -59,7 +59,7 @@ interface Options {
   approverValidator: ApproverValidator;
   audience: Pick<ActiveViewers, 'add'>;
   clock: Clock;
-  usage?: Pick<UsageSource, 'get'>;
+  usage: UsageCollector;
 }
 
 type WorkloadLookup =
@@ -153,7 +153,7 @@ export class AuthorizedWorkloads {
       startedAt: status.startedAt,
       finishedAt: status.finishedAt,
     });
-    const usage = await this.#options.usage?.get(uid, attempt);
+    const usage = await this.#options.usage.get(uid, attempt);
     const currentRecord = archived.find(record => record.attempt === attempt);
     return this.#withApproverProblems({
       ...toWorkloadDetail(newest, attempts, this.#buildViewContext(caller)),
@@ -172,7 +172,7 @@ export class AuthorizedWorkloads {
     const { history, liveWorkloads } = this.#options;
     const record = await history.get({ clusterUid, workloadUid: uid, attempt });
     if (!record) throw attemptNotFoundError(resource.name, attempt);
-    const usage = await this.#options.usage?.get(uid, attempt);
+    const usage = await this.#options.usage.get(uid, attempt);
     return {
       ...toWorkloadDetail(
         liveWorkloads.getArchivedSnapshot(record),

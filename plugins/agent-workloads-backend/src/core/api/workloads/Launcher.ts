@@ -5,10 +5,10 @@ import {
   ANNOTATIONS,
   API_VERSION,
   KIND,
+  writeYaml,
   type AgentWorkload,
   type LaunchPreview,
   type LaunchRequest,
-  writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../runtime/Clock';
 import { verifyLaunchRequester } from '../../domain/seals/launch';
@@ -25,12 +25,13 @@ import {
   type PreparedLaunch,
 } from './prepareLaunch';
 import type { PipelineCheck } from '../inventory/PipelineCheck';
-import { StoppedError, type StopSource } from '../../reconciler/StopSource';
+import { StoppedError } from '../../reconciler/StopSource';
+import type { StopRegistry } from '../../kube/StopRegistry';
 
 interface Options extends LaunchOptions {
   sealer: Sealer;
   clock: Clock;
-  stops?: StopSource;
+  stops: StopRegistry;
   pipelineChecks: readonly PipelineCheck[];
 }
 

@@ -42,7 +42,8 @@ import {
   formatMissingPermission,
   listRequiredPermissions,
 } from './buildRunControls';
-import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
+import { assertNotStopped } from '../../reconciler/StopSource';
+import type { StopRegistry } from '../../kube/StopRegistry';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_CONFLICT_ATTEMPTS = 6;
@@ -51,9 +52,9 @@ interface Options {
   liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   approverValidator: Pick<ApproverValidator, 'check'>;
-  execution?: Pick<ExecutionServices, 'requests'>;
-  targets?: TargetResolver;
-  stops?: StopSource;
+  execution: Pick<ExecutionServices, 'requests'>;
+  targets: TargetResolver;
+  stops: StopRegistry;
   clock: Clock;
   settings: TermsSettings;
 }
@@ -210,7 +211,7 @@ export class WorkloadControl {
     await store.deleteWorkload(ref, uid);
     // Distinguishes this from a cleanup, which leaves the answer of a finished request unchanged.
     if (isRequestId(ref.name))
-      await this.#options.execution?.requests.recordDeletion(
+      await this.#options.execution.requests.recordDeletion(
         ref.name,
         uid,
         caller.by,

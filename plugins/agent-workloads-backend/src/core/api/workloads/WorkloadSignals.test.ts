@@ -5,10 +5,10 @@ import {
   InMemoryClusterStore,
   TEST_SEALER,
 } from '../../../testUtils';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { ActiveViewers } from './ActiveViewers';
 import { LiveWorkloads } from './LiveWorkloads';
 import { WorkloadSignals } from './WorkloadSignals';
+import { anArchive } from '../../../testUtils/openTestDatabase';
 
 const MARKETING = 'group:default/marketing';
 const { uid } = aWorkload().metadata;
@@ -22,7 +22,7 @@ function start() {
   const live = {
     clusters,
     sealer: TEST_SEALER,
-    history: new InMemoryHistory(),
+    history: anArchive(),
   };
   new WorkloadSignals({
     clusters,

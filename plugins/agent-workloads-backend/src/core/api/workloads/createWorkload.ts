@@ -7,7 +7,8 @@ import type { Clock } from '../../runtime/Clock';
 import { sealLaunch } from '../../domain/seals/launch';
 import type { Sealer } from '../../domain/seals/Sealer';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
-import { assertNotStopped, type StopSource } from '../../reconciler/StopSource';
+import { assertNotStopped } from '../../reconciler/StopSource';
+import type { StopRegistry } from '../../kube/StopRegistry';
 
 /** Creates a workload with its sealed requester. `by` is undefined if the requester is unknown. */
 export async function createWorkload(
@@ -18,7 +19,7 @@ export async function createWorkload(
     dryRun: boolean;
     sealer: Sealer;
     clock: Clock;
-    stops?: StopSource;
+    stops: StopRegistry;
   },
 ): Promise<AgentWorkload> {
   const { by, dryRun, sealer, clock } = options;

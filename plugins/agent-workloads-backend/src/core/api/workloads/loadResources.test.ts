@@ -5,7 +5,6 @@ import {
   ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
@@ -16,9 +15,8 @@ import { startApi } from '../../wiring/__testUtils__/startApi';
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {
-  const history = new InMemoryHistory();
-  api = await startApi({ history });
-  await history.upsert(anArchivedAttempt(api.store));
+  api = await startApi();
+  await api.history.upsert(anArchivedAttempt(api.store));
   putLaunched(api.store, 'live');
   const { metadata, ...forged } = putLaunched(api.store, 'forged');
   const annotations = {

@@ -29,6 +29,7 @@ import type { ApproverValidator } from './ApproverValidator';
 import type { CallerResolver, Person } from './CallerResolver';
 import { validateRunStart, type RunStartValidation } from './validateRunStart';
 import { buildLaunchSpec } from './buildLaunchSpec';
+import type { StopRegistry } from '../../kube/StopRegistry';
 
 /** Dependencies of everything that launches workloads for people. */
 export interface LaunchOptions {
@@ -36,7 +37,8 @@ export interface LaunchOptions {
   namespacePermissions: Pick<NamespacePermissions, 'assertAllowed'>;
   callers: Pick<CallerResolver, 'assertPerson'>;
   approverValidator: Pick<ApproverValidator, 'check'>;
-  targets?: TargetResolver;
+  stops: StopRegistry;
+  targets: TargetResolver;
   settings: TermsSettings;
 }
 

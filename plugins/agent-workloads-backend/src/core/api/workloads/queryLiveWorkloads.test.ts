@@ -6,9 +6,9 @@ import {
   InMemoryClusterStore,
   TEST_SEALER,
 } from '../../../testUtils';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 import { queryLiveWorkloads } from './queryLiveWorkloads';
 import { LiveWorkloads } from './LiveWorkloads';
+import { anArchive } from '../../../testUtils/openTestDatabase';
 
 const NOW = new Date('2026-11-23T12:10:00Z');
 
@@ -36,7 +36,7 @@ function waiting(count: number) {
   const liveWorkloads = new LiveWorkloads({
     clusters: new Map([[store.name, store]]),
     sealer: TEST_SEALER,
-    history: new InMemoryHistory(),
+    history: anArchive(),
   });
   return { store, liveWorkloads, put };
 }

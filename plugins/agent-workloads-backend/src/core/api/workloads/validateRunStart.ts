@@ -55,7 +55,7 @@ export async function validateRunStart(
   options: {
     settings: TermsSettings;
     approverValidator: Pick<ApproverValidator, 'check'>;
-    targets?: TargetResolver;
+    targets: TargetResolver;
   },
 ): Promise<RunStartValidation> {
   const { settings, approverValidator } = options;

@@ -5,6 +5,7 @@ import {
   type PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import type { JsonObject } from '@backstage/types';
+import type { ScaffolderService } from '@backstage/plugin-scaffolder-node';
 import { FakeClock } from '../../../testUtils/FakeClock';
 import { BackstageActions } from '../BackstageActions';
 import { ScaffolderTemplates } from '../ScaffolderTemplates';
@@ -71,13 +72,19 @@ export function aBackstage(specs: Record<string, JsonObject> = {}) {
     getLogs: jest.fn(),
   };
   const clock = new FakeClock();
-  const templates = new ScaffolderTemplates({
-    ...{ auth, scaffolder, clock, catalog: catalogServiceMock({ entities }) },
-    permissions: mockServices.permissions.mock({
-      authorize: async () => [decisions.create as typeof allow],
-      authorizeConditional: async () => [decisions.steps],
-    }),
+  const catalog = catalogServiceMock({ entities });
+  const permissions = mockServices.permissions.mock({
+    authorize: async () => [decisions.create as typeof allow],
+    authorizeConditional: async () => [decisions.steps],
   });
+  const services = {
+    auth,
+    actions,
+    catalog,
+    permissions,
+    scaffolder: scaffolder as unknown as ScaffolderService,
+  };
+  const templates = new ScaffolderTemplates({ ...services, clock });
   const pluginSources = ['scaffolder', 'shop', 'down'];
   const registry = new BackstageActions({
     actions,
@@ -85,5 +92,15 @@ export function aBackstage(specs: Record<string, JsonObject> = {}) {
     pluginSources,
     templates,
   });
-  return { registry, actions, decisions, scaffolder, clock };
+  return {
+    registry,
+    actions,
+    decisions,
+    scaffolder,
+    clock,
+    entities,
+    pluginSources,
+    /** For `createTestBackend`. */
+    options: { backstage: services, pluginSources },
+  };
 }

@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { DatabaseHistory } from '../../storage/history';
-import { RequestStore } from '../../../features/requests/RequestStore';
+import { RequestStore } from '../../storage/RequestStore';
 import { readDatabaseMetrics } from './readDatabaseMetrics';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });

@@ -71,7 +71,7 @@ export class DatabaseHistory {
     { cache: false, maxBatchSize: 100, batchScheduleFn: setImmediate },
   );
 
-  private constructor(db: Knex) {
+  constructor(db: Knex) {
     this.#db = db;
   }
 

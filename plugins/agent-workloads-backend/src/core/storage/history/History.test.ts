@@ -4,7 +4,6 @@ import type { WorkloadCondition } from '@agent-workloads/backstage-plugin-agent-
 import type { Knex } from 'knex';
 import { DatabaseHistory } from './DatabaseHistory';
 import type { AttemptRecord, History, HistoryFilter } from './History';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
 
 const aRecord = (overrides: Partial<AttemptRecord> = {}): AttemptRecord => ({
   cluster: 'embedded',
@@ -425,10 +424,6 @@ function describeHistory(open: () => Promise<History>) {
     ).toEqual(['w2']);
   });
 }
-
-describe('InMemoryHistory', () => {
-  describeHistory(async () => new InMemoryHistory());
-});
 
 const MIGRATIONS = resolvePackagePath(
   '@agent-workloads/backstage-plugin-agent-workloads-backend',

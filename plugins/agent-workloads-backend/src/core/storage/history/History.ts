@@ -2,5 +2,5 @@ import type { DatabaseHistory } from './DatabaseHistory';
 
 export * from './records';
 
-/** The archive. Tests use an in-memory implementation. */
+/** The archive. */
 export type History = Pick<DatabaseHistory, keyof DatabaseHistory>;

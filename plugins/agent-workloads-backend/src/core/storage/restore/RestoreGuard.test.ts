@@ -1,9 +1,9 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { DatabaseHistory } from '../history';
 import { FakeClock } from '../../../testUtils';
-import { SILENT_LOGGER } from '../../../testUtils/reconcilerHarness';
 import { aMarker, backUp, lose } from './__testUtils__/restorableDatabase';
 import { RestoreGuard } from './RestoreGuard';
+import { SILENT_LOGGER } from '../../../testUtils/backstageStubs';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 describe.each(databases.eachSupportedId())('RestoreGuard on %p', database => {

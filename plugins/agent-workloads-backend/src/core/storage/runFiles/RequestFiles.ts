@@ -15,16 +15,7 @@ import {
   REQUEST_STEP_NAME,
   type RequestKey,
 } from '../../domain/request/requestKey';
-
-/** Stores the content of requests, which comes from clients rather than from steps. */
-export interface RequestSource {
-  /** Undefined if this workload has no such request. Rejects if somebody changed it. */
-  getContent(
-    key: Exclude<RequestKey, { text: string }>,
-  ): Promise<RequestContent | undefined>;
-  /** Notes that a person deleted the request's workload, as opposed to a clean-up. */
-  recordDeletion(id: string, workloadUid: string, by: string): Promise<void>;
-}
+import type { RequestStore } from '../RequestStore';
 
 /** Placeholder for the environment's bucket, which other runs have here. */
 export const REQUEST_BUCKET = 'portal';
@@ -37,10 +28,10 @@ const PATH = new RegExp(
 /** Exposes the files of one request to the code that reads step files. They are small, so ranges are not supported. */
 export class RequestFiles implements ArtifactStore {
   readonly #key: RequestKey;
-  readonly #source: RequestSource | undefined;
+  readonly #source: Pick<RequestStore, 'getContent'>;
   #content: Promise<RequestContent | undefined> | undefined;
 
-  constructor(key: RequestKey, source: RequestSource | undefined) {
+  constructor(key: RequestKey, source: Pick<RequestStore, 'getContent'>) {
     this.#key = key;
     this.#source = source;
   }
@@ -51,7 +42,7 @@ export class RequestFiles implements ArtifactStore {
     this.#content ??= Promise.resolve(
       'text' in key
         ? parseChunkedRequest(key.text)
-        : this.#source?.getContent(key),
+        : this.#source.getContent(key),
     );
     return this.#content;
   }

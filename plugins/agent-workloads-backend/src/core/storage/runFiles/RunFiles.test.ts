@@ -6,10 +6,16 @@ import { computeEvidenceDigest } from '../../domain/gate/evidence';
 import { readWorkflow } from '../../domain/run/readWorkflow';
 import { aWorkflow, NODE_IDS } from '../../../testUtils';
 import { RunFiles } from './RunFiles';
+import { createTestBackend } from '../../../testUtils/createTestBackend';
 
 const PREFIX = 'runs/demo/workload-uid-1/competitors/workflow-uid-1/';
 const GATE = { nodeId: NODE_IDS.gate };
-const OPTIONS = { timeoutMs: 1000, signal: new AbortController().signal };
+const { execution } = createTestBackend().services;
+const OPTIONS = {
+  execution,
+  timeoutMs: 1000,
+  signal: new AbortController().signal,
+};
 
 /** A run whose step `dom` stored these files. The key is the name of the artifact, and then that of the file. */
 function stored(

@@ -14,14 +14,14 @@ import { MAX_PREVIOUS_DIFF_BYTES } from '../../domain/contract/runFiles';
 import { computeDigest } from '../../domain/digest';
 import { buildDossier, type Dossier } from '../../domain/gate/dossier';
 import {
-  listUpstreamArtifacts,
+  applyDigestVersion,
+  buildEvidence,
+  computeEvidenceDigest,
   DIGEST_VERSION,
   DIGEST_VERSIONS,
   EVIDENCE_ARTIFACT,
-  computeEvidenceDigest,
-  buildEvidence,
   listGateProposals,
-  applyDigestVersion,
+  listUpstreamArtifacts,
   type DigestVersion,
   type Evidence,
   type EvidenceSource,
@@ -45,17 +45,14 @@ import {
   buildPlaceholderDescriptors,
   mergeLostActions,
 } from '../../domain/restore/lostActions';
-import {
-  REQUEST_BUCKET,
-  RequestFiles,
-  type RequestSource,
-} from './RequestFiles';
+import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
 import type { StepReport } from '../../domain/workload/findResultProblems';
 import { mapLimited } from './mapLimited';
 import { readBytes, readFile, type FileReadFailure } from './readFile';
 import { readOtherGates } from './readOtherGates';
 import { readStepFiles } from './readStepFiles';
 import type { ActionStore } from '../ActionStore';
+import type { RequestStore } from '../RequestStore';
 
 /** Nobody could review more files than this at a gate. */
 const MAX_FILES_BEFORE_GATE = 5000;
@@ -76,8 +73,8 @@ export interface StoredRun extends EvidenceSource {
 interface RunFilesOptions {
   signal: AbortSignal;
   timeoutMs: number;
-  execution?: {
-    requests: RequestSource;
+  execution: {
+    requests: Pick<RequestStore, 'getContent'>;
     actionStore: Pick<ActionStore, 'listByRun'>;
     withoutPeople?: WithoutPeople;
   };
@@ -103,7 +100,7 @@ export class RunFiles {
   ) {
     const { request } = run;
     this.store = request
-      ? new RequestFiles(request, options.execution?.requests)
+      ? new RequestFiles(request, options.execution.requests)
       : store;
     this.run = request ? { ...run, bucket: REQUEST_BUCKET } : run;
     this.#options = options;
@@ -151,12 +148,12 @@ export class RunFiles {
     const { execution } = this.#options;
     const checkRestore = gate.resolution !== undefined;
     const stored = (
-      await execution?.actionStore.listByRun(this.run.uid, { checkRestore })
-    )?.find(({ nodeId }) => nodeId === gate.nodeId);
+      await execution.actionStore.listByRun(this.run.uid, { checkRestore })
+    ).find(({ nodeId }) => nodeId === gate.nodeId);
     const dossier = await this.#buildDossierWithActions(gate, proposal, stored);
     // Every such gate gets a row when it opens. So without one, the database has lost it.
     const restoredAt = stored ? stored.restoredAt : END_OF_TIME;
-    if (!execution || !restoredAt) return dossier;
+    if (!restoredAt) return dossier;
     const { withoutPeople } = execution;
     const lostRecords = findLostActions(dossier, { restoredAt, withoutPeople });
     const actionRecords = mergeLostActions(dossier.actionRecords, lostRecords);
@@ -195,9 +192,7 @@ export class RunFiles {
 
   /** Lists the actions that the backend runs at the gates of this run. */
   async listGateActions(): Promise<GateActions[]> {
-    return (
-      (await this.#options.execution?.actionStore.listByRun(this.run.uid)) ?? []
-    );
+    return await this.#options.execution.actionStore.listByRun(this.run.uid);
   }
 
   /** Like `listGateActions`, for one gate whose proposal has actions with `use`. */

@@ -20,45 +20,26 @@ import {
   type PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import type { DomainSettings } from '../../domain/workload/settings';
-import type { History } from '../../storage/history/History';
 import {
   anEnvironment,
   aTemplate,
   FakeClock,
   InMemoryClusterStore,
-  TEST_SEALER,
 } from '../../../testUtils';
-import { IDLE_EXECUTION } from '../../../testUtils/idleExecution';
-import { createApi, type Api, type ApiOptions } from '../createApi';
 import type { ClusterProvisioning } from '../../../features/provisioning/AuthorizedProvisioning';
-import { GroupMembership } from '../../api/gates/GroupMembership';
-import { ApproverValidator } from '../../api/workloads/ApproverValidator';
 import { createValidationRouter } from '../../api/rest/validation';
 import { InMemoryArtifactStore } from './InMemoryArtifactStore';
-import { provisioningSchema } from '../../config/provisioningConfig';
-import type { RegoEngine } from '../../policy/RegoEngine';
-import { PolicyUpgrade } from '../../policy/upgrade/PolicyUpgrade';
-import type { Signer } from '../../../features/attestation/Signer';
-import { attestationFeature } from '../../../features/attestation/feature';
-import { batchesFeature } from '../../../features/batches/feature';
-import { insightsFeature } from '../../../features/insights/feature';
-import { logsFeature } from '../../../features/logs/feature';
-import { mcpFeature } from '../../../features/mcp/feature';
-import { notificationsFeature } from '../../../features/notifications/feature';
-import { policiesFeature } from '../../../features/policies/feature';
-import { provisioningFeature } from '../../../features/provisioning/feature';
-import { requestsFeature } from '../../../features/requests/feature';
-import { schedulesFeature } from '../../../features/schedules/feature';
-import { setupFeature } from '../../../features/setup/feature';
-import { targetsFeature } from '../../../features/targets/feature';
+import {
+  type TestBackendOptions,
+  createTestBackend,
+} from '../../../testUtils/createTestBackend';
+import type { aBackstage } from '../../execution/__testUtils__/aBackstage';
+import { Provisioner } from '../../../features/provisioning/Provisioner';
+import { EnvironmentRemover } from '../../../features/provisioning/EnvironmentRemover';
+import { WorkloadSignals } from '../../api/workloads/WorkloadSignals';
+import { InventoryEvents } from '../../api/inventory/InventoryEvents';
 
 const VALIDATION = createValidationRouter({ responses: true });
-
-/** As in a new installation. */
-const NO_UPGRADE = new PolicyUpgrade({
-  legacyPolicies: { isNewInstallation: async () => true },
-} as ConstructorParameters<typeof PolicyUpgrade>[0]);
 
 /** The groups of each user. */
 const GROUPS: Record<string, string[]> = {
@@ -143,32 +124,26 @@ const userInfoFactory = (calls: string[]) =>
     }),
   });
 
+function spyOnAll(target: object, methods: object = {}): jest.SpyInstance[] {
+  return Object.entries(methods)
+    .filter(([name]) => name in target)
+    .map(([name, method]) =>
+      jest
+        .spyOn(target as Record<string, () => unknown>, name)
+        .mockImplementation(method),
+    );
+}
+
 /** Starts the API on a test backend at 12:10, with a cluster in memory. `decisions` is the permission policy. */
-export async function startApi(options: {
-  history: History;
-  clock?: FakeClock;
-  settings?: Partial<DomainSettings>;
-  /** None by default. */
-  provisioning?: ClusterProvisioning & { namespaces: string[] };
-  /** Only for the routes of policies. */
-  policies?: {
-    gateEvaluations: ApiOptions['gateEvaluations'];
-    policyChanges: ApiOptions['policyChanges'];
-    orphanedPolicies: ApiOptions['orphanedPolicies'];
-    platform: ApiOptions['policy'];
-    policyUpgrade?: ApiOptions['policyUpgrade'];
-    rego: RegoEngine;
-  };
-  /** Only for past gates, requests and team rules. */
-  db?: ApiOptions['db'];
-  /** Only for requests, and actions that the portal runs. */
-  requests?: Pick<ApiOptions, 'execution' | 'approvalsConfig'>;
-  /** Only for signed records. */
-  signer?: Signer;
-  connection?: Partial<ApiOptions['connections'][number]>;
-  /** Features that only their own tests need. */
-  features?: ApiOptions['features'];
-}) {
+export async function startApi(
+  options: Omit<TestBackendOptions, 'clock' | 'backstage'> & {
+    clock?: FakeClock;
+    /** Replaces methods of the services that change the cluster. There is no provisioner by default. */
+    provisioning?: Partial<ClusterProvisioning> & { namespaces: string[] };
+    /** Backstage's actions and templates. None by default. */
+    offered?: ReturnType<typeof aBackstage>;
+  } = {},
+) {
   const { clock = new FakeClock('2026-11-23T12:10:00Z') } = options;
   const store = new InMemoryClusterStore({ now: () => clock.now() });
   store.put(aTemplate());
@@ -193,14 +168,13 @@ export async function startApi(options: {
       },
     }),
   );
-  const policyHealth: Record<'read', jest.Mock> = {
-    read: jest.fn().mockResolvedValue({ engine: 'opa', healthy: true }),
-  };
   const events: Record<'publish' | 'subscribe', jest.Mock> = {
     publish: jest.fn().mockResolvedValue(undefined),
     subscribe: jest.fn(),
   };
-  const catalog = catalogServiceMock({ entities: catalogEntities() });
+  const catalog = catalogServiceMock({
+    entities: [...catalogEntities(), ...(options.offered?.entities ?? [])],
+  });
   const notifications: Record<'send', jest.Mock> = {
     send: jest.fn().mockResolvedValue(undefined),
   };
@@ -208,11 +182,12 @@ export async function startApi(options: {
     publish: jest.fn().mockResolvedValue(undefined),
   };
 
-  const {
-    provisioning,
-    policies = {} as NonNullable<typeof options.policies>,
-  } = options;
-  const started: Partial<Api> = {};
+  const { provisioning, offered } = options;
+  const spies = [
+    ...spyOnAll(Provisioner.prototype, provisioning?.provisioner),
+    ...spyOnAll(EnvironmentRemover.prototype, provisioning?.remover),
+  ];
+  let created: ReturnType<typeof createTestBackend> | undefined;
   const plugin = createBackendPlugin({
     pluginId: 'agent-workloads',
     register: reg =>
@@ -227,75 +202,47 @@ export async function startApi(options: {
           signals: signalsServiceRef,
           userInfo: coreServices.userInfo,
         },
-        async init(deps) {
-          const members = new GroupMembership({ ...deps, catalog, clock });
-          const api = createApi({
-            ...deps,
-            catalog,
-            members,
-            notifications,
-            events,
-            actionsRegistry,
-            auditor,
-            features: [
-              attestationFeature(options.signer),
-              batchesFeature(),
-              insightsFeature(),
-              logsFeature(),
-              mcpFeature(),
-              notificationsFeature(),
-              policiesFeature(policies.rego),
-              provisioningFeature(
-                provisioningSchema.parse({}),
-                provisioning && (() => provisioning),
-              ),
-              requestsFeature(),
-              schedulesFeature(),
-              setupFeature([]),
-              targetsFeature(),
-              ...(options.features ?? []),
-            ],
-            connections: [
-              {
-                store,
-                provisioner: provisioning?.objects,
-                ...options.connection,
+        async init({ httpRouter, ...deps }) {
+          created = createTestBackend({
+            clock,
+            bucket: artifactStore,
+            pluginSources: offered?.pluginSources,
+            validation: VALIDATION,
+            ...options,
+            backstage: {
+              ...offered?.options.backstage,
+              ...{
+                ...deps,
+                catalog,
+                notifications,
+                events,
+                actionsRegistry,
+                auditor,
               },
-            ],
-            newNamespaces: provisioning?.namespaces ?? [],
-            scheduler: mockServices.scheduler.mock(),
-            artifactTimeoutMs: 1000,
-            history: options.history,
-            sealer: TEST_SEALER,
-            artifactStores: {
-              forNamespace: () => artifactStore,
-              listSecrets: async () => ['own-store-secret'],
             },
-            secrets: ['portal-secret'],
-            policyHealth,
-            ...IDLE_EXECUTION,
-            ...options.requests,
-            db: options.db ?? ({} as ApiOptions['db']),
-            gateEvaluations: policies.gateEvaluations,
-            policyChanges: policies.policyChanges,
-            orphanedPolicies: policies.orphanedPolicies,
-            policyUpgrade: policies.policyUpgrade ?? NO_UPGRADE,
-            policy: policies.platform,
-            approverValidator: new ApproverValidator({ ...deps, members }),
+            connection: {
+              store,
+              provisioner: provisioning?.objects,
+              ...options.connection,
+            },
+            config: {
+              artifacts: { timeoutMs: 1000 },
+              provisioning: {
+                namespaces: provisioning?.namespaces ?? [],
+                ...(provisioning?.sharedValues && {
+                  sharedServices: [
+                    { cluster: store.name, ...provisioning.sharedValues },
+                  ],
+                }),
+              },
+              ...options.config,
+            },
             settings: {
-              approvalFloor: {},
               defaultApprovers: ['group:default/risk'],
-              unknownRequester: 'twoApprovers',
               ...options.settings,
             },
-            gateSeconds: 259_200,
-            clock,
-            validation: VALIDATION,
           });
-          Object.assign(started, api);
-          deps.httpRouter.use(api.router);
-          api.signals.start();
-          api.inventory.start();
+          httpRouter.use(created.router);
         },
       }),
   });
@@ -311,16 +258,27 @@ export async function startApi(options: {
       }),
     ],
   });
+  if (!created) throw new Error('The plugin did not start');
+  const { services, ports, extensions, actionRunner, controllers } = created;
+  new WorkloadSignals(services).start();
+  new InventoryEvents(services).start();
   return {
     /** For supertest. */
     server: backend.server as unknown as Server,
-    stop: () => backend.stop(),
-    actionRunner: started.actionRunner,
-    extensions: started.extensions,
+    async stop() {
+      spies.forEach(spy => spy.mockRestore());
+      await backend.stop();
+      await Promise.all([
+        services.policyUpgrade.stop(),
+        ...services.connections.map(one => one.pipelinePolicies.stop()),
+      ]);
+    },
+    ...{ services, ports, extensions, actionRunner, controllers },
+    db: services.db,
+    history: services.history,
     store,
     artifactStore,
     catalog,
-    policyHealth,
     clock,
     actionsRegistry,
     auditor,

@@ -7,29 +7,23 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { ConflictError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import request from 'supertest';
-import { ObjectionStore } from '../../storage/ObjectionStore';
-import { approvalsSchema } from '../../config/approvalsConfig';
 import { canonicalJson } from '../../domain/digest';
 import { toKubeTimestamp } from '../../domain/time';
-import { DatabaseHistory } from '../../storage/history';
-import { KubeGateResolver } from '../../kube/KubeGateResolver';
 import { aBackstage } from '../../execution/__testUtils__/aBackstage';
-import { ActionStore } from '../../storage/ActionStore';
 import { reconcile } from '../../reconciler/reconcile';
-import { RequestStore } from '../../../features/requests/RequestStore';
-import { aTemplate, aWorkload, FakeClock } from '../../../testUtils';
+import { aTemplate, aWorkload } from '../../../testUtils';
 import {
   aDagSpec,
   advanceWorkflow,
   type Task,
 } from '../../../testUtils/advanceWorkflow';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { aCluster, SETTINGS } from '../../../testUtils/reconcilerHarness';
 import { startApi } from './startApi';
+import { migrate } from '../../storage/history/migrate';
+import type { TestBackendOptions } from '../../../testUtils/createTestBackend';
 
 const BASE = '/api/agent-workloads/workloads/embedded/demo';
 const WITHOUT_PEOPLE = { actions: ['shop:refund'], templates: [] };
@@ -45,40 +39,27 @@ const REFUND = {
 /** The API, the reconciler and the action runner on one database and cluster, with a simulated Argo. */
 export async function startPipeline(
   knex: Knex,
-  extra: Pick<Parameters<typeof startApi>[0], 'features' | 'connection'> = {},
+  extra: Pick<TestBackendOptions, 'connection'> = {},
 ) {
-  await DatabaseHistory.create(mockServices.database({ knex }));
-  const history = new InMemoryHistory();
-  const { registry, actions: offered } = aBackstage();
-  offered.list.mockResolvedValue({ actions: [REFUND] });
-  const clock = new FakeClock('2026-11-23T12:10:00Z');
-  const actionStore = new ActionStore(knex, clock);
-  const execution = { actionStore, registry, requests: new RequestStore(knex) };
-  const api = await startApi({
-    ...extra,
-    history,
-    clock,
-    db: knex,
-    requests: {
-      execution,
-      approvalsConfig: approvalsSchema.parse({ withoutPeople: WITHOUT_PEOPLE }),
-    },
-  });
-  const { store, artifactStore } = api;
+  await migrate(knex);
+  const offered = aBackstage();
+  offered.actions.list.mockResolvedValue({ actions: [REFUND] });
   const policy: Pick<PolicyVerdict, 'verdict' | 'actions'> = {
     verdict: 'review',
   };
-  const ports = {
-    ...aCluster().ports,
-    ...{ store, clock, history, execution, artifacts: artifactStore },
-    resolver: new KubeGateResolver(store),
+  const api = await startApi({
+    ...extra,
+    offered,
+    db: knex,
+    config: { approvals: { withoutPeople: WITHOUT_PEOPLE } },
+    settings: { unknownRequester: 'allow' },
     policy: {
       engine: 'test',
       evaluate: async () => ({ ...policy, reasons: [] }),
     },
-    objections: new ObjectionStore(knex),
-    settings: { ...SETTINGS, withoutPeople: WITHOUT_PEOPLE },
-  };
+  });
+  const { store, artifactStore, clock, ports } = api;
+  const { actionStore, registry } = ports.execution;
   const invoke: jest.SpyInstance = jest
     .spyOn(registry, 'invoke')
     .mockResolvedValue({ kind: 'done', output: {} });
@@ -99,7 +80,7 @@ export async function startPipeline(
 
   async function runActions(): Promise<void> {
     for (const gate of await actionStore.listPendingGates())
-      while (await api.actionRunner?.reconcileGate(gate));
+      while (await api.actionRunner.reconcileGate(gate));
   }
 
   async function settle(): Promise<void> {

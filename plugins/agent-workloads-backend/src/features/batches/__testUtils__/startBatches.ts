@@ -8,8 +8,6 @@ import { RELATION_OWNED_BY, type Entity } from '@backstage/catalog-model';
 import type { Knex } from 'knex';
 import request from 'supertest';
 import { toKubeTimestamp } from '../../../core/domain/time';
-import { KubeGateResolver } from '../../../core/kube/KubeGateResolver';
-import { createControllerManager } from '../../../core/reconciler';
 import { migrate } from '../../../core/storage/history/migrate';
 import { startApi } from '../../../core/wiring/__testUtils__/startApi';
 import { anEnvironment, aTemplate } from '../../../testUtils';
@@ -18,8 +16,6 @@ import {
   advanceWorkflow,
   type Task,
 } from '../../../testUtils/advanceWorkflow';
-import { InMemoryHistory } from '../../../testUtils/InMemoryHistory';
-import { aCluster } from '../../../testUtils/reconcilerHarness';
 
 const TASKS: Task[] = [
   { name: 'change', isSlow: true },
@@ -53,9 +49,16 @@ function aComponent(ref: string): Entity {
 /** The API, the controllers and a simulated Argo. Ada launches, and Grace and Linus own the components. */
 export async function startBatches(db: Knex) {
   await migrate(db);
-  const history = new InMemoryHistory();
-  const api = await startApi({ history, db });
-  const { store, clock, artifactStore, extensions } = api;
+  const api = await startApi({
+    db,
+    config: { reconciler: { concurrency: 8 } },
+    // Owners decide anyway, unless there is nothing to change.
+    policy: {
+      engine: 'test',
+      evaluate: async () => ({ verdict: 'allow', reasons: [] }),
+    },
+  });
+  const { store, clock, artifactStore, history, controllers } = api;
   const components = new Map(listRefs(200).map(ref => [ref, aComponent(ref)]));
   const getEntities = api.catalog.getEntitiesByRefs.bind(api.catalog);
   api.catalog.getEntitiesByRefs = async (query, options) => {
@@ -89,25 +92,7 @@ export async function startBatches(db: Knex) {
   store.put(
     anEnvironment({ allowed_repositories: 'https://git.example.com/acme' }),
   );
-  const createManager = () =>
-    createControllerManager({
-      ...aCluster().ports,
-      ...{ clock, history, concurrency: 8, identity: 'test' },
-      clusters: [{ store, resolver: new KubeGateResolver(store) }],
-      // Owners decide anyway, unless there is nothing to change.
-      policy: {
-        engine: 'test',
-        evaluate: async () => ({ verdict: 'allow', reasons: [] }),
-      },
-      metrics: undefined,
-      objections: undefined,
-      artifactStores: { forNamespace: () => artifactStore },
-      targets: extensions?.targets,
-      startGuards: extensions?.startGuards,
-      clusterControllers: extensions?.clusterControllers,
-    });
-  let manager = createManager();
-  manager.start();
+  controllers.start();
 
   const outcomes = new Map<string, Outcome>();
   function advanceArgo(): void {
@@ -159,7 +144,7 @@ export async function startBatches(db: Knex) {
       const before = countActivity();
       advanceArgo();
       await clock.advance(5);
-      const isIdle = manager.health().every(({ backlog }) => backlog === 0);
+      const isIdle = controllers.health().every(({ backlog }) => backlog === 0);
       quiet = isIdle && countActivity() === before ? quiet + 1 : 0;
     }
   }
@@ -228,13 +213,12 @@ export async function startBatches(db: Knex) {
       await settle();
     },
     async restartControllers(): Promise<void> {
-      await manager.stop();
-      manager = createManager();
-      manager.start();
+      await controllers.stop();
+      controllers.start();
       await settle();
     },
     async stop(): Promise<void> {
-      await manager.stop();
+      await controllers.stop();
       await api.stop();
     },
   };

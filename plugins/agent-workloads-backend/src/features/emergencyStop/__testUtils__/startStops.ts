@@ -3,11 +3,9 @@ import type { Knex } from 'knex';
 import request from 'supertest';
 import type { ApiServerFetch } from '../../../core/kube/ApiServerFetch';
 import { startPipeline } from '../../../core/wiring/__testUtils__/startPipeline';
-import { TEST_SEALER } from '../../../testUtils';
 import type { Task } from '../../../testUtils/advanceWorkflow';
 import { InMemoryLeaseNote } from '../../../testUtils/InMemoryLeaseNote';
-import { emergencyStopFeature } from '../feature';
-import { StopRegistry } from '../StopRegistry';
+import { StopRegistry } from '../../../core/kube/StopRegistry';
 
 export const PROPOSE: Task = { name: 'propose', proposes: true };
 export const REVIEW: Task = { name: 'review', gate: true, after: ['propose'] };
@@ -34,20 +32,12 @@ export async function startStops(knex: Knex) {
     },
   });
   const portal = await startPipeline(knex, {
-    features: [emergencyStopFeature()],
     connection: { stopNote: note, apiFetch },
   });
-  const { store, clock, server, extensions } = portal.api;
-  const leader = new StopRegistry({
-    clock,
-    sealer: TEST_SEALER,
-    connections: [{ store, stopNote: note }],
-  });
+  const { store, clock, server } = portal.api;
+  const leader = new StopRegistry(portal.api.services);
   leader.start();
-  Object.assign(portal.ports, {
-    stops: leader,
-    startGuards: extensions?.startGuards,
-  });
+  portal.ports.stops = leader;
   const call = (method: 'get' | 'post', path: string, body?: object) =>
     request(server)
       [method](`/api/agent-workloads${path}`)

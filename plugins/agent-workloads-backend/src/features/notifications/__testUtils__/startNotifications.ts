@@ -24,9 +24,10 @@ import request from 'supertest';
 import { GroupMembership } from '../../../core/api/gates/GroupMembership';
 import { DatabaseHistory } from '../../../core/storage/history';
 import type { ClusterStore } from '../../../core/kube';
-import { TEST_SEALER } from '../../../testUtils';
 import { NotificationStore } from '../NotificationStore';
 import { Notifier, type NotifierOptions } from '../Notifier';
+import { createTestBackend } from '../../../testUtils/createTestBackend';
+import { BatchReader } from '../../batches/BatchReader';
 
 type Services = Pick<NotifierOptions, 'notifications' | 'log'> &
   Pick<ConstructorParameters<typeof GroupMembership>[0], 'auth' | 'catalog'>;
@@ -86,6 +87,7 @@ export async function startNotifications(options: {
   });
   if (!services) throw new Error('the sender did not start');
   const ready = services;
+  const defaults = createTestBackend().services;
   const server = backend.server as unknown as Server;
   const as = (name: string) =>
     mockCredentials.user.header(`user:default/${name}`);
@@ -99,12 +101,10 @@ export async function startNotifications(options: {
         Partial<NotifierOptions>,
     ) =>
       new Notifier(store, {
+        ...defaults,
+        batches: new BatchReader(defaults),
         ...ready,
         members: new GroupMembership({ ...ready, clock: rest.clock }),
-        sealer: TEST_SEALER,
-        logger: mockServices.logger.mock(),
-        artifactTimeoutMs: 1_000,
-        artifactStores: { forNamespace: () => undefined },
         ...rest,
       }),
     /** What a person sees on the page of the notifications. */

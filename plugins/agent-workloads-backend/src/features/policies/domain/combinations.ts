@@ -1,5 +1,4 @@
-import { canonicalJson, sha256Hex } from '../../../core/domain/digest';
-import { isRecord } from '../../../core/domain/run/nodeShape';
+import { canonicalJson, sha256Hex, isRecord } from '../../../core';
 import { getAmount, type DecidedAction } from './decidedActions';
 
 /** A value in the parameters of one kind of action. Nested objects are split up, and lists aren't. */

@@ -1,7 +1,9 @@
 import type { PolicyAction } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { getActionVerdict } from '../../../core/domain/gate/actionVerdicts';
-import { toLocalDay } from '../../../core/domain/rules/days';
-import type { GateEvaluation } from '../../../core/policy/GateEvaluationStore';
+import {
+  getActionVerdict,
+  toLocalDay,
+  type GateEvaluation,
+} from '../../../core';
 
 /** An action that people decided. */
 export interface DecidedAction {

@@ -3,7 +3,7 @@ import type {
   PolicyReason,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { RegoRule } from '../../../core/domain/rules/parseRegoRules';
+import type { RegoRule } from '../../../core';
 
 type Rule = PipelineRules['rules'][number];
 

@@ -2,11 +2,13 @@ import {
   formatMoney,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { computeDigest } from '../../../core/domain/digest';
-import type { TeamRuleLimits } from '../../../core/domain/rules/dailyLimits';
-import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
-import { isRecord } from '../../../core/domain/run/nodeShape';
-import { truncate } from '../../../core/domain/text';
+import {
+  computeDigest,
+  isRecord,
+  TEAM_RULES_ENTRYPOINT,
+  truncate,
+  type TeamRuleLimits,
+} from '../../../core';
 import { NUMBER_PATTERN, type ActionKind } from './actionKind';
 import {
   AMOUNT_PATHS,

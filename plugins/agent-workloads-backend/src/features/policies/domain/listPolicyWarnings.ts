@@ -1,15 +1,13 @@
-import { truncate } from '../../../core/domain/text';
 import {
   COMMENT_OR_STRING_PATTERN,
-  type RegoRule,
-} from '../../../core/domain/rules/parseRegoRules';
-import { splitRulesByUsage } from './ruleUsage';
-import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
-import {
   findUnknownFields,
   listUnknownObjectFields,
+  TEAM_RULES_ENTRYPOINT,
+  truncate,
+  type RegoRule,
   type UnknownField,
-} from '../../../core/domain/rules/unknownFields';
+} from '../../../core';
+import { splitRulesByUsage } from './ruleUsage';
 
 const MAX_WARNINGS = 20;
 const MAX_NAME_LENGTH = 64;

@@ -2,8 +2,8 @@ import {
   parseRegoRules,
   COMMENT_OR_STRING_PATTERN,
   type RegoRule,
-} from '../../../core/domain/rules/parseRegoRules';
-import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
+  TEAM_RULES_ENTRYPOINT,
+} from '../../../core';
 
 /** The rules that the backend evaluates. */
 const ENTRY_POINTS = ['decision', TEAM_RULES_ENTRYPOINT];

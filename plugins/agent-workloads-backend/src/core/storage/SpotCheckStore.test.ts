@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from '../../core/storage/history';
-import { restorableGate } from '../../core/storage/restore/__testUtils__/restorableGate';
+import { DatabaseHistory } from './history';
+import { restorableGate } from './restore/__testUtils__/restorableGate';
 import { SpotCheckStore } from './SpotCheckStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });

@@ -1,32 +1,43 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canonicalJson } from '../../core/domain/digest';
-import { getErrorMessage } from '../../core/domain/text';
-import type { StopState } from '../../core/domain/workload/stop';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { WakeWorkloads } from '../../core/reconciler/startGuards';
-import type { StopSource, StopTarget } from '../../core/reconciler/StopSource';
-import { repeat } from '../../core/runtime/repeat';
-import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import { canonicalJson } from '../domain/digest';
+import { getErrorMessage } from '../domain/text';
+import type { StopState } from '../domain/workload/stop';
+import type { ClusterStore } from './ClusterStore';
+import { repeat } from '../runtime/repeat';
+import type { Service } from '../runtime/Service';
 import { StopLease } from './StopLease';
-import { covers, describeStop, mergeStops, type StoredStop } from './stops';
+import {
+  covers,
+  describeStop,
+  mergeStops,
+  type StopTarget,
+  type StoredStop,
+} from '../domain/workload/storedStops';
+import type { Clock } from '../runtime/Clock';
+import type { LeaseNote } from './KubeLeaseNote';
+import type { Sealer } from '../domain/seals/Sealer';
+import type { ObjectRef } from './storedObjects';
 
-type Options = Pick<CoreServices, 'clock' | 'connections' | 'sealer'>;
+interface Options {
+  clock: Clock;
+  connections: ReadonlyArray<{ store: ClusterStore; stopNote: LeaseNote }>;
+  sealer: Sealer;
+}
 
 const POLL_MS = 1_000;
 
 /** The stops of all clusters. Every cluster stores all of them, so one that was unreachable gets them from the others. */
-export class StopRegistry implements StopSource {
+export class StopRegistry {
   readonly leases: readonly StopLease[];
-  readonly #clock: Options['clock'];
+  readonly #clock: Clock;
   readonly #listeners = new Set<() => void>();
   #stopTimers: Array<() => void> = [];
 
   constructor({ clock, connections, sealer }: Options) {
     this.#clock = clock;
-    this.leases = connections.flatMap(({ store, stopNote }) =>
-      stopNote ? [new StopLease(store, stopNote, sealer)] : [],
+    this.leases = connections.map(
+      ({ store, stopNote }) => new StopLease(store, stopNote, sealer),
     );
   }
 
@@ -73,6 +84,7 @@ export class StopRegistry implements StopSource {
       );
   }
 
+  /** Can be a few seconds old. Rejects if the cluster has never answered. */
   async getCached(target: StopTarget): Promise<StopState> {
     const lease = this.#findLease(target.cluster);
     const copy = lease?.copy ?? (await lease?.read());
@@ -86,13 +98,17 @@ export class StopRegistry implements StopSource {
     };
   }
 
+  /** Has every stop that was stored before this call. Rejects if the cluster doesn't answer. */
   async read(target: StopTarget): Promise<StopState> {
     await this.#findLease(target.cluster)?.read();
     return this.getCached(target);
   }
 
   /** Reconciles the unfinished workloads when the stops change, running ones first. */
-  createController(store: ClusterStore, wake: WakeWorkloads): Service {
+  createController(
+    store: ClusterStore,
+    wake: (ref: ObjectRef) => void,
+  ): Service {
     let seen = canonicalJson([[], '']);
     const wakeIfChanged = () => {
       const problem = this.#findLease(store.name)?.copy?.problem ?? '';

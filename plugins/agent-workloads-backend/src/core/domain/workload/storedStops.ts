@@ -1,10 +1,31 @@
-import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { StopTarget } from '../../core/reconciler/StopSource';
+import type {
+  EmergencyStop,
+  AgentWorkloadSpec,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 export type StoredStop = Pick<
   EmergencyStop,
   'id' | 'scope' | 'reason' | 'by' | 'at' | 'releasedBy' | 'releasedAt'
 >;
+
+export interface StopTarget {
+  cluster: string;
+  namespace: string;
+  pipeline: string;
+}
+
+export interface Stoppable {
+  metadata: { namespace: string };
+  spec: Pick<AgentWorkloadSpec, 'orchestration'>;
+}
+
+export function toStopTarget(
+  cluster: string,
+  { metadata: { namespace }, spec }: Stoppable,
+): StopTarget {
+  const pipeline = spec.orchestration.workflowTemplateRef.name;
+  return { cluster, namespace, pipeline };
+}
 
 /** Gates that still wait need the released stops for their deadlines. */
 const KEEP_MS = 90 * 86_400_000;

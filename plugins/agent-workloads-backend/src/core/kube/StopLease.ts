@@ -1,10 +1,10 @@
 import { ServiceUnavailableError } from '@backstage/errors';
-import { canonicalJson } from '../../core/domain/digest';
-import type { Sealer } from '../../core/domain/seals/Sealer';
-import { getErrorMessage } from '../../core/domain/text';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { LeaseNote } from '../../core/kube/KubeLeaseNote';
-import type { StoredStop } from './stops';
+import { canonicalJson } from '../domain/digest';
+import type { Sealer } from '../domain/seals/Sealer';
+import { getErrorMessage } from '../domain/text';
+import type { ClusterStore } from './ClusterStore';
+import type { LeaseNote } from './KubeLeaseNote';
+import type { StoredStop } from '../domain/workload/storedStops';
 
 interface Copy {
   stops: StoredStop[];

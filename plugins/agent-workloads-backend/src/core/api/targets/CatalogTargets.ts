@@ -14,14 +14,14 @@ import {
   type Entity,
 } from '@backstage/catalog-model';
 import type { CatalogService } from '@backstage/plugin-catalog-node';
-import type { GroupMembership } from '../../core/api/gates/GroupMembership';
-import { mayApprove } from '../../core/domain/gate/evaluateGate';
-import type { Target } from '../../core/domain/target/target';
+import type { GroupMembership } from '../gates/GroupMembership';
+import { mayApprove } from '../../domain/gate/evaluateGate';
+import type { Target } from '../../domain/target/target';
 import type {
   TargetProblem,
   TargetResolver,
-} from '../../core/reconciler/resolveTarget';
-import type { Clock } from '../../core/runtime/Clock';
+} from '../../reconciler/resolveTarget';
+import type { Clock } from '../../runtime/Clock';
 import { parseSourceLocation } from './parseSourceLocation';
 
 const CATALOG_TIMEOUT_MS = 10_000;

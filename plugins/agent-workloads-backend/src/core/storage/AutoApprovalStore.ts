@@ -4,16 +4,15 @@ import {
   addAutoApprovals,
   ALL_AUTO_APPROVALS,
   type DailyUsage,
-} from '../../core/domain/rules/dailyLimits';
-import type { AutoApproval } from '../../core/domain/rules/teamRule';
-import { toGateKey, type GateId } from '../../core/storage/ActionStore';
-import type { RestoreGuard } from '../../core/storage/restore/RestoreGuard';
+} from '../domain/rules/dailyLimits';
+import type { AutoApproval } from '../domain/rules/teamRule';
+import { toGateKey, type GateId } from './ActionStore';
+import type { RestoreGuard } from './restore/RestoreGuard';
 import type {
   AutoApprovalUsage,
-  AutoApprovalLedger,
   AutoApprovalScope,
   PipelineId,
-} from '../../core/reconciler/AutoApprovalLedger';
+} from '../domain/rules/autoApprovalUsage';
 import { computePipelineKey, SpotCheckStore } from './SpotCheckStore';
 
 type Restores = Pick<RestoreGuard, 'detectRestore' | 'record' | 'restoredAt'>;
@@ -34,19 +33,19 @@ const MAX_EXAMPLES = 5;
 const INSERT_BATCH_SIZE = 50;
 
 /** Records auto-approvals in the plugin's database, so that limits hold across restarts and replicas. */
-export class AutoApprovalStore implements AutoApprovalLedger {
+export class AutoApprovalStore {
   readonly spotChecks: SpotCheckStore;
   readonly #db: Knex;
-  readonly #restores: Restores | undefined;
+  readonly #restores: Restores;
 
-  constructor(db: Knex, restores?: Restores) {
+  constructor(db: Knex, restores: Restores) {
     this.spotChecks = new SpotCheckStore(db);
     this.#db = db;
     this.#restores = restores;
   }
 
   async getUsage(scope: AutoApprovalScope): Promise<AutoApprovalUsage> {
-    if (scope.cluster) await this.#restores?.detectRestore(scope.cluster);
+    await this.#restores.detectRestore(scope.cluster);
     return this.#readUsage(scope, this.#db);
   }
 
@@ -60,7 +59,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
     return {
       usage: await this.getSpentBetween(scope, [scope.day, scope.day], db),
       counted: new Set(own.map(row => row.place)),
-      restoredAt: await this.#restores?.restoredAt(scope.clusterUid, db),
+      restoredAt: await this.#restores.restoredAt(scope.clusterUid, db),
     };
   }
 
@@ -135,7 +134,7 @@ export class AutoApprovalStore implements AutoApprovalLedger {
     // Only a limit needs to know whether a restore has lost these rows.
     const isLimited =
       fitsLimits || rows.some(({ rule }) => rule !== ALL_AUTO_APPROVALS);
-    return isLimited && this.#restores && scope.cluster
+    return isLimited
       ? this.#restores.record(scope.cluster, write)
       : this.#db.transaction(write);
   }

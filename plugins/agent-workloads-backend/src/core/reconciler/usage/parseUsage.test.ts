@@ -1,7 +1,7 @@
-import { readFile } from '../../core/storage/runFiles/readFile';
-import { InMemoryArtifactStore } from '../../core/wiring/__testUtils__/InMemoryArtifactStore';
+import { readFile } from '../../storage/runFiles/readFile';
+import { InMemoryArtifactStore } from '../../wiring/__testUtils__/InMemoryArtifactStore';
 import { MAX_USAGE_BYTES, parseUsage } from './parseUsage';
-import { toModelUsage } from './usage';
+import { toModelUsage } from '../../storage/usage/usage';
 
 const STEP = { step: 'analyze', hasFailed: false, day: '2026-03-10' };
 const entry = (model: string, input: number, more: object = {}) => ({

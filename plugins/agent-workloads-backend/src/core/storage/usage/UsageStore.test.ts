@@ -1,8 +1,8 @@
 import { TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from '../../core/storage/history/DatabaseHistory';
-import { migrate } from '../../core/storage/history/migrate';
-import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
-import { InMemoryClusterStore } from '../../testUtils';
+import { DatabaseHistory } from '../history/DatabaseHistory';
+import { migrate } from '../history/migrate';
+import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
+import { InMemoryClusterStore } from '../../../testUtils';
 import { UsageStore, type StepRecord } from './UsageStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });

@@ -1,17 +1,16 @@
 import type { Knex } from 'knex';
-import { computeDigest } from '../../core/domain/digest';
+import { computeDigest } from '../domain/digest';
 import {
   shouldPause,
   SPOT_CHECK_WINDOW,
   type SpotCheck,
-} from '../../core/domain/rules/spotChecks';
+} from '../domain/rules/spotChecks';
 import type {
   PipelineId,
-  SpotCheckLedger,
   SpotCheckOpening,
   SpotCheckState,
-} from '../../core/reconciler/AutoApprovalLedger';
-import { toGateKey, type GateId } from '../../core/storage/ActionStore';
+} from '../domain/rules/autoApprovalUsage';
+import { toGateKey, type GateId } from './ActionStore';
 
 interface Row {
   gate: string;
@@ -31,7 +30,7 @@ export const computePipelineKey = (id: PipelineId): string =>
   computeDigest([id.clusterUid, id.namespace, id.pipeline]);
 
 /** Records spot checks, and pauses the rules that fail too many of them. */
-export class SpotCheckStore implements SpotCheckLedger {
+export class SpotCheckStore {
   readonly #db: Knex;
   /** Called after a rule was paused. */
   onPause?: () => void;
@@ -56,6 +55,7 @@ export class SpotCheckStore implements SpotCheckLedger {
     return new Map(rows.map(({ rule, gate }) => [rule, gate]));
   }
 
+  /** Returns whether the gate is a spot check now. */
   async open(
     scope: PipelineId & GateId,
     { checks, isDrawn, isWaiting, ...opening }: SpotCheckOpening,
@@ -96,6 +96,7 @@ export class SpotCheckStore implements SpotCheckLedger {
     });
   }
 
+  /** Records what people decided at a gate, if it is a spot check. */
   async settle(
     scope: PipelineId & GateId,
     { at, isRejected }: { at: string; isRejected(id: string): boolean },

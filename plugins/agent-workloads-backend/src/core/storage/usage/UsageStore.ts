@@ -1,8 +1,13 @@
 import type { Knex } from 'knex';
-import { applyFilter } from '../../core/storage/history/filterSql';
-import type { HistoryFilter } from '../../core/storage/history/History';
-import { addUp } from './usage';
-import type { Amounts, PipelineScope, StepUsage, UsageSum } from './usage';
+import { applyFilter } from '../history/filterSql';
+import type { HistoryFilter } from '../history/History';
+import {
+  addUp,
+  type Amounts,
+  type PipelineScope,
+  type StepUsage,
+  type UsageSum,
+} from './usage';
 
 interface DayKey extends PipelineScope {
   /** In lower case. Empty if the workload has none. */
@@ -11,7 +16,7 @@ interface DayKey extends PipelineScope {
   day: string;
 }
 
-export type DailyUsage = DayKey & UsageSum;
+export type UsageOfDay = DayKey & UsageSum;
 
 /** One pod of an attempt. */
 export interface StepRecord {
@@ -110,7 +115,7 @@ export class UsageStore {
     to: string,
     scope: Partial<PipelineScope> = {},
     filter: HistoryFilter = { allOf: [] },
-  ): Promise<DailyUsage[]> {
+  ): Promise<UsageOfDay[]> {
     const rows: DayRow[] = await this.#db('usage_days')
       .where(scope)
       .whereBetween('day', [from, to])

@@ -1,17 +1,20 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import {
-  ALL_RULES,
-  findDailyLimitBlocker,
-} from '../../core/domain/rules/dailyLimits';
-import { DatabaseHistory } from '../../core/storage/history';
-import { toGateKey, ActionStore } from '../../core/storage/ActionStore';
-import { FakeClock } from '../../testUtils';
-import { FRAME } from './__testUtils__/pastGates';
-import { AutoApprovalStore } from './AutoApprovalStore';
+import { ALL_RULES, findDailyLimitBlocker } from '../domain/rules/dailyLimits';
+import { DatabaseHistory } from './history';
+import { toGateKey } from './ActionStore';
+import { FRAME } from '../../features/policies/__testUtils__/pastGates';
+import { aConnection } from '../../testUtils/aConnection';
+import { InMemoryClusterStore } from '../../testUtils/InMemoryClusterStore';
+import { createTestBackend } from '../../testUtils/createTestBackend';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 const gate = (name: string) => ({
-  ...{ clusterUid: 'c', namespace: 'demo', pipeline: 'refunds' },
+  ...{
+    cluster: 'embedded',
+    clusterUid: 'cluster-uid-1',
+    namespace: 'demo',
+    pipeline: 'refunds',
+  },
   ...{ workflowUid: name, nodeId: 'gate', day: '2026-11-23' },
 });
 const link = {
@@ -31,10 +34,12 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
     const knex = await databases.init(database);
     await DatabaseHistory.create(mockServices.database({ knex }));
     // Each one is a replica that has just started.
-    const replica = () => new AutoApprovalStore(knex);
+    const connection = aConnection(new InMemoryClusterStore());
+    const replica = () =>
+      createTestBackend({ db: knex, connection }).services.autoApprovals;
     const spent = async () =>
       (await replica().getUsage(gate('any'))).usage.get(ALL_RULES);
-    return { knex, replica, spent };
+    return { knex, connection, replica, spent };
   }
 
   it('lets no more pass than the limit if 30 gates count at the same time', async () => {
@@ -60,8 +65,9 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
   });
 
   it('gives back only what provably did not run', async () => {
-    const { knex, replica, spent } = await start();
-    const actionStore = new ActionStore(knex, new FakeClock());
+    const { knex, connection, replica, spent } = await start();
+    const actionStore = createTestBackend({ db: knex, connection }).services
+      .execution.actionStore;
     const at = gate('rejected');
     const key = toGateKey(at);
     await actionStore.registerGate(

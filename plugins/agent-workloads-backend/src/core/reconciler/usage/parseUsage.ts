@@ -5,10 +5,10 @@ import {
   type UsageEntry,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { calcPrice } from '@pydantic/genai-prices';
-import { isRecord } from '../../core/domain/run/nodeShape';
-import { truncate } from '../../core/domain/text';
-import type { FileReadFailure } from '../../core/storage/runFiles/readFile';
-import { addUp, type StepUsage } from './usage';
+import { isRecord } from '../../domain/run/nodeShape';
+import { truncate } from '../../domain/text';
+import type { FileReadFailure } from '../../storage/runFiles/readFile';
+import { addUp, type StepUsage } from '../../storage/usage/usage';
 
 export const MAX_USAGE_BYTES = 256 * 1024;
 const MAX_ENTRIES = 100;

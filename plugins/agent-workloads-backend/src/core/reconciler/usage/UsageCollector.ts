@@ -1,31 +1,34 @@
 import { stringifyError } from '@backstage/errors';
-import type { ObservedWorkload } from '../../core/domain/workload/observed';
-import type { WakeWorkloads } from '../../core/reconciler/startGuards';
-import type { UsageSource } from '../../core/reconciler/UsageSource';
-import { repeat } from '../../core/runtime/repeat';
-import type { Service } from '../../core/runtime/Service';
-import { mapLimited } from '../../core/storage/runFiles/mapLimited';
-import { readFile } from '../../core/storage/runFiles/readFile';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { ObservedWorkload } from '../../domain/workload/observed';
+import type { WakeWorkloads } from '../startGuards';
+import { repeat } from '../../runtime/repeat';
+import type { Service } from '../../runtime/Service';
+import { mapLimited } from '../../storage/runFiles/mapLimited';
+import { readFile } from '../../storage/runFiles/readFile';
 import { isEnding, listSteps } from './listSteps';
 import { MAX_USAGE_BYTES, parseUsage } from './parseUsage';
-import { toModelUsage, type UsageEvents } from './usage';
-import type { StepRecord, UsageStore } from './UsageStore';
+import { toModelUsage } from '../../storage/usage/usage';
+import type { StepRecord, UsageStore } from '../../storage/usage/UsageStore';
+import type { Clock } from '../../runtime/Clock';
 
 const RETRY_INTERVAL_MS = 60_000;
 const READ_CONCURRENCY = 8;
 
-interface Options
-  extends Pick<
-    CoreServices,
-    'artifactTimeoutMs' | 'clock' | 'getArtifactStore' | 'logger'
-  > {
+interface Options {
   store: UsageStore;
-  events: UsageEvents;
+  artifactTimeoutMs: number;
+  getArtifactStore(ref: {
+    cluster: string;
+    namespace: string;
+  }): ArtifactStore | undefined;
+  clock: Clock;
+  logger: LoggerService;
 }
 
 /** Reads each usage file once. It stores the location first, so that the file outlasts an S3 outage and its workload. */
-export class UsageCollector implements UsageSource {
+export class UsageCollector {
   readonly #options: Options;
 
   constructor(options: Options) {
@@ -41,8 +44,8 @@ export class UsageCollector implements UsageSource {
     // A stop must not wait for S3 or the database. The reconcile that ends the run catches up.
     if (stage === 'ended' || (stop && !isEnding(observed))) return {};
     const { store, clock, getArtifactStore } = this.#options;
-    const { namespace, name, uid } = workload.metadata;
-    const artifacts = getArtifactStore({ cluster, namespace, name });
+    const { namespace, uid } = workload.metadata;
+    const artifacts = getArtifactStore({ cluster, namespace });
     const steps = listSteps(observed, artifacts !== undefined);
     if (steps.length === 0) return {};
     const list = () => store.listSteps(uid, attempt);
@@ -93,23 +96,21 @@ export class UsageCollector implements UsageSource {
 
   /** All files share one timeout, so that an outage can't use up a reconcile. */
   async #readFiles(steps: readonly StepRecord[], outer: AbortSignal) {
-    const { store, clock, artifactTimeoutMs, events } = this.#options;
+    const { store, clock, artifactTimeoutMs } = this.#options;
     const timeout = AbortSignal.timeout(artifactTimeoutMs);
     const signal = AbortSignal.any([outer, timeout]);
     await mapLimited(steps, READ_CONCURRENCY, async step => {
       if (signal.aborted) return;
       const usage = await this.#readFile(step, signal);
       const next = usage ? { ...step, usage, state: 'final' as const } : step;
-      const { cluster, namespace, pipeline } = step.scope;
-      if ((await store.save(next, clock.now())) && usage)
-        events.emit('change', { cluster, namespace, pipeline });
+      await store.save(next, clock.now());
     });
   }
 
   async #readFile(record: StepRecord, signal: AbortSignal) {
     const { getArtifactStore, logger } = this.#options;
-    const { file, scope, workloadName: name } = record;
-    const artifacts = getArtifactStore({ ...scope, name });
+    const { file, scope } = record;
+    const artifacts = getArtifactStore(scope);
     if (!artifacts || !file) return undefined;
     try {
       const options = { signal, maxBytes: MAX_USAGE_BYTES };

@@ -1,4 +1,3 @@
-import type { EventEmitter } from 'node:events';
 import type { ModelUsage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 export interface PipelineScope {
@@ -6,9 +5,6 @@ export interface PipelineScope {
   namespace: string;
   pipeline: string;
 }
-
-/** Emits `change` on the cluster's leader, after a pipeline's sums have grown. */
-export type UsageEvents = EventEmitter<{ change: [PipelineScope] }>;
 
 export interface Amounts {
   calls: number;

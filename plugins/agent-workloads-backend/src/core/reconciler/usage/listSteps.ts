@@ -1,7 +1,7 @@
-import { toLocalDay } from '../../core/domain/rules/days';
-import type { ObservedWorkload } from '../../core/domain/workload/observed';
+import { toLocalDay } from '../../domain/rules/days';
+import type { ObservedWorkload } from '../../domain/workload/observed';
 import { withoutAmounts } from './parseUsage';
-import type { StepRecord } from './UsageStore';
+import type { StepRecord } from '../../storage/usage/UsageStore';
 
 /** What the Workflow says about each pod that declares the artifact `usage`. Each try of a step is a pod. */
 export function listSteps(

@@ -4,25 +4,16 @@ import {
   type AgentWorkloadSpec,
   type DecisionRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import type { Entity } from '@backstage/catalog-model';
 import request from 'supertest';
-import { canonicalJson } from '../../core/domain/digest';
-import { KubeGateResolver } from '../../core/kube/KubeGateResolver';
-import { reconcile } from '../../core/reconciler/reconcile';
-import { DatabaseHistory } from '../../core/storage/history';
-import { startApi } from '../../core/wiring/__testUtils__/startApi';
-import { anEnvironment, aTemplate, aWorkload } from '../../testUtils';
-import { aDagSpec, advanceWorkflow } from '../../testUtils/advanceWorkflow';
-import { aCluster } from '../../testUtils/reconcilerHarness';
-import { CatalogTargets } from './CatalogTargets';
-import { GroupMembership } from '../../core/api/gates/GroupMembership';
+import { canonicalJson } from '../../domain/digest';
+import { reconcile } from '../../reconciler/reconcile';
+import { startApi } from '../../wiring/__testUtils__/startApi';
+import { anEnvironment, aTemplate, aWorkload } from '../../../testUtils';
+import { aDagSpec, advanceWorkflow } from '../../../testUtils/advanceWorkflow';
+import { SETTINGS } from '../../../testUtils/reconcilerHarness';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const RUN = '/workloads/embedded/demo/run';
 const REF = { namespace: 'demo', name: 'run' };
 const RISK = 'group:default/risk';
@@ -86,15 +77,11 @@ function aTargetPipeline(
 
 /** The API and the controller with a simulated Argo. Ada is in market-research, and Grace in risk. */
 async function start() {
-  const db = await databases.init('SQLITE_3');
-  const history = await DatabaseHistory.create(
-    mockServices.database({ knex: db }),
-  );
   const settings = {
     defaultApprovers: [RESEARCH],
     approvalFloor: { allowSelfApproval: true },
   };
-  const api = await startApi({ history, db, settings });
+  const api = await startApi({ settings });
   const { store, catalog, clock, artifactStore } = api;
   const world = {
     component: aComponent(RISK) as Entity | undefined,
@@ -120,20 +107,14 @@ async function start() {
   store.put(
     anEnvironment({ allowed_repositories: 'https://git.example.com/acme' }),
   );
-  const services = { auth: mockServices.auth(), catalog, clock };
   const evaluate = jest.fn(async () => ({
     verdict: 'allow' as const,
     reasons: [],
   }));
   const ports = {
-    ...aCluster().ports,
-    ...{ store, clock, history, artifacts: artifactStore },
-    resolver: new KubeGateResolver(store),
+    ...api.ports,
+    settings: SETTINGS,
     policy: { engine: 'test', evaluate },
-    targets: new CatalogTargets({
-      ...services,
-      members: new GroupMembership(services),
-    }),
   };
 
   function advanceArgo() {

@@ -1,8 +1,8 @@
 import type { Knex } from 'knex';
-import { computeDigest } from '../../core/domain/digest';
-import type { RequestContent } from '../../core/domain/request/requestContent';
-import type { RequestKey } from '../../core/domain/request/requestKey';
-import { toStorable } from '../../core/storage/history/storable';
+import { computeDigest } from '../domain/digest';
+import type { RequestContent } from '../domain/request/requestContent';
+import type { RequestKey } from '../domain/request/requestKey';
+import { toStorable } from './history/storable';
 
 export type WebhookEvent =
   | 'approval.decided'

@@ -1,4 +1,4 @@
-import type { Target } from '../../core/domain/target/target';
+import type { Target } from '../../domain/target/target';
 
 type Source = Pick<Target, 'repository' | 'treePath'>;
 

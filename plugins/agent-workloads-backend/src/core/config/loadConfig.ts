@@ -1,0 +1,23 @@
+import type { Config } from '@backstage/config';
+import { CONFIG_KEYS } from './configKeys.generated';
+import { type AgentWorkloadsConfig, readConfig } from './readConfig';
+import { loadKey } from './integrity/loadKey';
+import { findUnknownConfigKeys } from './findUnknownConfigKeys';
+import { CONFIG_ROOT_KEY } from './configValues';
+
+/** The checked config, with the integrity key from its file. */
+export interface LoadedConfig extends AgentWorkloadsConfig {
+  integrityKey: string;
+  /** The keys that the backend ignores. */
+  unknownKeys: readonly string[];
+}
+
+/** Throws with the path of each wrong value. */
+export function loadConfig(root: Config): LoadedConfig {
+  const config = readConfig(root);
+  return {
+    ...config,
+    integrityKey: loadKey(config.integrity),
+    unknownKeys: findUnknownConfigKeys(root.get(CONFIG_ROOT_KEY), CONFIG_KEYS),
+  };
+}

@@ -1,0 +1,95 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import type {
+  PolicyEngine,
+  GateResolver,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { connectCluster, connectProvisioner } from '../kube';
+import type { ClusterStore } from '../kube/ClusterStore';
+import type { LeaseLock } from '../runtime/LeaderElector';
+import type { RestoreMarkerStore } from '../kube/KubeRestoreMarker';
+import type { LeaseNote } from '../kube/KubeLeaseNote';
+import type { ApiServerFetch } from '../kube/ApiServerFetch';
+import type { ClusterObjects } from '../kube/ClusterObjects';
+import { ArtifactStores } from '../storage/artifacts/ArtifactStores';
+import { RegoEngine } from '../policy/RegoEngine';
+import { type Clock, systemClock } from '../runtime/Clock';
+import type { AgentWorkloadsConfig } from '../config/readConfig';
+import type { Service } from '../runtime/Service';
+import { S3ArtifactStore } from '../storage/artifacts/S3ArtifactStore';
+
+/** The connection to one cluster. */
+export interface Cluster {
+  store: ClusterStore;
+  resolver: GateResolver;
+  /** Elects the replica that reconciles. */
+  lease: LeaseLock;
+  marker: RestoreMarkerStore;
+  /** Stores the emergency stops. */
+  stopNote: LeaseNote;
+  /** Asks the API server about permissions, schemas and pods. */
+  apiFetch: ApiServerFetch;
+  /** Undefined if the config has no provisioner service account for the cluster. */
+  provisioner: ClusterObjects | undefined;
+}
+
+/** What the backend has outside Backstage. Tests and benchmarks replace these, and nothing else. */
+export interface Edges {
+  connections: readonly Cluster[];
+  artifactStores: Pick<ArtifactStores, 'forNamespace' | 'listSecrets'>;
+  /** The platform's policy. */
+  policy: PolicyEngine;
+  /** Opens an engine for the policies that pipeline owners write. */
+  openRegoEngine(timeoutMs: number): RegoEngine;
+  clock: Clock;
+}
+
+/** Reads credentials. The clusters are watched from `start` to `stop`. */
+export function openEdges(
+  config: AgentWorkloadsConfig,
+  options: {
+    policy: PolicyEngine;
+    keyFingerprint: string;
+    logger: LoggerService;
+  },
+): Edges & Service {
+  const { policy, keyFingerprint, logger } = options;
+  const clock = systemClock;
+  const connections = config.clusters.map(cluster => {
+    const connection = connectCluster({
+      cluster,
+      namespaces: config.namespaces,
+      namespaceSelector: config.namespaceSelector,
+      clusterTemplates: config.clusterTemplates,
+      lease: config.reconciler.lease,
+      identity: {
+        instance: config.settings.instance,
+        keyFingerprint,
+        url: config.portalUrl,
+      },
+      clock,
+      logger,
+    });
+    const provisioner = connectProvisioner(cluster, { ...connection, clock });
+    return { ...connection, provisioner };
+  });
+  const { s3, environmentEndpoint } = config.artifacts;
+  const shared = s3 && new S3ArtifactStore(s3);
+  const artifactStores = new ArtifactStores({ shared, environmentEndpoint });
+  const { settings } = config.policy;
+  return {
+    connections,
+    artifactStores,
+    policy,
+    openRegoEngine: timeoutMs => new RegoEngine({ settings, timeoutMs }),
+    clock,
+    start: () => connections.forEach(({ store }) => store.start()),
+    async stop() {
+      await Promise.all([
+        ...connections.map(({ store }) => store.stop()),
+        policy.stop(),
+      ]);
+      artifactStores.close();
+      shared?.close();
+    },
+  };
+}

@@ -1,0 +1,119 @@
+import type { Router } from 'express';
+import { initFeatures } from './features';
+import {
+  type CoreOptions,
+  type CoreServices,
+  createCoreServices,
+} from './core/wiring/createCoreServices';
+import type { Signer } from './features/attestation/Signer';
+import type { Service } from './core/runtime/Service';
+import { ExtensionRegistry } from './core/wiring/ExtensionRegistry';
+import { ActionRunner } from './core/execution/ActionRunner';
+import {
+  type ControllerManager,
+  createControllerManager,
+} from './core/reconciler/createControllerManager';
+import { createValidationRouter } from './core/api/rest/validation';
+import { ApproverCredentials } from './core/execution/ApproverCredentials';
+import { canRunActionNow } from './core/api/gates/canRunAction';
+import { toStopTarget } from './core/domain/workload/storedStops';
+import { WorkloadSignals } from './core/api/workloads/WorkloadSignals';
+import { InventoryEvents } from './core/api/inventory/InventoryEvents';
+import { createRouter } from './core/wiring/createRouter';
+import { readDatabaseMetrics } from './core/reconciler/metrics/readDatabaseMetrics';
+import { schedulePruning } from './core/wiring/schedulePruning';
+
+export interface BackendOptions extends CoreOptions {
+  /** Undefined if the config has no signing key. */
+  signer: Signer | undefined;
+  /** Checks requests against openapi.yaml. Tests check the responses too. */
+  validation?: Router;
+}
+
+export interface Backend extends Service {
+  router: Router;
+  services: CoreServices;
+  extensions: ExtensionRegistry;
+  approverCredentials: ApproverCredentials;
+  actionRunner: ActionRunner;
+  controllers: ControllerManager;
+}
+
+/** Builds every service of the backend. Nothing runs in the background before `start`. */
+export function createBackend(options: BackendOptions): Backend {
+  const { config, signer, validation = createValidationRouter() } = options;
+  const extensions = new ExtensionRegistry();
+  const services = createCoreServices(options, extensions.pipelineChecks);
+  initFeatures(services, extensions, signer);
+
+  const { connections, clock, db, execution, metrics, stops, usage } = services;
+  const approverCredentials = new ApproverCredentials(clock);
+  const actionRunner = new ActionRunner({
+    ...services,
+    approverCredentials,
+    withoutPeople: execution.withoutPeople,
+    isOpen: start => canRunActionNow(services.liveWorkloads, start),
+    async findStop(gate) {
+      const live = await services.liveWorkloads.read(gate);
+      const target = live && toStopTarget(gate.cluster, live.workload);
+      return stops.read(target ?? { ...gate, pipeline: '' });
+    },
+  });
+  const controllers = createControllerManager({
+    ...services,
+    ...config.reconciler,
+    clusters: connections,
+    startGuards: extensions.startGuards,
+    clusterControllers: [
+      (store, wake) => stops.createController(store, wake),
+      ({ name }, wake) => usage.createRetrier(name, wake),
+      ...extensions.clusterControllers,
+    ],
+  });
+  const { autoApprovals, gateEvaluations, policyChanges, usageStore } =
+    services;
+  const pruners = [
+    ...[gateEvaluations, policyChanges, execution.actionStore],
+    ...[execution.requests, autoApprovals, usageStore],
+  ].map(store => (before: Date) => store.prune(before));
+  const background: Array<Partial<Service>> = [
+    new WorkloadSignals(services),
+    new InventoryEvents(services),
+    ...[actionRunner, controllers, execution.restores, stops],
+    ...extensions.services,
+  ];
+  return {
+    ...{ services, extensions, approverCredentials, actionRunner, controllers },
+    router: createRouter(services, {
+      extensions,
+      approverCredentials,
+      validation,
+    }),
+    async start() {
+      const started = background.map(service => service.start?.());
+      metrics.watch({
+        clusters: connections,
+        health: () => controllers.health(),
+        now: () => clock.now(),
+      });
+      metrics.watchDatabase(() =>
+        readDatabaseMetrics(db, connections, clock.now()),
+      );
+      // Logs a wrong policy address now, not at the first gate.
+      void services.policyHealth.read();
+      await schedulePruning({
+        ...services,
+        ...config.history,
+        pruners: [...pruners, ...extensions.pruners],
+      });
+      await Promise.all(started);
+    },
+    async stop() {
+      await Promise.all(background.map(service => service.stop?.()));
+      await Promise.all([
+        services.policyUpgrade.stop(),
+        ...connections.map(({ pipelinePolicies }) => pipelinePolicies.stop()),
+      ]);
+    },
+  };
+}

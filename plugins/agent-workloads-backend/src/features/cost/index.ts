@@ -1,2 +1,0 @@
-export type { PipelineScope, UsageEvents, UsageSum } from './usage';
-export { UsageStore, type DailyUsage } from './UsageStore';
