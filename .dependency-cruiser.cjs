@@ -4,7 +4,7 @@ const CORE = `${BACKEND}/core`;
 const FEATURES = `${BACKEND}/features`;
 // The folders of the backend's core. Each may import those before it.
 const CORE_LAYERS =
-  'domain runtime config kube storage policy execution reconciler api wiring'.split(
+  'domain runtime config kube admission storage policy execution reconciler api wiring'.split(
     ' ',
   );
 // The features. Each may import the index.ts of those before it.

@@ -1,1 +1,37 @@
-module.exports = require('@backstage/cli/config/eslint-factory')(__dirname);
+const WRITES = [
+  ...['createWorkload', 'createWorkflow', 'appendDecision', 'sealRunRequest'],
+  ...['sealResolution', 'resolveGate', 'claim', 'invoke'],
+];
+/** They call the admission check first, or only pass such a write on. */
+const WRITERS = [
+  'api/workloads/{createWorkload,WorkloadControl}.ts',
+  'api/gates/AuthorizedApprovals.ts',
+  'reconciler/applyEffect.ts',
+  'execution/{ActionRunner,BackstageActions}.ts',
+  'domain/{gate/gateStatus,workload/sentBack}.ts',
+  'kube/KubeGateResolver.ts',
+];
+
+module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
+  overrides: [
+    {
+      files: ['src/**/*.ts'],
+      excludedFiles: [
+        ...['*.test.ts', '**/testUtils/**', '**/__testUtils__/**'],
+        ...WRITERS.map(file => `src/core/${file}`),
+      ],
+      rules: {
+        'no-restricted-syntax': [
+          'error',
+          {
+            selector: `CallExpression[callee.property.name=/^(${WRITES.join(
+              '|',
+            )})$/]:not(:has(Property[key.name='dryRun'][value.value=true]))`,
+            message:
+              'This write begins or continues work. Make it through a function that calls the admission check: see ARCHITECTURE.md',
+          },
+        ],
+      },
+    },
+  ],
+});

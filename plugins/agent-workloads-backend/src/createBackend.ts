@@ -16,12 +16,12 @@ import {
 import { createValidationRouter } from './core/api/rest/validation';
 import { ApproverCredentials } from './core/execution/ApproverCredentials';
 import { canRunActionNow } from './core/api/gates/canRunAction';
-import { toStopTarget } from './core/domain/workload/storedStops';
 import { WorkloadSignals } from './core/api/workloads/WorkloadSignals';
 import { InventoryEvents } from './core/api/inventory/InventoryEvents';
 import { createRouter } from './core/wiring/createRouter';
 import { readDatabaseMetrics } from './core/reconciler/metrics/readDatabaseMetrics';
 import { schedulePruning } from './core/wiring/schedulePruning';
+import type { StartLimits } from './core/admission/admit';
 
 export interface BackendOptions extends CoreOptions {
   /** Undefined if the config has no signing key. */
@@ -43,8 +43,12 @@ export interface Backend extends Service {
 export function createBackend(options: BackendOptions): Backend {
   const { config, signer, validation = createValidationRouter() } = options;
   const extensions = new ExtensionRegistry();
-  const services = createCoreServices(options, extensions.pipelineChecks);
-  initFeatures(services, extensions, signer);
+  const services = createCoreServices(options, extensions.pipelineChecks, {
+    // The features need the services, so these limits exist only afterwards.
+    budget: start => limits.budget(start),
+    batchQueue: start => limits.batchQueue(start),
+  });
+  const limits: StartLimits = initFeatures(services, extensions, signer);
 
   const { connections, clock, db, execution, metrics, stops, usage } = services;
   const approverCredentials = new ApproverCredentials(clock);
@@ -53,17 +57,15 @@ export function createBackend(options: BackendOptions): Backend {
     approverCredentials,
     withoutPeople: execution.withoutPeople,
     isOpen: start => canRunActionNow(services.liveWorkloads, start),
-    async findStop(gate) {
+    async findPipeline(gate) {
       const live = await services.liveWorkloads.read(gate);
-      const target = live && toStopTarget(gate.cluster, live.workload);
-      return stops.read(target ?? { ...gate, pipeline: '' });
+      return live?.workload.spec.orchestration.workflowTemplateRef.name;
     },
   });
   const controllers = createControllerManager({
     ...services,
     ...config.reconciler,
     clusters: connections,
-    startGuards: extensions.startGuards,
     clusterControllers: [
       (store, wake) => stops.createController(store, wake),
       ({ name }, wake) => usage.createRetrier(name, wake),

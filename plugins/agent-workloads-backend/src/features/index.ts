@@ -12,7 +12,7 @@ import { initProvisioning } from './provisioning/feature';
 import { initRequests } from './requests/feature';
 import { initSchedules } from './schedules/feature';
 import { initSetup } from './setup/feature';
-import type { CoreServices, ExtensionRegistry } from '../core';
+import type { CoreServices, ExtensionRegistry, StartLimits } from '../core';
 import type { Signer } from './attestation/Signer';
 
 /** Plugs the features of the backend plugin into its core. */
@@ -20,11 +20,10 @@ export function initFeatures(
   services: CoreServices,
   extensions: ExtensionRegistry,
   signer: Signer | undefined,
-): void {
+): StartLimits {
   initAttestation(services, extensions, signer);
-  // Before batches, so that a run that waits for budget takes no slot.
-  initBudgets(services, extensions);
-  initBatches(services, extensions);
+  const budget = initBudgets(services, extensions);
+  const batchQueue = initBatches(services, extensions);
   initCost(services, extensions);
   initEmergencyStop(services, extensions);
   initInsights(services, extensions);
@@ -36,4 +35,5 @@ export function initFeatures(
   initRequests(services, extensions);
   initSchedules(services, extensions);
   initSetup(services, extensions);
+  return { budget, batchQueue };
 }

@@ -101,7 +101,7 @@ export function createTestBackend(
     signer: options.signer,
     validation: options.validation ?? validation,
   });
-  const { services, extensions } = backend;
+  const { services } = backend;
   const [connection] = services.connections;
   if (!connection) throw new Error('The backend has no cluster');
   return {
@@ -112,7 +112,6 @@ export function createTestBackend(
       ...connection,
       artifacts: bucket,
       pendingPods: new PendingPodInspector(),
-      startGuards: extensions.startGuards,
     },
   };
 }

@@ -49,7 +49,7 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
   async function approved(actions: ApprovedAction[], by = ADAM) {
     gates += 1;
     const place = {
-      ...{ cluster: 'a', namespace: 'b', name: 'c', workloadUid: 'd' },
+      ...{ cluster: 'embedded', namespace: 'b', name: 'c', workloadUid: 'd' },
       ...{ workflowUid: `run-${gates}`, nodeId: 'gate' },
     };
     await actionStore.registerGate(place, { uses: {} });
@@ -123,7 +123,8 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
           actionStore,
           registry,
         }) as unknown as ExecutionServices,
-        findStop: async () => ({ periods: [] }),
+        admit: async () => ({ result: 'allow' }),
+        findPipeline: async () => 'refunds',
         isOpen: async () => world.isOpen,
         withoutPeople: { actions: ['test:act'], templates: [] },
         ...{

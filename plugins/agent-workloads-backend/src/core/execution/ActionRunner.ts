@@ -13,11 +13,11 @@ import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
 import { planExecutionStep } from '../domain/actions/planExecutionStep';
 import {
   findCurrentAction,
-  hasQueuedApprovedActions,
   findFollowUpBlocker,
+  hasQueuedApprovedActions,
+  type ActionRecord,
   type IndexedAction,
   type WithoutPeople,
-  type ActionRecord,
 } from '../domain/actions/actionRecords';
 import { getErrorMessage } from '../domain/text';
 import { withAuditEvent } from '../runtime/audited';
@@ -32,7 +32,7 @@ import {
   type ActionResult,
   type GateLocation,
 } from '../storage/ActionStore';
-import type { StopState } from '../domain/workload/stop';
+import type { Admit } from '../admission/admission';
 
 /** An action that is about to start at a gate. */
 export interface ActionStartRequest extends GateLocation {
@@ -45,8 +45,9 @@ export interface ActionRunnerOptions {
   approverCredentials: ApproverCredentials;
   /** Checks in the cluster whether the action may still start. */
   isOpen(start: ActionStartRequest): Promise<boolean>;
-  /** Reads the emergency stops from the cluster. */
-  findStop(gate: GateLocation): Promise<StopState>;
+  admit: Admit;
+  /** The name of the gate's pipeline. */
+  findPipeline(gate: GateLocation): Promise<string | undefined>;
   withoutPeople: WithoutPeople;
   auth: AuthService;
   auditor: AuditorService;
@@ -181,7 +182,7 @@ export class ActionRunner {
     const early = current.isEarly && current;
     if (
       !(await isOpen({ ...location, early })) ||
-      (await this.#findStop(location))
+      (await this.#findRefusal(location))
     ) {
       await execution.actionStore.cancelPending(gate, early?.index);
       return true;
@@ -191,7 +192,7 @@ export class ActionRunner {
       return false;
     const claimed = { ...current, claim };
     // Checks again after the claim: a stop that this misses sees the claim, and waits for the action.
-    const message = await this.#findStop(location).catch(async error => {
+    const message = await this.#findRefusal(location).catch(async error => {
       await this.#record(gate, claimed, { state: 'queued' });
       throw error;
     });
@@ -205,12 +206,19 @@ export class ActionRunner {
     return true;
   }
 
-  /** Returns the message of the emergency stop in force. Rejects if the stops can't be read or verified. */
-  async #findStop(location: GateLocation): Promise<string | undefined> {
-    const state = await this.#options.findStop(location);
-    const active = state.periods.find(({ releasedAt }) => !releasedAt);
-    if (state.blocker && !active) throw new Error(state.blocker);
-    return active?.message;
+  /** Returns why the action must never run. Rejects if it is only held, so that the queue retries. */
+  async #findRefusal(location: GateLocation): Promise<string | undefined> {
+    const { admit, findPipeline } = this.#options;
+    const { cluster, namespace } = location;
+    const target = {
+      cluster,
+      namespace,
+      pipeline: (await findPipeline(location)) ?? '',
+    };
+    const admission = await admit({ operation: 'execute', target });
+    if (admission.result === 'allow') return undefined;
+    if (admission.result === 'hold') throw new Error(admission.message);
+    return (admission.stop ?? admission).message;
   }
 
   /** Rejects during the grace period if Backstage or the cluster is unavailable. */

@@ -3,7 +3,7 @@ import type { ClusterStore } from '../kube/ClusterStore';
 import type { LeaseLock } from '../runtime/LeaderElector';
 import type { Service } from '../runtime/Service';
 import type { ReconcilerPorts } from './ports';
-import type { WakeWorkloads } from './startGuards';
+import type { WakeWorkloads } from '../admission/admission';
 
 type ClusterPort = 'store' | 'resolver' | 'pipelinePolicies';
 

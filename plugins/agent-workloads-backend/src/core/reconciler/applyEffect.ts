@@ -30,8 +30,11 @@ import { toGateKey } from '../storage/ActionStore';
 import { buildAttemptRecord } from './buildAttemptRecord';
 import { readEarlierReports, type EarlierAttempt } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
-import { checkStartGuards } from './startGuards';
-import { assertStopsCurrent } from './StopSource';
+import { admitWrite } from './admitWrite';
+import type {
+  ResolveGateEffect,
+  StartActionsEffect,
+} from '../domain/gate/planGateActions';
 
 export interface EffectContext {
   observed: ObservedWorkload;
@@ -48,22 +51,15 @@ export async function applyEffect(
   effect: Effect,
   context: EffectContext,
 ): Promise<EffectProblem | undefined> {
-  const { observed, next, signal } = context;
-  const { store, resolver, history } = ports;
+  const { observed, next } = context;
+  const { store, history } = ports;
   switch (effect.type) {
     case 'createWorkflow':
       return createRun(ports, effect, context);
     case 'resolveGate':
-      await assertCurrent(ports, observed);
-      return createFilesThen(ports, effect.files, observed, () =>
-        resolveGate(() =>
-          resolver.resolveGate(effect.gate, effect.resolution, { signal }),
-        ),
-      );
+      return resolveGate(ports, effect, context);
     case 'startActions':
-      await assertCurrent(ports, observed);
-      await ports.execution.actionStore.enqueue(effect.gate, effect);
-      return undefined;
+      return startActions(ports, effect, context);
     case 'cancelActions':
       await ports.execution.actionStore.cancelPending(toGateKey(effect.gate));
       return undefined;
@@ -104,8 +100,8 @@ async function createRun(
   { observed, signal }: EffectContext,
 ): Promise<EffectProblem | undefined> {
   const { workload, attempt } = observed;
-  const start = { store: ports.store, workload, attempt, signal };
-  const hold = await checkStartGuards(ports.startGuards, start);
+  // The files can't be changed later, so a held attempt must not get them.
+  const hold = await admitWrite(ports, observed, 'start', true);
   if (hold) return hold;
   let earlier: EarlierAttempt[] = [];
   try {
@@ -122,18 +118,51 @@ async function createRun(
   }
   const name = getWorkflowName(workload, attempt);
   const results = buildResultsFile({ workflowName: name, mounted, earlier });
-  return createFilesThen(ports, [...files, ...results], observed, async () => {
-    await assertStopsCurrent(ports.stops, observed);
-    return createWorkflow(ports, manifest, observed);
-  });
+  return (
+    (await createFiles(ports, [...files, ...results], observed)) ??
+    (await admitWrite(ports, observed, 'start')) ??
+    createWorkflow(ports, manifest, observed)
+  );
 }
 
-/** Writes the files first, because the steps that read them start at once. */
-async function createFilesThen(
+async function resolveGate(
+  ports: ReconcilerPorts,
+  { gate, resolution, files }: ResolveGateEffect,
+  { observed, signal }: EffectContext,
+): Promise<EffectProblem | undefined> {
+  await assertCurrent(ports, observed);
+  const problem =
+    (await createFiles(ports, files, observed)) ??
+    (resolution.phase === 'Succeeded'
+      ? await admitWrite(ports, observed, 'resume')
+      : undefined);
+  if (problem) return problem;
+  try {
+    await ports.resolver.resolveGate(gate, resolution, { signal });
+    return undefined;
+  } catch (error) {
+    if (!NotImplementedError.is(error)) throw error;
+    return createProblem('NodesOutOfReach', stringifyError(error));
+  }
+}
+
+async function startActions(
+  ports: ReconcilerPorts,
+  effect: StartActionsEffect,
+  { observed }: EffectContext,
+): Promise<EffectProblem | undefined> {
+  const hold = await admitWrite(ports, observed, 'resume');
+  if (hold) return hold;
+  await assertCurrent(ports, observed);
+  await ports.execution.actionStore.enqueue(effect.gate, effect);
+  return undefined;
+}
+
+/** The files come first, because the steps that read them start at once. */
+async function createFiles(
   { store }: ReconcilerPorts,
   files: readonly RunFile[],
   { workload }: ObservedWorkload,
-  proceed: () => Promise<Problem | undefined>,
 ): Promise<Problem | undefined> {
   for (const file of files) {
     try {
@@ -151,7 +180,7 @@ async function createFilesThen(
       );
     }
   }
-  return proceed();
+  return undefined;
 }
 
 async function archiveAttempt(
@@ -209,26 +238,13 @@ async function createWorkflow(
 
 /** A gate's outcome is final, so retry if the workload changed during this reconcile: it may have a new decision. */
 async function assertCurrent(
-  { store, stops }: ReconcilerPorts,
+  { store }: ReconcilerPorts,
   observed: ObservedWorkload,
 ): Promise<void> {
-  await assertStopsCurrent(stops, observed);
   const { metadata } = observed.workload;
   const live = await store.readWorkload(metadata);
   if (live?.metadata.resourceVersion !== metadata.resourceVersion)
     throw new ConflictError(`Workload ${metadata.name} was changed`);
-}
-
-async function resolveGate(
-  resolve: () => Promise<string>,
-): Promise<Problem | undefined> {
-  try {
-    await resolve();
-    return undefined;
-  } catch (error) {
-    if (!NotImplementedError.is(error)) throw error;
-    return createProblem('NodesOutOfReach', stringifyError(error));
-  }
 }
 
 export function withoutFinalizer({ finalizers = [] }: ObjectMeta) {

@@ -34,6 +34,9 @@ function anOperator(
   return { clock, store, db, history, operator };
 }
 
+// The first database takes real time to migrate.
+beforeAll(() => openTestDatabase().raw('select 1'));
+
 /** Lets queues and passes run. */
 const settle = async (clock: FakeClock) => {
   for (let turn = 0; turn < 20; turn += 1) await clock.advance(10);

@@ -95,7 +95,7 @@ async function gatherGateState(
   // Evaluate even if people have decided: an action that the policy denies never runs.
   // Under an emergency stop there is no verdict, so nothing is approved or counts toward a daily limit.
   const verdict =
-    gate.resolution || observed.stops?.blocker
+    gate.resolution || observed.stops.blocker
       ? undefined
       : await evaluateGatePolicy(ports, { ...context, check, otherGates });
   const earlyActions = check.kind === 'same' ? check.actionRecords : undefined;

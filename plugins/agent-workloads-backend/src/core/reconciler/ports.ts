@@ -15,11 +15,11 @@ import type { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import type { PipelinePolicies } from '../policy/PipelinePolicies';
 import type { ExecutionServices } from '../execution/ExecutionServices';
 import type { PendingPodInspector } from './PendingPodInspector';
-import type { StartGuard } from './startGuards';
 import type { TargetResolver } from './resolveTarget';
 import type { AutoApprovalStore } from '../storage/AutoApprovalStore';
 import type { StopRegistry } from '../kube/StopRegistry';
 import type { UsageCollector } from './usage/UsageCollector';
+import type { Admit } from '../admission/admission';
 
 /** Dependencies of the reconciler of one cluster. */
 export interface ReconcilerPorts {
@@ -34,7 +34,7 @@ export interface ReconcilerPorts {
   /** Undefined if the config has no S3. Gates then show artifact keys without checksums. */
   artifacts: ArtifactStore | undefined;
   execution: ExecutionServices;
-  startGuards: readonly StartGuard[];
+  admit: Admit;
   stops: StopRegistry;
   targets: TargetResolver;
   usage: UsageCollector;

@@ -4,6 +4,7 @@ import {
   type AgentWorkload,
   type AgentWorkloadStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ServiceUnavailableError } from '@backstage/errors';
 import { planReconcile, type Effect } from '../domain/workload/planReconcile';
 import { canonicalJson } from '../domain/digest';
 import type {
@@ -20,8 +21,9 @@ import { applyEffect, withoutFinalizer } from './applyEffect';
 import { observe } from './observe';
 import { recordGateEvaluations } from './recordGateEvaluations';
 import type { ReconcilerPorts } from './ports';
-import { START_GUARD_FAILED } from './startGuards';
-import { assertStopsCurrent } from './StopSource';
+import { findEarliestTime } from '../domain/gate/planGateActions';
+import { admitWrite, assertStopsCurrent } from './admitWrite';
+import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
 
 export interface ReconcileResult {
   /** When to reconcile again if no object changes before then. */
@@ -51,12 +53,14 @@ export async function reconcile(
   if (!observed) return {};
   const next = buildWorkloadStatus(observed);
   const { actions: effects, requeueAt } = planReconcile(observed, next);
-  if (isAboutToDecide(observed))
-    await assertStopsCurrent(ports.stops, observed);
+  const denial = await admitOutcomes(ports, observed);
+  if (denial) throw new ServiceUnavailableError(denial.message);
   let problem: EffectProblem | undefined;
   for (const effect of effects) {
-    problem = await applyEffect(ports, effect, { observed, next, signal });
-    if (problem) break;
+    const found = await applyEffect(ports, effect, { observed, next, signal });
+    problem = found ?? problem;
+    // A hold at one gate must not keep another one from being rejected.
+    if (found && !found.isHold) break;
   }
   // The changed object triggers the next reconcile immediately, with newer state.
   if (!problem && effects.some(triggersNextReconcile)) return {};
@@ -72,20 +76,38 @@ export async function reconcile(
     actions: effects.map(effect => effect.type).join(' '),
   });
   if (!problem) return { requeueAt };
-  const willBeWoken = problem.isHold && problem.code !== START_GUARD_FAILED;
-  const delay = willBeWoken ? HOLD_RECHECK_MS : RETRY_INTERVAL_MS;
-  return { requeueAt: new Date(observed.now.getTime() + delay) };
+  const delay =
+    problem.isHold && !problem.needsRetry ? HOLD_RECHECK_MS : RETRY_INTERVAL_MS;
+  const retryAt = new Date(observed.now.getTime() + delay);
+  const times = problem.isHold && requeueAt ? [requeueAt, retryAt] : [retryAt];
+  return { requeueAt: findEarliestTime(times) };
 }
 
-/** True if this reconcile ends the attempt for an emergency stop, or ends or escalates a gate. */
-function isAboutToDecide({ newStopRequest, gates }: ObservedWorkload): boolean {
-  return (
-    newStopRequest !== undefined ||
-    gates.some(
-      ({ check, outcome, resolution, escalation }) =>
-        escalation ?? (check && !resolution && outcome?.kind !== 'waiting'),
-    )
+/** Checks the outcomes that the new status makes final. Returns why an approval among them must not be recorded. */
+async function admitOutcomes(
+  ports: ReconcilerPorts,
+  observed: ObservedWorkload,
+): Promise<EffectProblem | undefined> {
+  const { gates, newStopRequest } = observed;
+  const outcomes = gates.flatMap(({ check, resolution, outcome }) =>
+    check && !resolution && outcome ? [outcome] : [],
   );
+  const approvers = outcomes.flatMap(outcome =>
+    outcome.kind === 'approved' ? outcome.by : [],
+  );
+  if (outcomes.some(({ kind }) => kind === 'approved'))
+    return admitWrite(
+      ports,
+      observed,
+      approvers.includes(POLICY_ACTOR) ? 'autoApprove' : 'approve',
+    );
+  if (
+    newStopRequest ||
+    gates.some(gate => gate.escalation) ||
+    outcomes.some(({ kind }) => kind === 'timedOut')
+  )
+    await assertStopsCurrent(ports, observed);
+  return undefined;
 }
 
 function triggersNextReconcile({ type }: Effect): boolean {

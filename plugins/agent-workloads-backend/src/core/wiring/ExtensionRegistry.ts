@@ -1,9 +1,9 @@
 import type { RequestHandler, Router } from 'express';
 import type { RouteHelpers } from '../api/rest/handlers';
 import type { ClusterStore } from '../kube/ClusterStore';
-import type { WakeWorkloads, StartGuard } from '../reconciler/startGuards';
 import type { Service } from '../runtime/Service';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
+import type { WakeWorkloads } from '../admission/admission';
 
 type AddRoutes = (router: Router, helpers: RouteHelpers) => void;
 type CreateController = (store: ClusterStore, wake: WakeWorkloads) => Service;
@@ -15,7 +15,6 @@ export class ExtensionRegistry {
   readonly bodyParsers: RequestHandler[] = [];
   readonly services: Array<Partial<Service>> = [];
   readonly clusterControllers: CreateController[] = [];
-  readonly startGuards: StartGuard[] = [];
   readonly pruners: Prune[] = [];
   readonly pipelineChecks: PipelineCheck[] = [];
 
@@ -37,10 +36,6 @@ export class ExtensionRegistry {
   /** Runs for each cluster while this replica is its leader. It can be started again after it was stopped. */
   addClusterController(create: CreateController): void {
     this.clusterControllers.push(create);
-  }
-
-  addStartGuard(guard: StartGuard): void {
-    this.startGuards.push(guard);
   }
 
   /** Deletes what is older than `history.retention`, after the archive was pruned. */

@@ -42,6 +42,7 @@ import { PolicyUpgrade } from '../policy/upgrade/PolicyUpgrade';
 import { RegoPolicyEvaluator } from '../policy/RegoPolicyEvaluator';
 import { LegacyPolicyStore } from '../policy/upgrade/LegacyPolicyStore';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
+import { type StartLimits, createAdmit } from '../admission/admit';
 
 /** Timeout for one evaluation of a pipeline's own policy. */
 const PIPELINE_POLICY_MS = 3_000;
@@ -61,6 +62,7 @@ export type CoreServices = ReturnType<typeof createCoreServices>;
 export function createCoreServices(
   options: CoreOptions,
   pipelineChecks: readonly PipelineCheck[],
+  limits: StartLimits,
 ) {
   const base = withPolicies(withStores(withSettings(options)));
   const { clusters, history, clock } = base;
@@ -79,6 +81,7 @@ export function createCoreServices(
     liveWorkloads,
     members,
     pipelineChecks,
+    admit: createAdmit(base.stops, limits),
   };
   const api = {
     ...authorized,

@@ -4,13 +4,13 @@ import { BatchQueue } from './BatchQueue';
 import { BatchReader } from './BatchReader';
 import { addBatchRoutes } from './router';
 import { TargetResults } from './TargetResults';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import type { CoreServices, ExtensionRegistry, StartLimit } from '../../core';
 
 /** Launches one pipeline for many catalog entities, a few at a time. */
 export function initBatches(
   services: CoreServices,
   extensions: ExtensionRegistry,
-): void {
+): StartLimit {
   const reader = new BatchReader(services);
   const results = new TargetResults(services);
   const options = { ...services, reader, results };
@@ -22,11 +22,11 @@ export function initBatches(
       control: new BatchControl(options),
     }),
   );
-  extensions.addStartGuard(start => queue.check(start));
   extensions.addClusterController((store, wake) =>
     queue.createController(store, wake),
   );
   extensions.addPruner(before =>
     reader.store.prune(before, batch => reader.hasWorkloads(batch)),
   );
+  return start => queue.check(start);
 }

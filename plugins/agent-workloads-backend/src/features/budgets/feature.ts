@@ -2,13 +2,13 @@ import { ApprovalAnswers, ApprovalRequests } from '../requests';
 import { BudgetStore } from './BudgetStore';
 import { createBudgetController } from './createBudgetController';
 import { MonthlyBudgets } from './MonthlyBudgets';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import type { CoreServices, ExtensionRegistry, StartLimit } from '../../core';
 
 /** Limits what a pipeline spends on models in a calendar month. */
 export function initBudgets(
   services: CoreServices,
   extensions: ExtensionRegistry,
-): void {
+): StartLimit {
   const { db } = services;
   const records = new BudgetStore(db);
   const options = {
@@ -22,10 +22,8 @@ export function initBudgets(
     requests: new ApprovalRequests(options),
     answers: new ApprovalAnswers(options),
   });
-  extensions.addStartGuard(({ store, workload }) =>
-    budgets.findHold(store, workload),
-  );
   extensions.addClusterController((store, wake) =>
     createBudgetController({ ...options, budgets }, store, wake),
   );
+  return ({ store, workload }) => budgets.findHold(store, workload);
 }

@@ -1,5 +1,10 @@
 import { metrics, type Meter } from '@opentelemetry/api';
-import { toLocalDay, addUp, type UsageStore, type UsageOfDay } from '../../core';
+import {
+  toLocalDay,
+  addUp,
+  type UsageStore,
+  type UsageOfDay,
+} from '../../core';
 
 /** Gauges from the database, because a counter loses a pipeline's first run after each restart. No label comes from a step. */
 export function watchUsage(

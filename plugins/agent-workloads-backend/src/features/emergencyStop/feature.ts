@@ -3,7 +3,6 @@ import {
   getValidatedQuery,
   repeat,
   StopRegistry,
-  toStopTarget,
   type CoreServices,
   type ExtensionRegistry,
 } from '../../core';
@@ -34,13 +33,6 @@ export function initEmergencyStop(
       },
       stop: () => stop(),
     };
-  });
-  // A stop ends the attempt before this. Stops that can't be verified only hold it.
-  extensions.addStartGuard(async ({ store, workload }) => {
-    const { blocker } = await registry.getCached(
-      toStopTarget(store.name, workload),
-    );
-    return blocker ? { reason: 'EmergencyStop', message: blocker } : undefined;
   });
   extensions.addRoutes((router, { read, mutate }) => {
     router.get(

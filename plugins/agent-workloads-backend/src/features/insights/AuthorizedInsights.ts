@@ -1,7 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { agentWorkloadReadPermission, type Insights } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { addDays, findClusterProblem, toLocalDay, type AllowedWorkloads, type CoreServices, type UsageOfDay, type UsageStore } from '../../core';
+import {
+  agentWorkloadReadPermission,
+  type Insights,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  addDays,
+  findClusterProblem,
+  toLocalDay,
+  type AllowedWorkloads,
+  type CoreServices,
+  type UsageOfDay,
+  type UsageStore,
+} from '../../core';
 import { SCOPE_COLUMNS, type DayKey, type InsightStore } from './InsightStore';
 import { narrowFilter } from './narrowFilter';
 import { addUp, getWait, toFigures, type Sums } from './sums';

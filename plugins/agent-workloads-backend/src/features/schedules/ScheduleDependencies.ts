@@ -1,5 +1,6 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type {
+  Admit,
   ApproverValidator,
   Clock,
   ClusterStore,
@@ -16,6 +17,7 @@ export interface ScheduleDependencies {
   settings: TermsSettings;
   approverValidator: Pick<ApproverValidator, 'check'>;
   targets: TargetResolver;
+  admit: Admit;
   stops: StopRegistry;
   clock: Clock;
   logger: LoggerService;

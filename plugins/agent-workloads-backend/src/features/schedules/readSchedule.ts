@@ -10,6 +10,7 @@ import {
   type ClusterStore,
   type LaunchOptions,
   type Sealer,
+  type StopRegistry,
   type WorkloadPermissions,
   type WorkloadRef,
 } from '../../core';
@@ -17,6 +18,7 @@ import { scheduleNotFoundError, toLiveSchedule } from './LiveSchedule';
 
 export interface ScheduleOptions extends LaunchOptions {
   permissions: Pick<WorkloadPermissions, 'authorize'>;
+  stops: StopRegistry;
   sealer: Sealer;
   clock: Clock;
 }

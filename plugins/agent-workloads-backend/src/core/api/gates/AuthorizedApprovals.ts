@@ -65,8 +65,8 @@ import {
   type Viewer,
   type ViewerPermissions,
 } from './viewer';
-import { assertNotStopped } from '../../reconciler/StopSource';
-import type { StopRegistry } from '../../kube/StopRegistry';
+import { type Admit, assertAdmitted } from '../../admission/admission';
+import { toStopTarget } from '../../domain/workload/storedStops';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;
@@ -75,7 +75,7 @@ interface Options {
   liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   clock: Clock;
-  stops: StopRegistry;
+  admit: Admit;
   members: Pick<GroupMembership, 'getOwnershipRefs'>;
   attempts: Pick<AttemptReader, 'getLive'>;
   artifacts: Pick<AuthorizedArtifacts, 'getRunFiles'>;
@@ -94,6 +94,11 @@ interface DecisionContext {
 export interface GateRef extends WorkloadRef {
   nodeId: string;
 }
+
+/** The decisions that lead to more work. */
+const OPERATIONS: Partial<
+  Record<DecisionRequest['decision'], 'approve' | 'runAgain'>
+> = { approve: 'approve', sendBack: 'runAgain' };
 
 const PERMISSIONS = {
   ...VIEW_PERMISSIONS,
@@ -151,12 +156,10 @@ export class AuthorizedApprovals {
         ...options,
         caller,
       });
-      if (['approve', 'sendBack'].includes(request.decision))
-        await assertNotStopped(
-          this.#options.stops,
-          ref.cluster,
-          workload.workload,
-        );
+      const operation = OPERATIONS[request.decision];
+      const target = toStopTarget(ref.cluster, workload.workload);
+      if (operation)
+        await assertAdmitted(this.#options.admit, { operation, target });
       const decision = buildSealedDecision(context, id, request);
       try {
         await workload.store.appendDecision(workload.stored, gate, decision);

@@ -21,15 +21,15 @@ import { canRunAction } from './canRunAction';
 import type { ExecutionServices } from '../../execution/ExecutionServices';
 import type { ApproverCredentials } from '../../execution/ApproverCredentials';
 import { toGateKey } from '../../storage/ActionStore';
-import { assertNotStopped } from '../../reconciler/StopSource';
-import type { StopRegistry } from '../../kube/StopRegistry';
+import { type Admit, assertAdmitted } from '../../admission/admission';
+import { toStopTarget } from '../../domain/workload/storedStops';
 
 interface Options {
   liveWorkloads: Pick<LiveWorkloads, 'readUncached'>;
   callers: Pick<CallerResolver, 'resolve'>;
   execution: Pick<ExecutionServices, 'actionStore'>;
   approverCredentials: ApproverCredentials;
-  stops: StopRegistry;
+  admit: Admit;
 }
 
 /** Lets approvers continue paused actions with their own credentials. */
@@ -87,7 +87,10 @@ export class AuthorizedContinuations {
       toGateViewer(caller, workload.resource),
     );
     if (denial) throw new NotAllowedError(denial);
-    await assertNotStopped(this.#options.stops, ref.cluster, workload.workload);
+    await assertAdmitted(this.#options.admit, {
+      operation: 'execute',
+      target: toStopTarget(ref.cluster, workload.workload),
+    });
     if (!canRunAction(workload, gate))
       throw new ConflictError(
         "There's nothing to continue: the gate isn't approved, or the run has ended",

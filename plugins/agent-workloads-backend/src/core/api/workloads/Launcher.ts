@@ -25,13 +25,11 @@ import {
   type PreparedLaunch,
 } from './prepareLaunch';
 import type { PipelineCheck } from '../inventory/PipelineCheck';
-import { StoppedError } from '../../reconciler/StopSource';
-import type { StopRegistry } from '../../kube/StopRegistry';
+import { NotAdmittedError } from '../../admission/admission';
 
 interface Options extends LaunchOptions {
   sealer: Sealer;
   clock: Clock;
-  stops: StopRegistry;
   pipelineChecks: readonly PipelineCheck[];
 }
 
@@ -192,7 +190,8 @@ export class Launcher {
       );
       return [];
     } catch (error) {
-      if (error instanceof StoppedError) return [{ message: error.message }];
+      if (error instanceof NotAdmittedError)
+        return [{ message: error.message }];
       if (ConflictError.is(error)) {
         return [{ field: 'name', message: error.message }];
       }

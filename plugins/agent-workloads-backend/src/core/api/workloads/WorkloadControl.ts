@@ -42,8 +42,8 @@ import {
   formatMissingPermission,
   listRequiredPermissions,
 } from './buildRunControls';
-import { assertNotStopped } from '../../reconciler/StopSource';
-import type { StopRegistry } from '../../kube/StopRegistry';
+import { type Admit, assertAdmitted } from '../../admission/admission';
+import { toStopTarget } from '../../domain/workload/storedStops';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_CONFLICT_ATTEMPTS = 6;
@@ -54,7 +54,7 @@ interface Options {
   approverValidator: Pick<ApproverValidator, 'check'>;
   execution: Pick<ExecutionServices, 'requests'>;
   targets: TargetResolver;
-  stops: StopRegistry;
+  admit: Admit;
   clock: Clock;
   settings: TermsSettings;
 }
@@ -293,7 +293,10 @@ export class WorkloadControl {
       );
     const spec = applyRunChanges(nextSpec, request.changes);
     const workload = { metadata: { namespace, name }, spec };
-    await assertNotStopped(this.#options.stops, store.name, workload);
+    await assertAdmitted(this.#options.admit, {
+      operation: 'runAgain',
+      target: toStopTarget(store.name, workload),
+    });
     const template = findWorkloadTemplate(store, workload);
     const previousTarget = target?.();
     if (previousTarget && getTargetRef(template, spec) !== previousTarget)

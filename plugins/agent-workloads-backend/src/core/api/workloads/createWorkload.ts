@@ -7,8 +7,8 @@ import type { Clock } from '../../runtime/Clock';
 import { sealLaunch } from '../../domain/seals/launch';
 import type { Sealer } from '../../domain/seals/Sealer';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
-import { assertNotStopped } from '../../reconciler/StopSource';
-import type { StopRegistry } from '../../kube/StopRegistry';
+import { type Admit, assertAdmitted } from '../../admission/admission';
+import { toStopTarget } from '../../domain/workload/storedStops';
 
 /** Creates a workload with its sealed requester. `by` is undefined if the requester is unknown. */
 export async function createWorkload(
@@ -19,11 +19,14 @@ export async function createWorkload(
     dryRun: boolean;
     sealer: Sealer;
     clock: Clock;
-    stops: StopRegistry;
+    admit: Admit;
   },
 ): Promise<AgentWorkload> {
   const { by, dryRun, sealer, clock } = options;
-  await assertNotStopped(options.stops, store.name, { metadata, spec });
+  await assertAdmitted(options.admit, {
+    operation: 'launch',
+    target: toStopTarget(store.name, { metadata, spec }),
+  });
   const create = (annotations = metadata.annotations) =>
     store.createWorkload(
       {

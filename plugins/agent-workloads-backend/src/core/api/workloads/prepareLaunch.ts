@@ -29,7 +29,7 @@ import type { ApproverValidator } from './ApproverValidator';
 import type { CallerResolver, Person } from './CallerResolver';
 import { validateRunStart, type RunStartValidation } from './validateRunStart';
 import { buildLaunchSpec } from './buildLaunchSpec';
-import type { StopRegistry } from '../../kube/StopRegistry';
+import type { Admit } from '../../admission/admission';
 
 /** Dependencies of everything that launches workloads for people. */
 export interface LaunchOptions {
@@ -37,7 +37,7 @@ export interface LaunchOptions {
   namespacePermissions: Pick<NamespacePermissions, 'assertAllowed'>;
   callers: Pick<CallerResolver, 'assertPerson'>;
   approverValidator: Pick<ApproverValidator, 'check'>;
-  stops: StopRegistry;
+  admit: Admit;
   targets: TargetResolver;
   settings: TermsSettings;
 }

@@ -16,7 +16,7 @@ export function applyEmergencyStops(
   observed: ObservedWorkload,
 ): ObservedWorkload {
   const { stops, stop, seals, attempt } = observed;
-  if (!stops || (!stops.blocker && stops.periods.length === 0)) return observed;
+  if (!stops.blocker && stops.periods.length === 0) return observed;
   const period = stop ? undefined : findEndingPeriod(observed, stops.periods);
   if (!period) {
     const gates = observed.gates.map(gate => moveDeadline(observed, gate));
@@ -82,7 +82,7 @@ function moveDeadline(
   gate: ObservedGate,
 ): ObservedGate {
   const { record } = gate;
-  if (!stops || !record || !gate.trusted || !isWaiting(gate) || gate.resolution)
+  if (!record || !gate.trusted || !isWaiting(gate) || gate.resolution)
     return gate;
   const { escalation } = record;
   const current = getCurrentDeadline(record).getTime();

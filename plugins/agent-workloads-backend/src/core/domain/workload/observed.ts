@@ -49,7 +49,7 @@ export interface ObservedWorkload {
   stop?: StopIntent;
   /** The record of `stop`, if an emergency stop ends the attempt in this reconcile. */
   newStopRequest?: StopRequest;
-  stops?: StopState;
+  stops: StopState;
   template?: WorkflowTemplate;
   /** Data of the environment's ConfigMap. */
   environment?: Readonly<Record<string, string>>;
@@ -96,6 +96,8 @@ export interface ObservedWorkload {
 }
 
 export interface EffectProblem extends Problem {
-  /** True if a start guard keeps the attempt Pending, so nobody has to fix anything. */
+  /** True if the admission check holds the effect, so nobody has to fix anything. */
   isHold?: boolean;
+  /** True if nothing wakes the workload when the hold ends. */
+  needsRetry?: boolean;
 }

@@ -186,11 +186,10 @@ function planStart(observed: ObservedWorkload): Effect[] {
 }
 
 function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
-  const isBlocked = observed.stops?.blocker !== undefined;
   const isEnding = observed.stop ?? run.shutdown ?? wasRejected(observed);
   // Under an emergency stop, not even exit handlers run.
   const wanted =
-    isEnding && observed.stops?.periods.some(({ releasedAt }) => !releasedAt)
+    isEnding && observed.stops.periods.some(({ releasedAt }) => !releasedAt)
       ? 'Terminate'
       : observed.stop?.strategy;
   const seconds = observed.spec.timeouts.execution;
@@ -231,17 +230,9 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
       : [getStartDeadline(run)]),
   ];
   return {
-    actions: gatePlans
-      .flatMap(({ actions }) => actions)
-      .filter(effect => !isBlocked || !startsWork(effect)),
+    actions: gatePlans.flatMap(({ actions }) => actions),
     requeueAt: findEarliestTime(times),
   };
-}
-
-function startsWork(effect: Effect): boolean {
-  return effect.type === 'resolveGate'
-    ? effect.resolution.phase === 'Succeeded'
-    : effect.type === 'startActions';
 }
 
 /** Waits until the status records the change, because the controller does not read the evidence of a stopped run. */

@@ -33,9 +33,9 @@ export interface StopState {
 /** The message of the emergency stop that ended the attempt, if one did. */
 export function describeEmergencyStop(
   stop: StopIntent | undefined,
-  stops: StopState | undefined,
+  stops: StopState,
 ): string | undefined {
-  return stops?.periods.find(({ by, at }) => by === stop?.by && at === stop.at)
+  return stops.periods.find(({ by, at }) => by === stop?.by && at === stop.at)
     ?.message;
 }
 
@@ -54,7 +54,7 @@ export function getStopIntent(
 export function checkStoppedBeforeStart(
   stop: StopIntent | undefined,
   attempt: number,
-  stops?: StopState,
+  stops: StopState,
 ): Problem[] {
   if (!stop?.by) return [];
   const cause =

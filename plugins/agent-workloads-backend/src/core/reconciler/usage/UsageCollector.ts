@@ -2,7 +2,6 @@ import { stringifyError } from '@backstage/errors';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { ObservedWorkload } from '../../domain/workload/observed';
-import type { WakeWorkloads } from '../startGuards';
 import { repeat } from '../../runtime/repeat';
 import type { Service } from '../../runtime/Service';
 import { mapLimited } from '../../storage/runFiles/mapLimited';
@@ -12,6 +11,7 @@ import { MAX_USAGE_BYTES, parseUsage } from './parseUsage';
 import { toModelUsage } from '../../storage/usage/usage';
 import type { StepRecord, UsageStore } from '../../storage/usage/UsageStore';
 import type { Clock } from '../../runtime/Clock';
+import type { WakeWorkloads } from '../../admission/admission';
 
 const RETRY_INTERVAL_MS = 60_000;
 const READ_CONCURRENCY = 8;

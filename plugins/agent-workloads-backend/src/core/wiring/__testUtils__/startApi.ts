@@ -124,14 +124,16 @@ const userInfoFactory = (calls: string[]) =>
     }),
   });
 
-function spyOnAll(target: object, methods: object = {}): jest.SpyInstance[] {
-  return Object.entries(methods)
-    .filter(([name]) => name in target)
-    .map(([name, method]) =>
-      jest
-        .spyOn(target as Record<string, () => unknown>, name)
-        .mockImplementation(method),
-    );
+/** Returns a function that undoes it. Unlike a spy, this outlasts `restoreAllMocks`. */
+function replaceMethods(target: object, methods: object = {}): () => void {
+  const before = Object.getOwnPropertyDescriptors(target);
+  Object.assign(
+    target,
+    Object.fromEntries(
+      Object.entries(methods).filter(([name]) => name in before),
+    ),
+  );
+  return () => Object.defineProperties(target, before);
 }
 
 /** Starts the API on a test backend at 12:10, with a cluster in memory. `decisions` is the permission policy. */
@@ -183,9 +185,9 @@ export async function startApi(
   };
 
   const { provisioning, offered } = options;
-  const spies = [
-    ...spyOnAll(Provisioner.prototype, provisioning?.provisioner),
-    ...spyOnAll(EnvironmentRemover.prototype, provisioning?.remover),
+  const undos = [
+    replaceMethods(Provisioner.prototype, provisioning?.provisioner),
+    replaceMethods(EnvironmentRemover.prototype, provisioning?.remover),
   ];
   let created: ReturnType<typeof createTestBackend> | undefined;
   const plugin = createBackendPlugin({
@@ -266,7 +268,7 @@ export async function startApi(
     /** For supertest. */
     server: backend.server as unknown as Server,
     async stop() {
-      spies.forEach(spy => spy.mockRestore());
+      undos.forEach(undo => undo());
       await backend.stop();
       await Promise.all([
         services.policyUpgrade.stop(),

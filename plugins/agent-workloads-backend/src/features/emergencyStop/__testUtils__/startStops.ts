@@ -5,7 +5,7 @@ import type { ApiServerFetch } from '../../../core/kube/ApiServerFetch';
 import { startPipeline } from '../../../core/wiring/__testUtils__/startPipeline';
 import type { Task } from '../../../testUtils/advanceWorkflow';
 import { InMemoryLeaseNote } from '../../../testUtils/InMemoryLeaseNote';
-import { StopRegistry } from '../../../core/kube/StopRegistry';
+import { createTestBackend } from '../../../testUtils/createTestBackend';
 
 export const PROPOSE: Task = { name: 'propose', proposes: true };
 export const REVIEW: Task = { name: 'review', gate: true, after: ['propose'] };
@@ -35,9 +35,13 @@ export async function startStops(knex: Knex) {
     connection: { stopNote: note, apiFetch },
   });
   const { store, clock, server } = portal.api;
-  const leader = new StopRegistry(portal.api.services);
-  leader.start();
-  portal.ports.stops = leader;
+  const { stops, admit } = createTestBackend({
+    clock,
+    db: knex,
+    connection: { store, stopNote: note },
+  }).services;
+  stops.start();
+  Object.assign(portal.ports, { stops, admit });
   const call = (method: 'get' | 'post', path: string, body?: object) =>
     request(server)
       [method](`/api/agent-workloads${path}`)
@@ -51,9 +55,9 @@ export async function startStops(knex: Knex) {
     list: async () => (await call('get', '/emergency-stops')).body,
     /** Lets time pass, so that the controller sees the stops, and then lets it work. */
     async wait(ms = 2_000) {
-      leader.stop();
+      stops.stop();
       await clock.advance(ms);
-      await leader.refresh();
+      await stops.refresh();
       await portal.settle();
     },
   };

@@ -1,18 +1,22 @@
 import { aCluster, launched } from '../../testUtils/reconcilerHarness';
-import type { StartGuard } from './startGuards';
+import type { StartLimit } from './admission';
+import { createAdmit } from './admit';
 
-async function startWith(guard: StartGuard) {
+async function startWith(budget: StartLimit) {
   const cluster = aCluster();
-  cluster.ports.startGuards = [async () => undefined, guard];
+  cluster.ports.admit = createAdmit(cluster.ports.stops, {
+    budget,
+    batchQueue: async () => undefined,
+  });
   cluster.store.put(launched());
   await cluster.settle();
   return cluster;
 }
 
-it('keeps an attempt Pending with the message of a guard, until the guard lets it start', async () => {
+it('keeps an attempt Pending with the message of a limit, until the limit lets it start', async () => {
   const hold = { reason: 'OverBudget', message: 'The budget is used up' };
-  const guard = jest.fn().mockResolvedValue(hold);
-  const cluster = await startWith(guard);
+  const limit = jest.fn().mockResolvedValue(hold);
+  const cluster = await startWith(limit);
   expect(cluster.status()).toMatchObject({
     state: 'Pending',
     message: hold.message,
@@ -21,12 +25,12 @@ it('keeps an attempt Pending with the message of a guard, until the guard lets i
   expect(cluster.store.workflows.list()).toEqual([]);
   expect(cluster.store.files.size).toBe(0);
 
-  guard.mockResolvedValue(undefined);
+  limit.mockResolvedValue(undefined);
   await cluster.settle();
   expect(cluster.status()?.state).toBe('Running');
 });
 
-it('holds the attempt if a guard throws, and asks again soon', async () => {
+it('holds the attempt if a check throws, and asks again soon', async () => {
   const cluster = await startWith(async () => {
     throw new Error('the database is down');
   });

@@ -1,0 +1,81 @@
+import type {
+  AdmissionRequest,
+  Admit,
+  Denial,
+  Operation,
+  StartLimit,
+} from './admission';
+import type { StopRegistry } from '../kube/StopRegistry';
+import { getErrorMessage } from '../domain/text';
+
+type Check = (request: AdmissionRequest) => Promise<Denial | undefined>;
+
+/** The limits that features implement. */
+export type StartLimits = Record<'budget' | 'batchQueue', StartLimit>;
+
+const UNDER_A_STOP: Record<Operation, Denial['result']> = {
+  launch: 'refuse',
+  runAgain: 'refuse',
+  start: 'hold',
+  approve: 'refuse',
+  autoApprove: 'hold',
+  resume: 'hold',
+  execute: 'refuse',
+};
+
+/**
+ * The one check before every write that begins or continues work. The first denial is the answer, and an error holds.
+ * ARCHITECTURE.md lists the writes, and a lint rule keeps other files from making them.
+ */
+export function createAdmit(
+  stops: Pick<StopRegistry, 'read' | 'getCached'>,
+  limits: StartLimits,
+): Admit {
+  const checks: Check[] = [
+    request => checkEmergencyStop(stops, request),
+    // Before the queue, so that a run that waits for budget takes no slot.
+    request => checkStartLimit(limits.budget, request),
+    request => checkStartLimit(limits.batchQueue, request),
+  ];
+  return async request => {
+    try {
+      for (const check of checks) {
+        const denial = await check(request);
+        if (denial) return denial;
+      }
+      return { result: 'allow' };
+    } catch (error) {
+      const what = request.operation === 'start' ? 'start' : 'continue';
+      return {
+        result: 'hold',
+        reason: 'StartGuardFailed',
+        message: `The backend couldn't check whether this run may ${what}, and will retry: ${getErrorMessage(
+          error,
+        )}`,
+        error,
+      };
+    }
+  };
+}
+
+async function checkEmergencyStop(
+  stops: Pick<StopRegistry, 'read' | 'getCached'>,
+  { operation, target, cached }: AdmissionRequest,
+): Promise<Denial | undefined> {
+  const { blocker, periods } = await (cached
+    ? stops.getCached(target)
+    : stops.read(target));
+  if (blocker === undefined) return undefined;
+  const stop = periods.find(({ releasedAt }) => !releasedAt);
+  // Without a stop, the stops can't be verified. That must not cancel anything.
+  const result = stop ? UNDER_A_STOP[operation] : 'hold';
+  return { result, reason: 'EmergencyStop', message: blocker, stop };
+}
+
+async function checkStartLimit(
+  limit: StartLimit,
+  request: AdmissionRequest,
+): Promise<Denial | undefined> {
+  const hold = request.operation === 'start' ? await limit(request) : undefined;
+  return hold && { result: 'hold', ...hold };
+}
