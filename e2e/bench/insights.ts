@@ -15,9 +15,8 @@ import {
   aGate,
   aWorkload,
   createAgentWorkloadConditionalDecision,
-  DatabaseHistory,
-  insightsFeature,
   InsightStore,
+  migrate,
   SILENT_LOGGER,
 } from './backend';
 import { startList } from './startList';
@@ -78,7 +77,7 @@ function createAttempt(index: number, days: number) {
 
 /** Fills the archive and the usage, and has the backend add up the archive as after an upgrade. */
 async function fill(db: Knex, size: number, days: number) {
-  await DatabaseHistory.create({ getClient: async () => db });
+  await migrate(db);
   const attempts = Array.from({ length: size }, (_, i) =>
     createAttempt(i, days),
   );
@@ -121,10 +120,7 @@ async function compare(databases: readonly Knex[], days: number) {
   for (const [name, decision] of Object.entries(DECISIONS)) {
     const apis = await Promise.all(
       databases.map(async db => ({
-        ...(await startList(0, decision, {
-          db,
-          features: [insightsFeature()],
-        })),
+        ...(await startList(0, decision, db)),
         times: new Array<number>(),
       })),
     );
@@ -139,10 +135,10 @@ async function compare(databases: readonly Knex[], days: number) {
         if (name === 'all allowed' && total.runs !== runs[index])
           throw new Error(`Expected ${runs[index]} runs, not ${total.runs}`);
       }
-    const [small = NaN, large = NaN] = apis.map(({ times, stop }) => {
-      stop();
-      return times.sort((a, b) => a - b)[ROUNDS / 2];
-    });
+    await Promise.all(apis.map(({ stop }) => stop()));
+    const [small = NaN, large = NaN] = apis.map(
+      ({ times }) => times.sort((a, b) => a - b)[ROUNDS / 2],
+    );
     console.log(
       `  ${name}: p50 ${small.toFixed(1)} ms and ${large.toFixed(1)} ms, ${(
         large / small

@@ -49,8 +49,8 @@ async function main() {
         work.push(cpu);
       }
     }
-    const rows = lists.map(({ size, times, work, list }) => {
-      list.stop();
+    await Promise.all(lists.map(({ list }) => list.stop()));
+    const rows = lists.map(({ size, times, work }) => {
       return {
         size,
         p50: atPart(times, 0.5),

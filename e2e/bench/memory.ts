@@ -5,14 +5,12 @@ import {
   aGate,
   aWorkflow,
   aWorkload,
+  createTestBackend,
   InMemoryClusterStore,
-  InMemoryHistory,
   KINDS,
   listWatch,
-  LiveWorkloads,
   Reflector,
   systemClock,
-  TEST_SEALER,
 } from './backend';
 
 const COUNT = 5_000;
@@ -86,6 +84,8 @@ async function main() {
     },
     gates: [aGate()],
   };
+  // Loads and compiles what all workloads share.
+  createTestBackend();
   const before = heap();
   const say = (what: string) =>
     console.log(
@@ -107,13 +107,10 @@ async function main() {
     workloads,
     workflows,
   });
-  const live = new LiveWorkloads({
-    clusters: new Map([[store.name, store]]),
-    sealer: TEST_SEALER,
-    history: new InMemoryHistory(),
-  });
-  live.list.read(new Date());
+  const { services } = createTestBackend({ connection: { store } });
+  services.liveWorkloads.list.read(new Date());
   say('with the list');
+  await services.db.destroy();
 }
 
 void main();

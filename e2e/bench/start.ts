@@ -1,21 +1,14 @@
 /** Measures the start of a portal: how long it works, and how often it asks its database, for workloads that did not change. */
-import knex from 'knex';
 import {
+  aConnection,
   anEnvironment,
   aTemplate,
   aWorkflow,
   aWorkload,
-  createControllerManager,
-  DatabaseHistory,
   InMemoryClusterStore,
-  InMemoryGateEvaluationStore,
-  KubeGateResolver,
-  NotificationStore,
-  Notifier,
-  SETTINGS,
-  SILENT_LOGGER,
+  openTestDatabase,
+  serveTestBackend,
   systemClock,
-  TEST_SEALER,
 } from './backend';
 
 const SIZES = [100, 10_000];
@@ -23,12 +16,14 @@ const SIZES = [100, 10_000];
 const OPENED = Date.parse('2026-11-23T12:05:00Z');
 const PERSON = 'user:default/grace';
 
-type Operator = ReturnType<typeof createControllerManager>;
+type Backend = Awaited<ReturnType<typeof serveTestBackend>>;
 
-async function rest(operator: Operator): Promise<void> {
+async function rest({ controllers }: Backend): Promise<void> {
   for (let quiet = 0; quiet < 3; ) {
     await new Promise(resolve => setTimeout(resolve, 20));
-    quiet = operator.health().some(({ backlog }) => backlog > 0)
+    quiet = controllers
+      .health()
+      .some(({ backlog, leading }) => backlog > 0 || !leading)
       ? 0
       : quiet + 1;
   }
@@ -41,62 +36,30 @@ async function measure(count: number) {
     now: () => new Date(OPENED + Date.now() - began),
   };
   const store = new InMemoryClusterStore({ now: clock.now });
-  const db = knex({
-    client: 'better-sqlite3',
-    connection: ':memory:',
-    useNullAsDefault: true,
-  });
-  const history = await DatabaseHistory.create({ getClient: async () => db });
+  const connection = aConnection(store);
+  const db = openTestDatabase();
   const seen = { queries: 0, notifications: 0 };
   db.on('query', () => {
     seen.queries += 1;
   });
-  const options = {
-    clock,
-    logger: SILENT_LOGGER,
-    history,
-    sealer: TEST_SEALER,
-    artifactTimeoutMs: 1000,
-  };
-  const start = () => {
-    const operator = createControllerManager({
-      ...options,
-      clusters: [{ store, resolver: new KubeGateResolver(store) }],
-      artifactStores: { forNamespace: () => undefined },
-      gateEvaluations: new InMemoryGateEvaluationStore(),
-      policy: {
-        engine: 'none',
-        evaluate: async () => ({ verdict: 'review', reasons: [] }),
+  const start = async () => {
+    const backend = await serveTestBackend({
+      ...{ clock, connection, db },
+      settings: { defaultApprovers: [PERSON], unknownRequester: 'allow' },
+      backstage: {
+        notifications: {
+          send: async () => {
+            seen.notifications += 1;
+          },
+        },
       },
-      settings: { ...SETTINGS, defaultApprovers: [PERSON] },
-      concurrency: 4,
-      policyTimeoutMs: 1000,
-      identity: 'me',
-      clusterControllers: [
-        cluster =>
-          new Notifier(cluster, {
-            ...options,
-            log: new NotificationStore(db),
-            artifactStores: { forNamespace: () => undefined },
-            members: {
-              expandToUsers: async refs =>
-                new Map(refs.map(ref => [ref, new Set([ref])])),
-              loadDisplayNames: async () => user => user,
-            },
-            notifications: {
-              send: async () => {
-                seen.notifications += 1;
-              },
-            },
-          }),
-      ],
     });
-    operator.start();
-    return operator;
+    await backend.start();
+    return backend;
   };
   store.put(aTemplate());
   store.put(anEnvironment());
-  const first = start();
+  const first = await start();
   for (let i = 0; i < count; i++)
     store.put(
       aWorkload({
@@ -119,11 +82,12 @@ async function measure(count: number) {
     .filter(({ status }) => status?.phase === 'Suspended').length;
   if (waiting !== count) throw new Error(`${waiting} workloads wait`);
   const told = seen.notifications;
+  if (told < count) throw new Error(`${told} approvers were notified`);
   const writes = store.writes.length;
   seen.queries = 0;
   const before = process.cpuUsage();
   const time = performance.now();
-  const second = start();
+  const second = await start();
   await rest(second);
   const wall = performance.now() - time;
   await new Promise(resolve => setTimeout(resolve, 500 + count / 4));

@@ -1,34 +1,19 @@
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import type { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { createPermissionIntegrationRouter } from '@backstage/plugin-permission-node';
 import {
   AuthorizeResult,
   type PolicyDecision,
 } from '@backstage/plugin-permission-common';
-import express from 'express';
+import type { Knex } from 'knex';
 import {
   aGate,
   aWorkload,
-  createApi,
   FakeClock,
-  IDLE_EXECUTION,
   InMemoryClusterStore,
-  InMemoryHistory,
-  TEST_SEALER,
+  serveTestBackend,
 } from './backend';
 
-const USER = 'user:default/grace';
-const GROUPS = ['group:default/risk', 'group:default/research'];
 const TEAMS = 200;
 const MINUTE = 60_000;
 const START = Date.parse('2026-11-23T12:00:00Z');
-
-type Options = Parameters<typeof createApi>[0];
-
-/** A stub for functions that the list does not call. */
-const unused = <T>() => ({} as T);
 
 /** Workloads of many teams that all wait for one group. */
 function storeWithWaiting(count: number) {
@@ -63,94 +48,32 @@ function storeWithWaiting(count: number) {
 export async function startList(
   count: number,
   decision: PolicyDecision,
-  overrides: Partial<Options> = {},
+  db?: Knex,
 ) {
-  const credentials: BackstageCredentials<{
-    type: 'user';
-    userEntityRef: string;
-  }> = {
-    $$type: '@backstage/BackstageCredentials',
-    principal: { type: 'user', userEntityRef: USER },
-  };
-  const rules = createPermissionIntegrationRouter();
   const { store, change } = storeWithWaiting(count);
-  const api = createApi({
-    ...IDLE_EXECUTION,
-    features: [],
-    connections: [{ store }],
-    newNamespaces: [],
-    artifactTimeoutMs: 1000,
-    history: new InMemoryHistory(),
-    sealer: TEST_SEALER,
+  const { url, stop, services } = await serveTestBackend({
+    db,
+    connection: { store },
     clock: new FakeClock('2026-11-23T12:10:00Z'),
-    gateSeconds: 259_200,
-    settings: {
-      approvalFloor: {},
-      defaultApprovers: [],
-      unknownRequester: 'twoApprovers',
+    backstage: {
+      permissions: {
+        authorize: async () => [],
+        authorizeConditional: async requests =>
+          requests.map(({ permission }) =>
+            permission.resourceType === 'agent-workload'
+              ? decision
+              : { result: AuthorizeResult.ALLOW },
+          ),
+      },
     },
-    approverValidator: unused(),
-    catalog: unused(),
-    policy: unused(),
-    gateEvaluations: unused(),
-    policyChanges: unused(),
-    orphanedPolicies: unused(),
-    policyUpgrade: unused(),
-    scheduler: unused(),
-    db: unused(),
-    httpAuth: {
-      credentials: async () => credentials,
-    } as unknown as Options['httpAuth'],
-    auth: { isPrincipal: () => true } as unknown as Options['auth'],
-    userInfo: {
-      getUserInfo: async () => ({
-        userEntityRef: USER,
-        ownershipEntityRefs: [USER, ...GROUPS],
-      }),
-    },
-    permissions: {
-      authorize: async () => [],
-      authorizeConditional: async requests =>
-        requests.map(({ permission }) =>
-          permission.resourceType === 'agent-workload'
-            ? decision
-            : { result: AuthorizeResult.ALLOW },
-        ),
-    },
-    permissionsRegistry: {
-      ...unused<Options['permissionsRegistry']>(),
-      addResourceType: ({ resourceRef, ...type }) =>
-        rules.addResourceType({
-          ...type,
-          resourceType: resourceRef.resourceType,
-        }),
-      getPermissionRuleset: ref => rules.getPermissionRuleset(ref),
-    },
-    actionsRegistry: { register: () => {} },
-    artifactStores: unused(),
-    secrets: [],
-    auditor: unused(),
-    members: {
-      ...unused<Options['members']>(),
-      getOwnershipRefs: async (_, { signedIn }) => [...(signedIn ?? [])],
-    },
-    notifications: unused(),
-    events: unused(),
-    logger: unused(),
-    policyHealth: unused(),
-    signals: unused(),
-    ...overrides,
   });
-  const server = createServer(express().use(api.router)).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
   return {
     /** Milliseconds until the first page is there (`wall`), and processor time for it (`cpu`). A workload just changed. */
     async measure(): Promise<{ wall: number; cpu: number }> {
       change(Math.floor(Math.random() * count));
       const before = process.cpuUsage();
       const start = performance.now();
-      const response = await fetch(`http://127.0.0.1:${port}/workloads`);
+      const response = await fetch(`${url}/workloads`);
       const page = await response.json();
       const wall = performance.now() - start;
       const { user, system } = process.cpuUsage(before);
@@ -161,7 +84,10 @@ export async function startList(
       }
       return { wall, cpu: (user + system) / 1000 };
     },
-    url: `http://127.0.0.1:${port}`,
-    stop: () => server.close(),
+    url,
+    async stop() {
+      await stop();
+      if (!db) await services.db.destroy();
+    },
   };
 }

@@ -3,40 +3,37 @@
  * is busy with queued actions, and learns of the stop only from the cluster.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AuthorizeResult } from '@backstage/plugin-permission-common';
-import knex from 'knex';
 import {
-  ActionRunner,
-  ActionStore,
+  aConnection,
+  aDagSpec,
+  advanceWorkflow,
   anEnvironment,
-  ApproverCredentials,
   aTemplate,
-  aWorkflow,
   aWorkload,
-  createControllerManager,
-  DatabaseHistory,
-  emergencyStopFeature,
-  IDLE_EXECUTION,
+  InMemoryArtifactStore,
   InMemoryClusterStore,
-  InMemoryGateEvaluationStore,
-  InMemoryLeaseNote,
-  KubeGateResolver,
-  SETTINGS,
-  SILENT_LOGGER,
-  StopRegistry,
+  openTestDatabase,
+  serveTestBackend,
   systemClock,
-  TEST_SEALER,
 } from './backend';
-import { startList } from './startList';
 
 const COUNT = 1_000;
 const TARGET_MS = 10_000;
 const ACTION_MS = 50;
-/** When the steps of `aWorkflow` run. */
-const STARTED = Date.parse('2026-11-23T12:02:00Z');
-const USE = 'shop:refund';
-
-type RunnerOptions = ConstructorParameters<typeof ActionRunner>[0];
+const REFUND = {
+  ...{ id: 'shop:refund', pluginId: 'shop', name: 'refund' },
+  ...{ title: 'Refund', description: '', schema: { input: {}, output: {} } },
+  attributes: { readOnly: false, destructive: false, idempotent: false },
+};
+const PROPOSAL = {
+  actions: [{ id: 'refund', title: 'Refund', use: REFUND.id }],
+};
+/** A step keeps running beside the gate, whose action the policy approves. */
+const TASKS = [
+  { name: 'work', isSlow: true },
+  { name: 'propose', proposes: true },
+  { name: 'review', gate: true, after: ['propose'] },
+];
 
 async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = performance.now() + 120_000;
@@ -47,126 +44,69 @@ async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
 }
 
 async function main(): Promise<void> {
-  const began = Date.now();
-  const now = () => new Date(STARTED + Date.now() - began);
-  const clock = { ...systemClock, now };
-  const store = new InMemoryClusterStore({ now });
-  const db = knex({
-    client: 'better-sqlite3',
-    connection: ':memory:',
-    useNullAsDefault: true,
-  });
-  const history = await DatabaseHistory.create({ getClient: async () => db });
-  const actionStore = new ActionStore(db, clock);
-  const connections = [
-    {
-      store,
-      stopNote: new InMemoryLeaseNote(),
-      apiFetch: async () => ({ status: 200, body: { items: [] } }),
-    },
-  ];
-  const shared = { clock, history, logger: SILENT_LOGGER, sealer: TEST_SEALER };
-  const stops = new StopRegistry({ ...shared, connections });
-  const controller = createControllerManager({
-    ...shared,
-    stops,
-    clusters: [{ store, resolver: new KubeGateResolver(store) }],
-    clusterControllers: [
-      (cluster, wake) => stops.createController(cluster, wake),
-    ],
-    artifactStores: { forNamespace: () => undefined },
-    gateEvaluations: new InMemoryGateEvaluationStore(),
-    policy: {
-      engine: 'none',
-      evaluate: async () => ({ verdict: 'review', reasons: [] }),
-    },
-    settings: SETTINGS,
-    concurrency: 4,
-    artifactTimeoutMs: 1000,
-    policyTimeoutMs: 1000,
-    identity: 'leader',
-  });
-  const auditor = {
-    createEvent: async () => ({
-      success: async () => {},
-      fail: async () => {},
-    }),
-  };
+  const store = new InMemoryClusterStore({ now: systemClock.now });
+  const bucket = new InMemoryArtifactStore();
+  const db = openTestDatabase();
+  let isShopOpen = false;
   let actionsStarted = 0;
-  const invoke = async () => {
-    actionsStarted += 1;
-    await sleep(ACTION_MS);
-    return { kind: 'done', output: {} };
-  };
-  const runner = new ActionRunner({
-    ...shared,
-    auditor,
-    execution: {
-      actionStore,
-      registry: {
-        invoke,
-        isVisibleTo: async () => true,
-      } as unknown as RunnerOptions['execution']['registry'],
+  const options: Parameters<typeof serveTestBackend>[0] = {
+    ...{ db, bucket, clock: systemClock, connection: aConnection(store) },
+    policy: {
+      engine: 'test',
+      evaluate: async () => ({ verdict: 'allow', reasons: [] }),
     },
-    auth: {
-      getOwnServiceCredentials: async () => ({}),
-    } as RunnerOptions['auth'],
-    approverCredentials: new ApproverCredentials(clock),
-    withoutPeople: { actions: [USE], templates: [] },
-    // The worst case: only the stop itself holds an action back, not the end of its run.
-    isOpen: async () => true,
-    findStop: gate => stops.read({ ...gate, pipeline: '' }),
-  });
-  const api = await startList(
-    0,
-    { result: AuthorizeResult.ALLOW },
-    {
-      ...{ ...shared, auditor, connections },
-      features: [emergencyStopFeature()],
-      execution: { ...IDLE_EXECUTION.execution, actionStore },
+    pluginSources: ['shop'],
+    config: { approvals: { withoutPeople: { actions: [REFUND.id] } } },
+    settings: {
+      unknownRequester: 'allow',
+      defaultApprovers: ['group:default/risk'],
     },
-  );
-
-  store.put(aTemplate());
-  store.put(anEnvironment());
-  stops.start();
-  controller.start();
-  for (let i = 0; i < COUNT; i++) {
-    const [name, uid] = [`run-${i}`, `workload-${i}`];
-    store.put(aWorkload({ metadata: { name, uid } }));
-    const gate = { workflowUid: uid, nodeId: 'gate' };
-    await actionStore.registerGate(
-      {
-        ...gate,
-        cluster: store.name,
-        namespace: 'demo',
-        name,
-        workloadUid: uid,
+    backstage: {
+      actions: {
+        list: async () => ({ actions: [REFUND] }),
+        async invoke() {
+          actionsStarted += 1;
+          await until(() => isShopOpen);
+          await sleep(ACTION_MS);
+          return { output: {} };
+        },
       },
-      { uses: {} },
+    },
+  };
+  const leader = await serveTestBackend(options);
+  const api = await serveTestBackend(options);
+  const { actionStore } = leader.services.execution;
+
+  const { spec } = store.put(aTemplate({ spec: aDagSpec(TASKS) }));
+  store.put(anEnvironment());
+  await leader.start();
+  for (let i = 0; i < COUNT; i++)
+    store.put(
+      aWorkload({ metadata: { name: `run-${i}`, uid: `workload-${i}` } }),
     );
-    const action = {
-      id: 'refund',
-      title: 'Refund',
-      use: USE,
-      input: {},
-      idempotent: false,
-    };
-    await actionStore.enqueue(gate, {
-      by: 'policy',
-      actions: [{ index: 0, action }],
-    });
-  }
   await until(() => store.workflows.list().length === COUNT);
   for (const workflow of store.workflows.list()) {
-    const text = JSON.stringify(aWorkflow('scraping').status).replaceAll(
-      'competitors-1',
-      workflow.metadata.name,
+    const { uid, ownerReferences: [owner] = [] } = workflow.metadata;
+    const key = `runs/demo/${owner?.uid}/${owner?.name}/${uid}/proposal.json`;
+    bucket.put('artifacts', key, JSON.stringify(PROPOSAL));
+    const now = new Date().toISOString();
+    store.put(
+      advanceWorkflow(workflow, {
+        tasks: TASKS,
+        spec,
+        now,
+        ends: {},
+        proposalKey: () => key,
+      }),
     );
-    store.put({ ...workflow, status: JSON.parse(text) });
   }
-  await until(() => controller.health().every(({ backlog }) => backlog === 0));
-  runner.start();
+  await until(
+    async () => (await db('portal_actions').pluck('gate')).length === COUNT,
+  );
+  await until(() =>
+    leader.controllers.health().every(({ backlog }) => backlog === 0),
+  );
+  isShopOpen = true;
   await until(() => actionsStarted >= 100);
 
   const start = performance.now();
@@ -179,7 +119,7 @@ async function main(): Promise<void> {
   const [returned, before] = [performance.now() - start, actionsStarted];
   if (response.status !== 201) throw new Error(await response.text());
   await until(() =>
-    store.workflows.list().every(({ spec }) => spec.shutdown === 'Terminate'),
+    store.workflows.list().every(run => run.spec.shutdown === 'Terminate'),
   );
   const terminated = performance.now() - start;
   const { user, system } = process.cpuUsage(cpuBefore);
@@ -198,9 +138,7 @@ async function main(): Promise<void> {
     } queued actions started after it (target: 0)`,
   );
   if (late > 0 || terminated > TARGET_MS) process.exitCode = 1;
-  stops.stop();
-  api.stop();
-  await Promise.all([controller.stop(), runner.stop()]);
+  await Promise.all([api.stop(), leader.stop()]);
   await db.destroy();
 }
 

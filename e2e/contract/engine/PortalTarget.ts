@@ -1,17 +1,10 @@
-import type {
-  ClusterConnection,
-  HmacSealer,
-  InMemoryHistory,
-  KubeHttp,
-} from './backend';
+import type { ClusterConnection, KubeHttp } from './backend';
+import type { Operator } from './startOperator';
 
 /** A cluster with a controller, and a portal that reconciles one empty namespace. */
-export interface PortalTarget {
+export interface PortalTarget extends Operator {
   connection: ClusterConnection;
-  history: InMemoryHistory;
-  sealer: HmacSealer;
   /** Has all rights. */
   admin: KubeHttp;
   namespace: string;
-  stop(): Promise<void>;
 }

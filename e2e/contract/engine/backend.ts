@@ -16,10 +16,6 @@ export type {
   Workflow,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
 export type { ClusterConfig } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/config/readConfig';
-export { InMemoryGateEvaluationStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils';
-export { createControllerManager } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/reconciler';
-export { HmacSealer } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/config/integrity';
-export { InMemoryHistory } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryHistory';
 export {
   connectProvisioner,
   type ClusterObjects,
@@ -29,15 +25,8 @@ export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads
 export { AuthorizedEnvironments } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/AuthorizedEnvironments';
 export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/objectNames';
 export { extractEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/extractEnvironmentValues';
-export { LiveWorkloads } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/LiveWorkloads';
-export { WorkloadControl } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/WorkloadControl';
-export { buildRunControls } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/buildRunControls';
-export { AttemptReader } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/AttemptReader';
-export { AuthorizedWorkloads } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/workloads/AuthorizedWorkloads';
-export { AuthorizedEvents } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/logs/AuthorizedEvents';
 export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/seals/WorkloadSeals';
 export { reconcileSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/reconcileSchedule';
-export { ScheduleWriter } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/ScheduleWriter';
 export {
   toPageDefinitions,
   getFieldDefinitions,
@@ -50,4 +39,4 @@ export {
   joinLegacyPages,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/legacyForm';
 export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/TemplateForm';
-export { createScheduleController } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/createScheduleController';
+export { serveTestBackend } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/serveTestBackend';

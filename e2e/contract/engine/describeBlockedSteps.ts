@@ -4,13 +4,6 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../kubernetes/TestCluster';
-import {
-  AttemptReader,
-  AuthorizedEvents,
-  AuthorizedWorkloads,
-  LiveWorkloads,
-  systemClock,
-} from './backend';
 import type { PortalTarget } from './PortalTarget';
 import { IMAGE } from '../argo/specs';
 
@@ -90,26 +83,6 @@ const QUOTA = {
   spec: { hard: { [`requests.${GADGET}`]: '1' } },
 };
 
-/** The services behind the API, for a caller who may read everything. */
-function apiOf({ connection, history, sealer }: PortalTarget) {
-  const clusters = new Map([[CLUSTER, connection.store]]);
-  const liveWorkloads = new LiveWorkloads({ clusters, sealer, history });
-  const all = { includes: () => true };
-  const caller = async () => ({ readable: all, decidable: all });
-  const workloads = new AuthorizedWorkloads({
-    liveWorkloads,
-    history,
-    clock: systemClock,
-    attempts: new AttemptReader({ history, sealer }),
-    callers: { resolve: caller },
-    permissions: { authorize: caller },
-    audience: { add: () => {} },
-  } as unknown as ConstructorParameters<typeof AuthorizedWorkloads>[0]);
-  const getSecrets = async () => [];
-  const events = new AuthorizedEvents({ workloads, clusters, getSecrets });
-  return { workloads, events };
-}
-
 /** The API says why steps can't start: on the step, and in the list of workloads. */
 export function describeBlockedSteps(
   title: string,
@@ -118,20 +91,13 @@ export function describeBlockedSteps(
 ): void {
   describe(title, () => {
     let target: PortalTarget;
-    let api: ReturnType<typeof apiOf>;
-    const options = {
-      credentials: {} as Parameters<
-        AuthorizedWorkloads['get']
-      >[1]['credentials'],
-    };
     const refOf = (name: BlockedCase) => ({
       cluster: CLUSTER,
       namespace: target.namespace,
       name,
-      attempt: 1,
     });
     const stepOf = async (name: BlockedCase) => {
-      const { nodes } = await api.workloads.getAttempt(refOf(name), options);
+      const { nodes } = await target.api.getAttempt(refOf(name), 1);
       return nodes.find(({ displayName }) => displayName === 'work');
     };
     const create = (path: string, body: object) =>
@@ -139,7 +105,6 @@ export function describeBlockedSteps(
 
     beforeAll(async () => {
       target = await open();
-      api = apiOf(target);
       const { namespace, connection } = target;
       const core = `/api/v1/namespaces/${namespace}`;
       if (cases.includes('quota'))
@@ -187,7 +152,7 @@ export function describeBlockedSteps(
           'the step and the list say why',
           async () => {
             const step = await stepOf(name);
-            const { items } = await api.workloads.list({}, options);
+            const { items } = await target.api.listWorkloads({});
             const row = items.find(item => item.name === name);
             const text = row?.blocked ?? row?.message ?? '';
             const why = step?.blocked?.message ?? step?.message;
@@ -219,11 +184,7 @@ export function describeBlockedSteps(
           TIMEOUT_MS,
         );
         const events = await eventually('its end is an event', async () => {
-          const { signal } = new AbortController();
-          const found = await api.events.list(refOf(name), {
-            ...options,
-            signal,
-          });
+          const found = await target.api.listEvents(refOf(name), 1);
           return found.some(({ message }) =>
             /^Attempt 1: .*Terminate/.test(message),
           )

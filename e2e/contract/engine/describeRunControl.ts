@@ -5,38 +5,12 @@ import {
   gateWorkload,
 } from '../../cluster/tests/support/gatePipeline';
 import { eventually } from '../kubernetes/TestCluster';
-import {
-  LiveWorkloads,
-  buildRunControls,
-  systemClock,
-  WorkloadControl,
-} from './backend';
 import type { PortalTarget } from './PortalTarget';
-
-type Options = ConstructorParameters<typeof WorkloadControl>[0];
-type Caller = Parameters<WorkloadControl['stop']>[2];
 
 const NAME = 'run-again';
 const TIMEOUT_MS = 120_000;
 
-const as = (user: string) =>
-  ({
-    credentials: { principal: { userEntityRef: `user:default/${user}` } },
-  } as unknown as Caller);
-
-/** Everybody may do everything here. These tests are about clusters. */
-const ALL = { includes: () => true, filter: undefined };
-const CONTROLS = { runAgain: ALL, stop: ALL, delete: ALL };
-const ALLOW = {
-  callers: {
-    resolve: async ({ principal }: { principal: object }) => ({
-      person: principal,
-      readable: ALL,
-      ...CONTROLS,
-    }),
-  },
-  approverValidator: { check: async () => [] },
-} as unknown as Pick<Options, 'callers' | 'approverValidator'>;
+const as = (user: string) => ({ token: `user:default/${user}` });
 
 /** People stop a run, run it again and delete it, without a change of its spec. */
 export function describeRunControl(
@@ -45,8 +19,6 @@ export function describeRunControl(
 ): void {
   describe(title, () => {
     let target: PortalTarget;
-    let control: WorkloadControl;
-    let liveWorkloads: LiveWorkloads;
     const ref = () => ({
       cluster: target.connection.store.name,
       namespace: target.namespace,
@@ -64,19 +36,7 @@ export function describeRunControl(
 
     beforeAll(async () => {
       target = await open();
-      const { connection, history, sealer, admin, namespace } = target;
-      const clusters = new Map([[connection.store.name, connection.store]]);
-      liveWorkloads = new LiveWorkloads({ clusters, sealer, history });
-      control = new WorkloadControl({
-        ...ALLOW,
-        liveWorkloads,
-        clock: systemClock,
-        settings: {
-          approvalFloor: {},
-          defaultApprovers: ['group:default/risk'],
-          unknownRequester: 'allow',
-        },
-      });
+      const { connection, admin, namespace } = target;
       const create = (group: string, plural: string, body: object) =>
         admin.request({
           method: 'POST',
@@ -96,7 +56,7 @@ export function describeRunControl(
     it('stops a run that waits at its gate', async () => {
       await until('it waits', ({ status }) => status?.phase === 'Suspended');
       const stop = { attempt: 1, strategy: 'Stop' } as const;
-      const { changed } = await control.stop(ref(), stop, as('grace'));
+      const { changed } = await target.api.stopRun(ref(), stop, as('grace'));
       expect(changed).toBe(true);
       const { status } = await until(
         'it has ended',
@@ -106,19 +66,18 @@ export function describeRunControl(
         message: 'Stopped by user:default/grace',
         gates: [{ state: 'Cancelled' }],
       });
-      const again = await control.stop(ref(), stop, as('grace'));
+      const again = await target.api.stopRun(ref(), stop, as('grace'));
       expect(again.changed).toBe(false);
     });
 
     it('starts one attempt when two people run it again at the same time', async () => {
-      const before = await liveWorkloads.read(ref());
-      if (!before) throw new Error('there is no workload');
-      const { specDigest } = buildRunControls(before, CONTROLS);
+      const { controls } = await target.api.getWorkload(ref(), as('ada'));
+      const { specDigest = '' } = controls ?? {};
       const changes = { objective: 'Pass them again' };
       const request = { attempt: 1, specDigest, changes };
       const answers = await Promise.all(
         ['ada', 'linus'].map(user =>
-          control.runAgain(ref(), request, as(user)),
+          target.api.runAgain(ref(), request, as(user)),
         ),
       );
       expect(answers.filter(({ changed }) => changed)).toHaveLength(1);
@@ -140,7 +99,11 @@ export function describeRunControl(
     it('deletes it, and keeps its attempts in the archive', async () => {
       const workload = await target.connection.store.readWorkload(ref());
       const uid = workload?.metadata.uid ?? '';
-      const { changed } = await control.delete(ref(), uid, as('grace'));
+      const { changed } = await target.api.deleteWorkload(
+        ref(),
+        uid,
+        as('grace'),
+      );
       expect(changed).toBe(true);
       await eventually(
         'it is gone',

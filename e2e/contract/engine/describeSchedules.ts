@@ -11,16 +11,11 @@ import {
 import { eventually } from '../kubernetes/TestCluster';
 import {
   reconcileSchedule,
-  ScheduleWriter,
   createWorkloadSeals,
   systemClock,
   type Clock,
 } from './backend';
-import { SILENT } from './connect';
 import type { PortalTarget } from './PortalTarget';
-
-type Options = ConstructorParameters<typeof ScheduleWriter>[0];
-type Caller = Parameters<ScheduleWriter['create']>[1];
 
 const NAME = 'daily';
 const ADA = 'user:default/ada';
@@ -29,26 +24,6 @@ const TIMEOUT_MS = 120_000;
 const PATIENCE_MS = 110_000;
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
-
-/** Everybody may do everything here. These tests are about clusters. */
-const ALLOW = {
-  permissions: {
-    authorize: async () => ({ readable: { includes: () => true } }),
-  },
-  namespacePermissions: { assertAllowed: async () => {} },
-  callers: {
-    assertPerson: async () => ({ userEntityRef: ADA, ownershipEntityRefs: [] }),
-  },
-  approverValidator: { check: async () => [] },
-} as unknown as Pick<
-  Options,
-  'permissions' | 'namespacePermissions' | 'callers' | 'approverValidator'
->;
-const SETTINGS: Options['settings'] = {
-  approvalFloor: {},
-  defaultApprovers: ['group:default/risk'],
-  unknownRequester: 'allow',
-};
 
 /** Starts shortly before a whole minute, because schedules launch at whole minutes. */
 function clockBeforeMinute(): Clock {
@@ -84,7 +59,11 @@ export function describeSchedules(
     };
     const requester = (workload: AgentWorkload) => {
       const { clusterUid } = target.connection.store;
-      const seals = createWorkloadSeals(target.sealer, clusterUid, workload);
+      const seals = createWorkloadSeals(
+        target.services.sealer,
+        clusterUid,
+        workload,
+      );
       return seals.getRequester(workload, 1);
     };
     /** A change without the portal, as with `kubectl edit`. */
@@ -99,15 +78,12 @@ export function describeSchedules(
     const passOn = (day: number) =>
       reconcileSchedule(
         {
-          ...ALLOW,
+          ...target.services,
           store: target.connection.store,
-          sealer: target.sealer,
-          settings: SETTINGS,
           clock: {
             ...systemClock,
             now: () => new Date(first.getTime() + day * DAY_MS + 1000),
           },
-          logger: SILENT,
         },
         ref(),
       ).catch(error => {
@@ -137,19 +113,12 @@ export function describeSchedules(
       'launches a workload at its time, in the name of the person who made the schedule',
       async () => {
         const { store } = target.connection;
-        const control = new ScheduleWriter({
-          ...ALLOW,
-          clusters: new Map([[store.name, store]]),
-          sealer: target.sealer,
-          clock,
-          settings: SETTINGS,
-        });
         // At least five seconds are left to create the schedule.
         const earliest = clock.now().getTime() + 5000;
         const soon = Math.ceil(earliest / MINUTE_MS) * MINUTE_MS;
         first = new Date(soon);
         const at = `${first.getUTCMinutes()} ${first.getUTCHours()} * * *`;
-        await control.create(
+        await target.api.createSchedule(
           {
             launch: {
               cluster: store.name,
@@ -161,7 +130,7 @@ export function describeSchedules(
             },
             timing: { schedule: at },
           },
-          {} as Caller,
+          { token: ADA },
         );
         const run = await until('its run waits', async () => {
           const found = runOf(0);

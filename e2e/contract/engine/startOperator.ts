@@ -1,43 +1,28 @@
+import { AgentWorkloadsClient } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  HmacSealer,
-  InMemoryGateEvaluationStore,
-  InMemoryHistory,
-  createControllerManager,
-  createScheduleController,
+  serveTestBackend,
   systemClock,
   type Clock,
   type ClusterConnection,
 } from './backend';
-import { SILENT } from './connect';
 import { eventually } from '../kubernetes/TestCluster';
 
-/** Starts the portal's reconciler. `approves` is the policy's answer for a gate name. If it is undefined, people decide. */
+/** A running backend. */
+export type Operator = Awaited<ReturnType<typeof startOperator>>;
+
+/** Starts the backend. `approves` is the policy's answer for a gate name. If it is undefined, people decide. */
 export async function startOperator(
-  { store, resolver, lease }: ClusterConnection,
+  { store, resolver, lease, apiFetch }: ClusterConnection,
   options: {
     instance: string;
     approves(gate: string): boolean | undefined;
     clock?: Clock;
   },
 ) {
-  const history = new InMemoryHistory();
-  const sealer = new HmacSealer('a key that is only for these tests');
-  const { clock = systemClock } = options;
-  const settings = {
-    instance: options.instance,
-    approvalFloor: {},
-    defaultApprovers: ['group:default/risk'],
-    unknownRequester: 'allow' as const,
-    longestHoldSeconds: 3600,
-    ttlSecondsAfterCompletion: 600,
-    timeZone: 'UTC',
-  };
-  const operator = createControllerManager({
-    clusters: [{ store, resolver, lease }],
-    artifactStores: { forNamespace: () => undefined },
-    gateEvaluations: new InMemoryGateEvaluationStore(),
-    history,
-    sealer,
+  const backend = await serveTestBackend({
+    clock: options.clock ?? systemClock,
+    // The other Leases stay in memory. Next to each test's new database, an old restore marker would mean a loss.
+    connection: { store, resolver, lease, apiFetch },
     policy: {
       engine: 'test',
       evaluate: async ({ gate }) => ({
@@ -45,33 +30,31 @@ export async function startOperator(
         reasons: [{ code: 'test', message: `as the test says: ${gate.name}` }],
       }),
     },
-    settings,
-    clusterControllers: [
-      () =>
-        createScheduleController({
-          ...{ store, sealer, settings, clock, logger: SILENT },
-          approverValidator: { check: async () => [] },
-        }),
-    ],
-    concurrency: 2,
-    policyTimeoutMs: 5_000,
-    artifactTimeoutMs: 5_000,
-    identity: `test-${process.pid}-${Date.now()}`,
-    clock,
-    logger: SILENT,
+    settings: {
+      instance: options.instance,
+      defaultApprovers: ['group:default/risk'],
+      unknownRequester: 'allow',
+      longestHoldSeconds: 3600,
+      ttlSecondsAfterCompletion: 600,
+    },
   });
-  operator.start();
-  store.start();
+  await Promise.all([backend.start(), store.start()]);
   await eventually('the portal leads and its caches are filled', async () => {
-    const [health] = operator.health();
+    const [health] = backend.controllers.health();
     return (health?.leading && health.healthy) || undefined;
   });
+  const { services } = backend;
   return {
-    history,
-    sealer,
+    services,
+    history: services.history,
+    /** A call's `token` is the entity ref of its user. */
+    api: new AgentWorkloadsClient({
+      discoveryApi: { getBaseUrl: async () => backend.url },
+    }),
     async stop() {
-      await operator.stop();
+      await backend.stop();
       await store.stop();
+      await services.db.destroy();
     },
   };
 }

@@ -3,11 +3,12 @@ import type {
   Clock,
   ClusterConfig,
   ClusterConnection,
-  HmacSealer,
-  InMemoryHistory,
 } from '../../../contract/engine/backend';
 import { connect } from '../../../contract/engine/connect';
-import { startOperator } from '../../../contract/engine/startOperator';
+import {
+  startOperator,
+  type Operator,
+} from '../../../contract/engine/startOperator';
 import { KubeApi, adminKubeconfig } from './KubeApi';
 import { PORTAL, portalToken } from './portalAccount';
 
@@ -15,12 +16,9 @@ import { PORTAL, portalToken } from './portalAccount';
 const INSTANCE = 'cluster-tests';
 
 /** The reconciler of a portal, with its own account, in one namespace. */
-export interface TestPortal {
+export interface TestPortal extends Operator {
   connection: ClusterConnection;
-  sealer: HmacSealer;
-  history: InMemoryHistory;
   leasePath: string;
-  stop(): Promise<void>;
 }
 
 /** Starts the portal. `approves` is the policy's answer for a gate name. If it is undefined, people decide. */
@@ -56,9 +54,8 @@ export async function startPortal(
   });
   const leasePath = `/apis/coordination.k8s.io/v1/namespaces/${lease.namespace}/leases/${lease.name}`;
   return {
+    ...operator,
     connection,
-    history: operator.history,
-    sealer: operator.sealer,
     leasePath,
     async stop() {
       await operator.stop();
