@@ -1,0 +1,286 @@
+import type { CallerKind } from './callers';
+import {
+  aLaunch,
+  aPipeline,
+  BATCH,
+  GRACE,
+  LINUS,
+  PAST_GATE,
+  PIPELINE,
+  readExample,
+  REQUEST,
+  TIMING,
+  type BusyPortal,
+} from './startBusyPortal';
+import type { Call } from './startPortal';
+
+type Request = Call | ((portal: BusyPortal) => Call | Promise<Call>);
+type Needs = [string, ...string[]];
+
+/** Who may call an operation, and a request that succeeds for them. Permissions are named without `agentworkload.`. */
+export type AccessRule = {
+  callers: readonly CallerKind[];
+  request?: Request;
+  /** Default: Ada, who requested everything. */
+  user?: string;
+  /** A caller who is refused gets 200, as if there were nothing. */
+  isList?: true;
+  /** Permissions that work in place of those in `needs`. */
+  alternatives?: string[];
+  /** Permissions without which the answer leaves something out. */
+  reveals?: string[];
+} & (
+  | { /** Each is necessary, and together they are enough. */ needs: Needs }
+  | { /** Why no permission is needed. */ isPublic: string }
+  | {
+      /** It acts on Ada's own objects, and no permission lets others do so. */ isOwnerOnly: true;
+    }
+);
+
+const IN_PERSON = ['a user'] as const;
+const USERS = [
+  ...IN_PERSON,
+  'an OAuth client of a user',
+  'a service acting for a user',
+] as const;
+const AUTHENTICATED = [
+  ...USERS,
+  'a service',
+  'a service in approvals.services',
+] as const;
+
+const allow =
+  (callers: readonly CallerKind[]) =>
+  (needs: Needs, request?: Request, user?: string): AccessRule => ({
+    callers,
+    needs,
+    request,
+    user,
+  });
+const anyone = allow(AUTHENTICATED);
+const users = allow(USERS);
+const inPerson = allow(IN_PERSON);
+const list = (needs: Needs, request?: Request): AccessRule => ({
+  callers: AUTHENTICATED,
+  needs,
+  request,
+  isList: true,
+});
+
+const pipeline = { path: { name: PIPELINE } };
+const ruleDraft = { ...pipeline, body: { ...PAST_GATE, actionId: 'a' } };
+const manifests = {
+  body: {
+    manifests: [
+      {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { namespace: 'demo', name: 'notes' },
+      },
+    ],
+  },
+};
+const schedule = { path: { name: 'nightly' } };
+const run =
+  (name: string, parts: Call = {}) =>
+  ({ findRun }: BusyPortal): Call => ({
+    ...parts,
+    path: { ...findRun(name).path, ...parts.path },
+  });
+const byId =
+  (kind: keyof BusyPortal['ids'], path?: Call['path']) =>
+  ({ ids }: BusyPortal): Call => ({ path: { id: ids[kind], ...path } });
+const withVersion =
+  (body: object) =>
+  async ({ call }: BusyPortal): Promise<Call> => {
+    const { version } = await call('getPolicy', pipeline);
+    return { ...pipeline, body: { ...body, version } };
+  };
+
+/** By the `operationId` in openapi.yaml. */
+export const ACCESS_RULES: Record<string, AccessRule> = {
+  getHealth: {
+    callers: [...AUTHENTICATED, 'no credentials'],
+    isPublic: 'Probes call it, and it says only yes or no',
+  },
+  listSigningKeys: { callers: AUTHENTICATED, isPublic: 'The keys are public' },
+  getSetup: list(['environment.read']),
+  listClusters: list(['environment.read']),
+
+  listEnvironments: list(['environment.read']),
+  getEnvironment: anyone(['environment.read']),
+  deleteEnvironment: users(['environment.delete']),
+  prepareEnvironment: users(['manifest.apply']),
+  planManifests: users(['manifest.apply'], manifests),
+  applyManifests: users(['manifest.apply'], manifests),
+  readManifestStatus: users(['manifest.apply'], {
+    body: { objects: [{ apiVersion: 'v1', kind: 'Namespace', name: 'demo' }] },
+  }),
+
+  listPipelines: list(['environment.read']),
+  getPipelineForm: users(['pipeline.apply'], pipeline),
+  lintPipeline: anyone(['pipeline.apply'], {
+    body: { namespace: 'demo', manifest: aPipeline(PIPELINE) },
+  }),
+  getPolicy: users(['environment.read'], pipeline),
+  putPolicy: inPerson(
+    ['environment.read', 'pipeline.govern'],
+    withVersion({ text: '', tests: '' }),
+  ),
+  confirmPolicy: inPerson(
+    ['environment.read', 'pipeline.govern'],
+    withVersion({}),
+  ),
+  tryPolicy: anyone(['environment.read', 'pipeline.govern'], {
+    ...pipeline,
+    body: { text: '', tests: '' },
+  }),
+  getRules: anyone(['environment.read'], pipeline),
+  changeRule: inPerson(
+    ['environment.read', 'pipeline.govern'],
+    async portal => {
+      const text = readExample('policies/amount-limit.rego');
+      await portal.call(
+        'putPolicy',
+        await withVersion({ text, tests: '' })(portal),
+      );
+      return { ...pipeline, body: { rule: 'small-amounts', change: 'keep' } };
+    },
+  ),
+  listRuleSuggestions: {
+    ...users(['environment.read'], pipeline, LINUS),
+    reveals: ['read'],
+  },
+  getOffer: {
+    ...users(['environment.read'], { ...pipeline, query: PAST_GATE }, LINUS),
+    reveals: ['read'],
+  },
+  // Whoever decided the gate may preview and ask for a rule without the last two permissions.
+  previewRule: users(
+    ['environment.read', 'read', 'pipeline.govern'],
+    ruleDraft,
+    LINUS,
+  ),
+  takeOffer: inPerson(
+    ['environment.read', 'read', 'pipeline.govern'],
+    async ({ call }) => {
+      const { id } = await call('previewRule', ruleDraft, LINUS);
+      return { ...pipeline, body: { ...ruleDraft.body, id } };
+    },
+    LINUS,
+  ),
+
+  listWorkloads: list(['read']),
+  listWorkloadFilters: list(['read']),
+  listDecidedGates: list(['read']),
+  getGateReport: list(['environment.read']),
+  getInsights: list(['read']),
+  createWorkload: users(['create'], { body: aLaunch('new') }),
+  getWorkload: anyone(['read'], run('waiting')),
+  getAttempt: anyone(['read'], run('waiting')),
+  listEvents: anyone(['read'], run('waiting')),
+  deleteWorkload: users(['read', 'delete'], ({ findRun }) => {
+    const { path, uid } = findRun('ended');
+    return { path, query: { uid } };
+  }),
+  runAgain: users(['read', 'rerun'], async ({ call }) => {
+    const path = { name: 'ended' };
+    const { controls } = await call('getWorkload', { path });
+    return { path, body: { attempt: 1, specDigest: controls.specDigest } };
+  }),
+  stopRun: users(
+    ['read', 'stop'],
+    run('waiting', { body: { attempt: 1, strategy: 'Stop' } }),
+  ),
+  listArtifacts: anyone(['read', 'artifact.read'], run('waiting')),
+  readArtifact: anyone(
+    ['read', 'artifact.read'],
+    run('waiting', {
+      path: { nodeId: 'waiting-1-propose', artifact: 'proposal' },
+    }),
+  ),
+  listResults: anyone(['read', 'artifact.read'], run('approved')),
+  getProposal: anyone(['read', 'artifact.read'], ({ findRun }) => {
+    const { path, gate } = findRun('waiting');
+    return { path: { ...path, digest: gate.proposalDigest ?? '' } };
+  }),
+  readLog: anyone(
+    ['read', 'log.read'],
+    run('waiting', { path: { nodeId: 'waiting-1-work' } }),
+  ),
+
+  getGate: anyone(['read', 'artifact.read'], run('waiting')),
+  getAttestation: anyone(['read', 'artifact.read'], run('approved')),
+  decideGate: inPerson(
+    ['read', 'artifact.read', 'gate.decide'],
+    ({ findRun }) => {
+      const { path, gate } = findRun('waiting');
+      return {
+        path,
+        body: { decision: 'approve', evidenceDigest: gate.evidenceDigest },
+      };
+    },
+    GRACE,
+  ),
+  continueActions: inPerson(['read', 'gate.decide'], run('approved'), GRACE),
+  remindApprovers: users(['read'], run('waiting')),
+
+  requestApproval: allow([...USERS, 'a service in approvals.services'])(
+    ['create'],
+    { body: REQUEST },
+  ),
+  getApproval: anyone(['read', 'artifact.read'], byId('approval')),
+  // The requester, which can be a service, needs no permission to stop.
+  withdrawApproval: users(
+    ['read', 'artifact.read', 'stop'],
+    byId('approval'),
+    LINUS,
+  ),
+  getWorkloadApproval: anyone(['read', 'artifact.read'], run('approved')),
+
+  listSchedules: list(['read']),
+  getSchedule: anyone(['read'], schedule),
+  createSchedule: users(['schedule', 'create'], {
+    body: { launch: aLaunch('weekly'), timing: TIMING },
+  }),
+  changeSchedule: users(['read', 'schedule', 'create'], {
+    ...schedule,
+    body: { generation: 1, timing: { schedule: '0 7 * * *' } },
+  }),
+  deleteSchedule: users(['read', 'schedule'], ({ ids }) => ({
+    ...schedule,
+    query: { uid: ids.schedule },
+  })),
+  runSchedule: users(['read', 'create'], {
+    ...schedule,
+    body: { generation: 1 },
+  }),
+
+  listBatches: { callers: USERS, isOwnerOnly: true, isList: true },
+  // Its creator needs no permission to see its targets' names.
+  getBatch: anyone(['read'], byId('batch'), LINUS),
+  createBatch: users(['create'], { body: BATCH }),
+  // Permissions are checked for each target, which the tests of batches cover.
+  controlBatch: {
+    callers: USERS,
+    isOwnerOnly: true,
+    request: byId('batch', { action: 'stop' }),
+  },
+
+  listEmergencyStops: {
+    ...list(['environment.read']),
+    alternatives: ['read', 'emergency-stop'],
+  },
+  listStoppedWorkloads: {
+    ...anyone(['environment.read'], byId('stop')),
+    alternatives: ['read', 'emergency-stop'],
+    reveals: ['read'],
+  },
+  createEmergencyStop: users(['emergency-stop'], {
+    body: {
+      scope: { cluster: 'embedded', namespace: 'demo' },
+      reason: 'A drill',
+    },
+  }),
+  releaseEmergencyStop: inPerson(['emergency-stop'], byId('stop')),
+};

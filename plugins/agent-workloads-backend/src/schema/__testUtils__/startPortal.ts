@@ -1,0 +1,136 @@
+import { randomUUID } from 'node:crypto';
+import type {
+  BackstageCredentials,
+  HttpAuthService,
+} from '@backstage/backend-plugin-api';
+import { AuthenticationError, NotAllowedError } from '@backstage/errors';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import type { Request } from 'express';
+import { InMemoryArtifactStore } from '../../core/wiring/__testUtils__/InMemoryArtifactStore';
+import { generatePrivateKey, Signer } from '../../features/attestation/Signer';
+import { InMemoryObjects } from '../../features/provisioning/__testUtils__/InMemoryObjects';
+import { FakeClock, InMemoryClusterStore } from '../../testUtils';
+import type { TestBackendOptions } from '../../testUtils/createTestBackend';
+import { InMemoryLeaseNote } from '../../testUtils/InMemoryLeaseNote';
+import { serveTestBackend } from '../../testUtils/serveTestBackend';
+import { LISTED_SERVICE, REQUIRED_CLAIM, type Policy } from './callers';
+import type { Operation } from './listOperations';
+
+/** The parts of a request. `cluster` and `namespace` are `embedded` and `demo`. */
+export interface Call {
+  path?: Record<string, string | number>;
+  query?: Record<string, string>;
+  body?: object;
+}
+
+export interface Caller {
+  credentials: BackstageCredentials;
+  policy: Policy;
+}
+
+export type Portal = Awaited<ReturnType<typeof startPortal>>;
+export type Engines = Pick<TestBackendOptions, 'policy' | 'openRegoEngine'>;
+
+const signer = new Signer(generatePrivateKey());
+
+/**
+ * The backend on an empty cluster, for one call at a time. Backstage's default auth policy is off, so each route must
+ * refuse callers by itself.
+ */
+export async function startPortal(namespace: string, engines: Engines) {
+  const clock = new FakeClock('2026-11-23T12:10:00Z');
+  const now = () => clock.now();
+  const store = new InMemoryClusterStore({ namespaces: [namespace], now });
+  const [bucket, objects] = [
+    new InMemoryArtifactStore(),
+    new InMemoryObjects(),
+  ];
+  const stopNote = new InMemoryLeaseNote();
+  const sent: unknown[] = [];
+  let current: Caller | undefined;
+  const getCaller = (): Caller => {
+    if (!current) throw new Error('Nobody is calling');
+    return current;
+  };
+  const httpAuth = {
+    async credentials(_req: Request, options?: { allow?: string[] }) {
+      const { credentials } = getCaller();
+      const { type } = credentials.principal as { type: string };
+      if (options?.allow?.includes(type) ?? true) return credentials;
+      throw type === 'none'
+        ? new AuthenticationError('Missing credentials')
+        : new NotAllowedError(
+            `This endpoint does not allow '${type}' credentials`,
+          );
+    },
+  } as HttpAuthService;
+  const backend = await serveTestBackend({
+    ...{ ...engines, clock, bucket, signer },
+    connection: { store, stopNote, provisioner: objects },
+    settings: { defaultApprovers: ['group:default/risk'] },
+    config: {
+      provisioning: { namespaces: ['demo'] },
+      approvals: {
+        ...{ cluster: 'embedded', namespace: 'demo' },
+        ...{ services: [LISTED_SERVICE], requiredClaim: REQUIRED_CLAIM },
+      },
+    },
+    backstage: {
+      httpAuth,
+      notifications: { send: async message => void sent.push(message) },
+      permissions: {
+        authorizeConditional: async queries =>
+          queries.map(({ permission }) => getCaller().policy(permission)),
+        authorize: async queries =>
+          queries.map(() => ({ result: AuthorizeResult.DENY })),
+      },
+    },
+  });
+  const { db } = backend.services;
+
+  return {
+    ...{ backend, clock, store, bucket, objects },
+    async send({ method, path }: Operation, call: Call, caller: Caller) {
+      current = caller;
+      const values: Call['path'] = {
+        cluster: 'embedded',
+        namespace: 'demo',
+        ...call.path,
+      };
+      const filled = path.replace(/\{(\w+)\}/g, (_, name) => {
+        if (!values[name]) throw new Error(`${path} needs ${name}`);
+        return encodeURIComponent(values[name]);
+      });
+      const query = new URLSearchParams(call.query);
+      const response = await fetch(`${backend.url}${filled}?${query}`, {
+        method: method.toUpperCase(),
+        headers: {
+          // The backend caches the permissions of a token.
+          Authorization: `Bearer ${randomUUID()}`,
+          'Idempotency-Key': randomUUID(),
+          ...(call.body && { 'Content-Type': 'application/json' }),
+        },
+        body: JSON.stringify(call.body),
+      });
+      return { status: response.status, text: await response.text() };
+    },
+    /** Everything that a call could change. */
+    async readState() {
+      const tables: string[] = await db('sqlite_master')
+        .where({ type: 'table' })
+        .pluck('name');
+      return JSON.stringify({
+        database: await Promise.all(tables.map(table => db(table))),
+        cluster: [store.writes, store.events, [...store.policies]],
+        provisioned: [...objects.stored],
+        files: [...bucket.objects.keys()],
+        stops: stopNote.stored,
+        sent,
+      });
+    },
+    async stop() {
+      await backend.stop();
+      await db.destroy();
+    },
+  };
+}
