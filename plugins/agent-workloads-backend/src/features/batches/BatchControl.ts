@@ -1,11 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import {
-  ConflictError,
-  NotAllowedError,
-  NotFoundError,
-} from '@backstage/errors';
+import { ConflictError, NotFoundError } from '@backstage/errors';
 import {
   agentWorkloadCreatePermission,
+  agentWorkloadReadPermission,
+  agentWorkloadStopPermission,
   LABELS,
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -35,6 +33,7 @@ type Options = Pick<
   | 'gateSeconds'
   | 'launcher'
   | 'namespacePermissions'
+  | 'permissions'
 > & { reader: BatchReader };
 
 type UserCaller = Pick<HttpCaller<{ userEntityRef: string }>, 'credentials'>;
@@ -149,8 +148,22 @@ export class BatchControl {
   }
 
   async #stop(batch: BatchRecord, all: TargetStatus[], caller: CallOptions) {
-    const { control, reader } = this.#options;
-    const { cluster, namespace } = batch.launch;
+    const { control, permissions, reader } = this.#options;
+    const { cluster, namespace, owner } = batch.launch;
+    const allowed = await permissions.authorize(caller.credentials, {
+      read: agentWorkloadReadPermission,
+      stop: agentWorkloadStopPermission,
+    });
+    const mayStop = ({ run, target: { name } }: TargetStatus) => {
+      const resource = run?.resource ?? {
+        cluster,
+        namespace,
+        name,
+        owner,
+        requester: batch.createdBy,
+      };
+      return allowed.read.includes(resource) && allowed.stop.includes(resource);
+    };
     const targets = all.filter(
       ({ state, run, target }) =>
         isUnfinished(state) ||
@@ -159,25 +172,23 @@ export class BatchControl {
         (state === 'Unknown' && target.uid && reader.findCacheProblem(batch)),
     );
     // Closes the queue first. Otherwise each run that ends would make room for a queued one.
-    const closed = targets.map(
-      ({ target, attempt }) =>
-        [target.entityRef, { stoppedAttempt: attempt }] as const,
-    );
+    const closed = targets
+      .filter(mayStop)
+      .map(
+        ({ target, attempt }) =>
+          [target.entityRef, { stoppedAttempt: attempt }] as const,
+      );
     await reader.store.update(batch, new Map(closed));
     await this.#apply(batch, targets, async status => {
-      const { name, uid = status.run?.uid, stoppedAttempt } = status.target;
+      const { name, uid = status.run?.uid } = status.target;
       const request = { attempt: status.attempt, strategy: 'Stop' } as const;
       try {
         await control.stop({ cluster, namespace, name, uid }, request, caller);
         return {};
       } catch (error) {
-        // Without the permission, the caller must not keep it from starting either.
-        const isDenied =
-          NotAllowedError.is(error) || (NotFoundError.is(error) && status.run);
-        if (isDenied)
-          return { stoppedAttempt, ...toErrorChange(status, error) };
-        // The queue holds it, so it is as good as stopped.
-        const state = status.state === 'Queued' ? 'Stopped' : status.state;
+        // If the queue holds it, it is as good as stopped.
+        const isHeld = status.state === 'Queued' && mayStop(status);
+        const state = isHeld ? 'Stopped' : status.state;
         return toErrorChange({ ...status, state }, error);
       }
     });

@@ -284,6 +284,21 @@ describe('stop', () => {
     );
   });
 
+  it("holds back no queued run if the caller's permission to stop can't be read", async () => {
+    const { id } = await portal.create({ targets: listRefs(6) });
+    Object.defineProperty(portal.decisions, 'agentworkload.stop', {
+      get() {
+        throw new Error('The permission backend is unavailable');
+      },
+    });
+    await portal.call('post', `/batches/${id}/stop`);
+    await portal.finish(listRefs(5), 'crash');
+    expect(await portal.getStates(id)).toEqual([
+      ...repeat('Failed', 5),
+      'Running',
+    ]);
+  });
+
   it('needs the permissions to stop and to rerun', async () => {
     const targets = listRefs(6);
     const { id } = await portal.create({ targets });
