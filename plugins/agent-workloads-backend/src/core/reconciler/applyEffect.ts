@@ -35,6 +35,7 @@ import type {
   ResolveGateEffect,
   StartActionsEffect,
 } from '../domain/gate/planGateActions';
+import { assertNever } from '../domain/assertNever';
 
 export interface EffectContext {
   observed: ObservedWorkload;
@@ -261,8 +262,4 @@ function createProblem(code: string, message: string): Problem {
     field: '',
     message,
   };
-}
-
-function assertNever(effect: never): never {
-  throw new TypeError(`Unknown action ${JSON.stringify(effect)}`);
 }

@@ -35,7 +35,7 @@ import type {
 import type { ReconcilerPorts } from './ports';
 import { startSpotCheck } from './startSpotCheck';
 
-interface TeamRulesInput {
+export interface TeamRulesInput {
   gate: GateWithDecisions & Omit<WorkloadGate, 'decisions'>;
   input: PolicyInput;
   platform: PolicyVerdict;

@@ -4,8 +4,9 @@ import { listActionsToRun } from '../domain/gate/dossier';
 import { listStartedEarlyActions } from '../domain/actions/actionRecords';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import { findResultProblems } from '../domain/workload/findResultProblems';
-import { openRunFiles } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
+import { getResolution } from '../domain/gate/gateStates';
+import { openRunFiles } from './runContext';
 
 /**
  * Compares the steps' results with what was approved, and returns the problems. Reads files only in the reconcile that
@@ -17,8 +18,10 @@ export async function checkResults(
   signal: AbortSignal,
 ): Promise<string[]> {
   const { run, stage, gates } = observed;
-  const gatesWithProposal = gates.filter(
-    ({ record }) => record?.proposalDigest,
+  const gatesWithProposal = gates.flatMap(gate =>
+    gate.state !== 'opening' && gate.record.proposalDigest
+      ? [{ ...gate.record, resolution: getResolution(gate) }]
+      : [],
   );
   if (stage !== 'over' || !run || gatesWithProposal.length === 0) return [];
   const files = openRunFiles(ports, { observed, run, signal });
@@ -28,9 +31,8 @@ export async function checkResults(
   if (!hasReports || !files.store || files.run.bucket === undefined) return [];
   try {
     const approved = new Set<string>();
-    for (const { record, resolution } of gatesWithProposal) {
-      if (!record) continue;
-      const dossier = await files.loadDossier({ ...record, resolution });
+    for (const record of gatesWithProposal) {
+      const dossier = await files.loadDossier(record);
       if (!dossier.proposal)
         return [
           `Somebody changed the proposal of the gate ${record.name} in the S3 bucket, so it can't be compared with the results. Check what the steps did`,
@@ -39,7 +41,7 @@ export async function checkResults(
       listStartedEarlyActions(dossier.actionRecords).forEach(({ action }) =>
         approved.add(action.id),
       );
-      if (resolution?.state === 'Approved')
+      if (record.resolution?.state === 'Approved')
         listActionsToRun(dossier)
           // The requesting client runs the other actions itself and reports no results.
           .filter(({ use }) => use !== undefined || !run.request)

@@ -25,11 +25,17 @@ function anOperator(
   const store = new InMemoryClusterStore({ now: () => clock.now() });
   const {
     controllers: operator,
-    services: { history },
+    services: { history, approverValidator },
   } = createTestBackend({
-    ...{ db, clock, settings: SETTINGS, backstage: { logger } },
+    ...{
+      db,
+      clock,
+      settings: SETTINGS,
+      backstage: { logger },
+    },
     connection: { store, ...(lease && { lease }) },
   });
+  jest.spyOn(approverValidator, 'check').mockResolvedValue([]);
   store.put(anEnvironment());
   return { clock, store, db, history, operator };
 }

@@ -8,11 +8,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { stringifyError } from '@backstage/errors';
 import { computeDigest } from '../domain/digest';
-import {
-  isDenied,
-  MAX_REASONS,
-  buildVerdictReport,
-} from '../domain/gate/actionVerdicts';
+import { isDenied, buildVerdictReport } from '../domain/gate/actionVerdicts';
 import type { EvidenceCheck } from '../domain/gate/evidence';
 import { toKubeTimestamp } from '../domain/time';
 import {
@@ -27,38 +23,47 @@ import {
   toPolicyActions,
   buildPolicyInput,
 } from '../domain/gate/buildPolicyInput';
-import {
-  requireManualReview,
-  listManualReviewReasons,
-} from '../domain/gate/listManualReviewReasons';
+import { listManualReviewReasons } from '../domain/gate/listManualReviewReasons';
 import { getInitialPolicyRevision } from '../domain/gate/shippedPolicy';
-import type { OtherGate } from '../domain/gate/sharedActions';
 import { readSelection, applySelection } from '../domain/gate/selection';
 import { canRunWithoutPeople } from '../domain/actions/actionRecords';
 import { truncate, getErrorMessage } from '../domain/text';
 import type { PipelineKey } from '../policy/findPolicy';
-import { applyTeamRules } from './applyTeamRules';
-import type { GateReconcileContext } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
 import { findObjectedActions } from './trackObjections';
+import type { TeamRulesInput } from './applyTeamRules';
+import type { RunContext } from './runContext';
+import type { WaitingGate } from '../domain/gate/gateStates';
+import type { ObservedWorkload } from '../domain/workload/observed';
 
-/** Evaluates the policy for a gate. Skips the evaluation if the evidence changed or is unreadable. */
+type ReportBase = Omit<GatePolicyReport, 'verdict' | 'reasons'>;
+type FailedEvaluation = Extract<PolicyEvaluationResult, { kind: 'failed' }>;
+
+/** What the policies said at a gate. Team rules and daily limits make a verdict of it. */
+export interface PolicyAnswers {
+  kind: 'answered';
+  rulesInput: TeamRulesInput;
+  /** Why the policy denies what approvers edited. */
+  deniedEdit: string | undefined;
+  report: ReportBase;
+}
+
+/** Asks the platform's and the pipeline's policy. Skips that if the evidence changed or is unreadable. */
 export async function evaluateGatePolicy(
   ports: ReconcilerPorts,
-  context: GateReconcileContext & {
-    check: EvidenceCheck;
-    otherGates: readonly OtherGate[];
-  },
-): Promise<PolicyEvaluationResult> {
-  const { policy, pipelinePolicies, policyTimeoutMs, logger } = ports;
-  const { observed, run, gate, check } = context;
+  context: RunContext,
+  gate: WaitingGate,
+): Promise<PolicyAnswers | FailedEvaluation> {
+  const { policy, pipelinePolicies, policyTimeoutMs } = ports;
+  const { observed, run } = context;
+  const { check } = gate;
   const base = {
     engine: truncate(policy.engine, 32),
     evaluatedAt: toKubeTimestamp(observed.now),
     inputDigest: computeDigest(null),
-    ...getShippedRevision(gate.record?.policy),
+    ...getShippedRevision(gate.record.policy),
   };
-  if (!gate.record || check.kind !== 'same')
+  if (check?.kind !== 'same')
     return toFailedOutcome(base, getSkipReason(check));
   const pipelineKey = {
     namespace: observed.seals.scope.namespace,
@@ -125,42 +130,39 @@ export async function evaluateGatePolicy(
       buildVerdictReport(input.actions, combinePolicyVerdicts(input, verdicts))
         .actionVerdicts,
     );
-    const { finalVerdict, early, autoApprovals } = await applyTeamRules(
-      ports,
-      observed,
-      {
+    return {
+      kind: 'answered',
+      deniedEdit,
+      report: { ...baseReport, ...(shipped !== undefined && { shipped }) },
+      rulesInput: {
         ...{ ...verdicts, input, reviewReasons, objected },
         gate: gateWithDecisions,
         isDenied: deniedEdit !== undefined,
         shared: new Set(
-          context.otherGates.flatMap(({ indexes }) => [...indexes.keys()]),
+          gate.otherGates.flatMap(({ indexes }) => [...indexes.keys()]),
         ),
-      },
-    );
-    const reasons = [...reviewReasons, ...(objected ? [objected.reason] : [])];
-    const platform = requireManualReview(verdicts.platform, input, reasons);
-    return {
-      kind: 'verdict',
-      ...(deniedEdit !== undefined && { deniedEdit }),
-      ...(early.length > 0 && { early }),
-      ...(autoApprovals.length > 0 && { autoApprovals }),
-      evaluation: { input, platform, forPeople: reasons },
-      report: {
-        ...baseReport,
-        ...toReportFields(finalVerdict, deniedEdit),
-        ...(shipped !== undefined && { shipped }),
       },
     };
   } catch (error) {
-    logger.warn('Failed to evaluate policy', {
-      gate: gate.nodeId,
-      error: stringifyError(error),
-    });
-    return toFailedOutcome(baseReport, {
-      code: ENGINE_UNAVAILABLE_CODE,
-      message: `The policy didn't answer: ${getErrorMessage(error)}`,
-    });
+    return toUnanswered(ports, gate, baseReport, error);
   }
+}
+
+/** Logs the error, and leaves the gate without a verdict. */
+export function toUnanswered(
+  { logger }: ReconcilerPorts,
+  { nodeId }: WaitingGate,
+  base: ReportBase,
+  error: unknown,
+): FailedEvaluation {
+  logger.warn('Failed to evaluate policy', {
+    gate: nodeId,
+    error: stringifyError(error),
+  });
+  return toFailedOutcome(base, {
+    code: ENGINE_UNAVAILABLE_CODE,
+    message: `The policy didn't answer: ${getErrorMessage(error)}`,
+  });
 }
 
 /** Carries the recorded revision of the shipped policy over, so that a failed evaluation does not erase it. */
@@ -174,7 +176,7 @@ function getShippedRevision(
 /** True if people have approved a run with these steps before. */
 async function wasPipelineApproved(
   { gateEvaluations, logger }: ReconcilerPorts,
-  { seals }: GateReconcileContext['observed'],
+  { seals }: ObservedWorkload,
   pipeline: PipelineKey,
   { pipelineDigest }: WorkloadGate,
 ): Promise<boolean> {
@@ -196,7 +198,7 @@ async function wasPipelineApproved(
 /** True if the last proposal that people decided on was sent back. Later attempts may have failed before a decision. */
 async function wasSentBack(
   { history }: ReconcilerPorts,
-  { attempt, seals }: GateReconcileContext['observed'],
+  { attempt, seals }: ObservedWorkload,
 ): Promise<boolean> {
   if (attempt === 1) return false;
   const earlier = (await history.listAttempts(seals.scope)).filter(
@@ -246,10 +248,10 @@ async function findSelectionDenial(
   }`;
 }
 
-function getSkipReason(check: EvidenceCheck) {
-  if (check.kind === 'invalid')
+function getSkipReason(check: EvidenceCheck | undefined) {
+  if (check?.kind === 'invalid')
     return { code: 'proposal-invalid', message: check.problem };
-  return check.kind === 'unreadable'
+  return check?.kind === 'unreadable'
     ? {
         code: 'evidence-unreadable',
         message: `The policy wasn't evaluated because the evidence can't be read: ${check.problem}`,
@@ -262,37 +264,9 @@ function getSkipReason(check: EvidenceCheck) {
 }
 
 function toFailedOutcome(
-  base: Omit<GatePolicyReport, 'verdict' | 'reasons'>,
+  base: ReportBase,
   { code, message }: { code: string; message: string },
-): PolicyEvaluationResult {
+): FailedEvaluation {
   const reasons = [{ code, message: truncate(message, 256) }];
   return { kind: 'failed', report: { ...base, verdict: 'review', reasons } };
-}
-
-/** Truncates the verdict to the limits of the CRD's schema. */
-function toReportFields(
-  {
-    verdict,
-    reasons,
-    revision,
-    decisionId,
-    actionVerdicts,
-    actionReasons,
-  }: PolicyVerdict & ReturnType<typeof buildVerdictReport>,
-  deniedEdit: string | undefined,
-) {
-  return {
-    verdict,
-    ...(actionVerdicts !== undefined && { actionVerdicts, actionReasons }),
-    ...(revision !== undefined && { revision: truncate(revision, 128) }),
-    ...(decisionId !== undefined && { decisionId: truncate(decisionId, 128) }),
-    ...(deniedEdit !== undefined && { deniedEdit: truncate(deniedEdit, 512) }),
-    reasons: reasons
-      .slice(0, MAX_REASONS)
-      .map(({ code, message, wouldPass }) => ({
-        code: truncate(code, 64),
-        message: truncate(message, 256),
-        ...(wouldPass !== undefined && { wouldPass: truncate(wouldPass, 256) }),
-      })),
-  };
 }

@@ -80,7 +80,10 @@ it('a person looks at the proposal after one that somebody sent back', async () 
   expect(cluster.gate()).toMatchObject({
     state: 'Waiting',
     attempt: 2,
-    policy: { verdict: 'review', reasons: [{ code: 'sent-back' }] },
+    policy: {
+      verdict: 'review',
+      reasons: [{ code: 'sent-back' }, { code: 'objected' }],
+    },
   });
 });
 

@@ -6,7 +6,6 @@ import {
   type GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readPipelineApproval } from '../domain/gate/floor';
-import { readGates } from '../domain/gate/observedGates';
 import { computeEffectiveTerms, type TermsOptions } from '../domain/gate/terms';
 import { preflight } from '../domain/pipeline/preflight';
 import { getRequestKey } from '../domain/request/requestKey';
@@ -34,13 +33,14 @@ import {
 import type { ObjectRef } from '../kube/ClusterStore';
 import { checkResults } from './checkResults';
 import { findUnrecordedAttempt, findRun, listOwnedWorkflows } from './findRun';
-import { openRunFiles } from './gateEvidence';
 import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
 import { listFailedWorkflowUids, readGateRecords } from './readArchive';
 import { resolveTarget } from './resolveTarget';
 import { applyEmergencyStops } from '../domain/workload/emergencyStops';
 import { toStopTarget } from '../domain/workload/storedStops';
+import { classifyGates } from '../domain/gate/classifyGates';
+import { openRunFiles } from './runContext';
 
 const TARGET_RETRY_MS = 30_000;
 
@@ -53,8 +53,8 @@ const NO_APPROVER_TERMS: Partial<GateTerms> = {
 };
 
 /**
- * Reads the caches and the clock once, and evaluates the policy if needed. Reads from the API server only where a cache
- * miss would end a workload.
+ * Reads the caches, the clock, the archive and the steps' files, and writes nothing. Reads from the API server only where
+ * a cache miss would end a workload.
  */
 export async function observe(
   ports: ReconcilerPorts,
@@ -125,7 +125,7 @@ export async function observe(
     problems: [],
     run,
     nameTaken: found.nameTaken,
-    gates: readGates({ records: records.gates, run, attempt, seals }),
+    gates: classifyGates({ records: records.gates, run, attempt, seals }),
     archivedGates: records.archived,
     archiveIsBehind: records.archiveIsBehind,
     heldWorkflows: listOwnedWorkflows(store, workload).filter(({ metadata }) =>
@@ -189,7 +189,7 @@ async function checkStart(
     : { ...resolved };
 }
 
-/** Reads the state that is not cached: the archive, step files, policy verdicts and pod events. */
+/** Reads the state that is not cached: the archive, step files and pod events. */
 async function gatherExternalState(
   ports: ReconcilerPorts,
   observed: ObservedWorkload,
@@ -197,9 +197,7 @@ async function gatherExternalState(
 ): Promise<Partial<ObservedWorkload>> {
   const { store, history } = ports;
   const { run, stage, seals, attempt } = observed;
-  const usage = await ports.usage.observe(observed, signal);
   return {
-    ...usage,
     ...(stage === 'ended' &&
       run &&
       !run.ended && { retried: await isRunning(store, run) }),
@@ -215,7 +213,7 @@ async function gatherExternalState(
           signal,
         }).isRequestLost(),
       }),
-    gates: await observeGates(ports, { ...observed, ...usage }, signal),
+    gates: await observeGates(ports, observed, signal),
     ...(await ports.pendingPods.explain(ports, observed, signal)),
     resultProblems: await checkResults(ports, observed, signal),
   };

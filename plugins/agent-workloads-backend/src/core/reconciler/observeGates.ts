@@ -1,165 +1,163 @@
 import { stringifyError } from '@backstage/errors';
-import { assessGate } from '../domain/gate/assessGate';
-import { PREVIOUS_MOUNT } from '../domain/contract/runFiles';
+import type { ReconcilerPorts } from './ports';
+import type { ObservedWorkload } from '../domain/workload/observed';
 import {
-  getVerifiedProposal,
-  type EvidenceCheck,
-} from '../domain/gate/evidence';
-import {
-  isExecutingActions,
-  isWaiting,
   type ObservedGate,
-} from '../domain/gate/observedGates';
-import {
-  mergeSharedActionRecords,
-  type OtherGate,
-} from '../domain/gate/sharedActions';
+  isOpenGate,
+  type OpeningGate,
+  type OpenGate,
+} from '../domain/gate/gateStates';
+import { mapGates, openRunFiles, type RunContext } from './runContext';
 import {
   findCurrentAction,
-  hasQueuedApprovedActions,
   isQueuedOrRunning,
+  hasQueuedApprovedActions,
 } from '../domain/actions/actionRecords';
-import type { ObservedWorkload } from '../domain/workload/observed';
-import type { Run } from '../domain/run/readWorkflow';
-import { readOtherGates } from '../storage/runFiles/readOtherGates';
-import { evaluateGatePolicy } from './evaluateGatePolicy';
 import {
-  compareEvidence,
-  openRunFiles,
-  readOpeningEvidence,
-  type GateReconcileContext,
-} from './gateEvidence';
-import type { ReconcilerPorts } from './ports';
-import { recordObjections } from './trackObjections';
+  type EvidenceReadResult,
+  computeEvidenceDigest,
+  type EvidenceCheck,
+  buildEvidence,
+} from '../domain/gate/evidence';
+import { computeDigest } from '../domain/digest';
+import { MAX_ATTEMPTS_AGO, encodeDoneBefore } from '../domain/gate/doneBefore';
+import { readPriorActions } from './earlierAttempts';
+import { REQUEST_LOST_MESSAGE } from '../domain/restore/lostActions';
+import { getErrorMessage } from '../domain/text';
 
-/**
- * Reads the state outside the cluster (gate evidence, and policy verdicts for waiting gates), then assesses each gate.
- */
-export async function observeGates(
+/** Reads the evidence of the gates that may open or end in this reconcile. */
+export function observeGates(
   ports: ReconcilerPorts,
   observed: ObservedWorkload,
   signal: AbortSignal,
 ): Promise<ObservedGate[]> {
-  const { run } = observed;
-  if (!run || observed.stage === 'ended') return observed.gates;
-  const gates: ObservedGate[] = [];
-  for (const gate of observed.gates)
-    gates.push(
-      assessGate(
-        observed,
-        await gatherGateState(ports, observed, run, gate, signal),
-      ),
+  return mapGates(observed, signal, async (gate, context) => {
+    if (gate.state === 'opening')
+      return {
+        ...gate,
+        evidence: await readOpeningEvidence(ports, context, gate),
+      };
+    if (!isOpenGate(gate) || isEndingEarly(context)) return gate;
+    if (gate.state !== 'executing')
+      return { ...gate, check: await compareEvidence(ports, context, gate) };
+    const { items } = await openRunFiles(ports, context).getGateActions(
+      gate.nodeId,
     );
-  return gates;
+    const current = findCurrentAction(items);
+    // The database has its own copy of the approved actions, so the evidence only matters again for the steps.
+    const isBusy =
+      current &&
+      (isQueuedOrRunning(current) || hasQueuedApprovedActions(items));
+    const check = isBusy
+      ? undefined
+      : await compareEvidence(ports, context, gate);
+    return { ...gate, actionRecords: items, check };
+  });
 }
 
-async function gatherGateState(
-  ports: ReconcilerPorts,
-  observed: ObservedWorkload,
-  run: Run,
-  gate: ObservedGate,
-  signal: AbortSignal,
-): Promise<ObservedGate> {
-  const context = { observed, run, gate, signal };
-  if (gate.node && !gate.record)
-    return {
-      ...gate,
-      openingEvidence: await readOpeningEvidence(ports, context),
-    };
-  if (!canResolveGate(observed, run, gate)) {
-    // A stop or a deletion must not wait for the database.
-    await recordObjections(ports, context).catch(error =>
-      ports.logger.warn('Failed to record objections', {
-        error: stringifyError(error),
-      }),
-    );
-    return gate;
-  }
-  await recordObjections(ports, context);
-  const approvedActions = isExecutingActions(gate)
-    ? (await openRunFiles(ports, context).getGateActions(gate.nodeId)).items
-    : undefined;
-  // The database has its own copy of the approved actions, so the evidence only matters again for the steps.
-  const currentAction = approvedActions && findCurrentAction(approvedActions);
-  if (
-    currentAction &&
-    (isQueuedOrRunning(currentAction) ||
-      hasQueuedApprovedActions(approvedActions))
-  )
-    return { ...gate, actionRecords: approvedActions };
-  const { check, otherGates } = await withOtherGates(
-    ports,
-    context,
-    requireUsage(context, await compareEvidence(ports, context)),
+/** True if no gate of the run can be approved or resumed any more. */
+export function isEndingEarly({ observed, run }: RunContext): boolean {
+  return Boolean(
+    run.ended ||
+      run.shutdown ||
+      observed.stop ||
+      observed.workload.metadata.deletionTimestamp,
   );
-  // Evaluate even if people have decided: an action that the policy denies never runs.
-  // Under an emergency stop there is no verdict, so nothing is approved or counts toward a daily limit.
-  const verdict =
-    gate.resolution || observed.stops.blocker
-      ? undefined
-      : await evaluateGatePolicy(ports, { ...context, check, otherGates });
-  const earlyActions = check.kind === 'same' ? check.actionRecords : undefined;
-  const ownActions = approvedActions ?? earlyActions;
-  const items = ownActions && mergeSharedActionRecords(ownActions, otherGates);
-  const needsDiff =
-    gate.resolution?.sentBack && run.mountedFiles.has(PREVIOUS_MOUNT);
-  const sentBackDiff =
-    needsDiff && check.kind === 'same'
-      ? await openRunFiles(ports, context).readDiff(check.files)
-      : undefined;
+}
+
+async function readOpeningEvidence(
+  ports: ReconcilerPorts,
+  context: RunContext,
+  gate: OpeningGate,
+): Promise<EvidenceReadResult> {
+  const { observed, signal } = context;
+  try {
+    const { evidence } = await openRunFiles(ports, context).readEvidence({
+      nodeId: gate.nodeId,
+    });
+    const digest = computeEvidenceDigest(evidence);
+    if (!evidence.proposal || 'problem' in evidence.proposal) return { digest };
+    const { proposal } = evidence.proposal;
+    const { attempt } = observed;
+    const read = { digest, proposal, proposalDigest: computeDigest(proposal) };
+    if (attempt === 1 || attempt - 1 > MAX_ATTEMPTS_AGO) return read;
+    const done = await readPriorActions(ports, observed, signal);
+    return {
+      ...read,
+      doneBefore: encodeDoneBefore(proposal.actions, done, attempt),
+    };
+  } catch (error) {
+    return toOpeningProblem(ports, context, gate, error);
+  }
+}
+
+/** Compares the evidence with that at the gate's opening. */
+async function compareEvidence(
+  ports: ReconcilerPorts,
+  context: RunContext,
+  gate: OpenGate,
+): Promise<EvidenceCheck> {
+  const { record, pipelineChanged } = gate;
+  if (context.observed.specChanged)
+    return { kind: 'changed', what: 'the workload’s spec' };
+  if (pipelineChanged)
+    return { kind: 'changed', what: 'the steps that the run executes' };
+  try {
+    const files = openRunFiles(ports, context);
+    const { verified, hasProposal } = await files.readVerifiedEvidence(record);
+    if (verified) {
+      const { proposal } = verified.evidence;
+      if (proposal && 'problem' in proposal)
+        return { kind: 'invalid', problem: proposal.problem };
+      const requestOutputs = await files.getRequestOutputs();
+      return {
+        kind: 'same',
+        ...verified,
+        ...(requestOutputs && { requestOutputs }),
+      };
+    }
+    if (await files.isRequestLost())
+      return { kind: 'invalid', problem: REQUEST_LOST_MESSAGE };
+    // An older backend version could not read some files that are readable now. They were not modified.
+    if (hasProposal && record.proposalDigest === undefined)
+      return {
+        kind: 'invalid',
+        problem:
+          "proposal.json couldn't be read when the gate opened. Run the workload again",
+      };
+    return ports.artifacts && files.run.bucket === undefined
+      ? { kind: 'unreadable', problem: 'the environment names no bucket' }
+      : { kind: 'changed', what: 'its evidence' };
+  } catch (error) {
+    return toUnreadable(ports, gate, error);
+  }
+}
+
+/** Logs the error, and keeps the gate from opening. */
+export function toOpeningProblem(
+  ports: ReconcilerPorts,
+  { run }: RunContext,
+  gate: OpeningGate,
+  error: unknown,
+): EvidenceReadResult {
+  toUnreadable(ports, gate, error);
   return {
-    ...gate,
-    check,
-    verdict,
-    otherGates,
-    actionRecords: items,
-    sentBackDiff,
+    problem: `Gate ${
+      gate.node.displayName
+    } can't open, because its evidence is not readable: ${getErrorMessage(
+      error,
+    )}`,
+    fallback: computeEvidenceDigest(buildEvidence(run, gate.nodeId, [])),
   };
 }
 
-/** The policy must not decide without a figure that only an outage hides. */
-function requireUsage(
-  { observed, gate }: GateReconcileContext,
-  check: EvidenceCheck,
+/** Logs the error, and keeps the gate from being approved. */
+export function toUnreadable(
+  { logger }: ReconcilerPorts,
+  { nodeId }: ObservedGate,
+  error: unknown,
 ): EvidenceCheck {
-  const problem = observed.usageUnavailable;
-  return problem && check.kind === 'same' && !gate.resolution
-    ? { kind: 'unreadable', problem }
-    : check;
-}
-
-/** If the other gates are unreadable, so is this one, because the actions that they share are unknown. */
-async function withOtherGates(
-  ports: ReconcilerPorts,
-  context: GateReconcileContext,
-  check: EvidenceCheck,
-): Promise<{ check: EvidenceCheck; otherGates: OtherGate[] }> {
-  const descriptors = check.kind === 'same' && check.descriptors;
-  const proposal = getVerifiedProposal(check);
-  if (!descriptors || !proposal) return { check, otherGates: [] };
-  try {
-    const gate = { nodeId: context.gate.nodeId, proposal, descriptors };
-    const otherGates = await readOtherGates(openRunFiles(ports, context), gate);
-    return { check, otherGates };
-  } catch (error) {
-    const problem = stringifyError(error);
-    return { check: { kind: 'unreadable', problem }, otherGates: [] };
-  }
-}
-
-/** Re-read the evidence before resolving a gate, for people and for the policy. */
-function canResolveGate(
-  observed: ObservedWorkload,
-  run: Run,
-  gate: ObservedGate,
-): boolean {
-  return (
-    gate.record !== undefined &&
-    gate.trusted &&
-    isWaiting(gate) &&
-    !run.ended &&
-    observed.stop === undefined &&
-    run.shutdown === undefined &&
-    !observed.workload.metadata.deletionTimestamp
-  );
+  const problem = stringifyError(error);
+  logger.warn('Failed to read gate evidence', { gate: nodeId, error: problem });
+  return { kind: 'unreadable', problem };
 }

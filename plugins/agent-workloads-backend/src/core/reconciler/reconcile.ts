@@ -24,6 +24,10 @@ import type { ReconcilerPorts } from './ports';
 import { findEarliestTime } from '../domain/gate/planGateActions';
 import { admitWrite, assertStopsCurrent } from './admitWrite';
 import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
+import { recordObservations } from './recordObservations';
+import { evaluateGates } from './evaluateGates';
+import { reserveLimits } from './reserveLimits';
+import { assessGate } from '../domain/gate/assessGate';
 
 export interface ReconcileResult {
   /** When to reconcile again if no object changes before then. */
@@ -44,13 +48,19 @@ export async function reconcile(
   key: ObjectRef,
   signal: AbortSignal,
 ): Promise<ReconcileResult> {
-  const observed = await observe(ports, key, signal);
-  // After an abort, evidence can look unreadable. Don't write that to the status.
+  const seen = await observe(ports, key, signal);
   signal.throwIfAborted();
   await releaseOrphans(ports, key);
   // Deleted, or recreated under the same name.
-  if (!observed?.workload.status?.phase) await failOrphanedAttempts(ports, key);
-  if (!observed) return {};
+  if (!seen?.workload.status?.phase) await failOrphanedAttempts(ports, key);
+  if (!seen) return {};
+  const recorded = await recordObservations(ports, seen, signal);
+  const evaluated = await evaluateGates(ports, recorded, signal);
+  const reserved = await reserveLimits(ports, evaluated);
+  // After an abort, evidence can look unreadable. Don't write that to the status.
+  signal.throwIfAborted();
+  const gates = reserved.gates.map(gate => assessGate(reserved, gate));
+  const observed = { ...reserved, gates };
   const next = buildWorkloadStatus(observed);
   const { actions: effects, requeueAt } = planReconcile(observed, next);
   const denial = await admitOutcomes(ports, observed);
@@ -89,8 +99,10 @@ async function admitOutcomes(
   observed: ObservedWorkload,
 ): Promise<EffectProblem | undefined> {
   const { gates, newStopRequest } = observed;
-  const outcomes = gates.flatMap(({ check, resolution, outcome }) =>
-    check && !resolution && outcome ? [outcome] : [],
+  const outcomes = gates.flatMap(gate =>
+    gate.state === 'waiting' && gate.check && gate.outcome
+      ? [gate.outcome]
+      : [],
   );
   const approvers = outcomes.flatMap(outcome =>
     outcome.kind === 'approved' ? outcome.by : [],
@@ -103,7 +115,7 @@ async function admitOutcomes(
     );
   if (
     newStopRequest ||
-    gates.some(gate => gate.escalation) ||
+    gates.some(gate => 'escalation' in gate && gate.escalation) ||
     outcomes.some(({ kind }) => kind === 'timedOut')
   )
     await assertStopsCurrent(ports, observed);

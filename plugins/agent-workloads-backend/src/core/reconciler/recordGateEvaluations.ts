@@ -39,22 +39,17 @@ export async function recordGateEvaluations(
     pipeline: spec.orchestration.workflowTemplateRef.name,
   };
   for (const gate of gates) {
-    const { nodeId, resolution, verdict, decisions, record: before } = gate;
+    if (gate.state !== 'waiting') continue;
+    const { nodeId, verdict, decisions, record: before } = gate;
     const record = status.gates?.find(candidate => candidate.nodeId === nodeId);
-    if (
-      resolution ||
-      !record ||
-      verdict?.kind !== 'verdict' ||
-      !verdict.evaluation
-    )
-      continue;
+    if (!record || verdict?.kind !== 'verdict' || !verdict.evaluation) continue;
     const outcome = record.resolution;
     const { workflowUid, openedAt } = record;
     const { input, platform, forPeople } = verdict.evaluation;
     try {
       if (!outcome) {
         // An unchanged report keeps its object identity.
-        if (record.policy !== before?.policy)
+        if (record.policy !== before.policy)
           await gateEvaluations.recordOpened(scope.clusterUid, pipeline, {
             workflowUid,
             nodeId,

@@ -5,17 +5,22 @@ import type { ObjectionScope } from '../storage/ObjectionStore';
 import { buildDossier, listActionsToRun } from '../domain/gate/dossier';
 import { getEffectiveVotes } from '../domain/gate/evaluateGate';
 import {
+  computeObjectionKey,
   findObjections,
   hasObjection,
   listObjectableActions,
   OBJECTED_REASON,
-  computeObjectionKey,
   OBJECTIONS_UNREADABLE_REASON,
   type ObjectedActions,
 } from '../domain/gate/objections';
 import type { ObservedWorkload } from '../domain/workload/observed';
-import { openRunFiles, type GateReconcileContext } from './gateEvidence';
 import type { ReconcilerPorts } from './ports';
+import { type RunContext, openRunFiles } from './runContext';
+import type {
+  ObservedGate,
+  OpeningGate,
+  ForgedGate,
+} from '../domain/gate/gateStates';
 
 /**
  * Records objections at a waiting gate. This happens before the gate ends, so the agent can't propose an action again
@@ -23,12 +28,13 @@ import type { ReconcilerPorts } from './ports';
  */
 export async function recordObjections(
   ports: ReconcilerPorts,
-  context: GateReconcileContext,
+  context: RunContext,
+  gate: Exclude<ObservedGate, OpeningGate | ForgedGate>,
 ): Promise<void> {
   const { objections, logger } = ports;
-  const { observed, gate } = context;
-  const { record, trusted, decisions } = gate;
-  if (!trusted || record?.state !== 'Waiting') return;
+  const { observed } = context;
+  const { record, decisions } = gate;
+  if (record.state !== 'Waiting') return;
   if (!record.proposalDigest || !decisions.some(hasObjection)) return;
   // People must be able to reject while the bucket is unavailable.
   const dossier = await openRunFiles(ports, context)

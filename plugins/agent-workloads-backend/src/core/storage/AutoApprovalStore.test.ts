@@ -3,9 +3,8 @@ import { ALL_RULES, findDailyLimitBlocker } from '../domain/rules/dailyLimits';
 import { DatabaseHistory } from './history';
 import { toGateKey } from './ActionStore';
 import { FRAME } from '../../features/policies/__testUtils__/pastGates';
-import { aConnection } from '../../testUtils/aConnection';
-import { InMemoryClusterStore } from '../../testUtils/InMemoryClusterStore';
 import { createTestBackend } from '../../testUtils/createTestBackend';
+import { AutoApprovalStore } from './AutoApprovalStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 const gate = (name: string) => ({
@@ -34,12 +33,16 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
     const knex = await databases.init(database);
     await DatabaseHistory.create(mockServices.database({ knex }));
     // Each one is a replica that has just started.
-    const connection = aConnection(new InMemoryClusterStore());
+    // Without the restore marker, only the store's own lock keeps the replicas apart.
     const replica = () =>
-      createTestBackend({ db: knex, connection }).services.autoApprovals;
+      new AutoApprovalStore(knex, {
+        detectRestore: async () => {},
+        restoredAt: async () => undefined,
+        record: (_, write) => knex.transaction(write),
+      });
     const spent = async () =>
       (await replica().getUsage(gate('any'))).usage.get(ALL_RULES);
-    return { knex, connection, replica, spent };
+    return { knex, replica, spent };
   }
 
   it('lets no more pass than the limit if 30 gates count at the same time', async () => {
@@ -65,13 +68,13 @@ describe.each(databases.eachSupportedId())('RulePasses on %p', database => {
   });
 
   it('gives back only what provably did not run', async () => {
-    const { knex, connection, replica, spent } = await start();
-    const actionStore = createTestBackend({ db: knex, connection }).services
-      .execution.actionStore;
+    const { knex, replica, spent } = await start();
+    const actionStore = createTestBackend({ db: knex }).services.execution
+      .actionStore;
     const at = gate('rejected');
     const key = toGateKey(at);
     await actionStore.registerGate(
-      { ...at, cluster: 'c', name: 'w', workloadUid: 'u' },
+      { ...at, name: 'w', workloadUid: 'u' },
       { uses: {} },
     );
     await replica().record(at, { autoApprovals: [0, 1, 2].map(pass), link });

@@ -18,6 +18,8 @@ import { SETTINGS } from '../../testUtils/reconcilerHarness';
 import { until } from '../../testUtils/until';
 import { CHECK_INTERVAL_MS } from './createBudgetController';
 import { UsageStore } from '../../core/storage/usage/UsageStore';
+import { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
+import { initBudgets } from './feature';
 
 const DAY_MS = 86_400_000;
 const PIPELINE = aTemplate().metadata.name;
@@ -47,7 +49,10 @@ async function start({
   };
   const api = await startApi({ clock, db, settings });
   stop = api.stop;
-  const { store, extensions } = api;
+  const { store } = api;
+  // The tests start the budgets' controller alone.
+  const extensions = new ExtensionRegistry();
+  initBudgets(api.services, extensions);
   const ports = {
     ...api.ports,
     settings: { ...settings, unknownRequester: 'allow' as const },

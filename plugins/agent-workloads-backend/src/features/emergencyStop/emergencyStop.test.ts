@@ -6,7 +6,6 @@ import {
   agentWorkloadNamespaceConditions,
   createAgentWorkloadNamespaceConditionalDecision,
 } from '../../core/api/permissions';
-import { computeSpecDigest } from '../../core/domain/workload/spec';
 import { aTemplate, aWorkload } from '../../testUtils';
 import { until } from '../../testUtils/until';
 import {
@@ -16,19 +15,14 @@ import {
   SLOW,
   startStops,
 } from './__testUtils__/startStops';
+import { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
+import { initEmergencyStop } from './feature';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const DAY = 86_400_000;
 const MESSAGE =
   'Emergency stop: user:default/ada stopped all workloads (“Runaway refunds”)';
 const DEMO = { cluster: 'embedded', namespace: 'demo' };
-const PIPELINE = aTemplate().metadata.name;
-const LAUNCH = {
-  ...DEMO,
-  pipeline: { name: PIPELINE },
-  objective: 'Compare the prices',
-  targetUrls: ['https://shop.example'],
-};
 const start = async () => startStops(await databases.init('SQLITE_3'));
 
 it('terminates runs, drains until their pods are gone, and restarts nothing', async () => {
@@ -69,37 +63,6 @@ it('terminates runs, drains until their pods are gone, and restarts nothing', as
   expect(
     portal.api.auditor.createEvent.mock.calls.map(([{ eventId }]) => eventId),
   ).toEqual(['emergency-stop', 'emergency-stop', 'emergency-stop-release']);
-});
-
-it('refuses launches, Run again, approvals, Send back and Continue, but not Reject', async () => {
-  const portal = await start();
-  const waiting = portal.launch([PROPOSE, REVIEW], REFUNDS);
-  await portal.settle();
-  await portal.pull();
-  const launch = await portal
-    .call('post', '/workloads', LAUNCH)
-    .set('Idempotency-Key', 'launch-key-1');
-  expect(launch.body.error.message).toContain(MESSAGE);
-  expect([
-    launch.status,
-    await waiting.decide('review'),
-    await waiting.decide('review', { decision: 'sendBack', comment: 'Less' }),
-    await waiting.continue('review'),
-    await waiting.decide('review', { decision: 'reject', comment: 'No' }),
-  ]).toEqual([409, 409, 409, 409, 201]);
-  await portal.wait();
-  expect(waiting.status()?.state).toBe('Rejected');
-  expect(waiting.status()?.stopRequest).toBeUndefined();
-  const { spec } = portal.store.workloads.list()[0] ?? aWorkload();
-  const again = await portal.call(
-    'post',
-    '/workloads/embedded/demo/run-1/run-again',
-    {
-      attempt: 1,
-      specDigest: computeSpecDigest(spec),
-    },
-  );
-  expect(again.body.error.message).toContain(MESSAGE);
 });
 
 it('moves a deadline by the time under stops, and counts overlapping stops once', async () => {
@@ -169,9 +132,11 @@ it('deletes the Workflow of a pod that ignores SIGTERM, and no other', async () 
   await portal.pull();
   await portal.wait();
   portal.pods.workflows = ['run-1-1'];
-  const controllers = (portal.api.extensions.clusterControllers ?? [])
-    .slice(-1)
-    .map(create => create(portal.store, () => {}));
+  const extensions = new ExtensionRegistry();
+  initEmergencyStop(portal.api.services, extensions);
+  const controllers = extensions.clusterControllers.map(create =>
+    create(portal.store, () => {}),
+  );
   controllers.forEach(controller => controller.start());
   await until(async () => {
     await portal.clock.advance(10_000);

@@ -18,7 +18,6 @@ import {
 } from '../artifacts/AuthorizedArtifacts';
 import type { Clock } from '../../runtime/Clock';
 import { mergeDenials } from '../../domain/gate/actionVerdicts';
-import { getNextRecordTime } from '../../domain/gate/observedGates';
 import {
   findSelectionProblem,
   serializeSelection,
@@ -67,6 +66,7 @@ import {
 } from './viewer';
 import { type Admit, assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
+import { getNextRecordTime } from '../../domain/gate/deadlines';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;

@@ -2,15 +2,20 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import { readsApprovals } from '../contract/runFiles';
 import { getEmptyProposalSummary } from '../workload/nothingFound';
 import type { ObservedWorkload } from '../workload/observed';
-import { getClosingTime, findDueEscalation } from './deadlines';
 import {
+  getClosingTime,
+  findDueEscalation,
   computeGateDeadline,
-  isWaiting,
-  createGateRecord,
-  type ObservedGate,
-} from './observedGates';
+} from './deadlines';
 import { toKubeTimestamp } from '../time';
 import { evaluateGate } from './evaluateGate';
+import {
+  type ObservedGate,
+  type WaitingGate,
+  type OpeningGate,
+  isNodeRunning,
+} from './gateStates';
+import { assertNever } from '../assertNever';
 
 /**
  * Opens, escalates and evaluates a gate, once the controller has read everything. The status, its message and the next
@@ -20,32 +25,50 @@ export function assessGate(
   observed: ObservedWorkload,
   gate: ObservedGate,
 ): ObservedGate {
-  const opened = gate.record ? undefined : openGateIfReady(observed, gate);
-  const record = gate.record ?? opened;
-  const isForged = gate.record !== undefined && !gate.trusted;
-  // Without a node, the gate may still wait: the nodes can be unavailable.
-  const isOver = gate.node !== undefined && !isWaiting(gate);
-  if (!record || isForged || isOver) return { ...gate, opened };
-  const escalation = gate.record && escalateIfDue(observed, gate.record);
+  if (observed.stage === 'ended') return gate;
+  switch (gate.state) {
+    case 'opening':
+      return { ...gate, opened: openGateIfReady(observed, gate) };
+    case 'waiting':
+      return evaluateWaitingGate(observed, gate);
+    case 'missing':
+      return {
+        ...gate,
+        escalation: observed.run && escalateIfDue(observed, gate.record),
+      };
+    case 'resolving':
+    case 'executing':
+    case 'ended':
+    case 'forged':
+      return gate;
+    default:
+      return assertNever(gate);
+  }
+}
+
+function evaluateWaitingGate(
+  observed: ObservedWorkload,
+  gate: WaitingGate,
+): WaitingGate {
+  const escalation = escalateIfDue(observed, gate.record);
   const outcome = evaluateGate(
     {
-      ...record,
+      ...gate.record,
       ...(escalation && { escalation }),
       decisions: gate.decisions,
-      // A gate that opens in this reconcile has the evidence that was just read.
-      evidence: gate.check?.kind ?? (opened ? 'same' : 'unreadable'),
+      evidence: gate.check?.kind ?? 'unreadable',
       leavesTargetUnchanged: leavesTargetUnchanged(observed, gate),
     },
     gate.verdict,
     observed.now,
   );
-  return { ...gate, opened, escalation, outcome };
+  return { ...gate, escalation, outcome };
 }
 
 /** Steps that don't read approved.json would act anyway, so an agent could skip the owner with an empty proposal. */
 function leavesTargetUnchanged(
   { target, run, usage }: ObservedWorkload,
-  { check }: ObservedGate,
+  { check }: WaitingGate,
 ): boolean {
   return Boolean(
     target &&
@@ -55,32 +78,37 @@ function leavesTargetUnchanged(
   );
 }
 
-/** Creates the record when the evidence is readable. If the gate is already over, uses what is known. */
+/**
+ * Creates the record when the evidence is readable. If the gate is already over, uses what is known. The terms, times
+ * and digests never change afterwards.
+ */
 function openGateIfReady(
   { now, run, attempt, terms, seals, spec }: ObservedWorkload,
-  gate: ObservedGate,
-): WorkloadGate | undefined {
-  const { node, openingEvidence } = gate;
-  if (!run || !node || !openingEvidence) return undefined;
+  gate: OpeningGate,
+): OpeningGate['opened'] {
+  const { node, evidence } = gate;
+  if (!run || !evidence) return undefined;
   const deadline = computeGateDeadline(node, spec.timeouts.suspendGate);
   const end = getClosingTime({ terms, deadline });
-  const isOver = !isWaiting(gate) || (end !== undefined && now >= end);
-  if ('problem' in openingEvidence && !isOver) return undefined;
-  return createGateRecord({
-    run,
-    node,
+  const isOver = !isNodeRunning(gate) || (end !== undefined && now >= end);
+  if ('problem' in evidence && !isOver) return undefined;
+  const { digest, proposalDigest, doneBefore } =
+    'digest' in evidence ? evidence : { digest: evidence.fallback };
+  const record = seals.sealGate({
+    name: node.displayName,
+    nodeId: node.id,
+    workflowUid: run.uid,
     attempt,
-    terms,
+    openedAt: node.startedAt ?? run.createdAt,
     deadline,
-    ...('digest' in openingEvidence
-      ? {
-          evidenceDigest: openingEvidence.digest,
-          proposalDigest: openingEvidence.proposalDigest,
-          doneBefore: openingEvidence.doneBefore,
-        }
-      : { evidenceDigest: openingEvidence.fallback }),
-    seals,
+    terms,
+    evidenceDigest: digest,
+    ...(proposalDigest && { proposalDigest }),
+    ...(doneBefore && { doneBefore }),
+    pipelineDigest: run.pipelineDigest,
   });
+  const undecided = { ...record, decisions: [], evidence: 'same' as const };
+  return { record, outcome: evaluateGate(undecided, undefined, now) };
 }
 
 /** Adds the escalation approvers once the first deadline has passed. */

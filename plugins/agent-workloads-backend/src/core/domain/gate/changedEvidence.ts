@@ -4,13 +4,13 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NewCondition } from '../workload/conditions';
 import type { EvidenceCheck } from './evidence';
-import type { ObservedGate } from './observedGates';
+import type { OpenGate } from './gateStates';
 
 const CONDITION_TYPE = 'EvidenceChanged';
 
 /** Builds the condition `EvidenceChanged`. It turns False when the evidence matches again. */
 export function buildEvidenceChangedCondition(
-  observed: readonly ObservedGate[],
+  observed: readonly OpenGate[],
   {
     gates,
     status,

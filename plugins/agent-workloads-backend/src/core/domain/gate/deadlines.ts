@@ -1,7 +1,10 @@
 import type {
   GateTerms,
   WorkloadGate,
+  GateDecision,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArgoNode } from '../run/argo';
+import { toKubeTimestamp } from '../time';
 
 type GateTiming = Pick<WorkloadGate, 'terms' | 'deadline' | 'openedAt'> & {
   escalation?: Pick<NonNullable<WorkloadGate['escalation']>, 'at' | 'deadline'>;
@@ -58,4 +61,19 @@ export function getCurrentApprovers({
 }): string[] {
   const { approvers = [], escalateTo = [] } = terms;
   return escalation ? [...new Set([...approvers, ...escalateTo])] : approvers;
+}
+
+/** Deadline of a gate, counted from when Argo opened it. */
+export function computeGateDeadline(node: ArgoNode, seconds: number): string {
+  const start = Date.parse(node.startedAt ?? '') || 0;
+  return toKubeTimestamp(new Date(start + seconds * 1000));
+}
+
+/** The timestamp for a gate's next record. It preserves the order of the records despite clock skew between replicas. */
+export function getNextRecordTime(
+  decisions: readonly Pick<GateDecision, 'at'>[],
+  now: Date,
+): Date {
+  const times = decisions.map(({ at }) => Date.parse(at) + 1);
+  return new Date(Math.max(now.getTime(), ...times));
 }

@@ -1,7 +1,6 @@
 import type { Proposal, ProposalReading } from '../contract/proposal';
 import { computeDigest } from '../digest';
 import type { ActionDescriptors } from '../actions/actionDescriptors';
-import type { ActionRecord } from '../actions/actionRecords';
 import type { RequestContent } from '../request/requestContent';
 import { findReachable } from '../findReachable';
 import type { ArgoNode } from '../run/argo';
@@ -87,8 +86,6 @@ export type EvidenceCheck =
       files: readonly StoredFile[];
       /** Set if the proposal has actions for the action runner. */
       descriptors?: ActionDescriptors;
-      /** The progress of those actions. */
-      actionRecords?: readonly ActionRecord[];
       /** Set for a request. */
       requestOutputs?: RequestContent['outputs'];
     }
@@ -108,7 +105,12 @@ export function getVerifiedProposal(
 
 /** The evidence of a gate that is about to open. */
 export type EvidenceReadResult =
-  | { digest: string; proposalDigest?: string; doneBefore?: string }
+  | {
+      digest: string;
+      proposal?: Proposal;
+      proposalDigest?: string;
+      doneBefore?: string;
+    }
   /** The artifact store is unavailable. `fallback` is the digest without the file lists. */
   | { problem: string; fallback: string };
 

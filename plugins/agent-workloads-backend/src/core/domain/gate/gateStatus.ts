@@ -5,11 +5,6 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { canonicalJson } from '../digest';
 import type { EvidenceCheck } from './evidence';
-import {
-  isExecutingActions,
-  getNextRecordTime,
-  type ObservedGate,
-} from './observedGates';
 import { toKubeTimestamp } from '../time';
 import type { GateOutcome, PolicyEvaluationResult } from './evaluateGate';
 import { getEmptyProposalSummary } from '../workload/nothingFound';
@@ -21,6 +16,16 @@ import {
   type RecordedResolution,
 } from './resolution';
 import { truncate } from '../text';
+import {
+  getResolution,
+  isApprovalFinal,
+  isNodeRunning,
+  isOpenGate,
+  type ObservedGate,
+  type WaitingGate,
+} from './gateStates';
+import { getNextRecordTime } from './deadlines';
+import type { ArgoNode } from '../run/argo';
 
 /** Limit of the CRD's schema for the approvers in an outcome, and for the approvals that a gate can require. */
 const MAX_RECORDED_APPROVERS = 10;
@@ -38,7 +43,8 @@ const STATE_BY_OUTCOME: Record<
 export function buildGateRecords(observed: ObservedWorkload): WorkloadGate[] {
   return observed.gates
     .flatMap(gate => {
-      const record = gate.record ?? gate.opened;
+      const record =
+        gate.state === 'opening' ? gate.opened?.record : gate.record;
       return record ? [updateGateRecord(observed, gate, record)] : [];
     })
     .slice(0, MAX_GATES);
@@ -59,11 +65,11 @@ function updateGateRecord(
       ...(resolution && end.state !== 'Cancelled' && { resolution }),
       state: end.state,
       reason: truncate(stripTimedOutPrefix(end.reason), 512),
-      ...(isExecutingActions(gate) &&
+      ...(gate.state === 'executing' &&
         gate.check?.kind === 'changed' && { evidenceChanged: true }),
       resolvedAt:
         (record.state === 'Approved' ? record.resolvedAt : undefined) ??
-        gate.node?.finishedAt ??
+        (gate.state === 'missing' ? undefined : gate.node?.finishedAt) ??
         record.resolvedAt ??
         toKubeTimestamp(observed.now),
     };
@@ -77,7 +83,9 @@ function updateGateRecord(
     extension,
     ...rest
   } = record;
-  const { check, verdict, escalation } = gate;
+  const check = isOpenGate(gate) ? gate.check : undefined;
+  const verdict = gate.state === 'waiting' ? gate.verdict : undefined;
+  const escalation = 'escalation' in gate ? gate.escalation : undefined;
   // An unavailable artifact store does not reset the `EvidenceChanged` condition.
   const changed =
     check?.kind === 'changed' || (wasChanged && check?.kind !== 'same');
@@ -105,16 +113,22 @@ function updateGateRecord(
 /** Returns the outcome, if there is one. Withdraws an approval if the evidence changes or the run is stopped before the node ends. */
 function computeResolution(
   observed: ObservedWorkload,
-  { record, decisions, resolution, check, outcome }: ObservedGate,
+  gate: ObservedGate,
 ): RecordedResolution | undefined {
-  if (observed.stop && resolution?.state === 'Approved') return undefined;
-  if (
-    resolution &&
-    (resolution.state !== 'Approved' || check?.kind !== 'changed')
-  )
-    return resolution;
-  if (!record || !check || !outcome || outcome.kind === 'waiting')
-    return undefined;
+  if (gate.state === 'waiting') return sealOutcome(observed, gate);
+  const resolution = getResolution(gate);
+  const isWithdrawn =
+    observed.stop || (isOpenGate(gate) && gate.check?.kind === 'changed');
+  return isWithdrawn && resolution?.state === 'Approved'
+    ? undefined
+    : resolution;
+}
+
+function sealOutcome(
+  observed: ObservedWorkload,
+  { record, decisions, check, outcome }: WaitingGate,
+): RecordedResolution | undefined {
+  if (!check || !outcome || outcome.kind === 'waiting') return undefined;
   return observed.seals.sealResolution(record, {
     state: STATE_BY_OUTCOME[outcome.kind],
     by: 'by' in outcome ? outcome.by.slice(0, MAX_RECORDED_APPROVERS) : [],
@@ -138,6 +152,11 @@ function getEvidenceProblem(
   return check?.kind === 'same' ? undefined : known;
 }
 
+interface TerminalState {
+  state: GateState;
+  reason: string;
+}
+
 /**
  * Returns how a gate ended, if it did. A sealed message proves that the controller ended it. Otherwise somebody
  * bypassed the gate, or the run ended.
@@ -145,33 +164,34 @@ function getEvidenceProblem(
 function findTerminalState(
   observed: ObservedWorkload,
   gate: ObservedGate,
-): { state: GateState; reason: string } | undefined {
-  const { node, ended } = gate;
-  if (node?.phase !== 'Running') {
-    const known = ended
-      ? { state: ended.state, reason: ended.text }
+): TerminalState | undefined {
+  const { nodeResolution } = gate;
+  if (!isNodeRunning(gate)) {
+    const known = nodeResolution
+      ? { state: nodeResolution.state, reason: nodeResolution.text }
       : getRecordedTerminalState(gate);
     if (known) return known;
   }
   // The record is permanently marked as approved before the action runner runs an action.
-  const { resolution, check } = gate;
-  const hasActions = check?.kind === 'same' && check.descriptors !== undefined;
-  if (
-    resolution?.state === 'Approved' &&
-    (hasActions || isExecutingActions(gate))
-  )
+  const resolution = getResolution(gate);
+  const hasActions =
+    gate.state === 'resolving' &&
+    gate.check?.kind === 'same' &&
+    gate.check.descriptors !== undefined;
+  if (resolution?.state === 'Approved' && (hasActions || isApprovalFinal(gate)))
     return { state: 'Approved', reason: formatResolution(resolution) };
-  const cancelled = (reason: string) => ({
-    state: 'Cancelled' as const,
+  const cancelled = (reason: string): TerminalState => ({
+    state: 'Cancelled',
     reason,
   });
   if (observed.workload.metadata.deletionTimestamp)
     return cancelled('The workload was deleted');
   if (observed.stage === 'lost') return cancelled('The run’s Workflow is gone');
+  const node = gate.state === 'missing' ? undefined : gate.node;
   if (!node) return getMissingNodeState(observed);
   if (node.phase === 'Running')
     return observed.run?.ended ? cancelled('The run has ended') : undefined;
-  if (node.phase === 'Succeeded' || !wasStopped(observed, gate))
+  if (node.phase === 'Succeeded' || !wasStopped(observed, node))
     return {
       state: 'Bypassed',
       reason: `The gate was ended outside the portal${
@@ -182,13 +202,14 @@ function findTerminalState(
 }
 
 /** Returns the terminal state that an earlier reconcile recorded. Only a seal proves that the controller decided it. */
-function getRecordedTerminalState({
-  record,
-  resolution,
-}: ObservedGate): ReturnType<typeof findTerminalState> {
-  if (record === undefined || record.state === 'Waiting') return undefined;
-  const { state, reason = state } = record;
+function getRecordedTerminalState(
+  gate: ObservedGate,
+): TerminalState | undefined {
+  if (gate.state === 'opening' || gate.record.state === 'Waiting')
+    return undefined;
+  const { state, reason = state } = gate.record;
   if (state === 'Bypassed' || state === 'Cancelled') return { state, reason };
+  const resolution = getResolution(gate);
   return resolution?.state === state
     ? { state, reason: formatResolution(resolution) }
     : undefined;
@@ -197,7 +218,7 @@ function getRecordedTerminalState({
 /** A gate with an unreadable node has not ended. The controller evaluates it again when the node is readable. */
 function getMissingNodeState({
   run,
-}: ObservedWorkload): ReturnType<typeof findTerminalState> {
+}: ObservedWorkload): TerminalState | undefined {
   const state = 'Cancelled';
   if (!run?.nodesProblem)
     return { state, reason: 'The run no longer has this gate' };
@@ -207,14 +228,11 @@ function getMissingNodeState({
 }
 
 /** Argo fails waiting gates when a run is stopped or reaches its deadline. */
-function wasStopped(
-  observed: ObservedWorkload,
-  { node }: ObservedGate,
-): boolean {
+function wasStopped(observed: ObservedWorkload, node: ArgoNode): boolean {
   return (
     observed.run?.shutdown !== undefined ||
     observed.run?.ended === true ||
-    /shutdown with strategy|exceeded its deadline/i.test(node?.message ?? '')
+    /shutdown with strategy|exceeded its deadline/i.test(node.message ?? '')
   );
 }
 

@@ -4,31 +4,34 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { buildPreviousFile, type RunFile } from '../contract/runFiles';
 import { buildApprovedFiles } from './buildApprovedFiles';
-import { getCurrentDeadline } from './deadlines';
+import { getCurrentDeadline, computeGateDeadline } from './deadlines';
 import { buildDossier } from './dossier';
 import { POLICY_ACTOR, getEffectiveVotes } from './evaluateGate';
 import { applyActionDescriptors } from '../actions/actionDescriptors';
 import {
-  listApprovedActions,
-  listStartedEarlyActions,
   findCurrentAction,
+  findFollowUpBlocker,
   hasQueuedApprovedActions,
   isQueuedOrRunning,
-  findFollowUpBlocker,
+  listApprovedActions,
+  listStartedEarlyActions,
   type IndexedAction,
 } from '../actions/actionRecords';
 import { getVerifiedProposal } from './evidence';
-import {
-  computeGateDeadline,
-  isExecutingActions,
-  type ObservedGate,
-} from './observedGates';
 import { planSharedActions, type RefusedAction } from './planSharedActions';
 import { toKubeTimestamp } from '../time';
 import type { ObservedWorkload } from '../workload/observed';
 import { getWorkflowName } from '../run/attempts';
 import type { Run } from '../run/readWorkflow';
 import type { RecordedResolution } from './resolution';
+import type {
+  ExecutingGate,
+  ForgedGate,
+  ObservedGate,
+  ResolvingGate,
+  WaitingGate,
+} from './gateStates';
+import { assertNever } from '../assertNever';
 
 export interface ResolveGateEffect {
   type: 'resolveGate';
@@ -95,20 +98,49 @@ export function planGateActions(
   run: Run,
   gate: ObservedGate,
 ): GatePlan {
-  const { record, node, resolution, check, verdict, outcome } = gate;
-  if (!node) return { actions: [] };
-  if (!record) return requeueAfter(observed, MIN_REQUEUE_MS);
-  if (!gate.trusted) return planForgedGate(observed, run, gate);
-  const isSame = check?.kind === 'same';
-  const actionPlan =
-    resolution &&
-    (resolution.state === 'Approved'
-      ? planApprovedActions(observed, run, gate)
-      : planEarlyCancellation(observed, gate));
-  if (actionPlan) return actionPlan;
-  if (resolution && (resolution.state !== 'Approved' || isSame))
-    return { actions: [buildResolveEffect(observed, run, gate, resolution)] };
-  if (outcome?.kind !== 'waiting' || resolution)
+  switch (gate.state) {
+    case 'opening':
+      return requeueAfter(observed, MIN_REQUEUE_MS);
+    case 'waiting':
+      return planWaitingGate(observed, gate);
+    case 'resolving':
+      return gate.resolution.state === 'Approved'
+        ? planApprovedGate(observed, run, gate)
+        : planEarlyCancellation(observed, gate) ?? {
+            actions: [buildResolveEffect(observed, run, gate)],
+          };
+    case 'executing':
+      return planApprovedGate(observed, run, gate);
+    case 'forged':
+      return planForgedGate(observed, run, gate);
+    case 'ended':
+    case 'missing':
+      return { actions: [] };
+    default:
+      return assertNever(gate);
+  }
+}
+
+/** The node ends after the last action, and only if the evidence is still what was approved. */
+function planApprovedGate(
+  observed: ObservedWorkload,
+  run: Run,
+  gate: ResolvingGate | ExecutingGate,
+): GatePlan {
+  return (
+    planApprovedActions(observed, run, gate) ??
+    (gate.check?.kind === 'same'
+      ? { actions: [buildResolveEffect(observed, run, gate)] }
+      : requeueAfter(observed, MIN_REQUEUE_MS))
+  );
+}
+
+function planWaitingGate(
+  observed: ObservedWorkload,
+  gate: WaitingGate,
+): GatePlan {
+  const { record, check, verdict, outcome } = gate;
+  if (outcome?.kind !== 'waiting')
     return requeueAfter(observed, MIN_REQUEUE_MS);
   const deadline = getCurrentDeadline(record);
   const late = observed.now >= deadline;
@@ -116,7 +148,7 @@ export function planGateActions(
   const asksPolicy =
     record.terms.mode !== 'Manual' && outcome.given.length === 0;
   const requeueTimes =
-    asksPolicy || verdict?.kind === 'failed' || !isSame
+    asksPolicy || verdict?.kind === 'failed' || check?.kind !== 'same'
       ? [
           addMilliseconds(
             observed.now,
@@ -135,12 +167,11 @@ function planEarlyActions({
   record,
   check,
   verdict,
-  actionRecords = [],
-}: ObservedGate): StartActionsEffect[] {
+  actionRecords,
+}: WaitingGate): StartActionsEffect[] {
   const proposal = getVerifiedProposal(check);
   const descriptors = check?.kind === 'same' ? check.descriptors : undefined;
-  if (!record || !proposal || !descriptors || verdict?.kind !== 'verdict')
-    return [];
+  if (!proposal || !descriptors || verdict?.kind !== 'verdict') return [];
   const { early = [], report } = verdict;
   // Wait until the status shows the verdict, so that users can see why an action ran.
   const isShown =
@@ -173,10 +204,10 @@ function planEarlyActions({
 /** Undefined if all early actions of a gate without an approval have ended. */
 function planEarlyCancellation(
   observed: ObservedWorkload,
-  { record, actionRecords = [] }: ObservedGate,
+  { record, actionRecords }: ResolvingGate,
 ): GatePlan | undefined {
   const own = actionRecords.filter(({ otherGate }) => !otherGate);
-  if (!record || !findCurrentAction(own)) return undefined;
+  if (!findCurrentAction(own)) return undefined;
   const hasUnstarted = own.some(({ state }) =>
     ['queued', 'waiting'].includes(state),
   );
@@ -190,9 +221,9 @@ function planEarlyCancellation(
 function planApprovedActions(
   observed: ObservedWorkload,
   run: Run,
-  gate: ObservedGate,
+  gate: ResolvingGate | ExecutingGate,
 ): GatePlan | undefined {
-  const { record, resolution, check, decisions, actionRecords = [] } = gate;
+  const { record, resolution, check, decisions, actionRecords } = gate;
   const current = findCurrentAction(actionRecords);
   const pollPlan =
     current &&
@@ -208,9 +239,9 @@ function planApprovedActions(
     return pollPlan;
   const proposal = getVerifiedProposal(check);
   const descriptors = check?.kind === 'same' ? check.descriptors : undefined;
-  if (!record || !resolution || !proposal || !descriptors) return pollPlan;
+  if (!proposal || !descriptors) return pollPlan;
   // Wait until the status shows the approval, so that no action runs whose approval a stop could still withdraw.
-  if (!isExecutingActions(gate)) return requeueAfter(observed, ACTION_POLL_MS);
+  if (gate.state === 'resolving') return requeueAfter(observed, ACTION_POLL_MS);
   const approved = { ...record, resolution, decisions };
   const dossier = buildDossier(
     approved,
@@ -261,7 +292,7 @@ function planApprovedActions(
 function planForgedGate(
   observed: ObservedWorkload,
   run: Run,
-  gate: ObservedGate,
+  gate: ForgedGate,
 ): GatePlan {
   if (!gate.node) return { actions: [] };
   const { suspendGate } = observed.spec.timeouts;
@@ -270,7 +301,8 @@ function planForgedGate(
   const comment =
     'No decision could be believed: the record of the gate was changed';
   const timedOut = { state: 'TimedOut' as const, by: [], comment };
-  return { actions: [buildResolveEffect(observed, run, gate, timedOut)] };
+  const effect = buildNodeEffect(observed, run, gate.nodeId, timedOut);
+  return { actions: [{ ...effect, files: [] }] };
 }
 
 /** The longer a gate has waited, the longer the interval. This needs no stored state. */
@@ -294,22 +326,29 @@ export function findEarliestTime(times: readonly Date[]): Date | undefined {
 function buildResolveEffect(
   observed: ObservedWorkload,
   run: Run,
-  gate: ObservedGate,
-  resolution: Omit<RecordedResolution, 'at' | 'mac'>,
+  gate: ResolvingGate | ExecutingGate,
 ): ResolveGateEffect {
-  const approved = resolution.state === 'Approved';
-  const key = {
-    workflowUid: run.uid,
-    nodeId: gate.nodeId,
-    attempt: observed.attempt,
+  return {
+    ...buildNodeEffect(observed, run, gate.nodeId, gate.resolution),
+    files: buildResolutionFiles(observed, run, gate),
   };
+}
+
+function buildNodeEffect(
+  observed: ObservedWorkload,
+  run: Run,
+  nodeId: string,
+  resolution: Omit<RecordedResolution, 'at' | 'mac'>,
+): Omit<ResolveGateEffect, 'files'> {
+  const approved = resolution.state === 'Approved';
+  const key = { workflowUid: run.uid, nodeId, attempt: observed.attempt };
   return {
     type: 'resolveGate',
     gate: {
       namespace: run.namespace,
       workflowName: run.name,
       workflowUid: run.uid,
-      nodeId: gate.nodeId,
+      nodeId,
       // An approval is only for the version of the run that was checked. A rejection is for any version.
       ...(approved && { resourceVersion: run.resourceVersion }),
     },
@@ -318,31 +357,29 @@ function buildResolveEffect(
       message: observed.seals.sealNodeMessage(key, resolution),
       finishedAt: toKubeTimestamp(observed.now),
     },
-    files: buildResolutionFiles(observed, run, gate, resolution),
   };
 }
 
 function buildResolutionFiles(
   observed: ObservedWorkload,
   run: Run,
-  gate: ObservedGate,
-  resolution: Omit<RecordedResolution, 'at' | 'mac'>,
+  gate: ResolvingGate | ExecutingGate,
 ): RunFile[] {
+  const { record, decisions: own, resolution } = gate;
   const proposal = getVerifiedProposal(gate.check);
   const files = { mounted: run.mountedFiles, resolution, proposal };
-  if (resolution.sentBack) {
+  if (gate.state === 'resolving' && resolution.sentBack) {
     const decisions = observed.gates
-      .flatMap(other => other.decisions)
+      .flatMap(other => (other.state === 'opening' ? [] : other.decisions))
       .sort((a, b) => a.at.localeCompare(b.at));
     const first = decisions.findIndex(
       decision => decision.decision === 'sendBack',
     );
     // The file is immutable, so the gate that was sent back first writes it, with the decisions up to that point.
-    if (!gate.decisions.some(decision => decision === decisions[first]))
-      return [];
+    if (!own.some(decision => decision === decisions[first])) return [];
     // If this reconcile is interrupted, the next one may be able to read the proposal, but could not replace a file
     // written without it.
-    if (gate.record?.proposalDigest && !proposal) return [];
+    if (record.proposalDigest && !proposal) return [];
     return buildPreviousFile({
       ...files,
       diff: gate.sentBackDiff,
@@ -352,16 +389,14 @@ function buildResolutionFiles(
     });
   }
   if (resolution.state !== 'Approved') return [];
-  if (!gate.record) return [];
-  const record = {
-    ...gate.record,
-    decisions: gate.decisions,
-    resolution: { at: '', mac: '', ...resolution },
-  };
   return buildApprovedFiles({
     workflowName: run.name,
     mounted: run.mountedFiles,
-    dossier: buildDossier(record, proposal, gate.actionRecords),
+    dossier: buildDossier(
+      { ...record, decisions: own, resolution },
+      proposal,
+      gate.actionRecords,
+    ),
     gates: run.plan.filter(({ kind }) => kind === 'gate').length,
   });
 }

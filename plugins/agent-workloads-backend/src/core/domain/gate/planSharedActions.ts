@@ -2,13 +2,15 @@ import { canonicalJson } from '../digest';
 import type { IndexedAction } from '../actions/actionRecords';
 import type { Run } from '../run/readWorkflow';
 import { buildDossier } from './dossier';
-import {
-  isExecutingActions,
-  isWaiting,
-  type ObservedGate,
-} from './observedGates';
 import type { OtherGate } from './sharedActions';
 import { findUnreachedGate } from './unopenedGates';
+import {
+  getResolution,
+  isApprovalFinal,
+  isNodeRunning,
+  type ExecutingGate,
+  type ObservedGate,
+} from './gateStates';
 
 /** An approved action that must not run, because another gate did not approve it. */
 export type RefusedAction = IndexedAction & { message: string };
@@ -24,11 +26,11 @@ export type SharedActionsPlan =
  */
 export function planSharedActions(
   { run, gates }: { run: Run; gates: readonly ObservedGate[] },
-  gate: ObservedGate,
+  gate: ExecutingGate,
   approved: readonly IndexedAction[],
 ): SharedActionsPlan {
   const unreached = findUnreachedGate(run, gate.nodeId);
-  const others = (gate.otherGates ?? []).map(other =>
+  const others = gate.otherGates.map(other =>
     readOtherGate(
       other,
       gates.find(({ nodeId }) => nodeId === other.nodeId),
@@ -53,24 +55,24 @@ export function planSharedActions(
 function readOtherGate(
   { name, indexes, proposal }: OtherGate,
   observed: ObservedGate | undefined,
-  own: ObservedGate,
+  own: ExecutingGate,
 ) {
-  const { record, resolution } = observed ?? {};
+  const resolution = observed && getResolution(observed);
   const isApproved =
-    record?.state === 'Approved' && resolution?.state === 'Approved';
+    observed && observed.state !== 'opening' && isApprovalFinal(observed);
   const isUndecided =
     !observed ||
-    (isWaiting(observed) &&
+    (isNodeRunning(observed) &&
       !isApproved &&
       (resolution?.state ?? 'Approved') === 'Approved');
   const dossier =
-    isApproved && buildDossier({ ...record, resolution }, proposal);
+    isApproved && buildDossier({ ...observed.record, resolution }, proposal);
   return {
     name,
     indexes,
     comesLater:
       isUndecided ||
-      (isExecutingActions(observed) &&
+      (observed.state === 'executing' &&
         getResolutionSortKey(observed) > getResolutionSortKey(own)),
     getRefusal({ index, action }: IndexedAction): string | undefined {
       if (isUndecided) return undefined;
@@ -88,6 +90,6 @@ function readOtherGate(
 }
 
 /** A total order, so that exactly one gate is the last. */
-function getResolutionSortKey({ resolution, nodeId }: ObservedGate): string {
-  return `${resolution?.at} ${nodeId}`;
+function getResolutionSortKey({ resolution, nodeId }: ExecutingGate): string {
+  return `${resolution.at} ${nodeId}`;
 }

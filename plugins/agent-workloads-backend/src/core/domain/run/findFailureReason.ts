@@ -2,13 +2,13 @@ import type {
   Phase,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listGatesWithChangedSteps } from '../gate/observedGates';
 import { describeGateEnd } from '../gate/resolution';
 import type { ObservedWorkload } from '../workload/observed';
 import type { Problem } from '../pipeline/problem';
 import { REQUEST_LOST_MESSAGE } from '../restore/lostActions';
 import { hasExceededTimeout, willRepeatGates } from './runTime';
 import { describeEmergencyStop } from '../workload/stop';
+import { listGatesWithChangedSteps } from '../gate/gateStates';
 
 /** Returns why the run failed. Undefined if it did not. */
 export function findFailureReason(
@@ -49,7 +49,7 @@ export function findFailureReason(
   if (replaced)
     return problem(
       'PipelineChanged',
-      `The run was stopped because its steps changed after the approval at the gate ${replaced.record?.name}`,
+      `The run was stopped because its steps changed after the approval at the gate ${replaced.name}`,
     );
   const changed = gates.find(
     ({ state, evidenceChanged }) => state === 'Approved' && evidenceChanged,

@@ -1,10 +1,14 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getCurrentDeadline } from '../gate/deadlines';
-import { isWaiting, type ObservedGate } from '../gate/observedGates';
 import { toKubeTimestamp } from '../time';
 import type { ObservedWorkload } from './observed';
 import { isSuspended } from './phase';
 import type { StopPeriod } from './stop';
+import {
+  isNodeRunning,
+  getResolution,
+  type ObservedGate,
+} from '../gate/gateStates';
 
 /** Node types that only group other nodes, or wait. */
 const IDLE_NODES = ['DAG', 'Steps', 'StepGroup', 'TaskGroup', 'Suspend'];
@@ -54,7 +58,7 @@ function listWorkStartTimes(observed: ObservedWorkload): string[] {
     return [request?.at ?? (attempt === 1 ? creationTimestamp : now)];
   }
   const isRejected = gates.some(
-    ({ ended }) => ended && ended.state !== 'Approved',
+    ({ nodeResolution: ended }) => ended && ended.state !== 'Approved',
   );
   if (!run || isRejected) return [];
   // The API terminates runs without recording why.
@@ -68,10 +72,9 @@ function listWorkStartTimes(observed: ObservedWorkload): string[] {
       .filter(({ type }) => !IDLE_NODES.includes(type))
       .map(({ startedAt }) => startedAt ?? now),
     ...gates
-      .filter(isWaiting)
-      .flatMap(({ resolution }) =>
-        resolution?.state === 'Approved' ? [resolution.at] : [],
-      ),
+      .filter(isNodeRunning)
+      .flatMap(gate => getResolution(gate) ?? [])
+      .flatMap(({ state, at }) => (state === 'Approved' ? [at] : [])),
     ...(isSuspended(observed) ? [] : [run.startedAt ? now : run.createdAt]),
   ];
 }
@@ -81,9 +84,8 @@ function moveDeadline(
   { stops, seals, now }: ObservedWorkload,
   gate: ObservedGate,
 ): ObservedGate {
+  if (gate.state !== 'waiting') return gate;
   const { record } = gate;
-  if (!record || !gate.trusted || !isWaiting(gate) || gate.resolution)
-    return gate;
   const { escalation } = record;
   const current = getCurrentDeadline(record).getTime();
   const start = Date.parse(escalation?.at ?? record.openedAt);

@@ -9,6 +9,7 @@ import {
 import type { Workflow } from '../run/argo';
 import { listNothingFoundSummaries } from './nothingFound';
 import { computeStanding } from './standing';
+import type { ObservedGate } from '../gate/gateStates';
 
 const SUMMARY = 'No complaint is open';
 const NOTHING = { summary: SUMMARY, actions: [] };
@@ -124,12 +125,13 @@ it('is not believed to people who write it into the status', async () => {
 });
 
 describe('a run with several gates', () => {
-  const at = (summary?: string) => ({
-    trusted: true,
-    record: aGate(
-      summary === undefined ? {} : { nothingFound: { summary, mac: '' } },
-    ),
-  });
+  const at = (summary?: string) =>
+    ({
+      state: 'ended',
+      record: aGate(
+        summary === undefined ? {} : { nothingFound: { summary, mac: '' } },
+      ),
+    } as ObservedGate);
   const other = 'No refund is due';
 
   it('found nothing only if no gate had anything to decide', () => {

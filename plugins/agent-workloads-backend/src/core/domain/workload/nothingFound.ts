@@ -1,8 +1,8 @@
 import type { ModelUsage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isEmptyProposal } from '../contract/proposal';
 import { getVerifiedProposal, type EvidenceCheck } from '../gate/evidence';
-import type { ObservedGate } from '../gate/observedGates';
 import { truncate } from '../text';
+import type { ObservedGate } from '../gate/gateStates';
 
 /** Reason of the condition `Succeeded` if no gate of the run had anything to decide. */
 export const NOTHING_FOUND = 'NothingFound';
@@ -27,10 +27,12 @@ export function getEmptyProposalSummary(
  * gate.
  */
 export function listNothingFoundSummaries(
-  gates: ReadonlyArray<Pick<ObservedGate, 'record' | 'trusted'>>,
+  gates: readonly ObservedGate[],
 ): string[] | undefined {
-  const summaries = gates.map(({ record, trusted }) =>
-    trusted ? record?.nothingFound?.summary : undefined,
+  const summaries = gates.map(gate =>
+    gate.state === 'opening' || gate.state === 'forged'
+      ? undefined
+      : gate.record.nothingFound?.summary,
   );
   if (summaries.length === 0 || summaries.includes(undefined)) return undefined;
   return [...new Set(summaries)].flatMap(summary => summary || []);

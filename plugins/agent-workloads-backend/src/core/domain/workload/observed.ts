@@ -7,7 +7,6 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow, WorkflowTemplate } from '../run/argo';
-import type { ObservedGate } from '../gate/observedGates';
 import type { Problem } from '../pipeline/problem';
 import type { TemplateLookup } from '../pipeline/walkPipeline';
 import type { Run } from '../run/readWorkflow';
@@ -18,6 +17,7 @@ import type { DomainSettings } from './settings';
 import type { DefaultedSpec } from './spec';
 import type { Stage } from './stage';
 import type { StopIntent, StopState } from './stop';
+import type { ObservedGate } from '../gate/gateStates';
 
 /** Reason of a condition: somebody started the ended run again in Argo. */
 export const RUN_RETRIED = 'RunRetried';

@@ -1,7 +1,7 @@
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isExecutingActions, isWaiting } from '../gate/observedGates';
 import type { Run } from '../run/readWorkflow';
 import type { ObservedWorkload } from './observed';
+import { isNodeRunning, isApprovalFinal } from '../gate/gateStates';
 
 /** Argo leaves this message on a step that it interrupted, even if the step then exits with 0. */
 const INTERRUPTED_MESSAGE = 'workflow shutdown with strategy';
@@ -9,8 +9,10 @@ const INTERRUPTED_MESSAGE = 'workflow shutdown with strategy';
 /** True if the run waits at a gate. If its nodes are not readable, the last known states count. */
 export function isSuspended({ run, gates }: ObservedWorkload): boolean {
   return run?.nodesProblem === undefined
-    ? gates.some(gate => isWaiting(gate) && !isExecutingActions(gate))
-    : gates.some(({ record }) => record?.state === 'Waiting');
+    ? gates.some(gate => isNodeRunning(gate) && !isApprovalFinal(gate))
+    : gates.some(
+        gate => gate.state !== 'opening' && gate.record.state === 'Waiting',
+      );
 }
 
 /** Derives the phase from the observed state, never from what the controller requested. */

@@ -13,17 +13,12 @@ import { getWorkflowName } from '../run/attempts';
 import type { Workflow } from '../run/argo';
 import { buildWorkflow } from '../run/buildWorkflow';
 import {
-  planGateActions,
   findEarliestTime,
-  type StartActionsEffect,
+  planGateActions,
   type CancelActionsEffect,
   type ResolveGateEffect,
+  type StartActionsEffect,
 } from '../gate/planGateActions';
-import {
-  isExecutingActions,
-  isWaiting,
-  listGatesWithChangedSteps,
-} from '../gate/observedGates';
 import { RUN_RETRIED, type ObservedWorkload } from './observed';
 import { MAX_GATES, walkPipeline } from '../pipeline/walkPipeline';
 import type { Run } from '../run/readWorkflow';
@@ -33,6 +28,11 @@ import {
   willRepeatGates,
   computeExecutionMs,
 } from '../run/runTime';
+import {
+  listGatesWithChangedSteps,
+  isNodeRunning,
+  type ObservedGate,
+} from '../gate/gateStates';
 
 /** One idempotent effect. After a crash, the next reconcile does the rest. */
 export type Effect =
@@ -208,7 +208,7 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
     return planStop(run, 'Terminate');
   if (!stopped && observed.gates.some(hasChangedDuringActions))
     return planStop(run, 'Terminate');
-  if (!stopped && observed.isRequestLost && observed.gates.some(isWaiting))
+  if (!stopped && observed.isRequestLost && observed.gates.some(isNodeRunning))
     return planStop(run, 'Terminate');
   if (!stopped && wasRejected(observed)) return planStop(run, 'Stop');
   if (!stopped && run.gates.length > MAX_GATES) return planStop(run, 'Stop');
@@ -216,7 +216,7 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
   if (!stopped && hasExceededTimeout(run, seconds, observed.now))
     return planStop(run, 'Stop');
   if (stopped) return { actions: [] };
-  const gates = observed.gates.filter(isWaiting);
+  const gates = observed.gates.filter(isNodeRunning);
   const gatePlans = gates.map(gate => planGateActions(observed, run, gate));
   const remaining = seconds * 1000 - computeExecutionMs(run, observed.now);
   const times = [
@@ -236,15 +236,18 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
 }
 
 /** Waits until the status records the change, because the controller does not read the evidence of a stopped run. */
-function hasChangedDuringActions(
-  gate: ObservedWorkload['gates'][number],
-): boolean {
-  return isExecutingActions(gate) && gate.record?.evidenceChanged === true;
+function hasChangedDuringActions(gate: ObservedGate): boolean {
+  return gate.state === 'executing' && gate.record.evidenceChanged === true;
 }
 
 /** A failed gate alone does not end a run, and an earlier write to stop the run may have failed. */
 function wasRejected({ gates }: ObservedWorkload): boolean {
-  return gates.some(({ node, ended }) => ended && node?.phase === 'Failed');
+  return gates.some(
+    gate =>
+      gate.nodeResolution &&
+      gate.state !== 'missing' &&
+      gate.node?.phase === 'Failed',
+  );
 }
 
 function planStop(

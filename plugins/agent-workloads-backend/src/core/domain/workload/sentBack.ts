@@ -7,6 +7,7 @@ import { computeDigest } from '../digest';
 import type { ObservedWorkload } from './observed';
 import { evaluateRunAgain } from './runAgain';
 import { computeSpecDigest } from './spec';
+import { getResolution } from '../gate/gateStates';
 
 /** How often approvers can send a workload back in a row. Limit of the CRD's schema. */
 export const MAX_SEND_BACK_ROUNDS = 5;
@@ -26,11 +27,11 @@ export function requestNextRound(
   { phase, runRequests }: AgentWorkloadStatus,
 ): RunRequest[] | undefined {
   const [sentBack] = observed.gates
-    .filter(({ resolution }) => resolution?.sentBack)
-    .sort((a, b) => `${a.resolution?.at}`.localeCompare(`${b.resolution?.at}`));
+    .flatMap(gate => getResolution(gate) ?? [])
+    .filter(resolution => resolution.sentBack)
+    .sort((a, b) => a.at.localeCompare(b.at));
   // A stopped run gets no further round.
-  if (!sentBack?.resolution || observed.stop || !isFinalPhase(phase))
-    return runRequests;
+  if (!sentBack || observed.stop || !isFinalPhase(phase)) return runRequests;
   const { requests } = observed;
   const round = getNextRound(requests, observed.attempt);
   const status = {
@@ -45,7 +46,7 @@ export function requestNextRound(
   );
   if (outcome.kind !== 'record' || round > MAX_SEND_BACK_ROUNDS)
     return runRequests;
-  const { comment, at } = sentBack.resolution;
+  const { comment, at } = sentBack;
   const { requester } = observed.terms;
   const last = requests.find(({ attempt }) => attempt === observed.attempt);
   const runRequest = {

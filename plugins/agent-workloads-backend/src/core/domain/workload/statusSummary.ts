@@ -11,11 +11,6 @@ import type { NewCondition } from './conditions';
 import { describeBlockedStep, STEP_BLOCKED } from '../run/blockedStep';
 import { findFailureReason } from '../run/findFailureReason';
 import { describeRetriedStep, STEP_RETRIED } from '../run/retriedStep';
-import {
-  isExecutingActions,
-  listGatesWithChangedSteps,
-  type ObservedGate,
-} from '../gate/observedGates';
 import { NOTHING_FOUND, listNothingFoundSummaries } from './nothingFound';
 import type { ObservedWorkload } from './observed';
 import type { Problem } from '../pipeline/problem';
@@ -26,6 +21,14 @@ import {
 import { isStartOverdue } from '../run/runTime';
 import { buildResultDiffersCondition } from './findResultProblems';
 import { describeGateEnd, formatResolution } from '../gate/resolution';
+import {
+  isOpenGate,
+  type ObservedGate,
+  listGatesWithChangedSteps,
+} from '../gate/gateStates';
+import { assertNever } from '../assertNever';
+import type { EvidenceCheck } from '../gate/evidence';
+import type { GateOutcome } from '../gate/evaluateGate';
 
 /** The status message and conditions that one reconcile computes. */
 export interface StatusSummary {
@@ -51,7 +54,10 @@ export function buildStatusSummary(
     ...buildApprovedCondition(snapshot.gates),
     buildSucceededCondition(observed, snapshot.phase, failure),
     ...buildTamperedCondition(observed),
-    ...buildEvidenceChangedCondition(observed.gates, snapshot),
+    ...buildEvidenceChangedCondition(
+      observed.gates.filter(isOpenGate),
+      snapshot,
+    ),
     ...buildResultDiffersCondition(observed.resultProblems),
   ];
   return {
@@ -173,8 +179,8 @@ function buildTamperedCondition(observed: ObservedWorkload): NewCondition[] {
     ...observed.tampered,
     ...observed.gates.flatMap(gate => gate.tampered),
     ...listGatesWithChangedSteps(observed).map(
-      ({ record }) =>
-        `somebody changed the steps of the run after the approval at gate ${record?.name}`,
+      ({ name }) =>
+        `somebody changed the steps of the run after the approval at gate ${name}`,
     ),
   ];
   if (found.length === 0) return [];
@@ -211,9 +217,10 @@ function buildStatusMessage(
   if (observed.run.nodesProblem) return observed.run.nodesProblem;
   const blocker = findGateOpenBlocker(observed.gates);
   if (blocker !== undefined) return blocker;
-  const messages = observed.gates.flatMap(gate =>
-    describeWaitingGate(gate, gates),
-  );
+  const messages = observed.gates.flatMap(gate => {
+    const record = gates.find(({ nodeId }) => nodeId === gate.nodeId);
+    return (record && describeGate(gate, record)) ?? [];
+  });
   if (messages.length > 0) return messages.join('; ');
   if (isStartOverdue(observed.run, observed.now))
     return 'Argo has not started the run for some minutes. Check that its controller runs. If the controller has an instanceID, the pipeline needs the label workflows.argoproj.io/controller-instanceid';
@@ -232,72 +239,79 @@ function buildStatusMessage(
 function describePausedAction(
   gates: readonly ObservedGate[],
 ): string | undefined {
-  const { actionRecords = [] } =
-    gates
-      .filter(isExecutingActions)
-      .find(
-        gate =>
-          findCurrentAction(gate.actionRecords ?? [])?.state === 'waiting',
-      ) ?? {};
-  return describeActionProgress(actionRecords);
+  const paused = gates
+    .flatMap(gate => (gate.state === 'executing' ? [gate.actionRecords] : []))
+    .find(actions => findCurrentAction(actions)?.state === 'waiting');
+  return describeActionProgress(paused ?? []);
 }
 
 /** Why a gate can't open. */
 function findGateOpenBlocker(
   gates: readonly ObservedGate[],
 ): string | undefined {
-  return gates
-    .map(({ openingEvidence }) =>
-      openingEvidence && 'problem' in openingEvidence
-        ? openingEvidence.problem
-        : undefined,
-    )
-    .find(Boolean);
+  for (const gate of gates)
+    if (gate.state === 'opening' && gate.evidence && 'problem' in gate.evidence)
+      return gate.evidence.problem;
+  return undefined;
 }
 
-function describeWaitingGate(
+/** Says what the run waits for at a gate. `record` is the gate's record in the new status. */
+function describeGate(
   gate: ObservedGate,
-  records: readonly WorkloadGate[],
-): string[] {
-  const record = records.find(other => other.nodeId === gate.nodeId);
-  const { actionRecords = [] } = gate;
-  // While the gate is undecided, the status says what approvers must do. A rejection waits only for a running action.
-  const isHeld =
-    gate.resolution && findCurrentAction(actionRecords)?.state === 'running';
-  const progress =
-    (isExecutingActions(gate) || isHeld) &&
-    describeActionProgress(actionRecords);
-  if (progress) return [progress];
-  if (record && isExecutingActions(gate) && gate.otherGates?.length)
-    return [
-      `Gate ${
-        record.name
-      } is approved, and its actions also need ${gate.otherGates
+  record: WorkloadGate,
+): string | undefined {
+  switch (gate.state) {
+    case 'opening':
+      return describeUndecidedGate(record, undefined, gate.opened?.outcome);
+    case 'waiting':
+      return describeUndecidedGate(record, gate.check, gate.outcome);
+    case 'resolving':
+      // A rejection waits only for a running action.
+      return findCurrentAction(gate.actionRecords)?.state === 'running'
+        ? describeActionProgress(gate.actionRecords)
+        : describeUndecidedGate(record, gate.check, undefined);
+    case 'executing': {
+      const others = gate.otherGates
         .map(({ name }) => `gate ${name}`)
-        .join(' and ')}`,
-    ];
-  if (record?.state !== 'Waiting' || !gate.node) return [];
-  if (gate.record && !gate.trusted)
-    return [
-      `Gate ${record.name} can't be approved, because the seal of its record is not valid`,
-    ];
-  const { check, outcome } = gate;
-  if (record.evidenceChanged) return [describeEvidenceChange(record, check)];
+        .join(' and ');
+      return (
+        describeActionProgress(gate.actionRecords) ??
+        (others
+          ? `Gate ${record.name} is approved, and its actions also need ${others}`
+          : undefined)
+      );
+    }
+    case 'forged':
+      return gate.node && record.state === 'Waiting'
+        ? `Gate ${record.name} can't be approved, because the seal of its record is not valid`
+        : undefined;
+    case 'ended':
+    case 'missing':
+      return undefined;
+    default:
+      return assertNever(gate);
+  }
+}
+
+function describeUndecidedGate(
+  record: WorkloadGate,
+  check: EvidenceCheck | undefined,
+  outcome: GateOutcome | undefined,
+): string | undefined {
+  const { name, resolution } = record;
+  if (record.state !== 'Waiting') return undefined;
+  if (record.evidenceChanged) return describeEvidenceChange(record, check);
   if (record.problem !== undefined)
-    return [`Nobody can approve at the gate ${record.name}. ${record.problem}`];
-  if (record.resolution)
-    return [
-      describeGateEnd({
-        name: record.name,
-        state: record.resolution.state,
-        reason: formatResolution(record.resolution),
-      }),
-    ];
-  if (outcome?.kind !== 'waiting') return [];
+    return `Nobody can approve at the gate ${name}. ${record.problem}`;
+  if (resolution)
+    return describeGateEnd({
+      name,
+      state: resolution.state,
+      reason: formatResolution(resolution),
+    });
+  if (outcome?.kind !== 'waiting') return undefined;
   const problem = check?.kind === 'unreadable' ? ` (${check.problem})` : '';
-  return [
-    `Gate ${record.name} waits for ${outcome.missing.join(' and ')}${problem}`,
-  ];
+  return `Gate ${name} waits for ${outcome.missing.join(' and ')}${problem}`;
 }
 
 function formatProblems(problems: readonly Problem[]) {
