@@ -19,6 +19,7 @@ import {
   migrate,
   SILENT_LOGGER,
 } from './backend';
+import { checkLimit } from './checkLimit';
 import { startList } from './startList';
 
 const SIZES = [1_000, 100_000];
@@ -144,9 +145,7 @@ async function compare(databases: readonly Knex[], days: number) {
         large / small
       ).toFixed(1)} ×`,
     );
-    if (large <= 3 * small) continue;
-    console.log('  over the limit of 3 ×');
-    process.exitCode = 1;
+    checkLimit(large / small, 3, '×');
   }
 }
 

@@ -1,4 +1,5 @@
 /** Measures launches in the embedded cluster. Compare the ratio to a nearly empty cluster, because machines differ. */
+import { checkLimit } from './checkLimit';
 import { startCluster } from './startCluster';
 
 const ROUNDS = 100;
@@ -29,6 +30,7 @@ async function main() {
         1,
       )} ms, ${(cpu / reference).toFixed(1)} × the nearly empty cluster`,
     );
+    checkLimit(cpu / reference, 2, '×');
   }
 }
 

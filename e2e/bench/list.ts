@@ -5,6 +5,7 @@ import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
 } from './backend';
+import { checkLimit } from './checkLimit';
 import { startList } from './startList';
 
 const ROUNDS = 200;
@@ -68,6 +69,7 @@ async function main() {
           1,
         )} × the short list`,
       );
+      checkLimit(ratio, 1.3, '×');
     }
   }
 }

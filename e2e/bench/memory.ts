@@ -12,6 +12,7 @@ import {
   Reflector,
   systemClock,
 } from './backend';
+import { checkLimit } from './checkLimit';
 
 const COUNT = 5_000;
 
@@ -87,12 +88,13 @@ async function main() {
   // Loads and compiles what all workloads share.
   createTestBackend();
   const before = heap();
-  const say = (what: string) =>
+  const say = (what: string) => {
+    const kilobytes = (heap() - before) / COUNT / 1000;
     console.log(
-      `${what}: ${((heap() - before) / COUNT / 1000).toFixed(
-        1,
-      )} KB of heap for each workload`,
+      `${what}: ${kilobytes.toFixed(1)} KB of heap for each workload`,
     );
+    checkLimit(kilobytes, 15, 'KB');
+  };
   const workloads = await cacheOf(
     KINDS.workloads,
     JSON.stringify(managed(aWorkload({ status }))),

@@ -3,6 +3,7 @@ import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-worklo
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RegoEngine, replayPolicy, type GateEvaluation } from './backend';
+import { checkLimit } from './checkLimit';
 
 const SIZES = [100, 10_000];
 const ACTIONS = 10;
@@ -73,6 +74,7 @@ async function main() {
       0,
     )} ms, ${(all / reference).toFixed(0)} × the time for 100 × the gates`,
   );
+  checkLimit(all, TIME_LIMIT_MS, 'ms');
 }
 
 void main();

@@ -10,6 +10,7 @@ import {
   serveTestBackend,
   systemClock,
 } from './backend';
+import { checkLimit } from './checkLimit';
 
 const SIZES = [100, 10_000];
 /** When the gates of `aWorkflow` open. */
@@ -119,6 +120,9 @@ async function main() {
         1,
       )} × the short list; ${queries} queries, ${writes} writes, ${notifications} notifications`,
     );
+    checkLimit(wall / 1000, 15, 's');
+    checkLimit(writes, 0, 'writes');
+    checkLimit(notifications, 0, 'notifications');
   }
 }
 
