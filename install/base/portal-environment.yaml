@@ -47,7 +47,7 @@ rules:
   - apiGroups: ['']
     resources: [pods/log]
     verbs: [get]
-  # An emergency stop checks that the pods have ended, and deletes the Workflows of those that ignore SIGTERM.
+  # After a stop, the backend checks that the pods have ended, and deletes the Workflows of those that ignore SIGTERM.
   - apiGroups: ['']
     resources: [pods]
     verbs: [list]

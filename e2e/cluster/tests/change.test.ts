@@ -202,6 +202,13 @@ it(
         `${PODS}?labelSelector=agent-workloads.io/step=pull-request`,
       )
     ).body.items;
+    console.info('AGE', Date.now() - Date.parse(pod.metadata.creationTimestamp));
+    // If a pod disappears within 10 s of its start, Argo creates it again for the same try, instead of retrying the step.
+    await until(
+      'Argo would count the pod as lost',
+      async () =>
+        Date.now() - Date.parse(pod.metadata.creationTimestamp) > 11_000,
+    );
     await admin.delete(`${PODS}/${pod.metadata.name}?gracePeriodSeconds=0`);
     await untilPhase(admin, at, 'Completed', TIMEOUT_MS);
     expect(

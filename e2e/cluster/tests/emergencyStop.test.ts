@@ -4,6 +4,11 @@ import { KubeApi } from './support/KubeApi';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
 import { CLUSTER } from './support/portalSettings';
+import {
+  IGNORE_SIGTERM,
+  shellPipeline,
+  shellStep,
+} from './support/shellPipeline';
 import { until } from './support/until';
 import {
   removeWorkloads,
@@ -24,52 +29,9 @@ const TEMPLATES = workflowsPath(namespace).replace(
   /workflows$/,
   'workflowtemplates',
 );
-const ACCOUNT = 'agent-workloads-workflow';
 const ID = Date.now().toString(36);
 
-/** Its only step ignores SIGTERM, so only a SIGKILL ends it. */
-const STUBBORN = {
-  apiVersion: 'argoproj.io/v1alpha1',
-  kind: 'WorkflowTemplate',
-  metadata: {
-    name: 'stubborn',
-    labels: { 'agent-workloads.io/pipeline': 'true' },
-  },
-  spec: {
-    entrypoint: 'main',
-    serviceAccountName: ACCOUNT,
-    automountServiceAccountToken: false,
-    executor: { serviceAccountName: ACCOUNT },
-    securityContext: {
-      runAsNonRoot: true,
-      runAsUser: 65532,
-      seccompProfile: { type: 'RuntimeDefault' },
-    },
-    arguments: {
-      parameters: ['job_id', 'objective', 'target_urls'].map(name => ({
-        name,
-      })),
-    },
-    templates: [
-      {
-        name: 'main',
-        container: {
-          image: 'agent-workloads/busybox:1',
-          imagePullPolicy: 'IfNotPresent',
-          command: ['sh', '-c', 'trap "" TERM; sleep 900'],
-          resources: {
-            requests: { cpu: '5m', memory: '8Mi' },
-            limits: { cpu: '100m', memory: '64Mi' },
-          },
-          securityContext: {
-            allowPrivilegeEscalation: false,
-            capabilities: { drop: ['ALL'] },
-          },
-        },
-      },
-    ],
-  },
-};
+const STUBBORN = shellPipeline('stubborn', [shellStep('main', IGNORE_SIGTERM)]);
 
 const admin = KubeApi.asAdmin();
 const made: WorkloadRef[] = [];

@@ -73,6 +73,8 @@ export class InMemoryClusterStore implements ClusterStore {
   readonly reports = new Map<string, KubeEvent[] | Error>();
   /** Names of the objects whose events were read, one entry for each read. */
   readonly reportsRead: string[] = [];
+  /** The Workflow of each running pod. An error stands for a cluster that refuses to tell. */
+  podOwners: string[] | Error = [];
   readonly policies = new Map<string, PolicyFiles>();
   /** Files of runs, by ConfigMap. */
   readonly files = new Map<string, string>();
@@ -332,6 +334,14 @@ export class InMemoryClusterStore implements ClusterStore {
     if (current?.metadata.uid !== uid) return;
     this.#write('deleteWorkload');
     this.remove('AgentWorkload', ref);
+  }
+
+  async listPodOwners(
+    _namespace: string,
+    workflow?: string,
+  ): Promise<string[]> {
+    if (!Array.isArray(this.podOwners)) throw this.podOwners;
+    return this.podOwners.filter(name => name === (workflow ?? name));
   }
 
   async deleteWorkflow(ref: ObjectRef, uid: string): Promise<void> {

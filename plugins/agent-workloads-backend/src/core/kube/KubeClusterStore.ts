@@ -44,6 +44,7 @@ import { KubeScheduleStore, type ScheduleStore } from './KubeScheduleStore';
 import { KINDS, buildResourcePath } from './kinds';
 import { TailStream } from './TailStream';
 import { listEvents } from './listEvents';
+import { listPodOwners } from './listPodOwners';
 import {
   OBJECT_STORE_SECRET,
   parseObjectStoreSecret,
@@ -241,6 +242,11 @@ export class KubeClusterStore {
     signal: AbortSignal,
   ): Promise<KubeEvent[]> {
     return listEvents(this.#http, namespace, about, signal);
+  }
+
+  /** A live read: the name of the Workflow of each pod that hasn't ended. */
+  listPodOwners(namespace: string, workflow?: string): Promise<string[]> {
+    return listPodOwners(this.#http, namespace, workflow);
   }
 
   createWorkload(

@@ -9,6 +9,7 @@ import type {
   ControlledCluster,
   ControllerManagerOptions,
 } from './ControllerManagerOptions';
+import { createPodKiller } from './createPodKiller';
 import { failOrphanedAttempts } from './failOrphanedAttempts';
 import { PendingPodInspector } from './PendingPodInspector';
 import { toQueueKey, parseQueueKey, getOwningWorkloadRef } from './queueKeys';
@@ -47,12 +48,15 @@ export class ClusterController {
     this.#cluster = cluster;
     this.#store = store;
     this.#options = options;
-    this.#featureControllers = options.clusterControllers.map(create =>
-      create(store, ref =>
-        ref ? this.#enqueueWorkload(ref) : this.#enqueueNotStarted(undefined),
-      ),
-    );
     const logger = options.logger.child({ cluster: store.name });
+    this.#featureControllers = [
+      createPodKiller(store, { clock: options.clock, logger }),
+      ...options.clusterControllers.map(create =>
+        create(store, ref =>
+          ref ? this.#enqueueWorkload(ref) : this.#enqueueNotStarted(undefined),
+        ),
+      ),
+    ];
     this.#lease = new LeaderElector({
       port,
       clock: options.clock,

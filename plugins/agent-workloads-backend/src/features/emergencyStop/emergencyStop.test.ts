@@ -1,4 +1,5 @@
 import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
+import { ForwardedError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { agentWorkloadEmergencyStopPermission as PERMISSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
@@ -7,7 +8,6 @@ import {
   createAgentWorkloadNamespaceConditionalDecision,
 } from '../../core/api/permissions';
 import { aTemplate, aWorkload } from '../../testUtils';
-import { until } from '../../testUtils/until';
 import {
   PROPOSE,
   REFUNDS,
@@ -15,8 +15,6 @@ import {
   SLOW,
   startStops,
 } from './__testUtils__/startStops';
-import { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
-import { initEmergencyStop } from './feature';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const DAY = 86_400_000;
@@ -29,7 +27,7 @@ it('terminates runs, drains until their pods are gone, and restarts nothing', as
   const portal = await start();
   const run = portal.launch([PROPOSE, REVIEW, SLOW], []);
   await portal.settle();
-  portal.pods.workflows = ['run-1-1', 'started-in-argo'];
+  portal.store.podOwners = ['run-1-1', 'started-in-argo'];
   const { status, body: stop } = await portal.pull();
   expect([status, stop.state]).toEqual([201, 'Draining']);
   expect((await portal.pull()).body.id).toBe(stop.id);
@@ -42,7 +40,7 @@ it('terminates runs, drains until their pods are gone, and restarts nothing', as
   expect((await portal.list()).items).toMatchObject([
     { state: 'Draining', remainingPods: 1 },
   ]);
-  portal.pods.workflows = ['started-in-argo'];
+  portal.store.podOwners = ['started-in-argo'];
   await portal.wait();
   expect((await portal.list()).items).toMatchObject([
     { state: 'Stopped', remainingPods: 0, notStopped: [] },
@@ -123,31 +121,6 @@ it('terminates a running workload without waiting for the controller', async () 
   expect(portal.store.workflows.list()[0]?.spec.shutdown).toBe('Terminate');
   await portal.wait();
   expect(run.status()).toMatchObject({ state: 'Stopped', message: MESSAGE });
-});
-
-it('deletes the Workflow of a pod that ignores SIGTERM, and no other', async () => {
-  const portal = await start();
-  const runs = [1, 2].map(() => portal.launch([SLOW], []));
-  await portal.settle();
-  await portal.pull();
-  await portal.wait();
-  portal.pods.workflows = ['run-1-1'];
-  const extensions = new ExtensionRegistry();
-  initEmergencyStop(portal.api.services, extensions);
-  const controllers = extensions.clusterControllers.map(create =>
-    create(portal.store, () => {}),
-  );
-  controllers.forEach(controller => controller.start());
-  await until(async () => {
-    await portal.clock.advance(10_000);
-    return portal.store.writes.includes('deleteWorkflow');
-  });
-  controllers.forEach(controller => controller.stop());
-  await portal.wait();
-  expect(
-    portal.store.workflows.list().map(({ metadata }) => metadata.name),
-  ).toEqual(['run-2-1']);
-  expect(runs.map(run => run.status()?.state)).toEqual(['Stopped', 'Stopped']);
 });
 
 it('ends what a controller that was down during the stop has missed', async () => {
@@ -231,7 +204,7 @@ it('lists a scaffolder task, and pods that it may not list', async () => {
     { index: 0, claim: 'claim' },
     { state: 'running', task: 'task-1' },
   );
-  portal.pods.status = 403;
+  portal.store.podOwners = new ForwardedError('Not allowed', new Error('403'));
   const { body } = await portal.pull();
   expect(body.remainingPods).toBeUndefined();
   expect(body).toMatchObject({

@@ -1,15 +1,11 @@
 import { metrics } from '@opentelemetry/api';
 import {
   getValidatedQuery,
-  repeat,
   StopRegistry,
   type CoreServices,
   type ExtensionRegistry,
 } from '../../core';
 import { AuthorizedStops } from './AuthorizedStops';
-import { killLingeringPods } from './killLingeringPods';
-
-const KILL_INTERVAL_MS = 10_000;
 
 /** Stops everything, one environment or one pipeline, until a person releases it. */
 export function initEmergencyStop(
@@ -17,23 +13,8 @@ export function initEmergencyStop(
   extensions: ExtensionRegistry,
 ): void {
   const registry = services.stops;
-  const options = { ...services, registry };
-  const stops = new AuthorizedStops(options);
+  const stops = new AuthorizedStops({ ...services, registry });
   extensions.addService({ start: () => watchMetrics(registry) });
-  extensions.addClusterController(store => {
-    const { clock, logger } = services;
-    const kill = () =>
-      killLingeringPods(options, store, clock.now().getTime()).catch(error =>
-        logger.warn('Failed to kill the pods of stopped runs', error),
-      );
-    let stop = () => {};
-    return {
-      start() {
-        stop = repeat(clock, KILL_INTERVAL_MS, kill);
-      },
-      stop: () => stop(),
-    };
-  });
   extensions.addRoutes((router, { read, mutate }) => {
     router.get(
       '/emergency-stops',

@@ -2,6 +2,7 @@ import {
   LABELS,
   type EmergencyStop,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ForwardedError } from '@backstage/errors';
 import {
   covers,
   getErrorMessage,
@@ -13,7 +14,6 @@ import {
   type LiveWorkload,
   type StopRegistry,
   type StoredStop,
-  type Workflow,
   type WorkloadResource,
 } from '../../core';
 
@@ -31,15 +31,8 @@ export interface RemainingWork {
   isDraining: boolean;
   /** The workload of each pod that hasn't ended. Absent if unknown. */
   pods?: WorkloadResource[];
-  workflowsWithPods: Set<Workflow>;
   notStopped: Item[];
 }
-
-const WORKFLOW_LABEL = 'workflows.argoproj.io/workflow';
-const POD_QUERY = new URLSearchParams({
-  labelSelector: WORKFLOW_LABEL,
-  fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed',
-});
 
 export function listCoveredWorkloads(
   { connections, liveWorkloads }: RemainingWorkOptions,
@@ -107,7 +100,7 @@ export async function findRemainingWork(
     ]),
   );
   const pods = await mapLimited([...byNamespace.values()], 8, live =>
-    listPodOwners(options, live).catch(error => {
+    listPodWorkloads(options, live).catch(error => {
       const { resource } = live;
       const message = `Can't tell whether the pods in ${
         resource.namespace
@@ -117,7 +110,7 @@ export async function findRemainingWork(
     }),
   );
   const covered = new Set(workloads.map(({ uid }) => uid));
-  const remaining = pods.flat().filter(({ live }) => covered.has(live.uid));
+  const remaining = pods.flat().filter(({ uid }) => covered.has(uid));
   const actions = await listRunningActions(options, stop).catch(error => [
     {
       message: `Can't tell whether actions are running: ${getErrorMessage(
@@ -134,31 +127,27 @@ export async function findRemainingWork(
   return {
     isDraining: hasRuns || remaining.length + notStopped.length > 0,
     ...(unknown.length === 0 && {
-      pods: remaining.map(({ live }) => live.resource),
+      pods: remaining.map(({ resource }) => resource),
     }),
-    workflowsWithPods: new Set(remaining.map(({ workflow }) => workflow)),
     notStopped,
   };
 }
 
-/** The workload and Workflow of each unfinished pod in the namespace of the given one. */
-async function listPodOwners(
-  { connections, liveWorkloads }: RemainingWorkOptions,
+/** The workload of each unfinished pod in the namespace of the given one. */
+async function listPodWorkloads(
+  { liveWorkloads }: RemainingWorkOptions,
   { store, resource: { cluster, namespace } }: LiveWorkload,
-): Promise<Array<{ live: LiveWorkload; workflow: Workflow }>> {
-  const { apiFetch } = connections.find(one => one.store === store) ?? {};
-  const path = `/api/v1/namespaces/${namespace}/pods?${POD_QUERY}`;
-  const { status, body } = (await apiFetch?.('GET', path)) ?? {};
-  if (status === 403)
-    throw new Error(
-      "the backend isn't allowed to list pods. Apply install/ of this version to the cluster",
-    );
-  if (!body?.items) throw new Error(body?.message ?? 'no answer');
-  return body.items.flatMap(({ metadata }) => {
-    const ref = { namespace, name: metadata?.labels?.[WORKFLOW_LABEL] ?? '' };
-    const workflow = store.workflows.get(ref);
+): Promise<LiveWorkload[]> {
+  const owners = await store.listPodOwners(namespace).catch(error => {
+    throw error instanceof ForwardedError
+      ? new Error(
+          "the backend isn't allowed to list pods. Apply install/ of this version to the cluster",
+        )
+      : error;
+  });
+  return owners.flatMap(owner => {
+    const workflow = store.workflows.get({ namespace, name: owner });
     const name = workflow?.metadata.labels?.[LABELS.workload] ?? '';
-    const live = liveWorkloads.find({ cluster, namespace, name });
-    return workflow && live ? [{ live, workflow }] : [];
+    return liveWorkloads.find({ cluster, namespace, name }) ?? [];
   });
 }

@@ -1,7 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import type { Knex } from 'knex';
 import request from 'supertest';
-import type { ApiServerFetch } from '../../../core/kube/ApiServerFetch';
 import { startPipeline } from '../../../core/wiring/__testUtils__/startPipeline';
 import type { Task } from '../../../testUtils/advanceWorkflow';
 import { InMemoryLeaseNote } from '../../../testUtils/InMemoryLeaseNote';
@@ -21,18 +20,8 @@ export const REFUNDS = [100, 200].map(amount => ({
 /** The API on one replica, and the controller on another one, which only learns of stops from the Lease. */
 export async function startStops(knex: Knex) {
   const note = new InMemoryLeaseNote();
-  /** The Workflow of each running pod. */
-  const pods = { status: 200, workflows: new Array<string>() };
-  const apiFetch: ApiServerFetch = async () => ({
-    status: pods.status,
-    body: {
-      items: pods.workflows.map(name => ({
-        metadata: { labels: { 'workflows.argoproj.io/workflow': name } },
-      })),
-    },
-  });
   const portal = await startPipeline(knex, {
-    connection: { stopNote: note, apiFetch },
+    connection: { stopNote: note },
   });
   const { store, clock, server } = portal.api;
   const { stops, admit } = createTestBackend({
@@ -48,7 +37,7 @@ export async function startStops(knex: Knex) {
       .set('Authorization', mockCredentials.user.header('user:default/ada'))
       .send(body);
   return {
-    ...{ ...portal, note, pods, call, store, clock },
+    ...{ ...portal, note, call, store, clock },
     pull: (scope: object = {}) =>
       call('post', '/emergency-stops', { scope, reason: 'Runaway refunds' }),
     release: (id: string) => call('post', `/emergency-stops/${id}/release`),

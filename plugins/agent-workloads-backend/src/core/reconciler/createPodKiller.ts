@@ -1,0 +1,91 @@
+import { ARCHIVE_FINALIZER } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import { ForwardedError, stringifyError } from '@backstage/errors';
+import type { Workflow } from '../domain/run/argo';
+import { readNodes } from '../domain/run/nodes';
+import type { ClusterStore } from '../kube/ClusterStore';
+import type { Clock } from '../runtime/Clock';
+import { Controller, type Reconcile } from '../runtime/Controller';
+import type { Service } from '../runtime/Service';
+import { parseQueueKey, toQueueKey } from './queueKeys';
+
+/** Time for a pod to end by itself, and to store its log. */
+const GRACE_MS = 15_000;
+const FORBIDDEN_RETRY_MS = 60_000;
+
+/**
+ * Deletes the stopped and archived Workflows whose pods still run, so that Kubernetes kills those. Argo 4.0 stops
+ * watching a pod when its Workflow ends, and then never sends the SIGKILL to one that ignores SIGTERM. Reconciles
+ * Workflows instead of workloads, because the next attempt may have started already.
+ */
+export function createPodKiller(
+  store: ClusterStore,
+  { clock, logger }: { clock: Clock; logger: LoggerService },
+): Service {
+  const reconcile: Reconcile = async key => {
+    const workflow = store.workflows.get(parseQueueKey(key));
+    if (!workflow || !mayHaveLingeringPods(workflow)) return {};
+    const { metadata, status } = workflow;
+    const now = clock.now().getTime();
+    const due = Date.parse(status?.finishedAt ?? '') + GRACE_MS;
+    if (now < due) return { requeueAt: new Date(due) };
+    try {
+      const pods = await store.listPodOwners(metadata.namespace, metadata.name);
+      if (pods.length === 0) return {};
+    } catch (error) {
+      if (!(error instanceof ForwardedError)) throw error;
+      // An earlier `install/` lacks the permission. The Setup page reports that.
+      return { requeueAt: new Date(now + FORBIDDEN_RETRY_MS) };
+    }
+    await store.deleteWorkflow(metadata, metadata.uid);
+    logger.info('Deleted stopped workflow to kill its pods', { workflow: key });
+    return {};
+  };
+  let stop = async () => {};
+  return {
+    start() {
+      const controller = new Controller({
+        clock,
+        reconcile,
+        concurrency: 4,
+        timeoutMs: 60_000,
+        onError: (workflow, error) =>
+          logger.warn('Failed to kill the pods of a stopped workflow', {
+            workflow,
+            error: stringifyError(error),
+          }),
+      });
+      const enqueue = ({ metadata, spec }: Workflow) => {
+        if (spec.shutdown) controller.enqueue(toQueueKey(metadata));
+      };
+      const unsubscribe = store.workflows.onChange(enqueue);
+      store.workflows.list().forEach(enqueue);
+      controller.start();
+      stop = () => {
+        unsubscribe();
+        return controller.stop();
+      };
+    },
+    stop: () => stop(),
+  };
+}
+
+/** Argo ends a Workflow only after its exit handlers, and the controller removes the finalizer only after archiving. */
+function mayHaveLingeringPods({ metadata, spec, status }: Workflow): boolean {
+  if (
+    !spec.shutdown ||
+    !status?.finishedAt ||
+    metadata.finalizers?.includes(ARCHIVE_FINALIZER) ||
+    metadata.deletionTimestamp
+  )
+    return false;
+  const reading = readNodes(status);
+  // Argo marks a daemon as succeeded before it has exited.
+  return (
+    'problem' in reading ||
+    Object.values(reading.nodes).some(
+      ({ type, phase, outputs }) =>
+        type === 'Pod' && !(phase === 'Succeeded' && outputs?.exitCode),
+    )
+  );
+}
