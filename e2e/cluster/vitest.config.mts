@@ -14,6 +14,7 @@ class ByName extends BaseSequencer {
 export default defineConfig({
   test: {
     include: ['tests/**/*.test.ts'],
+    setupFiles: ['tests/support/removeLeases.ts'],
     // The files share one cluster, and some break its services for a while.
     fileParallelism: false,
     sequence: { sequencer: ByName },

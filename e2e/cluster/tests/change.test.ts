@@ -202,7 +202,6 @@ it(
         `${PODS}?labelSelector=agent-workloads.io/step=pull-request`,
       )
     ).body.items;
-    console.info('AGE', Date.now() - Date.parse(pod.metadata.creationTimestamp));
     // If a pod disappears within 10 s of its start, Argo creates it again for the same try, instead of retrying the step.
     await until(
       'Argo would count the pod as lost',

@@ -159,20 +159,17 @@ afterAll(async () => {
   await company.stop();
   await removeWorkloads(admin, [at]);
   await kubectl(['delete', '-k', BASE, '--wait=false']);
-  // A portal that still runs would write its Lease again.
+  // A portal that still runs would write its Lease again, and keep out the next one.
   await until(
     'the pods are gone',
     async () => (await admin.get(PODS)).body.items.length === 0,
     60_000,
   );
-  const lease = `lease/agent-workloads-${namespace}`;
   await kubectl([
     ...IN_PORTAL,
     'delete',
     `secret/${NAME}`,
     'configmap/agent-workloads-ca',
-    lease,
-    `${lease}.database`,
     '--ignore-not-found',
   ]);
   await kubectl(['delete', 'namespace', namespace, '--wait=false']);

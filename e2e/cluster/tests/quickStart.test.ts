@@ -4,15 +4,14 @@ import { mkdtempSync, readFileSync, rmSync, chmodSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { adminKubeconfig, KubeApi } from './support/KubeApi';
-import { PORTAL, ROOT } from './support/portalAccount';
+import { adminKubeconfig } from './support/KubeApi';
+import { ROOT } from './support/portalAccount';
 import { PortalApi, USERS } from './support/portalApi';
 import { until } from './support/until';
 
 const PORT_BASE = 25_100;
 const PORT = 25_108;
 const NAMESPACE = 'agent-workloads-approvals';
-const LEASE = `/apis/coordination.k8s.io/v1/namespaces/${PORTAL.namespace}/leases/agent-workloads-default`;
 
 const guide = readFileSync(join(ROOT, 'docs/how-to/quick-start.md'), 'utf8');
 const [steps = ''] = guide.split('## Next steps');
@@ -20,7 +19,6 @@ const commands = [...steps.matchAll(/```sh\n([^]*?)```/g)].map(
   ([, command = '']) => command.replaceAll(':7007', `:${PORT}`),
 );
 
-const admin = KubeApi.asAdmin();
 const dataDir = mkdtempSync(join(tmpdir(), 'quick-start-'));
 const running = new Set<ChildProcess>();
 
@@ -59,11 +57,9 @@ function start(command = 'false') {
   return { closed, waitFor };
 }
 
-beforeAll(async () => {
+beforeAll(() => {
   // PostgreSQL runs as another user.
   chmodSync(dataDir, 0o755);
-  // The backends of the other tests have another integrity key.
-  await admin.delete(LEASE);
 });
 
 afterAll(async () => {
@@ -73,7 +69,6 @@ afterAll(async () => {
     await once(child, 'close');
   }
   await start(`kubectl delete namespace ${NAMESPACE} --timeout=90s`).closed;
-  await admin.delete(LEASE);
   for (const file of ['portal.kubeconfig', 'portal.kubeconfig.token'])
     rmSync(join(ROOT, file), { force: true });
   rmSync(dataDir, { recursive: true, force: true });
