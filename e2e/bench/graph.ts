@@ -45,7 +45,7 @@ async function measure(
     viewport: { width: 1440, height: 900 },
   });
   const query = `shape=${run.shape}&steps=${run.steps}&uid=${UID}`;
-  await page.goto(`${url}${RUN}?${query}`);
+  await page.goto(`${url}${RUN}/overview?${query}`);
   await page.waitForFunction(
     () => (window as unknown as { seen?: { drawnAt: number } }).seen?.drawnAt,
     undefined,
