@@ -95,7 +95,11 @@ it('reminds once of those who have not decided', async () => {
   await cluster.decide({ by: 'user:default/grace' });
   await cluster.settle();
   await cluster.skipToDeadline();
-  await sees('linus', 'Reminder');
+  await soon(async () => {
+    // The notifier may set its timer only after the clock has jumped.
+    await cluster.clock.advance(1);
+    expect(await titles('linus')).toEqual(['Reminder']);
+  });
   expect(await titles('grace')).toEqual(['ada asks']);
 });
 
