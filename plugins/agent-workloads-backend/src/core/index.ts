@@ -383,7 +383,11 @@ export { toStorableRow } from './storage/history/storable';
 export { RunFiles, type StoredRun } from './storage/runFiles/RunFiles';
 export { mapLimited } from './storage/runFiles/mapLimited';
 export { toArchivedRun } from './storage/runFiles/storedRun';
-export { type UsageOfDay, UsageStore } from './storage/usage/UsageStore';
+export {
+  type UsageLoss,
+  type UsageOfDay,
+  UsageStore,
+} from './storage/usage/UsageStore';
 export {
   type PipelineScope,
   type UsageSum,

@@ -33,6 +33,7 @@ import {
   type GateLocation,
 } from '../storage/ActionStore';
 import type { Admit } from '../admission/admission';
+import { flagRestoredTask } from '../domain/restore/lostActions';
 
 /** An action that is about to start at a gate. */
 export interface ActionStartRequest extends GateLocation {
@@ -303,10 +304,16 @@ export class ActionRunner {
   }
 
   async #pollTask(gate: string, current: ActionRecord): Promise<boolean> {
-    const { templates } = this.#options.execution.registry;
-    const result = await templates.getTaskResult(current.task ?? '');
-    if (result) await this.#record(gate, current, result);
-    return result !== undefined;
+    const { actionStore, registry } = this.#options.execution;
+    const result = await registry.templates.getTaskResult(current.task ?? '');
+    if (!result) return false;
+    const isRestored = await actionStore.isTaskRestored(gate, current);
+    await this.#record(
+      gate,
+      current,
+      isRestored ? flagRestoredTask(result) : result,
+    );
+    return true;
   }
 
   #record(

@@ -1,8 +1,9 @@
 import {
   LABELS,
   type AgentWorkload,
+  runPrefix,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
 import { getWorkflowName } from '../domain/run/attempts';
 import type {
   AttemptStart,
@@ -10,6 +11,9 @@ import type {
 } from '../domain/seals/WorkloadSeals';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { listByLabel } from '../kube/listByLabel';
+import { type Run, readWorkflow } from '../domain/run/readWorkflow';
+import { getRunScope } from '../domain/run/scope';
+import { getRequestKey } from '../domain/request/requestKey';
 
 /** The Workflow of an attempt. */
 export interface FoundRun {
@@ -102,4 +106,18 @@ function getRecordedWorkflowUid(
   attempt: number,
 ): string | undefined {
   return status?.attempt === attempt ? status.argoWorkflow?.uid : undefined;
+}
+
+/** Reads a Workflow. Includes only artifacts of this workload. */
+export function readRun(
+  workflow: Workflow,
+  workload: AgentWorkload,
+  template: WorkflowTemplate | undefined,
+): Run {
+  const { name, uid: workloadUid } = workload.metadata;
+  return readWorkflow(workflow, {
+    template: template?.spec,
+    prefix: runPrefix(getRunScope(workload), workflow.metadata.uid),
+    request: getRequestKey({ name, workloadUid, spec: workload.spec }),
+  });
 }

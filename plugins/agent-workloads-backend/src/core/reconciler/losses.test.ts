@@ -3,6 +3,7 @@ import { computeDigest } from '../domain/digest';
 import {
   OUTCOME_LOST_MESSAGE,
   REQUEST_LOST_MESSAGE,
+  TASK_RESTORED_MESSAGE,
 } from '../domain/restore/lostActions';
 import type { Workflow } from '../domain/run/argo';
 import { readDatabaseMetrics } from './metrics/readDatabaseMetrics';
@@ -23,6 +24,7 @@ import {
 } from '../../testUtils/reconcilerHarness';
 import { RequestStore } from '../storage/RequestStore';
 import { anArchive } from '../../testUtils/openTestDatabase';
+import { aDatabase } from '../execution/__testUtils__/aBackstage';
 
 /** docs/how-to/back-up-and-restore.md promises these. */
 describe('a portal that lost', () => {
@@ -66,7 +68,7 @@ const DAY_MS = 24 * 60 * 60_000;
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 describe.each(databases.eachSupportedId())('on %p', database => {
-  const aGate = async (actions = [refund('a'), refund('b')]) =>
+  const aGate = async (actions: object[] = [refund('a'), refund('b')]) =>
     restorableGate(await databases.init(database), actions);
   type Gate = Awaited<ReturnType<typeof aGate>>;
   const metricsOf = async ({ db, store, now }: Gate, laterMs = 0) => {
@@ -200,6 +202,38 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       expect(gate.gate().resolution?.by).toEqual(['policy']);
     });
   });
+
+  it.each([
+    ['done', 'done'],
+    ['failed', 'perhapsDone'],
+  ] as const)(
+    'flags a task that ran at the backup and ends as %s',
+    async (state, shown) => {
+      const gate = await aGate([aDatabase({ name: 'orders' })]);
+      const { registry } = gate.ports.execution;
+      jest
+        .spyOn(registry, 'invoke')
+        .mockResolvedValue({ kind: 'done', output: { taskId: 'task' } });
+      const task = jest
+        .spyOn(registry.templates, 'getTaskResult')
+        .mockResolvedValue(undefined);
+      await gate.decide();
+      await gate.settle();
+      await gate.continue();
+      const strike = await gate.prepare('restore');
+      await gate.ports.execution.restores.record(
+        gate.store.name,
+        async () => true,
+      );
+      await strike();
+      task.mockResolvedValue({ state });
+      await gate.run();
+      const { actionRecords } = await gate.files().loadDossier(gate.gate());
+      expect(actionRecords).toMatchObject([
+        { state: shown, task: 'task', message: TASK_RESTORED_MESSAGE },
+      ]);
+    },
+  );
 
   it('ends an approved gate after a loss, even if Backstage no longer has its action', async () => {
     const gate = await aGate();

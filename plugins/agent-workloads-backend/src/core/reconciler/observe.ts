@@ -1,18 +1,13 @@
 import {
   ANNOTATIONS,
   ARCHIVE_FINALIZER,
-  runPrefix,
-  type AgentWorkload,
   type GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readPipelineApproval } from '../domain/gate/floor';
 import { computeEffectiveTerms, type TermsOptions } from '../domain/gate/terms';
 import { preflight } from '../domain/pipeline/preflight';
-import { getRequestKey } from '../domain/request/requestKey';
-import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
 import { getCurrentAttempt } from '../domain/run/attempts';
-import { readWorkflow, type Run } from '../domain/run/readWorkflow';
-import { getRunScope } from '../domain/run/scope';
+import type { Run } from '../domain/run/readWorkflow';
 import { createWorkloadSeals } from '../domain/seals/WorkloadSeals';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import {
@@ -32,7 +27,12 @@ import {
 } from '../kube/templates';
 import type { ObjectRef } from '../kube/ClusterStore';
 import { checkResults } from './checkResults';
-import { findUnrecordedAttempt, findRun, listOwnedWorkflows } from './findRun';
+import {
+  findUnrecordedAttempt,
+  findRun,
+  listOwnedWorkflows,
+  readRun,
+} from './findRun';
 import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
 import { listFailedWorkflowUids, readGateRecords } from './readArchive';
@@ -230,18 +230,4 @@ async function isRunning(
     !live.metadata.deletionTimestamp &&
     !live.status?.finishedAt
   );
-}
-
-/** Reads a Workflow. Includes only artifacts of this workload. */
-function readRun(
-  workflow: Workflow,
-  workload: AgentWorkload,
-  template: WorkflowTemplate | undefined,
-): Run {
-  const { name, uid: workloadUid } = workload.metadata;
-  return readWorkflow(workflow, {
-    template: template?.spec,
-    prefix: runPrefix(getRunScope(workload), workflow.metadata.uid),
-    request: getRequestKey({ name, workloadUid, spec: workload.spec }),
-  });
 }

@@ -9,7 +9,10 @@ import type {
   IndexedAction,
   ActionRecord,
 } from '../domain/actions/actionRecords';
-import { OUTCOME_LOST_MESSAGE } from '../domain/restore/lostActions';
+import {
+  OUTCOME_LOST_MESSAGE,
+  TASK_RESTORED_MESSAGE,
+} from '../domain/restore/lostActions';
 import { isBeforeRestore } from '../domain/restore/marker';
 import { truncate } from '../domain/text';
 import { toStorable } from './history/storable';
@@ -172,6 +175,18 @@ export class ActionStore {
   /** Resolves when the records of the gate can be trusted. Rejects if the restore marker is not readable. */
   async checkRestore(gate: string): Promise<void> {
     await this.#restores.detectRestore(await this.#getClusterName(gate));
+  }
+
+  /** True if the action's task was running in a backup that has been restored. */
+  async isTaskRestored(
+    gate: string,
+    { index }: ActionRecord,
+  ): Promise<boolean> {
+    await this.checkRestore(gate);
+    const row = await this.#actions()
+      .where({ gate, place: index })
+      .first('message');
+    return row?.message?.startsWith(TASK_RESTORED_MESSAGE) ?? false;
   }
 
   /** With `checkRestore`, a restored database can't claim that an action never started. That costs a call to the cluster. */

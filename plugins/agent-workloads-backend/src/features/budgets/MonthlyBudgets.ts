@@ -3,7 +3,7 @@ import {
   pipelineEntityName,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { InputError } from '@backstage/errors';
+import { InputError, stringifyError } from '@backstage/errors';
 import {
   assertCacheSynced,
   createTemplateLookup,
@@ -16,8 +16,9 @@ import {
   truncate,
   type ClusterStore,
   type CoreServices,
+  type PendingStart,
   type StartHold,
-  type UsageStore,
+  type UsageLoss,
   type WorkflowTemplate,
 } from '../../core';
 import { buildNotificationScope, TOPICS } from '../notifications';
@@ -40,12 +41,22 @@ import {
 
 export const BUDGET_USED_UP = 'BudgetUsedUp';
 
+const RECOUNTING =
+  "Waiting for budget: the database was restored from a backup, and this month's spending is being counted again";
+
 type Options = Pick<
   CoreServices,
-  'approvalsConfig' | 'auth' | 'clock' | 'notifications' | 'settings'
+  | 'approvalsConfig'
+  | 'auth'
+  | 'clock'
+  | 'execution'
+  | 'logger'
+  | 'notifications'
+  | 'settings'
+  | 'usage'
+  | 'usageStore'
 > & {
   records: BudgetStore;
-  usage: Pick<UsageStore, 'getMonth'>;
   requests: Pick<ApprovalRequests, 'submit' | 'isOwn'>;
   answers: Pick<ApprovalAnswers, 'getById' | 'withdraw'>;
 };
@@ -66,6 +77,17 @@ export class MonthlyBudgets {
     return { cluster: store.name, namespace, pipeline, month };
   }
 
+  /** Nothing starts on the figures of a restore that hasn't been noticed yet. */
+  async checkStart({
+    store,
+    workload,
+  }: PendingStart): Promise<StartHold | undefined> {
+    if (!hasMonthlyBudget(findWorkloadTemplate(store, workload)))
+      return undefined;
+    await this.#options.execution.restores.detectRestore(store.name);
+    return this.findHold(store, workload);
+  }
+
   async findHold(
     store: ClusterStore,
     workload: AgentWorkload,
@@ -80,8 +102,11 @@ export class MonthlyBudgets {
     );
     const record = await records.get(key);
     const status = await this.#getStatus(key, template, record);
-    return hasUsed(status) && !(await requests.isOwn(workload.metadata))
-      ? { reason: BUDGET_USED_UP, message: formatHold(status, record) }
+    const usedUp = hasUsed(status) ? formatHold(status, record) : undefined;
+    const losses = await this.#listNewLosses(key, record);
+    const message = losses.length > 0 ? RECOUNTING : usedUp;
+    return message && !(await requests.isOwn(workload.metadata))
+      ? { reason: BUDGET_USED_UP, message }
       : undefined;
   }
 
@@ -111,6 +136,8 @@ export class MonthlyBudgets {
     const template = [false, true]
       .map(isShared => lookup(key.pipeline, isShared))
       .find(hasMonthlyBudget);
+    if (isCurrent && template)
+      record = await this.#recount(store, key, template, record);
     const status = await this.#getStatus(key, template, record);
     if (isCurrent && template && !record.isWarned && hasUsed(status, 0.8)) {
       await this.#warn(key, status, this.#getParties(store, key, template));
@@ -128,11 +155,49 @@ export class MonthlyBudgets {
       );
       return;
     }
-    const { version, approvedUsd, isWarned, request, askAgainOn } = record;
+    const { request, askAgainOn, problem: _, ...kept } = record;
     if (request?.id) await answers.withdraw(request.id, caller);
     if (!isCurrent) await records.delete(key);
-    else if (request || askAgainOn)
-      await records.save(key, { version, approvedUsd, isWarned });
+    else if (request || askAgainOn) await records.save(key, kept);
+  }
+
+  /** After a restore, counts what is left of the month's usage, and tells the owner. Runs wait until then. */
+  async #recount(
+    store: ClusterStore,
+    key: BudgetKey,
+    template: WorkflowTemplate,
+    record: BudgetRecord,
+  ): Promise<BudgetRecord> {
+    const { records, usage, logger } = this.#options;
+    const losses = await this.#listNewLosses(key, record);
+    const restoredAt = losses.at(-1)?.restoredAt;
+    if (!restoredAt) return record;
+    for (const loss of losses) await usage.recount(loss, key);
+    const status = await this.#getStatus(key, template, record);
+    await this.#notify(this.#getParties(store, key, template), restoredAt, {
+      title: `${key.pipeline} in ${key.namespace} may have spent more than its budget shows`,
+      description: `The database was restored from a backup. Runs that have been deleted since then are no longer counted, and amounts that were added to the budget since then are lost. The pipeline has used ${formatSpending(
+        status,
+      )}. Compare that with your model gateway, and lower the budget if needed.`,
+      // Without the notifications plugin, the runs would wait for the whole month.
+    }).catch(error =>
+      logger.warn("Failed to tell a budget's owner of a restore", {
+        ...key,
+        error: stringifyError(error),
+      }),
+    );
+    return records.save(key, { ...record, restoredAt });
+  }
+
+  async #listNewLosses(
+    { cluster, month }: BudgetKey,
+    { restoredAt = '' }: BudgetRecord,
+  ): Promise<UsageLoss[]> {
+    const losses = await this.#options.usageStore.listLosses({
+      cluster,
+      from: `${month}-01`,
+    });
+    return losses.filter(loss => loss.restoredAt > restoredAt);
   }
 
   async #ask(
@@ -179,26 +244,31 @@ export class MonthlyBudgets {
     await records.save(key, { ...record, ...result });
   }
 
-  async #warn(
-    key: BudgetKey,
-    status: BudgetStatus,
-    { owners, entity }: Parties,
-  ): Promise<void> {
+  #warn(key: BudgetKey, status: BudgetStatus, parties: Parties): Promise<void> {
     const percent = Math.round((100 * status.spent.costUsd) / status.limitUsd);
+    const share = percent < 100 ? `${percent}%` : 'all';
+    const spending = formatSpending(status);
+    return this.#notify(parties, key.month, {
+      title: `${key.pipeline} in ${key.namespace} has used ${share} of its budget`,
+      description: `It has used ${spending}. When it is used up, new runs wait.`,
+    });
+  }
+
+  /** A notification replaces an earlier one about the same occasion. */
+  async #notify(
+    { owners, entity }: Parties,
+    occasion: string,
+    text: { title: string; description: string },
+  ): Promise<void> {
     if (owners.length === 0) return;
     await this.#options.notifications.send({
       recipients: { type: 'entity', entityRef: owners },
       payload: {
-        scope: buildNotificationScope('budget', entity, key.month),
+        scope: buildNotificationScope('budget', entity, occasion),
         topic: TOPICS.budget,
         severity: 'high',
         link: `/catalog/default/resource/${entity}`,
-        title: `${key.pipeline} in ${key.namespace} has used ${
-          percent < 100 ? `${percent}%` : 'all'
-        } of its budget`,
-        description: `It has used ${formatSpending(
-          status,
-        )}. When it is used up, new runs wait.`,
+        ...text,
       },
     });
   }
@@ -209,7 +279,7 @@ export class MonthlyBudgets {
     { approvedUsd }: BudgetRecord,
   ): Promise<BudgetStatus> {
     const { monthUsd = Infinity } = readBudget(template).budget;
-    const spent = await this.#options.usage.getMonth(key, key.month);
+    const spent = await this.#options.usageStore.getMonth(key, key.month);
     return { limitUsd: monthUsd + approvedUsd, spent };
   }
 

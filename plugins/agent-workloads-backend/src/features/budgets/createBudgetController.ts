@@ -17,7 +17,7 @@ import {
 /** Costs, answers, edits and the end of a month all change a budget. Polling covers them all. */
 export const CHECK_INTERVAL_MS = 10_000;
 
-type Options = Pick<CoreServices, 'clock' | 'logger'> & {
+type Options = Pick<CoreServices, 'clock' | 'execution' | 'logger'> & {
   budgets: MonthlyBudgets;
   records: BudgetStore;
 };
@@ -27,7 +27,7 @@ const findHoldMessage = ({ status }: AgentWorkload) =>
 
 /** Reconciles the budgets of a cluster, and wakes the runs that they no longer hold. */
 export function createBudgetController(
-  { budgets, records, clock, logger }: Options,
+  { budgets, records, clock, execution, logger }: Options,
   store: ClusterStore,
   wake: WakeWorkloads,
 ): Service {
@@ -51,6 +51,7 @@ export function createBudgetController(
         ),
       );
     const keys = [...(await records.list(store.name)), ...current];
+    if (keys.length > 0) await execution.restores.detectRestore(store.name);
     const held = store.workloads.list().filter(findHoldMessage);
     for (const [id, key] of new Map(
       keys.map(each => [

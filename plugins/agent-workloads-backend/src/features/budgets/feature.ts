@@ -18,12 +18,11 @@ export function initBudgets(
   };
   const budgets = new MonthlyBudgets({
     ...options,
-    usage: services.usageStore,
     requests: new ApprovalRequests(options),
     answers: new ApprovalAnswers(options),
   });
   extensions.addClusterController((store, wake) =>
     createBudgetController({ ...options, budgets }, store, wake),
   );
-  return ({ store, workload }) => budgets.findHold(store, workload);
+  return start => budgets.checkStart(start);
 }

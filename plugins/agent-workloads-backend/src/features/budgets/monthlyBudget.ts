@@ -11,6 +11,8 @@ export interface BudgetRecord {
   /** What people have added for this month. */
   approvedUsd: number;
   isWarned?: boolean;
+  /** The last restore after which the spending was counted again, and the owner was told. */
+  restoredAt?: string;
   /** Stored before it is sent, so that a retry sends the same one. It has no `id` until then. */
   request?: { key: string; body: ApprovalRequest; id?: string; url?: string };
   /** Why the request couldn't be sent. */

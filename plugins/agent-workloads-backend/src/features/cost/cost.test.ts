@@ -1,10 +1,14 @@
-import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type WorkloadDetail,
+  ANNOTATIONS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { mockCredentials } from '@backstage/backend-test-utils';
+import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
 import request from 'supertest';
+import type { Knex } from 'knex';
 import type { ArgoNode, Workflow } from '../../core/domain/run/argo';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
@@ -18,6 +22,10 @@ import {
   workloadOf,
 } from '../../testUtils/reconcilerHarness';
 import { UsageStore } from '../../core/storage/usage/UsageStore';
+import { migrate } from '../../core/storage/history/migrate';
+import { backUp } from '../../core/storage/restore/__testUtils__/restorableDatabase';
+import { aWorkload } from '../../testUtils/aWorkload';
+import { until } from '../../testUtils/until';
 
 const PIPELINE = {
   cluster: 'embedded',
@@ -35,8 +43,9 @@ type Pod = Partial<ArgoNode> & { usage?: object; folder?: string };
 async function start(
   verdict: PolicyVerdict['verdict'] = 'review',
   mode: 'Policy' | 'PolicyThenManual' = 'PolicyThenManual',
+  knex?: Knex,
 ) {
-  const api = await startApi({ settings: SETTINGS });
+  const api = await startApi({ settings: SETTINGS, db: knex });
   stops.push(api.stop);
   const { store, artifactStore: artifacts, db } = api;
   const inputs: PolicyInput[] = [];
@@ -259,3 +268,87 @@ describe.each(['allow', 'review'] as const)(
     });
   },
 );
+
+const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+describe.each(databases.eachSupportedId())('after a restore, on %p', id => {
+  /** A run spent $0.20 and ended after the backup. The pipeline may spend $0.15. */
+  async function startRestored({ isDeleted }: { isDeleted: boolean }) {
+    const db = await databases.init(id);
+    await migrate(db);
+    const run = await start('review', 'PolicyThenManual', db);
+    const { store, services, extensions, ports } = run;
+    const { restores } = services.execution;
+    await restores.detectRestore(store.name);
+    const restore = await backUp(db);
+    await run.argo('failed', [{ usage: PAID }, { usage: PAID }]);
+    if (isDeleted) await run.delete();
+    await restores.record(store.name, async () => true);
+    await restore();
+
+    async function launchUnderBudget() {
+      const { metadata } = aTemplate();
+      const annotations = {
+        ...metadata.annotations,
+        [ANNOTATIONS.budget]: '{"monthUsd":0.15}',
+        [ANNOTATIONS.owner]: 'group:default/risk',
+      };
+      store.put({ ...aTemplate(), metadata: { ...metadata, annotations } });
+      const ref = { namespace: 'demo', name: 'next' };
+      store.put(aWorkload({ metadata: { ...ref, uid: 'next' } }));
+      const tryToStart = async () => {
+        for (let turn = 0; turn < 3; turn += 1)
+          await reconcile(ports, ref, new AbortController().signal);
+        const { argoWorkflow, message } =
+          store.workloads.get(ref)?.status ?? {};
+        return argoWorkflow ? 'started' : message;
+      };
+      expect(await tryToStart()).toContain('is being counted again');
+      const woken: unknown[] = [];
+      const controller = extensions.clusterControllers[0]?.(store, one =>
+        woken.push(one),
+      );
+      await controller?.start();
+      await until(() => woken.length > 0);
+      await controller?.stop();
+      return tryToStart();
+    }
+    return { ...run, launchUnderBudget };
+  }
+
+  it('keeps a run waiting on the spending of runs that are still in the cluster', async () => {
+    const run = await startRestored({ isDeleted: false });
+    expect(await run.launchUnderBudget()).toContain('at least $0.20 of $0.15');
+  });
+
+  it('tells the owner before a run starts on what is left', async () => {
+    const run = await startRestored({ isDeleted: true });
+    expect(await run.launchUnderBudget()).toBe('started');
+    expect(run.notifications.send.mock.calls).toMatchObject([
+      [
+        {
+          recipients: { entityRef: ['group:default/risk'] },
+          payload: {
+            description: expect.stringMatching(/restored.*at least \$0.00 of/),
+          },
+        },
+      ],
+    ]);
+  });
+
+  it('counts a run again without a budget, and shows no exact cost in Insights', async () => {
+    const run = await startRestored({ isDeleted: false });
+    const { services, store, clock, server } = run;
+    const getTotal = async () => {
+      const { body } = await request(server)
+        .get('/api/agent-workloads/insights')
+        .set('Authorization', mockCredentials.user.header('user:default/ada'));
+      return [body.total.costUsd, body.total.isCostLowerBound];
+    };
+    await services.execution.restores.detectRestore(store.name);
+    expect(await getTotal()).toEqual([undefined, true]);
+    await services.usage.createRetrier(store.name, () => {}).start();
+    await clock.advance(60_000);
+    await until(async () => (await run.month()).calls === 2);
+    expect(await getTotal()).toEqual([0.2, true]);
+  });
+});

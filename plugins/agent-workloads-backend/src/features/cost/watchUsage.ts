@@ -9,7 +9,7 @@ import {
 /** Gauges from the database, because a counter loses a pipeline's first run after each restart. No label comes from a step. */
 export function watchUsage(
   options: {
-    store: Pick<UsageStore, 'listDays'>;
+    store: Pick<UsageStore, 'listDays' | 'listLosses'>;
     now(): Date;
     timeZone: string;
   },
@@ -25,7 +25,9 @@ export function watchUsage(
   meter.addBatchObservableCallback(
     async result => {
       const month = toLocalDay(options.now(), options.timeZone).slice(0, 7);
-      const days = await options.store.listDays(`${month}-01`, `${month}-31`);
+      const [from, to] = [`${month}-01`, `${month}-31`];
+      const days = await options.store.listDays(from, to);
+      const losses = await options.store.listLosses({ from, to });
       const pipelines = new Map<string, [UsageOfDay, ...UsageOfDay[]]>();
       for (const day of days) {
         const key = `${day.cluster}/${day.namespace}/${day.pipeline}`;
@@ -35,7 +37,9 @@ export function watchUsage(
         const [{ cluster, namespace: environment, pipeline }] = items;
         const labels = { cluster, environment, pipeline };
         const sum = addUp(items);
-        const isLowerBound = items.some(item => item.isLowerBound);
+        const isLowerBound =
+          items.some(item => item.isLowerBound) ||
+          losses.some(loss => loss.cluster === cluster);
         result.observe(cost, sum.costUsd, labels);
         result.observe(lowerBound, Number(isLowerBound), labels);
         result.observe(tokens, sum.inputTokens, { ...labels, type: 'input' });

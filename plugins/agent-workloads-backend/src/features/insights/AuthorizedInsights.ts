@@ -10,6 +10,7 @@ import {
   toLocalDay,
   type AllowedWorkloads,
   type CoreServices,
+  type UsageLoss,
   type UsageOfDay,
   type UsageStore,
 } from '../../core';
@@ -62,9 +63,10 @@ export class AuthorizedInsights {
     const to = addDays(toLocalDay(clock.now(), timeZone), -7 * weeksAgo);
     const from = addDays(to, -6);
     const start = from < firstDay ? firstDay : from;
-    const [days, costs] = await Promise.all([
+    const [days, costs, losses] = await Promise.all([
       store.listDays(start, to, filter),
       usage.listDays(start, to, {}, filter),
+      usage.listLosses({ from: start, to }),
     ]);
     const rows = [
       ...joinCosts(days, costs),
@@ -72,7 +74,20 @@ export class AuthorizedInsights {
     ];
     const byDay = Array.from({ length: 7 }, (_, index) => addDays(from, index))
       .filter(day => day >= start)
-      .map(day => ({ day, sums: addUp(rows.filter(row => row.day === day)) }));
+      .map(day => {
+        const lost = losses.filter(
+          loss => loss.firstDay <= day && day <= loss.lastDay,
+        );
+        return {
+          day,
+          sums: addUp(
+            withLosses(
+              rows.filter(row => row.day === day),
+              lost,
+            ),
+          ),
+        };
+      });
     const pipelines = groupBy(rows, getPipelineKey);
     const teams = groupBy(rows, row => row.owner);
     const visible = await this.#options.namespacePermissions.getVisible(
@@ -94,12 +109,13 @@ export class AuthorizedInsights {
         const { cluster, namespace, pipeline } = first;
         const scope = { cluster, namespace, pipeline };
         const title = liveWorkloads.getPipelineTitle(scope);
-        return { ...scope, title, ...toFigures(items) };
+        const lost = losses.filter(loss => loss.cluster === cluster);
+        return { ...scope, title, ...toFigures(withLosses(items, lost)) };
       }),
       teamCount: teams.length,
       teams: teams.slice(0, MAX_GROUPS).map(({ first, items }) => ({
         owner: first.owner || undefined,
-        ...toFigures(items),
+        ...toFigures(withLosses(items, losses)),
       })),
     };
   }
@@ -146,6 +162,14 @@ function joinCosts(days: readonly Row[], costs: readonly UsageOfDay[]): Row[] {
     if (cost.costUsd > 0 || !cost.isLowerBound) row.costUsd = cost.costUsd;
   }
   return rows;
+}
+
+/** A restore may have lost runs of which no row is left. */
+function withLosses(
+  items: readonly Sums[],
+  losses: readonly UsageLoss[],
+): Sums[] {
+  return [...items, { isCostLowerBound: losses.length > 0 }];
 }
 
 /** The group with the most runs first. */

@@ -1,3 +1,4 @@
+import type { PortalResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Proposal, ProposedAction } from '../contract/proposal';
 import { getPriorMatch } from '../gate/doneBefore';
 import type { Dossier } from '../gate/dossier';
@@ -16,6 +17,9 @@ import { isBeforeRestore } from './marker';
 
 export const OUTCOME_LOST_MESSAGE =
   'The database was lost or restored from a backup, so it is unknown whether this action ran. Check before you run it again';
+
+export const TASK_RESTORED_MESSAGE =
+  "The database was restored from a backup that was made while this task ran. If the scaffolder's database was restored too, its steps may have run twice. Check the target system";
 
 export const REQUEST_LOST_MESSAGE =
   'The content of this request is not in the database, which was probably lost or restored from a backup. If the request was approved, check whether its actions ran. Then send it again with a new idempotency key';
@@ -75,6 +79,22 @@ export function findLostActions(
         ]
       : [];
   });
+}
+
+/** How a task ends that ran at the time of the backup. It may have failed only because it had already succeeded once. */
+export function flagRestoredTask({
+  state,
+  message,
+}: Pick<PortalResult, 'state' | 'message'>): Pick<
+  PortalResult,
+  'state' | 'message'
+> {
+  return {
+    state: state === 'done' ? state : 'perhapsDone',
+    message: message
+      ? `${TASK_RESTORED_MESSAGE}. ${message}`
+      : TASK_RESTORED_MESSAGE,
+  };
 }
 
 /** Replaces the existing records of lost actions. */

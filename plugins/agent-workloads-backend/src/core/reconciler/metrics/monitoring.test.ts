@@ -41,7 +41,10 @@ it('exports each metric for which the shipped dashboard and alerts ask', async (
     ...{ calls: 1, inputTokens: 5, outputTokens: 1, costUsd: 0.1 },
     ...{ day: '2026-11-23', isLowerBound: false },
   };
-  const store = { listDays: async () => [day, { ...day, costUsd: 0.2 }] };
+  const store = {
+    listDays: async () => [day, { ...day, costUsd: 0.2 }],
+    listLosses: async () => [],
+  };
   watchUsage(
     { store, now: () => new Date(), timeZone: 'UTC' },
     provider.getMeter('test'),

@@ -8,16 +8,28 @@ import { mapLimited } from '../../storage/runFiles/mapLimited';
 import { readFile } from '../../storage/runFiles/readFile';
 import { isEnding, listSteps } from './listSteps';
 import { MAX_USAGE_BYTES, parseUsage } from './parseUsage';
-import { toModelUsage } from '../../storage/usage/usage';
-import type { StepRecord, UsageStore } from '../../storage/usage/UsageStore';
+import { toModelUsage, type PipelineScope } from '../../storage/usage/usage';
+import type {
+  StepRecord,
+  UsageStore,
+  UsageLoss,
+} from '../../storage/usage/UsageStore';
 import type { Clock } from '../../runtime/Clock';
 import type { WakeWorkloads } from '../../admission/admission';
+import { type Clusters, getClusterOrThrow } from '../../kube/Clusters';
+import type { Sealer } from '../../domain/seals/Sealer';
+import type { DomainSettings } from '../../domain/workload/settings';
+import { listStepsInCluster } from './listStepsInCluster';
+import { addDays, toLocalDay } from '../../domain/rules/days';
 
 const RETRY_INTERVAL_MS = 60_000;
 const READ_CONCURRENCY = 8;
 
 interface Options {
   store: UsageStore;
+  clusters: Clusters;
+  sealer: Sealer;
+  settings: DomainSettings;
   artifactTimeoutMs: number;
   getArtifactStore(ref: {
     cluster: string;
@@ -43,20 +55,14 @@ export class UsageCollector {
     const { stage, stop, workload, attempt, cluster } = observed;
     // A stop must not wait for S3 or the database. The reconcile that ends the run catches up.
     if (stage === 'ended' || (stop && !isEnding(observed))) return {};
-    const { store, clock, getArtifactStore } = this.#options;
+    const { store, getArtifactStore } = this.#options;
     const { namespace, uid } = workload.metadata;
     const artifacts = getArtifactStore({ cluster, namespace });
     const steps = listSteps(observed, artifacts !== undefined);
     if (steps.length === 0) return {};
-    const list = () => store.listSteps(uid, attempt);
     try {
-      const known = new Map((await list()).map(step => [step.nodeId, step]));
-      for (const step of steps)
-        if (isNews(step, known.get(step.nodeId)))
-          await store.save(step, clock.now());
-      const unread = (await list()).filter(({ state }) => state === 'unread');
-      await this.#readFiles(unread, signal);
-      const stored = await list();
+      await this.#collect(steps, signal);
+      const stored = await store.listSteps(uid, attempt);
       const missing = stored.find(({ state }) => state === 'unread');
       return {
         usage: summarize(stored),
@@ -73,11 +79,43 @@ export class UsageCollector {
     }
   }
 
-  /** Reads the files that S3 didn't return earlier, also those of ended and deleted workloads. */
+  /** Counts what a restore has lost again, as far as its runs are still in the cluster. Safe to repeat. */
+  async recount(
+    { cluster, firstDay }: UsageLoss,
+    only?: Omit<PipelineScope, 'cluster'>,
+  ): Promise<void> {
+    const { clusters, clock, getArtifactStore } = this.#options;
+    const store = getClusterOrThrow(clusters, cluster);
+    // After this, only the locations of the files are stored, and the retrier reads them.
+    const signal = AbortSignal.timeout(RETRY_INTERVAL_MS);
+    for (const workload of store.workloads.list(only?.namespace)) {
+      const { namespace } = workload.metadata;
+      const { name } = workload.spec.orchestration.workflowTemplateRef;
+      if (only && name !== only.pipeline) continue;
+      const attempts = await listStepsInCluster(store, workload, {
+        ...this.#options,
+        now: clock.now(),
+        hasStore: getArtifactStore({ cluster, namespace }) !== undefined,
+      });
+      for (const steps of attempts)
+        await this.#collect(steps, signal, firstDay);
+    }
+  }
+
+  /** Reads the files that S3 didn't return earlier, also those of ended and deleted workloads, and recounts after a restore. */
   createRetrier(cluster: string, wake: WakeWorkloads): Service {
-    const { store, clock, logger } = this.#options;
+    const { store, clusters, settings, clock, logger } = this.#options;
     let stop: (() => void) | undefined;
+    let recounted = '';
     const retry = async () => {
+      const { workloads, workflows } = getClusterOrThrow(clusters, cluster);
+      // Each new leader recounts, but not for ever: steps that were pruned since would count twice.
+      const from = addDays(toLocalDay(clock.now(), settings.timeZone), -1);
+      for (const loss of await store.listLosses({ cluster, from })) {
+        if (loss.restoredAt <= recounted) continue;
+        await this.recount(loss);
+        if (workloads.synced && workflows.synced) recounted = loss.restoredAt;
+      }
       const signal = AbortSignal.timeout(RETRY_INTERVAL_MS);
       const unread = await store.listUnread(cluster);
       await this.#readFiles(unread, signal);
@@ -92,6 +130,26 @@ export class UsageCollector {
       },
       stop: async () => stop?.(),
     };
+  }
+
+  /** Stores the steps of one attempt. An unknown step from before `firstDay` was counted, and has been pruned. */
+  async #collect(
+    steps: readonly StepRecord[],
+    signal: AbortSignal,
+    firstDay: string = '',
+  ) {
+    const { store, clock } = this.#options;
+    const [first] = steps;
+    if (!first) return;
+    const list = () => store.listSteps(first.workloadUid, first.attempt);
+    const known = new Map((await list()).map(step => [step.nodeId, step]));
+    for (const step of steps) {
+      const before = known.get(step.nodeId);
+      if (before ? isNews(step, before) : step.scope.day >= firstDay)
+        await store.save(step, clock.now());
+    }
+    const unread = (await list()).filter(({ state }) => state === 'unread');
+    await this.#readFiles(unread, signal);
   }
 
   /** All files share one timeout, so that an outage can't use up a reconcile. */
@@ -126,8 +184,7 @@ export class UsageCollector {
   }
 }
 
-function isNews(step: StepRecord, known: StepRecord | undefined): boolean {
-  if (!known) return true;
+function isNews(step: StepRecord, known: StepRecord): boolean {
   return (
     known.state !== 'final' && known.usage?.problem !== step.usage?.problem
   );

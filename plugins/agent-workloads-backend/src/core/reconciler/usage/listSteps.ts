@@ -3,9 +3,23 @@ import type { ObservedWorkload } from '../../domain/workload/observed';
 import { withoutAmounts } from './parseUsage';
 import type { StepRecord } from '../../storage/usage/UsageStore';
 
+type ObservedRun = Pick<
+  ObservedWorkload,
+  | 'attempt'
+  | 'cluster'
+  | 'environment'
+  | 'now'
+  | 'requester'
+  | 'run'
+  | 'settings'
+  | 'spec'
+  | 'stage'
+  | 'workload'
+>;
+
 /** What the Workflow says about each pod that declares the artifact `usage`. Each try of a step is a pod. */
 export function listSteps(
-  observed: ObservedWorkload,
+  observed: ObservedRun,
   hasStore: boolean,
 ): StepRecord[] {
   const { run, workload, spec, attempt, cluster, settings, requester } =
@@ -58,6 +72,6 @@ export function listSteps(
 }
 
 /** True in the last reconcile that sees the run. */
-export function isEnding({ stage, workload }: ObservedWorkload): boolean {
+export function isEnding({ stage, workload }: ObservedRun): boolean {
   return stage !== 'running' || Boolean(workload.metadata.deletionTimestamp);
 }

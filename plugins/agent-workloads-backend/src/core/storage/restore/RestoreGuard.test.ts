@@ -18,7 +18,13 @@ describe.each(databases.eachSupportedId())('RestoreGuard on %p', database => {
       { store: { name: 'b', clusterUid: 'uid-b' }, marker: b.marker },
     ];
     const replica = () =>
-      new RestoreGuard({ db, clusters, clock, logger: SILENT_LOGGER });
+      new RestoreGuard({
+        db,
+        clusters,
+        settings: { timeZone: 'UTC' },
+        clock,
+        logger: SILENT_LOGGER,
+      });
     const record = (cluster = 'a') =>
       replica().record(cluster, async () => true);
     const restored = async () => {

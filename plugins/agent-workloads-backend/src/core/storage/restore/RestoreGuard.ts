@@ -12,6 +12,8 @@ import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { RestoreMarkerStore } from '../../kube/KubeRestoreMarker';
 import { markActionOutcomesUnknown } from './markActionOutcomesUnknown';
+import { toLocalDay } from '../../domain/rules/days';
+import { UsageStore } from '../usage/UsageStore';
 
 interface GuardedCluster {
   store: Pick<ClusterStore, 'name' | 'clusterUid'>;
@@ -21,6 +23,7 @@ interface GuardedCluster {
 interface Options {
   db: Knex;
   clusters: readonly GuardedCluster[];
+  settings: { timeZone: string };
   clock: Clock;
   logger: LoggerService;
 }
@@ -168,7 +171,7 @@ export class RestoreGuard {
     marker: RestoreMarker | undefined,
     stored: RestoreMarker | undefined,
   ): Promise<void> {
-    const { db, clock, logger } = this.#options;
+    const { db, settings, clock, logger } = this.#options;
     const restoredAt = clock.now().toISOString();
     const expected = stored ?? createNextMarker(undefined);
     const unknownActions = await db.transaction(async transaction => {
@@ -181,13 +184,18 @@ export class RestoreGuard {
           restored_at: restoredAt,
         });
       // Otherwise another replica was first.
-      return changed > 0
-        ? markActionOutcomesUnknown(transaction, name, restoredAt)
-        : undefined;
+      if (changed === 0) return undefined;
+      const lastDay = toLocalDay(restoredAt, settings.timeZone);
+      await new UsageStore(transaction).recordLoss({
+        cluster: name,
+        restoredAt,
+        lastDay,
+      });
+      return markActionOutcomesUnknown(transaction, name, restoredAt);
     });
     if (unknownActions !== undefined)
       logger.error(
-        'The database was lost or restored from a backup. Actions that may have started since then will not run, and team rules approve nothing more today. See docs/how-to/back-up-and-restore.md',
+        'The database was lost or restored from a backup. Actions that may have started since then will not run, team rules approve nothing more today, and costs may be higher than shown. See docs/how-to/back-up-and-restore.md',
         { cluster: name, unknownActions },
       );
   }

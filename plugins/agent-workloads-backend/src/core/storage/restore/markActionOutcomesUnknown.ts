@@ -1,8 +1,11 @@
 import type { Knex } from 'knex';
-import { OUTCOME_LOST_MESSAGE } from '../../domain/restore/lostActions';
+import {
+  OUTCOME_LOST_MESSAGE,
+  TASK_RESTORED_MESSAGE,
+} from '../../domain/restore/lostActions';
 import { selectActiveGates } from '../selectActiveGates';
 
-/** After a restore, every action that had not started in the backup may have started since. Returns their number. */
+/** After a restore, every action that had not started in the backup may have started since. Returns their number. Running tasks are flagged. */
 export async function markActionOutcomesUnknown(
   db: Knex,
   cluster: string,
@@ -10,6 +13,11 @@ export async function markActionOutcomesUnknown(
 ): Promise<number> {
   const gates = () => selectActiveGates(db).where({ cluster });
   await gates().update({ restored_at: restoredAt });
+  await db('portal_actions')
+    .whereIn('gate', gates().select('gate'))
+    .where({ state: 'running' })
+    .whereNotNull('task')
+    .update({ message: TASK_RESTORED_MESSAGE });
   return (
     db('portal_actions')
       .whereIn('gate', gates().select('gate'))

@@ -35,6 +35,15 @@ export interface StepRecord {
   usage?: StepUsage;
 }
 
+/** The days on which a restore may have lost usage of a cluster. Every sum that includes one of them is a lower bound. */
+export interface UsageLoss {
+  cluster: string;
+  restoredAt: string;
+  /** The last day with usage in the backup. Empty if it had none. */
+  firstDay: string;
+  lastDay: string;
+}
+
 /** PostgreSQL returns the sum of integers as a string. */
 type DayRow = DayKey & Amounts & { lowerBounds: number | string };
 
@@ -144,7 +153,52 @@ export class UsageStore {
   ): Promise<UsageSum> {
     const scope = { cluster, namespace, pipeline };
     const days = await this.listDays(`${month}-01`, `${month}-31`, scope);
-    return { ...addUp(days), isLowerBound: days.some(day => day.isLowerBound) };
+    const losses = await this.listLosses({
+      cluster,
+      from: `${month}-01`,
+      to: `${month}-31`,
+    });
+    const isLowerBound =
+      losses.length > 0 || days.some(day => day.isLowerBound);
+    return { ...addUp(days), isLowerBound };
+  }
+
+  /** The losses that affect a day of this period, oldest first. Both days are included. */
+  listLosses({
+    cluster,
+    from,
+    to,
+  }: {
+    cluster?: string;
+    from: string;
+    to?: string;
+  }): Promise<UsageLoss[]> {
+    const query = this.#db('usage_losses')
+      .where({ ...(cluster !== undefined && { cluster }) })
+      .where('last_day', '>=', from);
+    if (to) query.where('first_day', '<=', to);
+    return query.orderBy('restored_at').select('cluster', {
+      restoredAt: 'restored_at',
+      firstDay: 'first_day',
+      lastDay: 'last_day',
+    });
+  }
+
+  /** Call it in the transaction that records the restore. */
+  async recordLoss({
+    cluster,
+    restoredAt,
+    lastDay,
+  }: Omit<UsageLoss, 'firstDay'>): Promise<void> {
+    const [last] = await this.#db('usage_days')
+      .where({ cluster })
+      .max({ day: 'day' });
+    await this.#db('usage_losses').insert({
+      cluster,
+      restored_at: restoredAt,
+      first_day: last?.day ?? '',
+      last_day: lastDay,
+    });
   }
 
   /** Keeps the steps of archived attempts, because a run that still waits would be counted again. */

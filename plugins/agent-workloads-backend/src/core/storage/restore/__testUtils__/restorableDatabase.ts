@@ -7,6 +7,7 @@ import type { Lease } from '../../../kube/InstanceIdentity';
 const TABLES = [
   ...['attempts', 'requests', 'portal_gates', 'portal_actions'],
   ...['rule_passes', 'rule_pipelines', 'restore_markers'],
+  ...['usage_steps', 'usage_days', 'usage_losses', 'budget_months'],
 ];
 
 /** Copies the database. Returns a function that puts the copy back. */
