@@ -282,8 +282,11 @@ export { areSpecsEquivalent, computeSpecDigest } from './domain/workload/spec';
 export { computeStanding } from './domain/workload/standing';
 export { type StopState, getStopIntent } from './domain/workload/stop';
 export {
+  EMERGENCY_STOP_PREFIX,
   type StoredStop,
+  type StopTarget,
   covers,
+  describeStop,
   toStopTarget,
 } from './domain/workload/storedStops';
 export type { ExecutionServices } from './execution/ExecutionServices';

@@ -6182,7 +6182,7 @@ export const spec = {
               },
               "mayProceed": {
                 "type": "boolean",
-                "description": "True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`."
+                "description": "True if it is approved with nothing edited or excluded, was not stopped, is not held, and every action with `use` is `done`."
               },
               "isStopped": {
                 "type": "boolean",
@@ -6190,7 +6190,11 @@ export const spec = {
               },
               "isEnded": {
                 "type": "boolean",
-                "description": "False while people decide, and while an action runs, also after a stop."
+                "description": "False while people decide, while it is held, and while an action runs, also after a stop."
+              },
+              "isHeld": {
+                "type": "boolean",
+                "description": "True while an emergency stop covers a request that is undecided or approved, or the stops can't be read. `message` says why. `state` stays as it is, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
               },
               "metadata": {
                 "type": "object",

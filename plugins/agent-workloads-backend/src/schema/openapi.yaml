@@ -1414,9 +1414,10 @@ components:
             title: { type: string }
             state: { type: string, enum: [Pending, Waiting, Approved, Rejected, SentBack, Expired, Failed], description: '`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision, or its run was stopped or failed after the approval.' }
             message: { type: string, description: 'What it waits for, or how it ended.' }
-            mayProceed: { type: boolean, description: 'True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`.' }
+            mayProceed: { type: boolean, description: 'True if it is approved with nothing edited or excluded, was not stopped, is not held, and every action with `use` is `done`.' }
             isStopped: { type: boolean, description: 'True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload. A deletion changes nothing once Backstage has carried out all approved actions.' }
-            isEnded: { type: boolean, description: 'False while people decide, and while an action runs, also after a stop.' }
+            isEnded: { type: boolean, description: 'False while people decide, while it is held, and while an action runs, also after a stop.' }
+            isHeld: { type: boolean, description: 'True while an emergency stop covers a request that is undecided or approved, or the stops can''t be read. `message` says why. `state` stays as it is, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty.' }
             metadata: { type: object, additionalProperties: true, description: As in the request. }
             policyReasons: { type: array, items: { type: string }, description: 'With `Waiting`: why the policy did not approve.' }
             excluded: { type: array, items: { type: string }, description: Ids of the actions that approvers excluded from an approval or that the policy denied. }

@@ -1873,12 +1873,14 @@ export interface components {
             state: "Pending" | "Waiting" | "Approved" | "Rejected" | "SentBack" | "Expired" | "Failed";
             /** @description What it waits for, or how it ended. */
             message: string;
-            /** @description True if it is approved with nothing edited or excluded, was not stopped, and every action with `use` is `done`. */
+            /** @description True if it is approved with nothing edited or excluded, was not stopped, is not held, and every action with `use` is `done`. */
             mayProceed: boolean;
             /** @description True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload. A deletion changes nothing once Backstage has carried out all approved actions. */
             isStopped: boolean;
-            /** @description False while people decide, and while an action runs, also after a stop. */
+            /** @description False while people decide, while it is held, and while an action runs, also after a stop. */
             isEnded: boolean;
+            /** @description True while an emergency stop covers a request that is undecided or approved, or the stops can't be read. `message` says why. `state` stays as it is, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty. */
+            isHeld?: boolean;
             /** @description As in the request. */
             metadata?: {
                 [key: string]: unknown;

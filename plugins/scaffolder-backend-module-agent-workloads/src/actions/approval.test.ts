@@ -193,6 +193,17 @@ it('ends while the task waits for approval, and gives what they approved after R
   expect(found.launches.size).toBe(1);
 });
 
+it('holds an approved task during an emergency stop, and continues it after Retry', async () => {
+  const found = aPortal();
+  const { checkpoints } = await run();
+  found.approval = { ...APPROVED, isHeld: true, message: 'Emergency stop' };
+  expect((await run({ checkpoints })).error?.message).toBe(
+    `This task is held. Emergency stop. ${LINK}. After that, select Retry here`,
+  );
+  found.approval = APPROVED;
+  expect((await run({ checkpoints })).error).toBeUndefined();
+});
+
 it('waits a moment for a decision that has no effect yet', async () => {
   const found = aPortal();
   const { checkpoints } = await run();

@@ -65,6 +65,12 @@ export async function decide(
     );
   });
   const said = await readable(options, ctx, approval?.message ?? 'a decision');
+  if (approval?.isHeld && approval.state !== 'Waiting')
+    throw new UndecidedError(
+      `This task is held. ${withoutPoint(
+        said,
+      )}. ${link}. After that, select Retry here`,
+    );
   if (!approval || approval.state === 'Waiting')
     throw new UndecidedError(
       `This task waits for ${withoutPoint(
@@ -127,7 +133,9 @@ function follow(options: ApprovalOptions, ctx: Context, workload: WorkloadRef) {
   const read = async () => {
     const call = await asInitiator(options, ctx);
     const approval = await options.api.getApproval(workload, call);
-    return approval.state === 'Pending' ? undefined : approval;
+    return approval.state === 'Pending' && !approval.isHeld
+      ? undefined
+      : approval;
   };
   return poll(read, ctx, { ...options, seconds: options.patience ?? 60 });
 }

@@ -104,6 +104,16 @@ export class StopRegistry {
     return this.getCached(target);
   }
 
+  /** Calls back when a stop starts or is released. Other replicas' changes take up to a second. */
+  onChange(listener: () => void): void {
+    let seen = canonicalJson(this.list());
+    this.#listeners.add(() => {
+      const before = seen;
+      seen = canonicalJson(this.list());
+      if (seen !== before) listener();
+    });
+  }
+
   /** Reconciles the unfinished workloads when the stops change, running ones first. */
   createController(
     store: ClusterStore,

@@ -23,9 +23,11 @@ import {
 } from '../../core';
 import { buildNotificationScope, TOPICS } from '../notifications';
 import {
+  getApproval,
+  isOwnRequest,
   isUndecided,
-  type ApprovalAnswers,
-  type ApprovalRequests,
+  submitRequest,
+  withdrawRequest,
 } from '../requests';
 import type { BudgetStore } from './BudgetStore';
 import {
@@ -44,22 +46,7 @@ export const BUDGET_USED_UP = 'BudgetUsedUp';
 const RECOUNTING =
   "Waiting for budget: the database was restored from a backup, and this month's spending is being counted again";
 
-type Options = Pick<
-  CoreServices,
-  | 'approvalsConfig'
-  | 'auth'
-  | 'clock'
-  | 'execution'
-  | 'logger'
-  | 'notifications'
-  | 'settings'
-  | 'usage'
-  | 'usageStore'
-> & {
-  records: BudgetStore;
-  requests: Pick<ApprovalRequests, 'submit' | 'isOwn'>;
-  answers: Pick<ApprovalAnswers, 'getById' | 'withdraw'>;
-};
+type Options = CoreServices & { records: BudgetStore };
 
 export const hasMonthlyBudget = (template?: WorkflowTemplate): boolean =>
   readBudget(template).budget.monthUsd !== undefined;
@@ -92,7 +79,7 @@ export class MonthlyBudgets {
     store: ClusterStore,
     workload: AgentWorkload,
   ): Promise<StartHold | undefined> {
-    const { records, requests } = this.#options;
+    const { records } = this.#options;
     const template = findWorkloadTemplate(store, workload);
     if (!template || !hasMonthlyBudget(template)) return undefined;
     const key = this.getKey(
@@ -105,7 +92,7 @@ export class MonthlyBudgets {
     const usedUp = hasUsed(status) ? formatHold(status, record) : undefined;
     const losses = await this.#listNewLosses(key, record);
     const message = losses.length > 0 ? RECOUNTING : usedUp;
-    return message && !(await requests.isOwn(workload.metadata))
+    return message && !(await isOwnRequest(this.#options, workload.metadata))
       ? { reason: BUDGET_USED_UP, message }
       : undefined;
   }
@@ -116,7 +103,7 @@ export class MonthlyBudgets {
     key: BudgetKey,
     { isRunWaiting, signal }: { isRunWaiting: boolean; signal: AbortSignal },
   ): Promise<void> {
-    const { records, answers, auth } = this.#options;
+    const { records, auth } = this.#options;
     assertCacheSynced(store, key.namespace);
     const today = this.#getToday();
     const caller = {
@@ -125,10 +112,12 @@ export class MonthlyBudgets {
     };
     let record = await records.get(key);
     if (record.request?.id) {
-      const answer = await answers
-        .getById(record.request.id, caller)
-        .catch(ignoreNotFound);
-      if (!answer || !isUndecided(answer))
+      const answer = await getApproval(
+        this.#options,
+        record.request.id,
+        caller,
+      ).catch(ignoreNotFound);
+      if (!answer || !(isUndecided(answer) || answer.isHeld))
         record = await records.save(key, applyAnswer(record, answer, today));
     }
     const isCurrent = today.startsWith(key.month);
@@ -156,7 +145,7 @@ export class MonthlyBudgets {
       return;
     }
     const { request, askAgainOn, problem: _, ...kept } = record;
-    if (request?.id) await answers.withdraw(request.id, caller);
+    if (request?.id) await withdrawRequest(this.#options, request.id, caller);
     if (!isCurrent) await records.delete(key);
     else if (request || askAgainOn) await records.save(key, kept);
   }
@@ -206,7 +195,7 @@ export class MonthlyBudgets {
     status: BudgetStatus,
     { owners, entity }: Parties,
   ): Promise<void> {
-    const { records, requests, auth, approvalsConfig } = this.#options;
+    const { records, auth, approvalsConfig } = this.#options;
     const [owner = '', ...others] = owners;
     const request = before.request ?? {
       key: randomUUID(),
@@ -223,24 +212,23 @@ export class MonthlyBudgets {
     };
     const record = await records.save(key, { ...before, request });
     const credentials = await auth.getOwnServiceCredentials();
-    const result = await requests
-      .submit(
-        request.body,
-        credentials,
-        request.key,
-        `resource:default/${entity}`,
-      )
-      .then(
-        ({ id, url }) => ({
-          request: { ...request, id, url },
-          problem: undefined,
-        }),
-        error => ({
-          // After any other error, the request may exist.
-          request: InputError.is(error) ? undefined : request,
-          problem: truncate(getErrorMessage(error), 400),
-        }),
-      );
+    const result = await submitRequest(
+      this.#options,
+      request.body,
+      credentials,
+      request.key,
+      `resource:default/${entity}`,
+    ).then(
+      ({ id, url }) => ({
+        request: { ...request, id, url },
+        problem: undefined,
+      }),
+      error => ({
+        // After any other error, the request may exist.
+        request: InputError.is(error) ? undefined : request,
+        problem: truncate(getErrorMessage(error), 400),
+      }),
+    );
     await records.save(key, { ...record, ...result });
   }
 

@@ -1,4 +1,3 @@
-import { ApprovalAnswers, ApprovalRequests } from '../requests';
 import { BudgetStore } from './BudgetStore';
 import { createBudgetController } from './createBudgetController';
 import { MonthlyBudgets } from './MonthlyBudgets';
@@ -11,16 +10,8 @@ export function initBudgets(
 ): StartLimit {
   const { db } = services;
   const records = new BudgetStore(db);
-  const options = {
-    ...services,
-    records,
-    requestStore: services.execution.requests,
-  };
-  const budgets = new MonthlyBudgets({
-    ...options,
-    requests: new ApprovalRequests(options),
-    answers: new ApprovalAnswers(options),
-  });
+  const options = { ...services, records };
+  const budgets = new MonthlyBudgets(options);
   extensions.addClusterController((store, wake) =>
     createBudgetController({ ...options, budgets }, store, wake),
   );

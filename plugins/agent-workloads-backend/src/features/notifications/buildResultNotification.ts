@@ -9,6 +9,7 @@ import {
   computeDigest,
   computeStanding,
   describeEarlyActions,
+  EMERGENCY_STOP_PREFIX,
   getEffectiveVotes,
   POLICY_ACTOR,
   readSelection,
@@ -181,10 +182,20 @@ function buildRunResultPayload(
     severity: RESULT_SEVERITIES[shown] ?? 'high',
     title: formatNotificationTitle(RESULT_TITLES[shown] ?? shown, run),
     description: joinSentences([
-      stopper ? `Stopped by ${getName(stopper)}` : describeRunResult(run),
+      stopper ? describeStop(run, stopper, getName) : describeRunResult(run),
       approval,
     ]),
   };
+}
+
+function describeStop(
+  { status: { message } }: AttemptRecord,
+  by: string,
+  getName: DisplayNameLookup,
+): string {
+  return message?.startsWith(EMERGENCY_STOP_PREFIX)
+    ? message.replace(by, () => getName(by))
+    : `Stopped by ${getName(by)}`;
 }
 
 /** True if no step follows the gate. */

@@ -201,19 +201,20 @@ describe('the notification to the requester', () => {
   });
 
   it('is no alarm if a person stopped the run, and none for that person', () => {
-    const stoppedBy = (by: string) =>
+    const stoppedBy = (by: string, message = `Stopped by ${by}`) =>
       resultOf(
         {
           ...RUN,
           phase: 'Failed',
           status: {
             ...RUN.status,
+            message,
             conditions: [
               {
                 type: 'Succeeded',
                 status: 'False',
                 reason: 'Stopped',
-                message: `Stopped by ${by}`,
+                message,
                 lastTransitionTime: '2026-11-23T12:20:00Z',
               },
             ],
@@ -235,6 +236,10 @@ describe('the notification to the requester', () => {
       title: expect.stringMatching(/^Stopped: /),
     });
     expect(stoppedBy('user:default/ada')).toBeUndefined();
+    const emergency = 'Emergency stop: petra stopped all workloads (“Costs”)';
+    expect(stoppedBy('petra', emergency)?.description).toContain(
+      'Emergency stop: Name of petra stopped all workloads (“Costs”)',
+    );
   });
 
   describe('about a run in which no person decided', () => {

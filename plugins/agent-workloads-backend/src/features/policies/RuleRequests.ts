@@ -14,10 +14,11 @@ import {
   withAuditEvent,
   type CallerResolver,
   type Clock,
+  type CoreServices,
 } from '../../core';
 import type { AuthorizedPolicies } from './AuthorizedPolicies';
 import type { PolicyCallOptions, PipelineRef } from './authorizePipelineRead';
-import type { ApprovalRequests } from '../requests';
+import { submitRequest } from '../requests';
 import { addRule, type NewRule } from './addRule';
 
 interface Options {
@@ -26,7 +27,7 @@ interface Options {
   auditor: AuditorService;
   actionsRegistry: ActionsRegistryService;
   callers: Pick<CallerResolver, 'assertPerson'>;
-  requests: Pick<ApprovalRequests, 'submit'>;
+  services: CoreServices;
   policies: Pick<AuthorizedPolicies, 'read' | 'write'>;
   /** Who approves rule requests. If empty, the default approvers of requests do. */
   governors: readonly string[];
@@ -60,7 +61,7 @@ export class RuleRequests {
     { ref, rule, offer }: { ref: PipelineRef; rule: NewRule; offer: RuleOffer },
     { credentials }: PolicyCallOptions,
   ): Promise<AskedApproval> {
-    const { db, clock, callers, requests, governors } = this.#options;
+    const { db, clock, callers, services, governors } = this.#options;
     const person = await callers.assertPerson(
       credentials,
       'Only users can request rules',
@@ -86,7 +87,8 @@ export class RuleRequests {
       .onConflict('id')
       .ignore();
     const first = await this.#getStored(id);
-    return requests.submit(
+    return submitRequest(
+      services,
       {
         title: `${offer.replaces ? 'Changed' : 'New'} rule for ${ref.name}: ${
           rule.title

@@ -1,4 +1,3 @@
-import { ApprovalRequests } from '../requests';
 import { AuthorizedPolicies } from './AuthorizedPolicies';
 import { AuthorizedRules } from './AuthorizedRules';
 import { createUpgradeNotifier } from './createUpgradeNotifier';
@@ -17,7 +16,7 @@ export function initPolicies(
   services: CoreServices,
   extensions: ExtensionRegistry,
 ): void {
-  const { autoApprovals, execution, scheduler } = services;
+  const { autoApprovals, scheduler } = services;
   // An engine of its own, so that no trial delays a gate.
   const rego = services.openRegoEngine(TRIAL_TIMEOUT_MS);
   const base = {
@@ -30,10 +29,7 @@ export function initPolicies(
   const ruleRequests = new RuleRequests({
     ...options,
     governors: services.approvalsConfig.governors,
-    requests: new ApprovalRequests({
-      ...services,
-      requestStore: execution.requests,
-    }),
+    services,
   });
   ruleRequests.register();
   extensions.addRoutes((router, helpers) =>

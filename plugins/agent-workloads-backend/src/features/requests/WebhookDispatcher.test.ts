@@ -8,7 +8,7 @@ import { DatabaseHistory } from '../../core/storage/history';
 import { FakeClock } from '../../testUtils';
 import { RequestStore } from '../../core/storage/RequestStore';
 import { WebhookDispatcher } from './WebhookDispatcher';
-import { SILENT_LOGGER } from '../../testUtils/backstageStubs';
+import { createTestBackend } from '../../testUtils/createTestBackend';
 
 const SECRET = `whsec_${'a'.repeat(32)}`;
 const [HOUR, DAY] = [3_600_000, 86_400_000];
@@ -56,20 +56,22 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
       },
       { proposal: '', evidence: [], outputs: { template: '', parameters: '' } },
     );
+    const webhook = { origin, secret: SECRET, ...(payload && { payload }) };
+    const { services } = createTestBackend({
+      ...{ clock, db: knex },
+      config: { approvals: { webhooks: [webhook] } },
+    });
+    const read = async () =>
+      ({
+        isEnded: world.approval.actions?.length === 0,
+        ...world.approval,
+      } as Approval);
     /** Each pass is one of a portal that has just started. */
     const pass = () =>
-      new WebhookDispatcher({
-        ...{ clusters: new Map(), requestStore: requests, clock },
-        ...{ auth: mockServices.auth(), logger: SILENT_LOGGER },
-        answers: {
-          getById: async () =>
-            ({
-              isEnded: world.approval.actions?.length === 0,
-              ...world.approval,
-            } as Approval),
-        },
-        approvalsConfig: { webhooks: [{ origin, secret: SECRET, payload }] },
-      }).reconcile('a', new AbortController().signal);
+      new WebhookDispatcher(services, read).reconcile(
+        'a',
+        new AbortController().signal,
+      );
     const wait = async (ms: number) => {
       await clock.advance(ms);
       if ((await requests.listDueWebhooks(clock.now())).includes('a'))
@@ -219,6 +221,21 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
       'a_decided',
       'a_decided',
     ]);
+    expect(await request.problem()).toBeUndefined();
+  });
+
+  it('keeps its day of retries while a stop holds the approval', async () => {
+    const request = await aRequest();
+    Object.assign(request, { status: 503 }).approval.state = 'Approved';
+    await request.pass();
+    request.approval.isHeld = true;
+    for (let day = 0; day < 3; day += 1) await request.wait(DAY);
+    expect(request.calls).toHaveLength(1);
+    request.approval.isHeld = false;
+    await request.wait(5_000);
+    request.status = 200;
+    await request.wait(10_000);
+    expect(request.calls).toHaveLength(3);
     expect(await request.problem()).toBeUndefined();
   });
 

@@ -1,35 +1,23 @@
-import type { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import {
   ANNOTATIONS,
   type Approval,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { NotFoundError, stringifyError } from '@backstage/errors';
+import { InputError, NotFoundError, stringifyError } from '@backstage/errors';
 import { Webhook } from 'standardwebhooks';
 import {
   Controller,
   describeFetchError,
   repeat,
   type ApprovalsConfig,
-  type Clock,
-  type ClusterStore,
-  type RequestStore,
+  type CoreServices,
+  type ReadOptions,
   type StoredRequest,
   type WebhookDelivery,
   type WebhookEvent,
 } from '../../core';
-import type { ApprovalAnswers } from './ApprovalAnswers';
 import { hasResult, isUndecided } from './toApprovalView';
-import { getWebhookTarget } from './getWebhookTarget';
 
-interface Options {
-  clusters: ReadonlyMap<string, Pick<ClusterStore, 'workloads'>>;
-  requestStore: RequestStore;
-  answers: Pick<ApprovalAnswers, 'getById'>;
-  approvalsConfig: Pick<ApprovalsConfig, 'webhooks'>;
-  auth: AuthService;
-  clock: Clock;
-  logger: LoggerService;
-}
+type ReadApproval = (id: string, caller: ReadOptions) => Promise<Approval>;
 
 /** Why a delivery failed, and what the receiver asked for. */
 interface DeliveryFailure {
@@ -43,6 +31,8 @@ const POLL_INTERVAL_MS = 2_000;
 const END_WAIT_MS = 15_000;
 const REQUEST_TIMEOUT_MS = 15_000;
 const FIRST_RETRY_MS = 5_000;
+/** How soon a held webhook goes out after the release. */
+const HELD_POLL_MS = 5_000;
 const HOUR_MS = 60 * 60_000;
 const DAY_MS = 24 * HOUR_MS;
 /**
@@ -53,14 +43,16 @@ const RESYNC_INTERVAL_MS = 10 * 60_000;
 
 /** Delivers webhooks at least once. Pending deliveries are in the database, so any replica can resume them. */
 export class WebhookDispatcher {
-  readonly #options: Options;
+  readonly #services: CoreServices;
+  readonly #read: ReadApproval;
   readonly #controller: Controller;
   #ends: Array<() => void> = [];
 
-  constructor(options: Options) {
-    this.#options = options;
+  constructor(services: CoreServices, read: ReadApproval) {
+    this.#services = services;
+    this.#read = read;
     this.#controller = new Controller({
-      clock: options.clock,
+      clock: services.clock,
       concurrency: 16,
       timeoutMs: 4 * REQUEST_TIMEOUT_MS,
       onError: (_id, error) => this.#logFailure(error),
@@ -69,7 +61,7 @@ export class WebhookDispatcher {
   }
 
   start(): void {
-    const { clusters, requestStore, clock } = this.#options;
+    const { clusters, execution, clock } = this.#services;
     const controller = this.#controller;
     controller.start();
     this.#ends = [
@@ -80,7 +72,7 @@ export class WebhookDispatcher {
         }),
       ),
       repeat(clock, POLL_INTERVAL_MS, () =>
-        requestStore.listDueWebhooks(clock.now()).then(
+        execution.requests.listDueWebhooks(clock.now()).then(
           ids => ids.forEach(id => controller.enqueue(id)),
           error => this.#logFailure(error),
         ),
@@ -95,8 +87,8 @@ export class WebhookDispatcher {
 
   /** Sends what is due for one request. */
   async reconcile(id: string, signal: AbortSignal): Promise<void> {
-    const { requestStore, answers, auth, clock } = this.#options;
-    const request = await requestStore.get(id);
+    const { execution, auth, clock } = this.#services;
+    const request = await execution.requests.get(id);
     if (!request?.delivery.event) return;
     const { delivery } = request;
     const now = clock.now().toISOString();
@@ -104,10 +96,10 @@ export class WebhookDispatcher {
     if (delivery.tries > 0 && !isDue) return;
     const credentials = await auth.getOwnServiceCredentials();
     const updateDelivery = (next: WebhookDelivery) =>
-      requestStore.updateDelivery(id, delivery, next);
+      execution.requests.updateDelivery(id, delivery, next);
     let approval: Approval;
     try {
-      approval = await answers.getById(id, { credentials, signal });
+      approval = await this.#read(id, { credentials, signal });
     } catch (error) {
       // The workload may be about to exist.
       const isLost = this.#timestampAfter(-DAY_MS) > request.createdAt;
@@ -123,7 +115,14 @@ export class WebhookDispatcher {
       throw error;
     }
     const { event } = request.delivery;
-    if (isAboutToEnd(event, approval) && !(delivery.since && isDue)) {
+    if (approval.isHeld && !isUndecided(approval))
+      // This is no try, and the day for retries starts again after the release.
+      await updateDelivery({
+        ...delivery,
+        since: undefined,
+        due: this.#timestampAfter(HELD_POLL_MS),
+      });
+    else if (isAboutToEnd(event, approval) && !(delivery.since && isDue)) {
       // Argo ends the run within seconds, and then a single event carries the final state.
       if (!delivery.since)
         await updateDelivery({
@@ -160,12 +159,13 @@ export class WebhookDispatcher {
     approval: Approval,
     signal: AbortSignal,
   ): Promise<void> {
-    const { requestStore, logger } = this.#options;
+    const { execution, logger } = this.#services;
     const { since = this.#timestampAfter(0), tries } = delivery;
     // Only one replica claims this attempt. If it crashes, the attempt becomes due again.
     const due = this.#timestampAfter(2 * REQUEST_TIMEOUT_MS);
     const claimed = { ...delivery, since, tries: tries + 1, due };
-    if (!(await requestStore.updateDelivery(id, delivery, claimed))) return;
+    if (!(await execution.requests.updateDelivery(id, delivery, claimed)))
+      return;
     const messageId = `${id}_${event.replace('approval.', '')}`;
     const message = { type: event, timestamp: since, data: approval };
     const failure = await this.#send(webhook, messageId, message, signal);
@@ -186,7 +186,7 @@ export class WebhookDispatcher {
       const delayMs = Math.max(backoff, Math.min(DAY_MS, retryAfterMs));
       next = { ...claimed, problem, due: this.#timestampAfter(delayMs) };
     }
-    await requestStore.updateDelivery(id, claimed, next);
+    await execution.requests.updateDelivery(id, claimed, next);
   }
 
   /** The event to wait for after this one. */
@@ -215,7 +215,7 @@ export class WebhookDispatcher {
     message: { type: WebhookEvent; timestamp: string; data: Approval },
     signal: AbortSignal,
   ): Promise<DeliveryFailure | undefined> {
-    const { approvalsConfig, clock } = this.#options;
+    const { approvalsConfig, clock } = this.#services;
     const { origin } = new URL(address);
     const now = clock.now();
     try {
@@ -266,14 +266,32 @@ export class WebhookDispatcher {
   }
 
   #timestampAfter(ms: number): string {
-    return new Date(this.#options.clock.now().getTime() + ms).toISOString();
+    return new Date(this.#services.clock.now().getTime() + ms).toISOString();
   }
 
   #logFailure(error: unknown): void {
-    this.#options.logger.warn('Failed to deliver webhooks', {
+    this.#services.logger.warn('Failed to deliver webhooks', {
       error: stringifyError(error),
     });
   }
+}
+
+/** The webhook config for this URL. Throws unless the config lists its origin. */
+export function getWebhookTarget(
+  address: string,
+  listed: ApprovalsConfig['webhooks'],
+): ApprovalsConfig['webhooks'][number] {
+  const url = URL.canParse(address) ? new URL(address) : undefined;
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password)
+    throw new InputError(
+      'The webhook must be an http(s) URL without a password',
+    );
+  const found = listed.find(({ origin }) => origin === url.origin);
+  if (!found)
+    throw new InputError(
+      `Webhooks can't be sent to ${url.origin}. An administrator can add it to agentWorkloads.approvals.webhooks in app-config`,
+    );
+  return found;
 }
 
 function hasEventOccurred(event: WebhookEvent, approval: Approval): boolean {

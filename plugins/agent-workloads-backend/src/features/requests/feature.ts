@@ -1,13 +1,19 @@
+import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Router } from 'express';
 import {
   BODY_LIMIT,
+  getValidatedQuery,
+  parseWorkloadParams,
+  withAuditEvent,
   type CoreServices,
   type ExtensionRegistry,
+  type RouteHelpers,
 } from '../../core';
-import { ApprovalAnswers } from './ApprovalAnswers';
-import { ApprovalRequests } from './ApprovalRequests';
+import { getApproval, getApprovalOfWorkload, withdrawRequest } from './answers';
+import { LongPolls } from './LongPolls';
 import { createApprovalBodyParser } from './readApprovalBody';
 import { registerApprovalActions } from './registerApprovalActions';
-import { addApprovalRoutes } from './router';
+import { previewRequest, submitRequest } from './submitRequest';
 import { WebhookDispatcher } from './WebhookDispatcher';
 
 /** Lets clients ask for approval with one call, and gives them the answer. */
@@ -15,20 +21,81 @@ export function initRequests(
   services: CoreServices,
   extensions: ExtensionRegistry,
 ): void {
-  const requestStore = services.execution.requests;
-  const options = { ...services, requestStore };
-  const requests = new ApprovalRequests(options);
-  const answers = new ApprovalAnswers(options);
-  registerApprovalActions({ ...services, requests, answers });
+  const polls = new LongPolls(services);
+  registerApprovalActions(services, polls);
   extensions.addBodyParser(createApprovalBodyParser(BODY_LIMIT));
   extensions.addRoutes((router, helpers) =>
-    addApprovalRoutes(router, {
-      ...helpers,
-      auditor: services.auditor,
-      requests,
-      answers,
+    addRoutes(services, polls, router, helpers),
+  );
+  extensions.addService(polls);
+  extensions.addService(
+    new WebhookDispatcher(services, (id, caller) =>
+      getApproval(services, id, caller),
+    ),
+  );
+}
+
+function addRoutes(
+  services: CoreServices,
+  polls: LongPolls,
+  router: Router,
+  { read }: RouteHelpers,
+): void {
+  router.post(
+    '/approvals',
+    read((req, { credentials }, res) => {
+      const request: ApprovalRequest = req.body;
+      const key = req.get('Idempotency-Key');
+      if (getValidatedQuery<{ dryRun: boolean }>(req).dryRun)
+        return previewRequest(services, request, credentials, key);
+      return withAuditEvent(
+        services.auditor,
+        { eventId: 'approval-request', severityLevel: 'medium', request: req },
+        async () => {
+          const receipt = await submitRequest(
+            services,
+            request,
+            credentials,
+            key,
+          );
+          res.status(201);
+          return receipt;
+        },
+        ({ workload }) => workload,
+      );
     }),
   );
-  extensions.addService(answers);
-  extensions.addService(new WebhookDispatcher({ ...options, answers }));
+
+  router.get(
+    '/approvals/:id',
+    read((req, caller) => {
+      const { wait = 0 } = getValidatedQuery<{ wait?: number }>(req);
+      return polls.waitFor(req.params.id ?? '', wait, caller);
+    }),
+  );
+
+  router.delete(
+    '/approvals/:id',
+    read((req, caller) => {
+      const { id = '' } = req.params;
+      return withAuditEvent(
+        services.auditor,
+        {
+          eventId: 'approval-withdraw',
+          severityLevel: 'medium',
+          request: req,
+          meta: { id },
+        },
+        () => withdrawRequest(services, id, caller),
+        ({ state, isStopped }) => ({ state, isStopped }),
+      );
+    }),
+  );
+
+  router.get(
+    '/workloads/:cluster/:namespace/:name/approval',
+    read((req, caller) =>
+      getApprovalOfWorkload(services, parseWorkloadParams(req), caller),
+    ),
+  );
 }

@@ -1,3 +1,3 @@
-export { ApprovalRequests } from './ApprovalRequests';
-export { ApprovalAnswers } from './ApprovalAnswers';
+export { getApproval, withdrawRequest } from './answers';
+export { isOwnRequest, submitRequest } from './submitRequest';
 export { isUndecided } from './toApprovalView';

@@ -1,35 +1,26 @@
-import type { AuditorService } from '@backstage/backend-plugin-api';
-import type { ActionsRegistryService } from '@backstage/backend-plugin-api/alpha';
 import { exactNumbers } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import type { z as zod, ZodTypeAny } from 'zod/v3';
 import { assertShallow } from './normalizeRequest';
-import type { ApprovalAnswers } from './ApprovalAnswers';
-import type { ApprovalRequests } from './ApprovalRequests';
-import { withAuditEvent } from '../../core';
-
-export interface ApprovalActionsOptions {
-  actionsRegistry: ActionsRegistryService;
-  auditor: AuditorService;
-  requests: Pick<ApprovalRequests, 'submit'>;
-  answers: Pick<ApprovalAnswers, 'waitFor' | 'withdraw'>;
-}
+import { withdrawRequest } from './answers';
+import type { LongPolls } from './LongPolls';
+import { submitRequest } from './submitRequest';
+import { type CoreServices, withAuditEvent } from '../../core';
 
 const READ_TIMEOUT_MS = 60_000;
 
 /** The routes below /approvals, for MCP clients. */
-export function registerApprovalActions(options: ApprovalActionsOptions): void {
-  registerRequestApproval(options);
-  registerGetApproval(options);
-  registerWithdrawApproval(options);
+export function registerApprovalActions(
+  services: CoreServices,
+  polls: LongPolls,
+): void {
+  registerRequestApproval(services);
+  registerGetApproval(services, polls);
+  registerWithdrawApproval(services);
 }
 
-function registerRequestApproval({
-  actionsRegistry,
-  auditor,
-  requests,
-}: ApprovalActionsOptions): void {
-  actionsRegistry.register({
+function registerRequestApproval(services: CoreServices): void {
+  services.actionsRegistry.register({
     name: 'request-approval',
     title: 'Ask people for an approval',
     description:
@@ -138,13 +129,13 @@ function registerRequestApproval({
       // Repairs lone surrogates, as the REST API does.
       const request = exactNumbers(JSON.stringify(sent)) as typeof sent;
       const { id, url, isNew, warnings } = await withAuditEvent(
-        auditor,
+        services.auditor,
         {
           eventId: 'approval-request',
           severityLevel: 'medium',
           meta: { by: 'action' },
         },
-        () => requests.submit(request, credentials, idempotencyKey),
+        () => submitRequest(services, request, credentials, idempotencyKey),
         ({ workload }) => workload,
       );
       return { output: { id, url, isNew, warnings } };
@@ -152,15 +143,12 @@ function registerRequestApproval({
   });
 }
 
-function registerGetApproval({
-  actionsRegistry,
-  answers,
-}: ApprovalActionsOptions): void {
-  actionsRegistry.register({
+function registerGetApproval(services: CoreServices, polls: LongPolls): void {
+  services.actionsRegistry.register({
     name: 'get-approval',
     title: 'Get the answer to a request for approval',
     description:
-      'Returns the answer to a request. Go ahead as planned only if mayProceed is true. If the state is Approved without mayProceed, actions are still running or have failed, or approvers edited or excluded some: wait for isEnded, and tell the user. Never do more than the actions in the answer, with the parameters that they have there. The portal runs those with "use": do not run them again. Their "result" says how far it is. The portal has begun those in "early" in any state, also after a rejection.',
+      'Returns the answer to a request. Go ahead as planned only if mayProceed is true. While isHeld is true, do nothing, and tell the user the message. Otherwise, if the state is Approved without mayProceed, actions are still running or have failed, or approvers edited or excluded some: wait for isEnded, and tell the user. Never do more than the actions in the answer, with the parameters that they have there. The portal runs those with "use": do not run them again. Their "result" says how far it is. The portal has begun those in "early" in any state, also after a rejection.',
     attributes: { readOnly: true, idempotent: true },
     schema: {
       input: z =>
@@ -177,17 +165,13 @@ function registerGetApproval({
         credentials,
         signal: AbortSignal.timeout(READ_TIMEOUT_MS),
       };
-      return { output: await answers.waitFor(id, wait ?? 0, caller) };
+      return { output: await polls.waitFor(id, wait ?? 0, caller) };
     },
   });
 }
 
-function registerWithdrawApproval({
-  actionsRegistry,
-  auditor,
-  answers,
-}: ApprovalActionsOptions): void {
-  actionsRegistry.register({
+function registerWithdrawApproval(services: CoreServices): void {
+  services.actionsRegistry.register({
     name: 'withdraw-approval',
     title: 'Withdraw a request for approval',
     description:
@@ -203,13 +187,13 @@ function registerWithdrawApproval({
         signal: AbortSignal.timeout(READ_TIMEOUT_MS),
       };
       const output = await withAuditEvent(
-        auditor,
+        services.auditor,
         {
           eventId: 'approval-withdraw',
           severityLevel: 'medium',
           meta: { by: 'action', id },
         },
-        () => answers.withdraw(id, caller),
+        () => withdrawRequest(services, id, caller),
         ({ state, isStopped }) => ({ state, isStopped }),
       );
       return { output };
@@ -235,7 +219,13 @@ function createApprovalSchema(z: typeof zod) {
       .describe('Withdrawn, stopped, or revoked by a deletion'),
     isEnded: z
       .boolean()
-      .describe('False while people decide, and while actions run'),
+      .describe(
+        'False while people decide, while actions run, and while it is held',
+      ),
+    isHeld: z
+      .boolean()
+      .optional()
+      .describe('An emergency stop holds the request, even if it is approved'),
     url: z.string(),
     policyReasons: z
       .array(z.string())

@@ -137,6 +137,20 @@ export function toApprovalView({
   };
 }
 
+/** The answer while the admission check holds the request. */
+export function toHeldApproval(approval: Approval, why: string): Approval {
+  return {
+    ...approval,
+    message: `${approval.message.replace(/\.$/, '')}. ${why}`,
+    isHeld: true,
+    mayProceed: false,
+    isEnded: false,
+    // Some clients check only `state`, and then do what these say. Earlier scaffolder modules refuse an empty list.
+    actions: [],
+    answers: {},
+  };
+}
+
 export function isUndecided({ state }: Pick<Approval, 'state'>): boolean {
   return state === 'Pending' || state === 'Waiting';
 }

@@ -59,12 +59,15 @@ export function mergeStops(
   );
 }
 
+/** Begins the message of a run that an emergency stop ended. */
+export const EMERGENCY_STOP_PREFIX = 'Emergency stop: ';
+
 export function describeStop({ scope, by, reason }: StoredStop): string {
   const environment = `the environment ${scope.namespace}`;
   const what = scope.pipeline
     ? `the pipeline ${scope.pipeline} in ${environment}`
     : environment;
-  return `Emergency stop: ${by} stopped ${
+  return `${EMERGENCY_STOP_PREFIX}${by} stopped ${
     scope.namespace ? what : 'all workloads'
   } (“${reason}”)`;
 }

@@ -1,0 +1,211 @@
+import {
+  isFinalPhase,
+  type AgentWorkloadSpec,
+  type Approval,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NotAllowedError, NotFoundError } from '@backstage/errors';
+import {
+  getRequestKey,
+  haveSameProposal,
+  ignoreNotFound,
+  isRequestId,
+  listGateNodes,
+  toStopTarget,
+  describeStop,
+  type CoreServices,
+  type ReadOptions,
+  type StopTarget,
+  type StoredRequest,
+  type WorkloadRef,
+} from '../../core';
+import {
+  isCarriedOut,
+  isUndecided,
+  toApprovalView,
+  toHeldApproval,
+  type Interruption,
+} from './toApprovalView';
+import { mergeApprovals } from './mergeApprovals';
+
+/** For a caller who may read the workload of the request, and its artifacts. */
+export async function getApproval(
+  services: CoreServices,
+  id: string,
+  caller: ReadOptions,
+): Promise<Approval> {
+  const { execution, approvalsConfig, liveWorkloads } = services;
+  const request = await execution.requests.get(id);
+  const missing = new NotFoundError(
+    `There is no request ${id} that you have permission to view`,
+  );
+  // After a restore of the database, only the workload may be left.
+  const { cluster = '', namespace } = request ?? approvalsConfig;
+  if (!namespace || !isRequestId(id) || !liveWorkloads.hasCluster(cluster))
+    throw missing;
+  const ref = { cluster, namespace, name: id, uid: request?.workloadUid };
+  return readAnswer(services, ref, request, caller).catch(error => {
+    throw NotFoundError.is(error) ? missing : error;
+  });
+}
+
+export async function getApprovalOfWorkload(
+  services: CoreServices,
+  ref: WorkloadRef,
+  caller: ReadOptions,
+): Promise<Approval> {
+  const request = isRequestId(ref.name)
+    ? await services.execution.requests.get(ref.name)
+    : undefined;
+  return readAnswer(services, ref, request, caller);
+}
+
+/** Stops the request's workload. The answer shows whether that came in time. */
+export async function withdrawRequest(
+  services: CoreServices,
+  id: string,
+  caller: ReadOptions,
+): Promise<Approval> {
+  const { auth, control, execution } = services;
+  const { credentials } = caller;
+  const before = await getApproval(services, id, caller);
+  const { workload } = before;
+  const request = await execution.requests.get(id);
+  const service = auth.isPrincipal(credentials, 'service')
+    ? formatServiceCaller(credentials.principal.subject)
+    : undefined;
+  if (service !== undefined && request?.caller !== service)
+    throw new NotAllowedError(
+      request && !request.caller
+        ? `An earlier version stored ${id} without its caller. Repeat the call that made it with the same Idempotency-Key, and then withdraw it`
+        : 'A service can withdraw only the requests that it made',
+    );
+  // Everything has run, and a client may already be acting on it. Only Argo has not ended the run yet.
+  if (before.mayProceed) return before;
+  const stoppedBy = await control
+    .withdraw(workload, { credentials, service })
+    // Only the archive has it, so it has ended.
+    .catch(ignoreNotFound);
+  await execution.requests.close(id);
+  return readAnswer(services, workload, request, caller, stoppedBy);
+}
+
+/**
+ * Builds every answer, so that none says "proceed" under an emergency stop.
+ *
+ * Only the first attempt counts, because a client acts on one answer. `stoppedBy` covers a stop that the cache may
+ * not have yet.
+ */
+async function readAnswer(
+  services: CoreServices,
+  ref: WorkloadRef,
+  stored: StoredRequest | undefined,
+  caller: ReadOptions,
+  stoppedBy?: string,
+): Promise<Approval> {
+  const { workloads, artifacts, portalUrl, execution } = services;
+  const workload = await workloads.get({ ...ref, attempt: 1 }, caller);
+  const { uid } = workload;
+  const { snapshot, files } = await artifacts.read(
+    { ...ref, uid, attempt: 1 },
+    caller,
+  );
+  const request = (stored?.workloadUid ?? uid) === uid ? stored : undefined;
+  const spec = workload.spec as Pick<AgentWorkloadSpec, 'orchestration'>;
+  const key = getRequestKey({ name: ref.name, workloadUid: uid, spec });
+  const isLost = !request && key !== undefined && 'digest' in key;
+  const interruption = findInterruption(services, workload, request, stoppedBy);
+  const answerAt = async (nodeId: string | undefined) => {
+    const gate = workload.gateHistory.find(entry => entry.nodeId === nodeId);
+    const found = snapshot.gates().find(entry => entry.gate.nodeId === nodeId);
+    const trusted = isLost ? undefined : found?.trusted;
+    // A gate holds its run until the actions have ended, and a deletion keeps it from letting go.
+    const isReleased = files.run.graph.some(
+      ({ id, phase }) => id === nodeId && phase === 'Succeeded',
+    );
+    return toApprovalView({
+      ...{ workload, gate, portalUrl, isLost, ...interruption },
+      haveActionsEnded: request && (request.isCarriedOut || isReleased),
+      dossier: trusted && (await files.loadDossier(trusted)),
+      proposal: trusted && (await files.readVerifiedProposal(trusted)),
+    });
+  };
+  const first = workload.gateHistory.at(-1)?.nodeId;
+  const parallel = listGateNodes(files.run).filter(
+    ({ id }) => first && id !== first && haveSameProposal(files.run, first, id),
+  );
+  const approval = mergeApprovals(
+    await answerAt(first),
+    await Promise.all(parallel.map(({ id }) => answerAt(id))),
+  );
+  // The caller may delete the workload as soon as it has this answer, before the gate has released the run.
+  if (
+    request &&
+    !request.isCarriedOut &&
+    !approval.isEnded &&
+    isCarriedOut(approval)
+  )
+    await execution.requests.recordCarriedOut(request.id);
+  const { metadata, delivery } = request ?? {};
+  // Last, so that the answer knows of every stop from before it was read.
+  const admitted = await admitAnswer(
+    services,
+    approval,
+    toStopTarget(ref.cluster, { metadata: ref, spec }),
+  );
+  return {
+    ...admitted,
+    ...(metadata && { metadata }),
+    ...(delivery?.problem && { webhookProblem: delivery.problem }),
+  };
+}
+
+/** An approval can be used at any time, also after its run has ended or was archived. */
+async function admitAnswer(
+  { admit }: CoreServices,
+  approval: Approval,
+  target: StopTarget,
+): Promise<Approval> {
+  const isApproved = approval.state === 'Approved';
+  if (!isApproved && !isUndecided(approval)) return approval;
+  // Clients also act on approvals without `mayProceed`, e.g. edited ones.
+  const admission = await admit({
+    operation: 'resume',
+    target,
+    cached: !isApproved,
+  });
+  return admission.result === 'allow'
+    ? approval
+    : toHeldApproval(approval, admission.message);
+}
+
+/** A stop counts from the moment it is recorded. The workload's conditions only show it after Argo has ended the run. */
+function findInterruption(
+  services: CoreServices,
+  workload: WorkloadDetail,
+  request: StoredRequest | undefined,
+  stoppedBy: string | undefined,
+): Interruption {
+  const { stopRequest, stopping, stored } =
+    services.liveWorkloads.find(workload) ?? {};
+  const by = stopRequest?.attempt === 1 ? stopRequest.by : stoppedBy;
+  const isRunning = !isFinalPhase(workload.phase);
+  if (by) {
+    const emergency = services.stops
+      .list()
+      .find(stop => stop.by === by && stop.at === stopRequest?.at);
+    return { stop: emergency ? describeStop(emergency) : `Stopped by ${by}` };
+  }
+  if (isRunning && stopping)
+    return { stop: 'Stopped by spec.shutdown of the workload' };
+  if (request?.deletedBy)
+    return { deletion: `Deleted by ${request.deletedBy}` };
+  return isRunning && stored?.metadata.deletionTimestamp
+    ? { deletion: 'Somebody deleted the workload during the run' }
+    : {};
+}
+
+/** How requests and stops name a service. The ids of requests depend on this text, so it must not change. */
+export function formatServiceCaller(subject: string): string {
+  return `service ${subject}`;
+}
