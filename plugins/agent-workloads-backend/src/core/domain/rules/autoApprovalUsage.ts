@@ -1,16 +1,18 @@
 import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { DailyUsage } from './dailyLimits';
 import type { SpotCheck } from './spotChecks';
-import type { PipelineKey } from '../../policy/findPolicy';
-import type { GateId } from '../../storage/ActionStore';
 
 /** Identifies a pipeline across clusters. */
-export interface PipelineId extends PipelineKey {
+export interface PipelineId {
   clusterUid: string;
+  namespace: string;
+  pipeline: string;
 }
 
 /** The gate and the day that auto-approvals are counted for. */
-export interface AutoApprovalScope extends PipelineId, GateId {
+export interface AutoApprovalScope extends PipelineId {
+  workflowUid: string;
+  nodeId: string;
   day: string;
   /** The name of the cluster in the config. */
   cluster: string;
