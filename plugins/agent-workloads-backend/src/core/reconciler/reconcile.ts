@@ -98,7 +98,7 @@ async function admitOutcomes(
   ports: ReconcilerPorts,
   observed: ObservedWorkload,
 ): Promise<EffectProblem | undefined> {
-  const { gates, newStopRequest } = observed;
+  const { gates, newStopRequest, run, stage, stop } = observed;
   const outcomes = gates.flatMap(gate =>
     gate.state === 'waiting' && gate.check && gate.outcome
       ? [gate.outcome]
@@ -113,8 +113,12 @@ async function admitOutcomes(
       observed,
       approvers.includes(POLICY_ACTOR) ? 'autoApprove' : 'approve',
     );
+  // Another replica may have terminated the run for a stop that this one hasn't seen yet.
+  const isUnexplained =
+    stage === 'over' && run?.shutdown === 'Terminate' && !stop;
   if (
     newStopRequest ||
+    isUnexplained ||
     gates.some(gate => 'escalation' in gate && gate.escalation) ||
     outcomes.some(({ kind }) => kind === 'timedOut')
   )

@@ -81,7 +81,12 @@ export class BatchQueue {
 
   async #wakeNext(id: string, wake: WakeWorkloads): Promise<void> {
     const batch = await this.#options.reader.store.get(id);
-    const all = batch ? this.#listLive(batch) : [];
+    // A restore of the database has lost the batch, so nothing holds its workloads any more.
+    if (!batch) {
+      wake();
+      return;
+    }
+    const all = this.#listLive(batch);
     const idle = all.filter(live => !this.#isRunning(live));
     const free = MAX_RUNNING - (all.length - idle.length);
     idle

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { InputError, NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
   agentWorkloadEmergencyStopPermission as PERMISSION,
@@ -104,7 +103,7 @@ export class AuthorizedStops {
         () => [],
       );
       if (running.every(({ taskId }) => taskId)) break;
-      await sleep(ACTION_WAIT.ms);
+      await new Promise<void>(wake => clock.schedule(wake, ACTION_WAIT.ms));
     }
     this.#work.delete(stop.id);
     // Somebody may have released it meanwhile.
