@@ -85,6 +85,24 @@ const SUITES = [
     about:
       'e2e/upgrade, stored data and the core that reads it, the embedded cluster, or manifests',
   },
+  {
+    name: 'sweep',
+    stage: 'sweep',
+    folder: 'e2e/sweep/',
+    uses: [
+      ...inBackend(
+        'migrations/',
+        'src/core/',
+        'src/createBackend.ts',
+        'src/testUtils/',
+      ),
+      ...['batches', 'emergencyStop', 'requests'].map(
+        name => `${BACKEND}src/features/${name}/`,
+      ),
+    ],
+    about:
+      "e2e/sweep, the backend's core, requests, batches or the emergency stop",
+  },
   vitest('agent-steps', 'packages/agent-steps/', [
     ...[COMMON, METER, DEV_CLUSTER, ...MANIFESTS],
     ...inBackend('policies/', 'src/core/policy/', 'src/testUtils/'),

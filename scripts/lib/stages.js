@@ -18,6 +18,14 @@ const NODE_OPTIONS = `${
   process.env.NODE_OPTIONS ?? ''
 } --max-semi-space-size=64`;
 
+/** The arguments of Node.js that start the sweep. */
+const SWEEP = [
+  '--max-semi-space-size=64',
+  '--import',
+  'tsx',
+  inRoot('e2e/sweep/run.ts'),
+];
+
 /** Counts a whole check as one test. */
 const check =
   (...command) =>
@@ -173,6 +181,13 @@ async function compatibility({ run: runCommand, tools }) {
   return { ...ONE_PASSED, skipped: leftOut ? [output.trim()] : [] };
 }
 
+/** A random sample of `npm run test:sweep`. Its output has the seed, and the command that repeats each failure. */
+async function sweep({ tools, run: runCommand }) {
+  const output = await runCommand(tools.node, [...SWEEP, '--sample']);
+  console.log(/^A sample with .*$/m.exec(output)?.[0]);
+  return { passed: Number(/^(\d+) passed/m.exec(output)?.[1]), failed: 0 };
+}
+
 const STAGES = {
   types: withDeclarations(async () => ONE_PASSED),
   packages: withDeclarations(
@@ -201,12 +216,13 @@ const STAGES = {
   scripts,
   upgrade: vitest('upgrade', ['upgrade']),
   tests: vitest('tests', ['!install', '!upgrade']),
+  sweep,
   plugins: jest,
   browser,
 };
 
 /** The first two often wait for processes, so they run beside the checks. Jest comes last, because it can use all cores. */
-const SUITES = ['upgrade', 'tests', 'plugins'];
+const SUITES = ['upgrade', 'tests', 'sweep', 'plugins'];
 
 /**
  * The order of the stages. The lists of one row run at the same time. The browser's tests run alone, because they wait
@@ -238,4 +254,4 @@ function contextFor(name, shared) {
   };
 }
 
-module.exports = { PLAN, STAGES, contextFor };
+module.exports = { PLAN, STAGES, SWEEP, contextFor };

@@ -38,7 +38,7 @@ for (const [file, suites] of [
   [`${BACKEND}/src/index.ts`, ['packages', 'install', ...FOR_BACKEND]],
   [
     `${BACKEND}/migrations/1.js`,
-    ['packages', 'install', 'upgrade', ...FOR_BACKEND],
+    ['packages', 'install', 'upgrade', 'sweep', ...FOR_BACKEND],
   ],
   [
     `${FRONTEND}/src/gate/Gate.tsx`,

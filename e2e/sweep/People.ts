@@ -1,0 +1,290 @@
+import {
+  isFinalPhase,
+  type AgentWorkload,
+  type Approval,
+  type ApprovalReceipt,
+  type Batch,
+  type EmergencyStop,
+  type GateDossier,
+  type PipelinePolicy,
+  type ProposedAction,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { APPROVERS, WEBHOOKS } from './backstage';
+import type { Ending, Vote } from './events';
+import type { HttpRequest, HttpResponse, Replica } from './Replica';
+import { getRunName, listVotes, type World } from './World';
+
+const PLACE = { cluster: 'embedded', namespace: 'demo' };
+const TIMEOUT_MS = 5_000;
+const WEBHOOK_WAIT_SECONDS = 60;
+
+const getPath = ({ metadata }: AgentWorkload) =>
+  `/workloads/embedded/demo/${metadata.name}`;
+
+/** A workload that was stopped before its start stays Pending. */
+const hasEnded = ({ status }: AgentWorkload) =>
+  isFinalPhase(status?.phase) ||
+  (status?.phase === 'Pending' &&
+    status.conditions?.some(({ reason }) => reason === 'Stopped'));
+
+/** The users and clients of the stories. They act only through the API, and watch the cluster to know when. */
+export class People {
+  readonly #world: World;
+  readonly #replica: Replica | undefined;
+
+  /** Without `replica`, a load balancer picks the oldest one that runs. */
+  constructor(world: World, replica?: Replica) {
+    this.#world = world;
+    this.#replica = replica;
+  }
+
+  wait(seconds: number): Promise<void> {
+    return this.#world.sleep(seconds * 1000);
+  }
+
+  backUp(): void {
+    const { backups, database, network } = this.#world;
+    backups.push({ call: network.calls.length, content: database.backUp() });
+  }
+
+  async launch(run: string, approval: object = {}): Promise<void> {
+    await this.#submit(run, '/workloads', {
+      ...{ ...PLACE, name: run, objective: run, pipeline: { name: 'agent' } },
+      approval: { approvers: [APPROVERS], ...approval },
+    });
+  }
+
+  /** Repeats the call until every target is launched. */
+  async launchBatch(runs: string[]): Promise<void> {
+    const body = {
+      launch: { ...PLACE, objective: 'Upgrade', pipeline: { name: 'change' } },
+      targets: runs.map(run => `component:default/${run}`),
+    };
+    const request = { method: 'POST', path: '/batches', by: 'ada' } as const;
+    let batch = await this.#send<Batch>({ ...request, key: 'the-batch', body });
+    while (runs.some(run => !this.#find(run))) {
+      await this.wait(1);
+      const path = `/batches/${batch.body.id}/retry`;
+      if (batch.body.targets?.some(({ state }) => state === 'Refused'))
+        await this.#send({ ...request, path }, [404]);
+      batch = await this.#send<Batch>({ ...request, key: 'the-batch', body });
+    }
+  }
+
+  /** Asks for approval, and returns the request's id. */
+  async ask(run: string, actions: ProposedAction[]): Promise<string> {
+    const { id } = await this.#submit<ApprovalReceipt>(run, '/approvals', {
+      ...{ title: run, actions, approvers: [APPROVERS] },
+      webhook: `${WEBHOOKS}/approvals`,
+    });
+    return id;
+  }
+
+  /** Polls like the example clients, and then waits for the last webhook. */
+  async awaitAnswer(run: string, id: string): Promise<void> {
+    const world = this.#world;
+    for (let isEnded = false; !isEnded; ) {
+      const sentAt = world.events.length;
+      // A replica whose cache lags doesn't know the request yet.
+      const { status, body } = await this.#get<Approval>(
+        `/approvals/${id}?wait=3`,
+        [404],
+      );
+      if (status === 200)
+        world.record({ kind: 'answered', run, approval: body }, sentAt);
+      else await this.wait(1);
+      isEnded = body.isEnded;
+    }
+    const isDelivered = () =>
+      world.events.some(
+        event =>
+          event.kind === 'webhook' &&
+          event.run === run &&
+          event.approval.isEnded,
+      );
+    for (
+      let waited = 0;
+      !isDelivered() && waited < WEBHOOK_WAIT_SECONDS;
+      waited += 1
+    )
+      await this.wait(1);
+  }
+
+  async saveTeamRule(): Promise<void> {
+    const path = '/pipelines/embedded/demo/agent/policy';
+    const text =
+      'package agent_workloads.gate\n\npass_alone["refunds"] := {}\n';
+    for (let status = 0; status !== 200; ) {
+      const { version } = (await this.#get<PipelinePolicy>(path)).body;
+      const body = { text, tests: '', version };
+      ({ status } = await this.#send(
+        { method: 'PUT', path, by: 'linus', body },
+        [409],
+      ));
+    }
+  }
+
+  /** Waits until the gate needs a person. Returns undefined if it never will. */
+  async untilOpen(run: string, name = 'gate') {
+    for (; ; await this.wait(1)) {
+      const workload = this.#find(run);
+      const gate = workload?.status?.gates?.find(one => one.name === name);
+      if (workload && hasEnded(workload)) return undefined;
+      if (gate?.resolution || (gate && gate.state !== 'Waiting'))
+        return undefined;
+      if (workload && gate?.policy?.verdict === 'review')
+        return { workload, gate };
+    }
+  }
+
+  /** Votes once the gate is open, and tries again for as long as it stays open. */
+  async vote(vote: Vote): Promise<void> {
+    const { run, by, decision, excluded } = vote;
+    for (; ; await this.wait(1)) {
+      const open = await this.untilOpen(run, vote.gate);
+      if (!open) return;
+      const { nodeId, evidenceDigest } = open.gate;
+      const { status } = await this.#send(
+        {
+          ...{ method: 'POST', by, key: `vote-of-${by}` },
+          path: `${getPath(open.workload)}/gates/${nodeId}/decisions`,
+          body: {
+            decision,
+            evidenceDigest,
+            comment: 'Reviewed',
+            ...(excluded && { selection: { excluded } }),
+          },
+        },
+        [404, 409],
+      );
+      this.#world.record({
+        kind: status === 201 ? 'voteAccepted' : 'voteRefused',
+        ...vote,
+      });
+      if (status === 201) return;
+    }
+  }
+
+  /** Waits for the end of a run. Selects Continue whenever the page offers it. */
+  async finish(run: string): Promise<void> {
+    for (let seconds = 1; ; seconds += 1, await this.wait(1)) {
+      const workload = this.#find(run);
+      if (workload && hasEnded(workload)) return;
+      if (!workload || seconds % 6 > 0) continue;
+      for (const { nodeId } of workload.status?.gates ?? []) {
+        const { body } = await this.#readGate(workload, nodeId, [404]);
+        const path = `${getPath(workload)}/gates/${nodeId}/continuations`;
+        if (body.mayContinue)
+          await this.#send({ method: 'POST', path, by: 'grace' }, [409]);
+      }
+    }
+  }
+
+  /** Stops everything. Returns a function that releases the stop. */
+  async stop(): Promise<() => Promise<void>> {
+    const request = {
+      method: 'POST',
+      path: '/emergency-stops',
+      by: 'linus',
+    } as const;
+    const body = { scope: {}, reason: 'Wrong amounts' };
+    const { body: stop } = await this.#send<EmergencyStop>({
+      ...request,
+      body,
+    });
+    this.#world.record({ kind: 'stopAnswered', stop });
+    return async () => {
+      await this.#send({
+        ...request,
+        path: `${request.path}/${stop.id}/release`,
+      });
+    };
+  }
+
+  /** What the API says about each workload now. */
+  async readEndings(): Promise<Ending[]> {
+    const endings: Ending[] = [];
+    for (const workload of this.#world.cluster.workloads.list()) {
+      const path = getPath(workload);
+      const { body: detail } = await this.#get<WorkloadDetail>(path);
+      const results: Ending['results'] = [];
+      for (const { nodeId } of detail.gateHistory)
+        for (const { proposed, portal } of (
+          await this.#readGate(workload, nodeId)
+        ).body.actions)
+          if (portal?.result)
+            results.push({ action: proposed.id, state: portal.result.state });
+      const isRequest = detail.pipeline.name === 'approvals';
+      endings.push({
+        run: getRunName(workload),
+        state: detail.standing === 'Stopped' ? 'Stopped' : detail.phase,
+        votes: listVotes(workload),
+        results,
+        ...(isRequest && {
+          approval: (await this.#get<Approval>(`${path}/approval`)).body,
+        }),
+      });
+    }
+    return endings;
+  }
+
+  /** Tries again with the same key for as long as a stop refuses it. */
+  async #submit<T>(run: string, path: string, body: object): Promise<T> {
+    for (; ; await this.wait(1)) {
+      const response = await this.#send<T>(
+        { method: 'POST', path, by: 'ada', key: `launch-${run}`, body },
+        [409],
+      );
+      const isAccepted = response.status === 201;
+      this.#world.record({
+        kind: isAccepted ? 'launchAccepted' : 'launchRefused',
+        run,
+      });
+      if (isAccepted) return response.body;
+    }
+  }
+
+  #readGate(workload: AgentWorkload, nodeId: string, refusals?: number[]) {
+    return this.#get<GateDossier>(
+      `${getPath(workload)}/attempts/1/gates/${nodeId}`,
+      refusals,
+    );
+  }
+
+  #get<T>(path: string, refusals?: number[]) {
+    return this.#send<T>({ method: 'GET', path, by: 'grace' }, refusals);
+  }
+
+  /** Repeats a request that gets no answer or a server error. Throws at a refusal that the story doesn't expect. */
+  async #send<T>(
+    request: HttpRequest,
+    refusals: number[] = [],
+  ): Promise<HttpResponse<T>> {
+    const world = this.#world;
+    for (; ; await this.wait(1)) {
+      const replica =
+        this.#replica ??
+        world.replicas.find(({ state }) => state === 'running');
+      if (!replica) continue;
+      const response = await Promise.race([
+        replica.handle(request),
+        world.sleep(TIMEOUT_MS),
+      ]);
+      const { status = 504, body } = response ?? {};
+      const text = `${request.method} ${request.path}: ${status} ${
+        status < 300 ? '' : JSON.stringify(body)
+      }`;
+      world.note(text);
+      if (status < 300 || refusals.includes(status))
+        return { status, body: body as T };
+      if (status < 500) throw new Error(text);
+    }
+  }
+
+  #find(run: string): AgentWorkload | undefined {
+    return this.#world.cluster.workloads
+      .list()
+      .find(workload => getRunName(workload) === run);
+  }
+}

@@ -1,0 +1,281 @@
+import {
+  ANNOTATIONS,
+  type AgentWorkload,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  aConnection,
+  aDagSpec,
+  advanceWorkflow,
+  anEnvironment,
+  aTemplate,
+  FakeClock,
+  InMemoryArtifactStore,
+  InMemoryClusterStore,
+  type Workflow,
+} from './backend';
+import { ACTIONS, REPOSITORIES } from './backstage';
+import { Database } from './Database';
+import type { Event, Happening, Vote } from './events';
+import { Network } from './Network';
+import { Replica } from './Replica';
+import type { Story } from './stories';
+
+const START = '2026-11-23T12:00:00Z';
+const REQUEST_TASKS = [{ name: 'gate', gate: true }];
+/** How long a slow step and a scaffolder task take. */
+const WORK_MS = 1_500;
+
+/** What a story calls a run: the target in a batch, and otherwise the objective. */
+export const getRunName = ({ spec }: AgentWorkload): string =>
+  spec.orchestration.parameters?.component?.replace(/.*\//, '') ??
+  spec.objective;
+
+export const listVotes = (workload: AgentWorkload): Vote[] =>
+  (workload.status?.gates ?? []).flatMap(({ name: gate, decisions = [] }) =>
+    decisions.map(({ by, decision }) => ({
+      ...{ run: getRunName(workload), gate, decision },
+      by: by.replace(/.*\//, ''),
+    })),
+  );
+
+/** Everything that outlives a replica. It records what happens there, and knows nothing of the backend's insides. */
+export class World {
+  readonly events: Event[] = [];
+  /** Only for the person who reads a replay. */
+  readonly notes: Array<{ call: number; text: string }> = [];
+  readonly replicas: Replica[] = [];
+  readonly backups: Array<{ call: number; content: Buffer }> = [];
+  readonly network: Network = new Network({
+    time: () => this.time,
+    length: () => this.events.length,
+  });
+  readonly database: Database;
+  readonly clock = new FakeClock(START);
+  readonly cluster = new InMemoryClusterStore({ now: () => this.clock.now() });
+  readonly connection = aConnection(this.cluster);
+  readonly bucket = new InMemoryArtifactStore();
+  readonly scaffolder = {
+    list: async () => ({ actions: ACTIONS }),
+    invoke: async ({
+      input,
+    }: {
+      input: { key?: string; values?: { key: string } };
+    }) => {
+      const [run = '', action = ''] =
+        (input.values ?? input).key?.split('/') ?? [];
+      this.record({ kind: 'executed', run, action });
+      return { output: { taskId: `${this.time + WORK_MS}` } };
+    },
+    getTask: async ({ taskId: end }: { taskId: string }) => ({
+      status: this.time < Number(end) ? 'processing' : 'completed',
+    }),
+  };
+
+  constructor(readonly story: Story, content: Buffer) {
+    this.database = new Database(this.network, content);
+    this.#install();
+    this.#recordChanges();
+    this.#receiveWebhooks();
+    void this.#runArgo();
+  }
+
+  get time(): number {
+    return this.clock.now().getTime() - Date.parse(START);
+  }
+
+  record(
+    happening: Happening,
+    sentAt = this.network.current?.call?.sentAt,
+  ): void {
+    const { events, time } = this;
+    events.push({ ...happening, time, sentAt: sentAt ?? events.length });
+    this.note(happening);
+  }
+
+  note(what: string | Happening): void {
+    const text =
+      typeof what === 'string'
+        ? what
+        : JSON.stringify(what, (key, value) =>
+            key === 'approval'
+              ? `${value.state}, mayProceed: ${value.mayProceed}, isEnded: ${value.isEnded}`
+              : value,
+          );
+    this.notes.push({
+      call: this.network.calls.length,
+      text: `${this.time / 1000} ${text}`,
+    });
+  }
+
+  sleep(ms: number): Promise<void> {
+    return new Promise(resolve => this.clock.schedule(resolve, ms));
+  }
+
+  restore(backup: number): void {
+    const { content } = this.backups[backup] ?? {};
+    if (!content) throw new Error('The story has not taken this backup yet');
+    this.database.restore(content);
+    this.record({ kind: 'restored' });
+  }
+
+  startReplica(): Replica {
+    const replica = new Replica('ABC'.charAt(this.replicas.length), this);
+    this.replicas.push(replica);
+    return replica;
+  }
+
+  /** Lets time pass until `work` ends. Returns undefined if that takes longer than `limitMs`. */
+  async run<T>(work: Promise<T>, limitMs: number): Promise<T | undefined> {
+    let isOver = false;
+    const result = Promise.race([
+      work,
+      this.sleep(limitMs).then(() => undefined),
+    ]);
+    void result.catch(() => {}).then(() => (isOver = true));
+    for (;;) {
+      await this.network.drain();
+      if (isOver) return result;
+      await this.clock.advance(this.clock.pending()[0] ?? 0);
+    }
+  }
+
+  #install(): void {
+    const { cluster, story } = this;
+    const putPipeline = (
+      name: string,
+      tasks: Story['tasks'],
+      parameter?: string,
+      annotations = {},
+    ) =>
+      cluster.put(
+        aTemplate({
+          metadata: {
+            name,
+            annotations: {
+              ...annotations,
+              ...(parameter && { [ANNOTATIONS.userParameters]: parameter }),
+            },
+          },
+          spec: {
+            ...aDagSpec(tasks),
+            arguments: {
+              parameters: parameter ? [{ name: parameter, value: '' }] : [],
+            },
+          },
+        }),
+      );
+    cluster.put(anEnvironment({ allowed_repositories: REPOSITORIES }));
+    putPipeline('agent', story.tasks);
+    putPipeline('change', story.tasks, 'component', {
+      [ANNOTATIONS.targetParameter]: 'component',
+    });
+    putPipeline('approvals', REQUEST_TASKS, 'portal_request', {
+      'agent-workloads.io/ends-at-gate': 'true',
+    });
+  }
+
+  /** Once a second, between the backend's polls. */
+  async #runArgo(): Promise<void> {
+    for (await this.sleep(500); ; await this.sleep(1000))
+      for (const workflow of this.cluster.workflows.list())
+        this.#advance(workflow);
+  }
+
+  #advance(workflow: Workflow): void {
+    const { cluster, bucket, story, clock } = this;
+    const owner = this.#getOwner(workflow);
+    const { name: pipeline } = owner.spec.orchestration.workflowTemplateRef;
+    const slow = story.tasks.filter(({ name, isSlow }) => {
+      const node =
+        workflow.status?.nodes?.[`${workflow.metadata.name}-${name}`];
+      return (
+        isSlow &&
+        clock.now().getTime() - Date.parse(node?.startedAt ?? '') > WORK_MS
+      );
+    });
+    const next = advanceWorkflow(workflow, {
+      tasks: pipeline === 'approvals' ? REQUEST_TASKS : story.tasks,
+      spec:
+        cluster.templates.get({ namespace: 'demo', name: pipeline })?.spec ??
+        {},
+      now: clock.now().toISOString().replace(/\.\d+/, ''),
+      ends: Object.fromEntries(slow.map(({ name }) => [name, 'Succeeded'])),
+      proposalKey(step) {
+        const { uid, name } = owner.metadata;
+        const key = `runs/demo/${uid}/${name}/${workflow.metadata.uid}/${step}/proposal.json`;
+        const actions = story.propose?.(getRunName(owner)) ?? [];
+        bucket.put('artifacts', key, JSON.stringify({ actions }));
+        return key;
+      },
+    });
+    if (JSON.stringify(next) !== JSON.stringify(workflow)) cluster.put(next);
+  }
+
+  #getOwner({ metadata }: Workflow): AgentWorkload {
+    const name = metadata.ownerReferences?.[0]?.name ?? '';
+    const owner = this.cluster.workloads.get({ namespace: 'demo', name });
+    if (!owner) throw new Error(`${metadata.name} has no workload`);
+    return owner;
+  }
+
+  /** Compares stored objects, so it doesn't matter which call has changed them. */
+  #recordChanges(): void {
+    const { cluster, connection, network } = this;
+    const seen = new Set<string>();
+    const once = (id: unknown, happening: Happening, sentAt?: number) => {
+      const key = JSON.stringify([id, happening]);
+      if (!seen.has(key)) this.record(happening, sentAt);
+      seen.add(key);
+    };
+    cluster.workloads.onChange(workload => {
+      once(workload.metadata.uid, {
+        kind: 'launched',
+        run: getRunName(workload),
+      });
+      listVotes(workload).forEach((vote, index, all) => {
+        const place = all
+          .slice(0, index)
+          .filter(({ gate }) => gate === vote.gate).length;
+        once(place, { kind: 'voted', ...vote });
+      });
+    });
+    cluster.workflows.onChange(workflow => {
+      const { metadata, status } = workflow;
+      const run = getRunName(this.#getOwner(workflow));
+      once(metadata.uid, { kind: 'started', run });
+      // Resuming is a read and a conditional write of the Workflow, so it is on its way from the read on.
+      const cause = network.current?.call?.cause;
+      const read = cause?.label.startsWith('cluster readWorkflow')
+        ? cause
+        : undefined;
+      for (const { type, phase, displayName: gate = '' } of Object.values(
+        status?.nodes ?? {},
+      ))
+        if (type === 'Suspend' && phase === 'Succeeded')
+          once(metadata.uid, { kind: 'resumed', run, gate }, read?.sentAt);
+      if (status?.finishedAt) once(metadata.uid, { kind: 'finished', run });
+    });
+    const { stopNote } = connection;
+    const write = stopNote.write.bind(stopNote);
+    stopNote.write = async (text, version) => {
+      const isWritten = await write(text, version);
+      for (const { id, releasedAt } of isWritten ? JSON.parse(text).stops : [])
+        once(id, { kind: releasedAt ? 'released' : 'stopped' });
+      return isWritten;
+    };
+  }
+
+  /** The backend sends webhooks with the global `fetch`, right after a reply from the database. */
+  #receiveWebhooks(): void {
+    const { network } = this;
+    globalThis.fetch = async (_url, init) => {
+      const { host } = network.current ?? {};
+      if (!host) throw new Error("The sweep can't tell who sends this webhook");
+      const { data: approval } = JSON.parse(`${init?.body}`);
+      return network.call(host, { label: 'webhook', kind: 'write' }, () => {
+        this.record({ kind: 'webhook', run: approval.title, approval });
+        return new Response(null, { status: 204 });
+      });
+    };
+  }
+}

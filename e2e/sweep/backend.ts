@@ -1,0 +1,31 @@
+/* eslint-disable @backstage/no-forbidden-package-imports -- runs the backend's own code in this process */
+export {
+  anEnvironment,
+  aTemplate,
+  FakeClock,
+  InMemoryClusterStore,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils';
+export { aConnection } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/aConnection';
+export {
+  aDagSpec,
+  advanceWorkflow,
+  type Task,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/advanceWorkflow';
+export {
+  aUser,
+  createBackstageStubs,
+  SILENT_LOGGER,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/backstageStubs';
+export {
+  createTestBackend,
+  type TestBackendOptions,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/createTestBackend';
+export { InMemoryCache } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/InMemoryCache';
+export {
+  copyDatabase,
+  openTestDatabase,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/openTestDatabase';
+export { InMemoryArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/wiring/__testUtils__/InMemoryArtifactStore';
+export { KubeGateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/KubeGateResolver';
+export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoEngine';
+export type { Workflow } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';

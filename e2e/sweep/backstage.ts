@@ -1,0 +1,98 @@
+import type { Request } from 'express';
+import {
+  aUser,
+  createBackstageStubs,
+  RegoEngine,
+  type TestBackendOptions,
+} from './backend';
+
+export const APPROVERS = 'group:default/risk';
+export const REPOSITORIES = 'https://git.example.com/acme';
+export const WEBHOOKS = 'https://bot.example.com';
+export const REFUND = 'shop:refund';
+export const RUN_TEMPLATE = 'scaffolder:execute-template';
+export const DAILY_LIMIT = 100;
+
+const MEMBERS = ['user:default/grace', 'user:default/linus'];
+const STUBS = createBackstageStubs();
+
+/** The registered actions. None is idempotent, so none may ever run twice. */
+export const ACTIONS = [REFUND, RUN_TEMPLATE].map(id => ({
+  ...{ id, title: id, schema: { input: { type: 'object' } } },
+  attributes: { readOnly: false, destructive: true, idempotent: false },
+}));
+
+/** The catalog has every entity that somebody asks for. Grace and Linus approve, and their group owns the components. */
+function getEntity(ref: string) {
+  const [kind = '', , name] = ref.split(/[:/]/);
+  const link = (type: string) => (targetRef: string) => ({ type, targetRef });
+  const relations = {
+    group: MEMBERS.map(link('hasMember')),
+    user: MEMBERS.includes(ref) ? [link('memberOf')(APPROVERS)] : [],
+    component: [link('ownedBy')(APPROVERS)],
+  }[kind];
+  const location = `url:${REPOSITORIES}/${name}/tree/main/`;
+  return {
+    apiVersion: 'backstage.io/v1alpha1',
+    kind: kind.replace(/^./, letter => letter.toUpperCase()),
+    metadata: {
+      name,
+      annotations: { 'backstage.io/source-location': location },
+    },
+    spec: {
+      parameters: { properties: { key: { type: 'string' } } },
+      steps: [],
+    },
+    relations,
+  };
+}
+
+/** The services of Backstage that have no effects. */
+export const BACKSTAGE = {
+  catalog: {
+    ...STUBS.catalog,
+    getEntityByRef: async (ref: string) => getEntity(ref),
+    getEntitiesByRefs: async ({ entityRefs }: { entityRefs: string[] }) => ({
+      items: entityRefs.map(getEntity),
+    }),
+  },
+  httpAuth: {
+    credentials: async ({ headers }: Request) =>
+      aUser(`${headers.authorization}`),
+  },
+};
+
+/** A pipeline's policy with one team rule: refunds pass alone, up to the daily limit. OPA would take most of the time. */
+class TeamRuleEngine extends RegoEngine {
+  override async query(_policies: unknown, query: string, input: unknown) {
+    const { actions = [] } = input as { actions?: Array<{ id: string }> };
+    if (query.endsWith('.decision')) return { verdict: 'allow' };
+    const amountPerDay = { EUR: DAILY_LIMIT };
+    return { refunds: { actions: actions.map(({ id }) => id), amountPerDay } };
+  }
+
+  override async findChangedForms() {
+    return [];
+  }
+}
+
+/** The platform leaves every gate to people, unless a team rule overrules it. */
+export const SETTINGS: TestBackendOptions = {
+  pluginSources: ['scaffolder', 'shop'],
+  openRegoEngine: timeoutMs => new TeamRuleEngine({ timeoutMs }),
+  policy: {
+    engine: 'test',
+    evaluate: async () => ({
+      verdict: 'review',
+      reasons: [{ code: 'unsure', message: 'The agent is unsure' }],
+      teamsMayOverrule: { reasons: ['unsure'], amountPerDay: { EUR: 10_000 } },
+    }),
+  },
+  config: {
+    approvals: {
+      ...{ cluster: 'embedded', namespace: 'demo' },
+      webhooks: [{ origin: WEBHOOKS, secret: `whsec_${'A'.repeat(32)}` }],
+      withoutPeople: { actions: [REFUND] },
+    },
+  },
+};

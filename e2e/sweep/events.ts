@@ -1,0 +1,43 @@
+import type {
+  Approval,
+  EmergencyStop,
+  PortalResult,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
+/** What an outsider can see: changes in the cluster, calls to the scaffolder, and the backend's answers. */
+export type Happening =
+  | { kind: 'launched' | 'started' | 'finished'; run: string }
+  | { kind: 'resumed'; run: string; gate: string }
+  | ({ kind: 'voted' | 'voteAccepted' | 'voteRefused' } & Vote)
+  | { kind: 'executed'; run: string; action: string }
+  | { kind: 'launchAccepted' | 'launchRefused'; run: string }
+  | { kind: 'answered' | 'webhook'; run: string; approval: Approval }
+  | { kind: 'stopAnswered'; stop: EmergencyStop }
+  | { kind: 'stopped' | 'released' | 'restored' | 'interrupted' };
+
+export interface Vote {
+  run: string;
+  gate: string;
+  by: string;
+  decision: string;
+  excluded?: readonly string[];
+}
+
+export type Event = Happening & {
+  /** Milliseconds since the story began. */
+  time: number;
+  /** How many events there were when the call that caused this one was sent. From then on, nobody could hold it back. */
+  sentAt: number;
+};
+
+/** What the API says about a run after the story. */
+export interface Ending {
+  run: string;
+  /** The workload's phase, or `Stopped`. */
+  state: string;
+  votes: Vote[];
+  /** One for each gate that shows the action. */
+  results: Array<{ action: string; state: PortalResult['state'] }>;
+  /** Set if the run is a request. */
+  approval?: Approval;
+}

@@ -1,0 +1,130 @@
+import { isDeepStrictEqual } from 'node:util';
+import { check, summarize } from './check';
+import { readEmptyDatabase } from './Database';
+import { FAULTS, type Fault } from './faults';
+import { People } from './People';
+import type { Replica } from './Replica';
+import type { Story } from './stories';
+import { World } from './World';
+
+export interface Replay {
+  /** STORY/FAULT/CALL */
+  id: string;
+  story: Story;
+  fault: Fault;
+  call: { index: number; label: string };
+}
+
+const STORY_LIMIT_MS = 5 * 60_000;
+/** People act between the backend's polls and Argo's turns. */
+const OFFSET_MS = 250;
+/** Time for whatever would still happen after the end. */
+const EPILOGUE_MS = 3_000;
+
+/** Plays a story, with at most one fault, and judges it. */
+export async function play(
+  story: Story,
+  { fault, call }: Partial<Replay> = {},
+) {
+  const world = new World(story, await readEmptyDatabase());
+  const people = new People(world);
+  const { calls } = world.network;
+  const struck = new Promise<void>(resolve => {
+    if (!fault || !call) return resolve();
+    world.network.trap = {
+      index: call.index,
+      when: fault.when ?? 'before',
+      spring(replica) {
+        world.note(`FAULT ${fault.name}`);
+        resolve(fault.strike(world, replica as Replica, call.index));
+      },
+    };
+    return undefined;
+  });
+  let callCount = 0;
+  async function tell() {
+    people.backUp();
+    world.startReplica();
+    await world.sleep(OFFSET_MS);
+    await Promise.all([story.play(people), struck]);
+    callCount = calls.length;
+    await world.sleep(EPILOGUE_MS);
+    return people.readEndings();
+  }
+  const errors: string[] = [];
+  const endings = await world.run(tell(), STORY_LIMIT_MS).catch(error => {
+    errors.push(`a caller got an unexpected answer: ${error.message}`);
+    return undefined;
+  });
+  world.database.close();
+  const violations = [
+    ...errors,
+    ...check({ story, events: world.events, endings }),
+  ];
+  return { world, endings, violations, calls: calls.slice(0, callCount) };
+}
+
+/** Plays a story without a fault, and lists its replays. With `everyCall`, it folds none. */
+export async function planReplays(story: Story, { everyCall = false } = {}) {
+  const { world, endings = [], violations, calls } = await play(story);
+  const ends = Object.fromEntries(
+    endings.map(ending => [ending.run, summarize(world.events, ending)]),
+  );
+  if (violations.length > 0 || !isDeepStrictEqual(ends, story.expected))
+    throw new Error(
+      `${formatTrace(world)}\n${
+        story.name
+      } fails without a fault. It ends with ${JSON.stringify(
+        ends,
+      )}\n${violations.join('\n')}`,
+    );
+  const idle = findIdlePolls(calls);
+  const replays = FAULTS.flatMap(fault => {
+    const first =
+      fault.backup === undefined
+        ? 0
+        : world.backups[fault.backup]?.call ?? Infinity;
+    return calls.flatMap((call, index): Replay[] => {
+      // Argo and people act when the backend is idle, so the last call before that always counts.
+      const isLast = calls[index + 1]?.time !== call.time;
+      const isDistinct = !idle.has(index) && (fault.dependsOn(call) || isLast);
+      const id = `${story.name}/${fault.name}/${index}`;
+      return index >= first && (everyCall || isDistinct)
+        ? [{ id, story, fault, call: { index, label: call.label } }]
+        : [];
+    });
+  });
+  return { replays, calls: calls.length };
+}
+
+/**
+ * A call is an idle poll if the backend writes nothing at that moment, and has made the same call since its last write.
+ * Renewing the leader's Lease doesn't count as a write here.
+ */
+function findIdlePolls(calls: World['network']['calls']): Set<number> {
+  const writes = calls.filter(
+    ({ kind, label }) => kind === 'write' && !label.startsWith('leader'),
+  );
+  const busy = new Set(writes.map(({ time }) => time));
+  const firstSeen = new Map<string, number>();
+  const idle = new Set<number>();
+  calls.forEach(({ label, time }, index) => {
+    if (busy.has(time)) firstSeen.clear();
+    else if (!firstSeen.has(label)) firstSeen.set(label, time);
+    else if (firstSeen.get(label) !== time) idle.add(index);
+  });
+  return idle;
+}
+
+/** Every call, with the events, answers and warnings between them. */
+export function formatTrace({ network, notes }: World): string {
+  const lines = network.calls.map(
+    ({ time, host, label }, index) =>
+      `${`${index}`.padStart(5)} ${(time / 1000).toFixed(3).padStart(8)} ${
+        host.name
+      } ${label.slice(0, 110)}`,
+  );
+  for (const { call, text } of [...notes].reverse())
+    lines.splice(call, 0, `${' '.repeat(15)}> ${text.slice(0, 400)}`);
+  return lines.join('\n');
+}

@@ -1,0 +1,181 @@
+import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Task } from './backend';
+import { DAILY_LIMIT, REFUND, RUN_TEMPLATE } from './backstage';
+import type { People } from './People';
+
+export interface Story {
+  name: string;
+  /** The steps and gates of the pipeline. A request has only a gate. */
+  tasks: Task[];
+  propose?(run: string): ProposedAction[];
+  /** How many people must approve at each gate. Default: 1. */
+  approvals?: number;
+  /** How many runs the team rule may approve in a day. Default: none. */
+  autoApprovals?: number;
+  /** How many runs may be under way at a time. */
+  concurrency?: number;
+  play(people: People): Promise<unknown>;
+  /** Without a fault: the end of each run, and the actions that it has executed. */
+  expected: Record<string, string>;
+}
+
+const AMOUNT = 60;
+const PROPOSE: Task = { name: 'propose', proposes: true };
+const GATE: Task = { name: 'gate', after: ['propose'], gate: true };
+const ACT: Task = { name: 'act', after: ['gate'] };
+const TARGETS = ['a', 'b', 'c', 'd', 'e', 'f'];
+
+/** The stand-in for the scaffolder records the `key`. */
+const aRefund = (run: string, id = 'refund'): ProposedAction => ({
+  ...{ id, title: `Refund for ${run}`, use: REFUND },
+  parameters: { key: `${run}/${id}`, amount: AMOUNT, currency: 'EUR' },
+});
+
+const aDatabase = (run: string): ProposedAction => ({
+  ...{ id: 'database', title: `Database for ${run}`, use: RUN_TEMPLATE },
+  parameters: {
+    templateRef: 'template:default/database',
+    values: { key: `${run}/database` },
+  },
+});
+
+const approval = (run: string, by: string, gate = 'gate') => ({
+  run,
+  gate,
+  by,
+  decision: 'approve',
+});
+
+/** Each story begins with a backup of the empty database, and takes at most two more. */
+export const STORIES: Story[] = [
+  {
+    name: 'two-approvers',
+    tasks: [PROPOSE, GATE, ACT],
+    propose: run => [aRefund(run)],
+    approvals: 2,
+    async play(people) {
+      await people.launch('run', { requiredApprovals: 2 });
+      await people.vote(approval('run', 'grace'));
+      await people.wait(2);
+      people.backUp();
+      await people.vote(approval('run', 'linus'));
+      await people.wait(0.5);
+      people.backUp();
+      await people.finish('run');
+    },
+    expected: { run: 'Completed refund' },
+  },
+  {
+    name: 'template',
+    tasks: [PROPOSE, GATE],
+    async play(people) {
+      const id = await people.ask('request', [aDatabase('request')]);
+      const answered = people.awaitAnswer('request', id);
+      await people.untilOpen('request');
+      people.backUp();
+      await people.vote(approval('request', 'grace'));
+      await people.wait(0.5);
+      people.backUp();
+      await Promise.all([answered, people.finish('request')]);
+    },
+    expected: { request: 'Completed database' },
+  },
+  {
+    name: 'parallel-gates',
+    tasks: [
+      PROPOSE,
+      { ...GATE, name: 'legal' },
+      { ...GATE, name: 'finance' },
+      { ...ACT, after: ['legal', 'finance'] },
+    ],
+    propose: run => [aRefund(run), aRefund(run, 'bonus')],
+    async play(people) {
+      await people.launch('run');
+      await people.vote({
+        ...approval('run', 'grace', 'legal'),
+        excluded: ['bonus'],
+      });
+      await people.wait(1);
+      people.backUp();
+      await people.vote(approval('run', 'linus', 'finance'));
+      await people.wait(0.5);
+      people.backUp();
+      await people.finish('run');
+    },
+    expected: { run: 'Completed refund' },
+  },
+  {
+    name: 'daily-limit',
+    tasks: [PROPOSE, GATE],
+    propose: run => [aRefund(run)],
+    autoApprovals: Math.floor(DAILY_LIMIT / AMOUNT),
+    async play(people) {
+      await people.saveTeamRule();
+      await people.wait(1);
+      people.backUp();
+      // Both gates open at the same moment, and the limit has room for one.
+      const runs = ['first', 'second'];
+      await Promise.all(
+        runs.map(run => people.launch(run, { mode: 'PolicyThenManual' })),
+      );
+      await people.wait(0.5);
+      people.backUp();
+      await Promise.all(
+        runs.map(async run => {
+          await people.vote({ ...approval(run, 'grace'), decision: 'reject' });
+          await people.finish(run);
+        }),
+      );
+    },
+    expected: { first: 'Completed refund', second: 'Failed' },
+  },
+  {
+    name: 'batch',
+    tasks: [{ name: 'change', isSlow: true }],
+    concurrency: 5,
+    async play(people) {
+      await people.launchBatch(TARGETS);
+      await people.wait(1);
+      people.backUp();
+      await Promise.all(TARGETS.map(run => people.finish(run)));
+    },
+    expected: Object.fromEntries(TARGETS.map(run => [run, 'Completed'])),
+  },
+  {
+    name: 'stop',
+    tasks: [PROPOSE, GATE],
+    propose: run => [aRefund(run)],
+    async play(people) {
+      // The client runs this action itself, so only `mayProceed` can hold it back.
+      const id = await people.ask('unused', [
+        { id: 'logs', title: 'Delete the logs' },
+      ]);
+      await people.launch('waiting');
+      await people.vote(approval('unused', 'grace'));
+      await people.wait(1);
+      const release = await people.stop();
+      people.backUp();
+      const answered = people.awaitAnswer('unused', id);
+      // Both are refused until the release.
+      const later = [
+        people.launch('late'),
+        people.vote(approval('waiting', 'grace')),
+      ];
+      await people.wait(1.5);
+      await release();
+      await Promise.all(later);
+      people.backUp();
+      await people.vote({ ...approval('late', 'grace'), decision: 'reject' });
+      await Promise.all([
+        answered,
+        people.finish('waiting'),
+        people.finish('late'),
+      ]);
+    },
+    expected: {
+      unused: 'Completed',
+      waiting: 'Completed refund',
+      late: 'Failed',
+    },
+  },
+];
