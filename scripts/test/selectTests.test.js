@@ -32,7 +32,7 @@ function selectedSuites(...files) {
 }
 
 for (const [file, suites] of [
-  [`${BACKEND}/src/features/schedules/router.ts`, FOR_BACKEND],
+  [`${BACKEND}/src/features/schedules/feature.ts`, FOR_BACKEND],
   [`${BACKEND}/src/features/schedules/router.test.ts`, [BACKEND]],
   [`${BACKEND}/src/features/cost/UsageStore.ts`, ['upgrade', ...FOR_BACKEND]],
   [`${BACKEND}/src/index.ts`, ['packages', 'install', ...FOR_BACKEND]],

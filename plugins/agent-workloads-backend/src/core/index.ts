@@ -399,3 +399,5 @@ export {
 export { ExtensionRegistry } from './wiring/ExtensionRegistry';
 export type { CoreServices } from './wiring/createCoreServices';
 export type { Cluster } from './wiring/edges';
+export { retryOnConflict } from './runtime/retryOnConflict';
+export type { CallContext } from './wiring/createCoreServices';

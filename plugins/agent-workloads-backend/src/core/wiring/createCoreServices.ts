@@ -11,7 +11,10 @@ import { loadResources } from '../api/workloads/loadResources';
 import { ApproverValidator } from '../api/workloads/ApproverValidator';
 import { AttemptReader } from '../api/workloads/AttemptReader';
 import { ActiveViewers } from '../api/workloads/ActiveViewers';
-import { CallerResolver } from '../api/workloads/CallerResolver';
+import {
+  CallerResolver,
+  type CallOptions,
+} from '../api/workloads/CallerResolver';
 import { CatalogTargets } from '../api/targets/CatalogTargets';
 import { AuthorizedWorkloads } from '../api/workloads/AuthorizedWorkloads';
 import { AuthorizedArtifacts } from '../api/artifacts/AuthorizedArtifacts';
@@ -57,6 +60,9 @@ export interface CoreOptions {
 
 /** What every feature gets. It has no approver's credentials. */
 export type CoreServices = ReturnType<typeof createCoreServices>;
+
+/** The services, and who is calling. */
+export type CallContext = CoreServices & CallOptions;
 
 /** Declares each service of the core once. A service gets those before it. */
 export function createCoreServices(

@@ -14,7 +14,7 @@ import {
   type Service,
 } from '../../core';
 import { reconcileSchedule } from './reconcileSchedule';
-import type { ScheduleDependencies } from './ScheduleDependencies';
+import type { ScheduleDependencies } from './launchScheduled';
 
 const CONCURRENCY = 4;
 const RECONCILE_TIMEOUT_MS = 60_000;

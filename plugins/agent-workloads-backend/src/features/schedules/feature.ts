@@ -1,10 +1,18 @@
-import { AuthorizedSchedules } from './AuthorizedSchedules';
+import type { Router } from 'express';
+import type { ScheduleRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { createScheduleController } from './createScheduleController';
 import { describeBrokenSchedules } from './describeBrokenSchedules';
-import { addScheduleRoutes } from './router';
-import { ScheduleWriter } from './ScheduleWriter';
-import { ScheduleRunner } from './ScheduleRunner';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import {
+  getValidatedQuery,
+  parseObjectRefParams,
+  type CallOptions,
+  type CoreServices,
+  type ExtensionRegistry,
+  type RouteHelpers,
+} from '../../core';
+import { listSchedules, describeSchedule, getSchedule } from './queries';
+import { createSchedule, updateSchedule, deleteSchedule } from './commands';
+import { runSchedule } from './runSchedule';
 
 /** Launches workloads at set times. */
 export function initSchedules(
@@ -12,13 +20,7 @@ export function initSchedules(
   extensions: ExtensionRegistry,
 ): void {
   extensions.addRoutes((router, helpers) =>
-    addScheduleRoutes(router, {
-      ...helpers,
-      workloads: services.workloads,
-      schedules: new AuthorizedSchedules(services),
-      scheduleWriter: new ScheduleWriter(services),
-      scheduleRunner: new ScheduleRunner(services),
-    }),
+    addScheduleRoutes(services, router, helpers),
   );
   extensions.addClusterController(store =>
     createScheduleController({ ...services, store }),
@@ -28,4 +30,79 @@ export function initSchedules(
     appliesToLaunch: false,
     check: describeBrokenSchedules,
   });
+}
+
+const PATH = '/schedules/:cluster/:namespace/:name';
+
+function addScheduleRoutes(
+  services: CoreServices,
+  router: Router,
+  { mutate, read }: RouteHelpers,
+): void {
+  const as = (caller: CallOptions) => ({ ...services, ...caller });
+  router.get(
+    '/schedules',
+    read((req, caller) => listSchedules(as(caller), getValidatedQuery(req))),
+  );
+
+  router.post(
+    '/schedules',
+    mutate(req => {
+      const request: ScheduleRequest = req.body;
+      const { cluster, namespace, name = '', pipeline } = request.launch;
+      const key = req.get('Idempotency-Key');
+      return {
+        eventId: 'schedule-create',
+        meta: { cluster, namespace, name, pipeline: pipeline.name },
+        act: async caller =>
+          describeSchedule(
+            as(caller),
+            await createSchedule(as(caller), request, key),
+          ),
+        status: 201,
+      };
+    }),
+  );
+
+  router.get(
+    PATH,
+    read((req, caller) => getSchedule(as(caller), parseObjectRefParams(req))),
+  );
+
+  router.patch(
+    PATH,
+    mutate(req => ({
+      eventId: 'schedule-change',
+      act: async caller => {
+        const ref = parseObjectRefParams(req);
+        const changed = await updateSchedule(as(caller), ref, req.body);
+        return describeSchedule(as(caller), changed);
+      },
+    })),
+  );
+
+  router.post(
+    `${PATH}/runs`,
+    mutate(req => ({
+      eventId: 'schedule-run',
+      act: async caller => {
+        const key = req.get('Idempotency-Key');
+        const ref = parseObjectRefParams(req);
+        const run = await runSchedule(as(caller), ref, req.body, key);
+        return services.workloads.describe(run, caller);
+      },
+      status: 201,
+    })),
+  );
+
+  router.delete(
+    PATH,
+    mutate(req => ({
+      eventId: 'schedule-delete',
+      act: caller => {
+        const { uid } = getValidatedQuery<{ uid: string }>(req);
+        return deleteSchedule(as(caller), parseObjectRefParams(req), uid);
+      },
+    })),
+  );
 }

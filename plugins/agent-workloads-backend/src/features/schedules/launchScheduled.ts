@@ -14,10 +14,14 @@ import {
   getScheduledTime,
   sealScheduledBy,
   validateRunStart,
+  type ClusterStore,
+  type CoreServices,
   type NewCondition,
 } from '../../core';
-import type { ScheduleDependencies } from './ScheduleDependencies';
 import { toLiveSchedule } from './LiveSchedule';
+
+/** The services, and the cluster of the schedules. */
+export type ScheduleDependencies = CoreServices & { store: ClusterStore };
 
 /** The schedule condition that says whether the latest scheduled time launched a workload, and if not, why. */
 export const LAUNCHED_CONDITION = 'Launched';
@@ -31,7 +35,7 @@ export interface LaunchOutcome {
 
 /** Launches the workload of a schedule, with the same checks and seal as a launch through the API. */
 export async function createScheduledWorkload(
-  ports: Omit<ScheduleDependencies, 'logger'>,
+  ports: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
   run: {
     name: string;

@@ -19,8 +19,8 @@ import {
 } from '../../testUtils';
 import { SETTINGS } from '../../testUtils/reconcilerHarness';
 import { reconcileSchedule } from './reconcileSchedule';
-import type { ScheduleDependencies } from './ScheduleDependencies';
 import { createTestBackend } from '../../testUtils/createTestBackend';
+import type { ScheduleDependencies } from './launchScheduled';
 
 const KEY = { namespace: 'demo', name: 'nightly' };
 const ADA = 'user:default/ada';
@@ -49,8 +49,8 @@ function aCluster(overrides: Parameters<typeof aSchedule>[0] = {}) {
     ...createTestBackend({ clock, connection: { store } }).services,
     store,
     settings: SETTINGS,
-    approverValidator: { check: async () => [] },
   };
+  jest.spyOn(ports.approverValidator, 'check').mockResolvedValue([]);
   const now = () => {
     const found = store.schedules.cache.get(KEY);
     if (!found) throw new Error('there is no schedule');

@@ -18,8 +18,8 @@ import {
   launchScheduled,
   notLaunchedCondition,
   type LaunchOutcome,
+  type ScheduleDependencies,
 } from './launchScheduled';
-import type { ScheduleDependencies } from './ScheduleDependencies';
 import { toLiveSchedule } from './LiveSchedule';
 
 /** Retry interval for problems that a person must fix. */

@@ -1,0 +1,118 @@
+import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
+import {
+  agentWorkloadCreatePermission,
+  agentWorkloadReadPermission,
+  agentWorkloadSchedulePermission,
+  type AgentWorkloadSchedule,
+  type ScheduleView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Permission } from '@backstage/plugin-permission-common';
+import {
+  getClusterOrThrow,
+  type AllowedNamespaces,
+  type CallContext,
+  type ClusterStore,
+  type NamespacePermission,
+  type NamespaceRef,
+  type Person,
+  type WorkloadRef,
+} from '../../core';
+import {
+  scheduleNotFoundError,
+  toLiveSchedule,
+  type LiveSchedule,
+} from './LiveSchedule';
+
+const USER_REQUIRED_MESSAGE =
+  'Only users, or services acting for a user, can change schedules here. Change the resource in the cluster instead';
+
+/** A schedule as the cluster has it now. */
+export interface StoredSchedule {
+  store: ClusterStore;
+  schedule: AgentWorkloadSchedule;
+}
+
+/** Reads live, not from the cache: people must act on the version that was checked. */
+export async function readSchedule(
+  { clusters, permissions, sealer, credentials }: CallContext,
+  ref: WorkloadRef,
+): Promise<StoredSchedule> {
+  const store = getClusterOrThrow(clusters, ref.cluster);
+  if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
+  const schedule = store.watches(ref.namespace)
+    ? await store.schedules.read(ref)
+    : undefined;
+  if (!schedule) throw scheduleNotFoundError(ref);
+  const { resource } = toLiveSchedule(sealer, store, schedule);
+  const { readable } = await permissions.authorize(credentials, {
+    readable: agentWorkloadReadPermission,
+  });
+  if (!readable.includes(resource)) throw scheduleNotFoundError(ref);
+  return { store, schedule };
+}
+
+/** People are accountable for what a schedule launches, so they must have seen its current version. */
+export function assertGenerationMatches(
+  { metadata }: AgentWorkloadSchedule,
+  generation: number,
+): void {
+  if (metadata.generation !== generation)
+    throw new ConflictError(
+      'The schedule has changed since you loaded it. Reload the page and review what it launches',
+    );
+}
+
+export function assertUser({
+  callers,
+  credentials,
+}: CallContext): Promise<Person> {
+  return callers.assertPerson(credentials, USER_REQUIRED_MESSAGE);
+}
+
+export const assertMaySchedule = requirePermission(
+  agentWorkloadSchedulePermission,
+);
+export const assertMayLaunch = requirePermission(agentWorkloadCreatePermission);
+
+function requirePermission(permission: NamespacePermission) {
+  return (context: CallContext, ref: NamespaceRef): Promise<void> =>
+    context.namespacePermissions.assertAllowed(
+      context.credentials,
+      permission,
+      [ref],
+    );
+}
+
+/** What a caller may do with schedules. */
+export interface SchedulePermissions {
+  isPerson: boolean;
+  /** Where the caller has `agentworkload.schedule`. */
+  schedulable: AllowedNamespaces;
+  /** Where the caller has `agentworkload.create`. */
+  launchable: AllowedNamespaces;
+}
+
+/** The operations that the caller can't perform on a schedule, with the reasons that the API would give. */
+export function getScheduleDenials(
+  { store, schedule, resource }: LiveSchedule,
+  { isPerson, schedulable, launchable }: SchedulePermissions,
+): ScheduleView['refusals'] {
+  const reason = (allowed: AllowedNamespaces, permission: Permission) => {
+    if (store.writeProblem) return store.writeProblem;
+    if (!isPerson) return USER_REQUIRED_MESSAGE;
+    if (!allowed.includes(resource))
+      return `You need the permission ${permission.name} in this namespace`;
+    return schedule.metadata.deletionTimestamp
+      ? 'The schedule is being deleted'
+      : undefined;
+  };
+  const remove = reason(schedulable, agentWorkloadSchedulePermission);
+  const run = reason(launchable, agentWorkloadCreatePermission);
+  // A caller without permission to launch can still suspend a schedule.
+  const change = remove ?? (schedule.spec.suspend ? run : undefined);
+  return {
+    ...(change && { change }),
+    ...(remove && { delete: remove }),
+    ...(run && { run }),
+  };
+}

@@ -1,0 +1,234 @@
+import { randomUUID } from 'node:crypto';
+import {
+  ConflictError,
+  InputError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import {
+  ANNOTATIONS,
+  validateScheduleName,
+  type AgentWorkloadSchedule,
+  type LaunchRequest,
+  type RequestResult,
+  type ScheduleChange,
+  type ScheduleRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findTimingProblem } from './planSchedule';
+import {
+  assertNoProblems,
+  computeLaunchId,
+  computeScheduleDigest,
+  generateWorkloadName,
+  prepareLaunch,
+  retryOnConflict,
+  sealScheduleRequester,
+  type CallContext,
+  type ClusterStore,
+  type Person,
+  type WorkloadRef,
+} from '../../core';
+import { toLiveSchedule } from './LiveSchedule';
+import {
+  assertGenerationMatches,
+  assertMayLaunch,
+  assertMaySchedule,
+  assertUser,
+  readSchedule,
+  type StoredSchedule,
+} from './access';
+
+/** The controller writes the status of a schedule rarely. More conflicts in a row have another cause. */
+const MAX_CONFLICT_ATTEMPTS = 4;
+const MAX_NAME_LENGTH = 43;
+
+/**
+ * A name for a dry-run workload. It is as long as a run's name but never collides with one, because its suffix has a
+ * letter.
+ */
+function generateDryRunName(schedule: string): string {
+  return `${schedule}-x${randomUUID().slice(0, 7)}`;
+}
+
+// Creates, changes and deletes schedules for people. Whoever creates or changes one becomes the requester of its
+// workloads.
+
+/**
+ * Rejects a workload that could not be launched now, with all reasons. The same person and key create only one
+ * schedule.
+ */
+export async function createSchedule(
+  context: CallContext,
+  { launch, timing }: ScheduleRequest,
+  key: string = randomUUID(),
+): Promise<StoredSchedule> {
+  const { credentials, sealer, clock } = context;
+  await assertMaySchedule(context, launch);
+  const person = await assertUser(context);
+  const { userEntityRef: by } = person;
+  const { cluster, namespace, pipeline } = launch;
+  const id = computeLaunchId({ by, cluster, namespace, key });
+  const name =
+    launch.name || generateWorkloadName(pipeline.name, id, MAX_NAME_LENGTH);
+  const now = clock.now();
+  const { store, workload, problems } = await prepareLaunch(
+    context,
+    { ...launch, name: generateDryRunName(name) },
+    person,
+    credentials,
+  );
+  assertValid(validateScheduleName(name));
+  assertValid(findTimingProblem(timing));
+  const problem = store.schedules.cache.getNamespaceProblem(namespace);
+  if (problem) throw new ServiceUnavailableError(problem);
+  const spec = { ...timing, workloadTemplate: { spec: workload.spec } };
+  const requestedBy = sealScheduleRequester(sealer, {
+    clusterUid: store.clusterUid,
+    namespace,
+    name,
+    uid: '',
+    generation: 1,
+    spec,
+    by,
+    at: now.toISOString(),
+  });
+  const annotations = {
+    [ANNOTATIONS.requestedBy]: requestedBy,
+    [ANNOTATIONS.launchId]: id,
+  };
+  try {
+    assertNoProblems(problems, "The workload can't be launched");
+    await store.createWorkload(workload, { dryRun: true });
+    const metadata = { namespace, name, annotations };
+    const schedule = await store.schedules.create({ metadata, spec });
+    return { store, schedule };
+  } catch (error) {
+    const existing = await store.schedules.read({ namespace, name });
+    if (existing && hasCreated(context, store, existing, { id, by, spec }))
+      return { store, schedule: existing };
+    if (!existing || !ConflictError.is(error)) throw error;
+    throw new ConflictError(
+      `The schedule ${name} already exists in the namespace ${namespace}. Choose another name`,
+    );
+  }
+}
+
+/** An earlier try may have created the schedule and lost the response. The seal proves the person and the content. */
+function hasCreated(
+  context: CallContext,
+  store: ClusterStore,
+  existing: AgentWorkloadSchedule,
+  request: { id: string; by: string; spec: AgentWorkloadSchedule['spec'] },
+): boolean {
+  const { name, annotations } = existing.metadata;
+  if (annotations?.[ANNOTATIONS.launchId] !== request.id) return false;
+  const same = { ...existing, spec: request.spec };
+  const { requester } = toLiveSchedule(context.sealer, store, same);
+  if (requester?.by === request.by) return true;
+  throw new ConflictError(
+    `This Idempotency-Key has already created the schedule ${name}, which has other content now. Use a new key for another schedule`,
+  );
+}
+
+/**
+ * A caller without permission to launch can still suspend a schedule: it launches nothing until someone else changes
+ * it.
+ */
+export async function updateSchedule(
+  context: CallContext,
+  ref: WorkloadRef,
+  { generation, timing, launch }: ScheduleChange,
+): Promise<StoredSchedule> {
+  const person = await assertUser(context);
+  return retryOnConflict(MAX_CONFLICT_ATTEMPTS, async () => {
+    const { store, schedule } = await readSchedule(context, ref);
+    await assertMaySchedule(context, ref);
+    if (!timing.suspend) await assertMayLaunch(context, ref);
+    assertValid(findTimingProblem(timing));
+    assertGenerationMatches(schedule, generation);
+    const workloadTemplate = launch
+      ? await buildWorkloadTemplate(context, schedule, ref, launch, person)
+      : schedule.spec.workloadTemplate;
+    const spec = { ...timing, workloadTemplate };
+    const by = person.userEntityRef;
+    const changed = withSpec(context, { store, schedule }, spec, by);
+    return async () => ({
+      store,
+      schedule: await store.schedules.replace(changed),
+    });
+  });
+}
+
+export async function deleteSchedule(
+  context: CallContext,
+  ref: WorkloadRef,
+  uid: string,
+): Promise<RequestResult> {
+  await assertUser(context);
+  const { store, schedule } = await readSchedule(context, ref);
+  await assertMaySchedule(context, ref);
+  if (schedule.metadata.uid !== uid)
+    return {
+      changed: false,
+      message: `The schedule was already deleted. Another one has the name ${ref.name} now, and it was not deleted`,
+    };
+  await store.schedules.delete(ref, uid);
+  const message = 'The schedule is deleted. Its workloads stay';
+  return { changed: true, message };
+}
+
+/**
+ * Rejects a workload that could not be launched now. Preserves fields that a schedule can have but a launch cannot.
+ */
+async function buildWorkloadTemplate(
+  context: CallContext,
+  schedule: AgentWorkloadSchedule,
+  ref: WorkloadRef,
+  launch: LaunchRequest,
+  person: Person,
+): Promise<AgentWorkloadSchedule['spec']['workloadTemplate']> {
+  const { credentials } = context;
+  if (launch.cluster !== ref.cluster || launch.namespace !== ref.namespace)
+    throw new InputError(
+      `A schedule launches workloads only where it is: in the namespace ${ref.namespace} of the cluster ${ref.cluster}. Create another schedule for other places`,
+    );
+  const { store, workload, problems } = await prepareLaunch(
+    context,
+    { ...launch, name: generateDryRunName(ref.name) },
+    person,
+    credentials,
+  );
+  assertNoProblems(problems, "The workload can't be launched");
+  const { resources } = schedule.spec.workloadTemplate.spec;
+  const spec = { ...workload.spec, ...(resources && { resources }) };
+  await store.createWorkload({ ...workload, spec }, { dryRun: true });
+  return { spec };
+}
+
+/** The API server increments the generation if and only if the spec changes. */
+function withSpec(
+  { sealer, clock }: CallContext,
+  { store, schedule }: StoredSchedule,
+  spec: AgentWorkloadSchedule['spec'],
+  by: string,
+): AgentWorkloadSchedule {
+  const { metadata } = schedule;
+  const isSame =
+    computeScheduleDigest(spec) === computeScheduleDigest(schedule.spec);
+  const requestedBy = sealScheduleRequester(sealer, {
+    ...metadata,
+    clusterUid: store.clusterUid,
+    generation: (metadata.generation ?? 1) + (isSame ? 0 : 1),
+    spec,
+    by,
+    at: clock.now().toISOString(),
+  });
+  const annotations = {
+    ...metadata.annotations,
+    [ANNOTATIONS.requestedBy]: requestedBy,
+  };
+  return { ...schedule, metadata: { ...metadata, annotations }, spec };
+}
+
+function assertValid(problem: string | undefined): void {
+  if (problem) throw new InputError(problem);
+}

@@ -1,0 +1,199 @@
+import {
+  agentWorkloadCreatePermission,
+  agentWorkloadEnvironmentReadPermission,
+  agentWorkloadReadPermission,
+  agentWorkloadSchedulePermission,
+  LABELS,
+  toSearchText,
+  type Gap,
+  type ListSchedulesQuery,
+  type SchedulePage,
+  type ScheduleView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  findClusterProblem,
+  findNamespaceGaps,
+  getClusterOrThrow,
+  getScheduledTime,
+  paginateRows,
+  toResourceRef,
+  type AllowedNamespaces,
+  type AllowedWorkloads,
+  type CallContext,
+  type Clusters,
+  type LiveWorkload,
+  type WorkloadRef,
+} from '../../core';
+import {
+  toScheduleDetail,
+  toScheduleSummary,
+  type ScheduleContext,
+} from './scheduleView';
+import {
+  summarizeWorkloadTemplate,
+  scheduleNotFoundError,
+  toLiveSchedule,
+  type LiveSchedule,
+} from './LiveSchedule';
+import { type StoredSchedule, getScheduleDenials } from './access';
+
+interface ScheduleViewer extends ScheduleContext {
+  readable: AllowedWorkloads;
+  visible: AllowedNamespaces;
+}
+
+// Reads schedules for a caller. Returns only what the caller may read; this includes counts.
+
+export async function listSchedules(
+  context: CallContext,
+  query: ListSchedulesQuery,
+): Promise<SchedulePage> {
+  const viewer = await resolveViewer(context);
+  const { readable, visible } = viewer;
+  const rows = listAll(context)
+    .filter(entry => matches(entry, query))
+    .filter(({ resource }) => readable.includes(resource))
+    .map(seen => ({
+      seen,
+      key: seen.resource.name,
+      id: toResourceRef(seen.resource),
+    }));
+  const page = paginateRows(rows, { ...query, sort: 'name' });
+  const incomplete = findScheduleGaps(context.clusters, query, visible);
+  return {
+    ...page,
+    items: page.items.map(({ seen }) => toScheduleSummary(seen, viewer)),
+    ...(incomplete.length > 0 && { incomplete }),
+  };
+}
+
+export async function getSchedule(
+  context: CallContext,
+  ref: WorkloadRef,
+): Promise<ScheduleView> {
+  const { clusters, sealer } = context;
+  const store = getClusterOrThrow(clusters, ref.cluster);
+  const viewer = await resolveViewer(context);
+  const { cache } = store.schedules;
+  // A new one may not be in the cache yet.
+  const schedule =
+    cache.get(ref) ??
+    (store.watches(ref.namespace)
+      ? await store.schedules.read(ref)
+      : undefined);
+  const entry = schedule && toLiveSchedule(sealer, store, schedule);
+  if (!entry || !viewer.readable.includes(entry.resource))
+    throw scheduleNotFoundError(ref);
+  return toScheduleDetail(entry, viewer);
+}
+
+/** Describes a schedule right after a write, when the caches may not have it yet. */
+export async function describeSchedule(
+  context: CallContext,
+  { store, schedule }: StoredSchedule,
+): Promise<ScheduleView> {
+  const { sealer } = context;
+  const entry = toLiveSchedule(sealer, store, schedule);
+  return toScheduleDetail(entry, await resolveViewer(context));
+}
+
+function listAll({ clusters, sealer }: CallContext): LiveSchedule[] {
+  return [...clusters.values()].flatMap(store =>
+    store.schedules.cache
+      .list()
+      .map(schedule => toLiveSchedule(sealer, store, schedule)),
+  );
+}
+
+/** Finds out what the caller may see and do. */
+async function resolveViewer(context: CallContext): Promise<ScheduleViewer> {
+  const { credentials, callers, namespacePermissions } = context;
+  const { liveWorkloads, clock } = context;
+  const [{ person, readable }, { visible, ...permissions }] = await Promise.all(
+    [
+      callers.resolve(credentials, { readable: agentWorkloadReadPermission }),
+      namespacePermissions.authorize(credentials, {
+        visible: agentWorkloadEnvironmentReadPermission,
+        schedulable: agentWorkloadSchedulePermission,
+        launchable: agentWorkloadCreatePermission,
+      }),
+    ],
+  );
+  const isPerson = person !== undefined;
+  const now = clock.now();
+  return {
+    readable,
+    visible,
+    now,
+    getTitle: ref => liveWorkloads.getPipelineTitle(ref),
+    getRuns: indexRunsBySchedule(
+      liveWorkloads.list.read(now).newestFirst,
+      readable,
+    ),
+    getRefusals: entry =>
+      getScheduleDenials(entry, { isPerson, ...permissions }),
+  };
+}
+
+function matches(
+  { resource, schedule }: LiveSchedule,
+  { cluster, namespace, q = '' }: ListSchedulesQuery,
+): boolean {
+  const needle = toSearchText(q);
+  return (
+    (cluster === undefined || cluster === resource.cluster) &&
+    (namespace === undefined || namespace === resource.namespace) &&
+    [resource.name, summarizeWorkloadTemplate(schedule).objective].some(text =>
+      toSearchText(text).includes(needle),
+    )
+  );
+}
+
+/** The clusters and namespaces whose schedules may be missing from a list. */
+function findScheduleGaps(
+  clusters: Clusters,
+  filter: { cluster?: string },
+  visible: AllowedNamespaces,
+): Gap[] {
+  return [...clusters.values()]
+    .filter(
+      ({ name }) => filter.cluster === undefined || name === filter.cluster,
+    )
+    .flatMap(store => {
+      const watched = { schedules: store.schedules.cache };
+      const cluster = store.name;
+      const message = findClusterProblem(store, watched, visible);
+      if (message !== undefined) return [{ cluster, message }];
+      const gaps = findNamespaceGaps(store, watched, visible);
+      // An old installation is the same problem in all namespaces.
+      const messages = new Set(gaps.map(gap => gap.message));
+      const [only] = messages;
+      return gaps.length > 1 && messages.size === 1 && only !== undefined
+        ? [{ cluster, message: only }]
+        : gaps;
+    });
+}
+
+/** Finds the workloads of a schedule that the caller may read, newest first. */
+function indexRunsBySchedule(
+  workloads: ReadonlyArray<{ source: LiveWorkload }>,
+  readable: AllowedWorkloads,
+): (schedule: Pick<LiveSchedule, 'resource'>) => readonly LiveWorkload[] {
+  const bySchedule = new Map<string, LiveWorkload[]>();
+  for (const { source: live } of workloads) {
+    const name = live.stored.metadata.labels?.[LABELS.schedule];
+    if (name === undefined || getScheduledTime(name, live.stored) === undefined)
+      continue;
+    if (!readable.includes(live.resource)) continue;
+    const key = toResourceRef({ ...live.resource, name });
+    const runs = bySchedule.get(key);
+    if (runs) runs.push(live);
+    else bySchedule.set(key, [live]);
+  }
+  return ({ resource }) =>
+    (bySchedule.get(toResourceRef(resource)) ?? []).sort(
+      (a, b) =>
+        (getScheduledTime(resource.name, b.stored) ?? 0) -
+        (getScheduledTime(resource.name, a.stored) ?? 0),
+    );
+}

@@ -1,0 +1,111 @@
+import { randomUUID } from 'node:crypto';
+import { ConflictError } from '@backstage/errors';
+import {
+  ANNOTATIONS,
+  LABELS,
+  type AgentWorkload,
+  type ScheduleChange,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isRunning } from './planSchedule';
+import {
+  assertNotBeingRemoved,
+  computeLaunchId,
+  getNextMinute,
+  getScheduledTime,
+  getScheduledWorkloadName,
+  listByLabel,
+  toKubeTimestamp,
+  type CallContext,
+  type LaunchedWorkload,
+  type WorkloadRef,
+} from '../../core';
+import { createScheduledWorkload } from './launchScheduled';
+import {
+  assertGenerationMatches,
+  assertMayLaunch,
+  assertUser,
+  readSchedule,
+  type StoredSchedule,
+} from './access';
+
+/**
+ * Launches a schedule's workload outside its scheduled times.
+ * Idempotent per person and key. The caller becomes the requester of this run. A schedule has at most one run per
+ * minute, so a second call in that minute gets the same run, or a conflict if it has ended.
+ */
+export async function runSchedule(
+  context: CallContext,
+  ref: WorkloadRef,
+  { generation }: Pick<ScheduleChange, 'generation'>,
+  key: string = randomUUID(),
+): Promise<LaunchedWorkload> {
+  const { credentials, clock } = context;
+  const person = await assertUser(context);
+  const stored = await readSchedule(context, ref);
+  await assertMayLaunch(context, ref);
+  const { store, schedule } = stored;
+  const { cluster, namespace } = ref;
+  const by = person.userEntityRef;
+  const id = computeLaunchId({ by, cluster, namespace, key });
+  const runs = listScheduleRuns(stored);
+  const isRepeated = ({ metadata }: AgentWorkload) =>
+    metadata.annotations?.[ANNOTATIONS.launchId] === id;
+  const earlier = runs.find(isRepeated);
+  if (earlier) return { store, workload: earlier, person };
+  assertGenerationMatches(schedule, generation);
+  assertConcurrencyAllowed(schedule.spec.concurrencyPolicy, runs);
+  const now = clock.now();
+  const name = getScheduledWorkloadName(ref.name, now);
+  const annotations = { [ANNOTATIONS.launchId]: id };
+  try {
+    const ports = { ...context, store };
+    const run = { name, by, annotations, credentials };
+    const workload = await createScheduledWorkload(ports, schedule, run);
+    return { store, workload, person };
+  } catch (error) {
+    const existing = ConflictError.is(error)
+      ? await store.readWorkload({ namespace, name })
+      : undefined;
+    if (!existing || getScheduledTime(ref.name, existing) === undefined)
+      throw error;
+    // Another replica may have launched it for the same click, and the cache does not have it yet.
+    if (isRepeated(existing)) return { store, workload: existing, person };
+    // In an environment that is being removed, waiting does not help.
+    assertNotBeingRemoved(store, namespace);
+    // The key is optional, so this can be a client's retry.
+    if (isRunning(existing)) return { store, workload: existing, person };
+    throw duplicateRunError(name, now);
+  }
+}
+
+function listScheduleRuns({
+  store,
+  schedule,
+}: StoredSchedule): AgentWorkload[] {
+  const { namespace, name } = schedule.metadata;
+  return listByLabel(store.workloads, {
+    namespace,
+    label: LABELS.schedule,
+    value: name,
+  }).filter(workload => getScheduledTime(name, workload) !== undefined);
+}
+
+function duplicateRunError(run: string, now: Date): ConflictError {
+  const next = getNextMinute(now);
+  const seconds = Math.ceil((next.getTime() - now.getTime()) / 1000);
+  const when = `in ${seconds} s, from ${toKubeTimestamp(next)} on`;
+  return new ConflictError(
+    `The schedule has already launched a run in this minute: ${run}. Another one can start ${when}`,
+  );
+}
+
+function assertConcurrencyAllowed(
+  policy: string | undefined,
+  runs: readonly AgentWorkload[],
+): void {
+  const running = runs.find(isRunning);
+  if (running && policy !== undefined && policy !== 'Allow')
+    throw new ConflictError(
+      `The run ${running.metadata.name} has not ended, and this schedule has one run at a time. Wait for its end, or stop it first`,
+    );
+}
