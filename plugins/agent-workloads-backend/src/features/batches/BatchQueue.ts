@@ -25,7 +25,7 @@ const STOPPED: StartHold = {
     'Its batch was stopped. To start it anyway, select Stop and then Run again',
 };
 
-type Options = Pick<CoreServices, 'clock' | 'logger'> & { reader: BatchReader };
+type Options = CoreServices & { reader: BatchReader };
 
 /** Limits how many workloads of a batch run at a time. Only a cluster's leader starts runs, so no lock is needed. */
 export class BatchQueue {

@@ -12,11 +12,6 @@ import {
 import { BatchStore, type BatchRecord, type TargetRecord } from './BatchStore';
 import { getRunState, type RunState } from './getRunState';
 
-type Options = Pick<
-  CoreServices,
-  'clock' | 'clusters' | 'db' | 'history' | 'liveWorkloads' | 'sealer'
->;
-
 export interface TargetStatus extends RunState {
   target: TargetRecord;
   run?: WorkloadSnapshot;
@@ -30,11 +25,11 @@ const MAX_CACHE_LAG_MS = 30_000;
 /** Finds the workloads of batches. Anyone who edits workloads can copy the label, so it only says where to look. */
 export class BatchReader {
   readonly store: BatchStore;
-  readonly #options: Options;
+  readonly #services: CoreServices;
 
-  constructor(options: Options) {
-    this.store = new BatchStore(options.db);
-    this.#options = options;
+  constructor(services: CoreServices) {
+    this.store = new BatchStore(services.db);
+    this.#services = services;
   }
 
   /** Undefined unless the batch in the workload's label has launched it. */
@@ -53,7 +48,7 @@ export class BatchReader {
   }
 
   findLive(batch: BatchRecord, target: TargetRecord): LiveWorkload | undefined {
-    const { clusters, liveWorkloads } = this.#options;
+    const { clusters, liveWorkloads } = this.#services;
     if (!clusters.has(batch.launch.cluster)) return undefined;
     const live = liveWorkloads.find({ ...batch.launch, name: target.name });
     if (!live || !worksOnTarget(batch, target, live.spec)) return undefined;
@@ -66,7 +61,7 @@ export class BatchReader {
 
   /** True if the batch's creator launched the workload, and its spec hasn't changed since. */
   isAsLaunched(batch: BatchRecord, live: LiveWorkload): boolean {
-    const { sealer } = this.#options;
+    const { sealer } = this.#services;
     const seal = verifyLaunchRequester(sealer, live.clusterUid, live.stored);
     return seal.kind === 'known' && seal.by === batch.createdBy;
   }
@@ -99,14 +94,14 @@ export class BatchReader {
   /** True if a workload of the batch is in the cluster or the archive, or may be. */
   async hasWorkloads(batch: BatchRecord): Promise<boolean> {
     const { cluster, namespace } = batch.launch;
-    const isWatched = this.#options.clusters.get(cluster)?.watches(namespace);
+    const isWatched = this.#services.clusters.get(cluster)?.watches(namespace);
     if (isWatched && this.findCacheProblem(batch)) return true;
     return (await this.readTargets(batch)).some(({ run }) => run);
   }
 
   /** Why the cache may lack workloads of the batch. */
   findCacheProblem({ launch }: BatchRecord): string | undefined {
-    const store = this.#options.clusters.get(launch.cluster);
+    const store = this.#services.clusters.get(launch.cluster);
     if (!store) return `the cluster ${launch.cluster} isn't configured`;
     return store.workloads.hasSynced(launch.namespace)
       ? store.workloads.getNamespaceProblem(launch.namespace)
@@ -118,7 +113,7 @@ export class BatchReader {
     targets: readonly TargetRecord[],
   ): Promise<WorkloadSnapshot[]> {
     if (targets.length === 0) return [];
-    const { history, liveWorkloads } = this.#options;
+    const { history, liveWorkloads } = this.#services;
     const { items } = await history.list({
       filter: {
         allOf: [
@@ -150,7 +145,7 @@ export class BatchReader {
       return { state: 'Unknown', attempt, message };
     }
     if (stoppedAttempt) return { state: 'Stopped', attempt };
-    const age = this.#options.clock.now().getTime() - Date.parse(at);
+    const age = this.#services.clock.now().getTime() - Date.parse(at);
     if (age < MAX_CACHE_LAG_MS) return { state: 'Queued', attempt };
     const message =
       'The workload was deleted or changed, and the archive has no result for this target';

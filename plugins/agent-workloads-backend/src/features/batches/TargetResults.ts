@@ -7,11 +7,6 @@ import {
   type WorkloadSnapshot,
 } from '../../core';
 
-type Options = Pick<
-  CoreServices,
-  'artifactTimeoutMs' | 'clock' | 'execution' | 'getArtifactStore' | 'history'
->;
-
 export type TargetResult = Pick<BatchTarget, 'message' | 'url'> & {
   hasFailed?: boolean;
 };
@@ -21,18 +16,18 @@ const RETRY_INTERVAL_MS = 30_000;
 
 /** What the steps of ended runs reported. That doesn't change, so each replica reads it once. */
 export class TargetResults {
-  readonly #options: Options;
+  readonly #services: CoreServices;
   readonly #cache = new Map<
     string,
     { until: number; result: Promise<TargetResult> }
   >();
 
-  constructor(options: Options) {
-    this.#options = options;
+  constructor(services: CoreServices) {
+    this.#services = services;
   }
 
   get(run: WorkloadSnapshot, signal: AbortSignal): Promise<TargetResult> {
-    const now = this.#options.clock.now().getTime();
+    const now = this.#services.clock.now().getTime();
     const key = `${run.clusterUid} ${run.uid} ${run.attempt}`;
     const cached = this.#cache.get(key);
     if (cached && now < cached.until) return cached.result;
@@ -53,12 +48,12 @@ export class TargetResults {
     { clusterUid, uid: workloadUid, attempt, resource }: WorkloadSnapshot,
     signal: AbortSignal,
   ): Promise<TargetResult> {
-    const { history, execution, artifactTimeoutMs: timeoutMs } = this.#options;
+    const { history, execution, artifactTimeoutMs: timeoutMs } = this.#services;
     signal.throwIfAborted();
     const record = await history.get({ clusterUid, workloadUid, attempt });
     if (!record?.workflow) throw new Error("the archive doesn't have the run");
     const reports = await new RunFiles(
-      this.#options.getArtifactStore(resource),
+      this.#services.getArtifactStore(resource),
       toArchivedRun(record, record.workflow.uid),
       { timeoutMs, signal, execution },
     ).readResults();

@@ -1,10 +1,20 @@
-import { AuthorizedBatches } from './AuthorizedBatches';
-import { BatchControl } from './BatchControl';
+import type { Router } from 'express';
+import type {
+  Batch,
+  BatchRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { BatchQueue } from './BatchQueue';
 import { BatchReader } from './BatchReader';
-import { addBatchRoutes } from './router';
 import { TargetResults } from './TargetResults';
-import type { CoreServices, ExtensionRegistry, StartLimit } from '../../core';
+import {
+  getValidatedQuery,
+  type CoreServices,
+  type ExtensionRegistry,
+  type RouteHelpers,
+  type StartLimit,
+} from '../../core';
+import { type BatchContext, listBatches, getBatch } from './queries';
+import { createBatch, controlBatch } from './commands';
 
 /** Launches one pipeline for many catalog entities, a few at a time. */
 export function initBatches(
@@ -16,11 +26,7 @@ export function initBatches(
   const options = { ...services, reader, results };
   const queue = new BatchQueue(options);
   extensions.addRoutes((router, helpers) =>
-    addBatchRoutes(router, {
-      ...helpers,
-      batches: new AuthorizedBatches(options),
-      control: new BatchControl(options),
-    }),
+    addBatchRoutes(options, router, helpers),
   );
   extensions.addClusterController((store, wake) =>
     queue.createController(store, wake),
@@ -29,4 +35,62 @@ export function initBatches(
     reader.store.prune(before, batch => reader.hasWorkloads(batch)),
   );
   return start => queue.check(start);
+}
+
+/** One audit event covers many workloads, so it lists them. */
+const resultMeta = ({ id, targets }: Batch) => ({
+  id,
+  targets: targets.map(({ entityRef, workload, state }) => ({
+    entityRef,
+    workload,
+    state,
+  })),
+});
+
+function addBatchRoutes(
+  services: Omit<BatchContext, 'credentials'>,
+  router: Router,
+  { mutate, read, readAsUser }: RouteHelpers,
+): void {
+  const as = <T>(caller: T) => ({ ...services, ...caller });
+  router.get(
+    '/batches',
+    readAsUser((req, caller) =>
+      listBatches(as(caller), getValidatedQuery(req)),
+    ),
+  );
+
+  router.post(
+    '/batches',
+    mutate(req => {
+      const request: BatchRequest = req.body;
+      const { cluster, namespace, pipeline } = request.launch;
+      const key = req.get('Idempotency-Key');
+      return {
+        eventId: 'batch-create',
+        meta: { cluster, namespace, pipeline: pipeline.name },
+        act: async caller =>
+          getBatch(as(caller), await createBatch(as(caller), request, key)),
+        resultMeta,
+        status: 201,
+      };
+    }),
+  );
+
+  router.get(
+    '/batches/:id',
+    read(({ params: { id = '' } }, caller) => getBatch(as(caller), id)),
+  );
+
+  router.post(
+    '/batches/:id/:action',
+    mutate(({ params: { id = '', action = '' } }) => ({
+      eventId: 'batch-control',
+      act: async caller => {
+        await controlBatch(as(caller), id, action);
+        return getBatch(as(caller), id);
+      },
+      resultMeta,
+    })),
+  );
 }
