@@ -1,0 +1,59 @@
+import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  buildRunEvents,
+  getLastEventTime,
+  listRunPods,
+  type AttemptRef,
+  type AttemptSnapshot,
+  type CoreServices,
+  type EventTarget,
+  type HttpCaller,
+} from '../../core';
+import { createSecretMask } from './createSecretMask';
+
+/** Lists the Kubernetes and Argo events of an attempt, for callers who may read its workload. */
+export async function listRunEvents(
+  { workloads, clusters, getSecrets }: CoreServices,
+  ref: AttemptRef,
+  { credentials, signal }: HttpCaller,
+): Promise<RunEvent[]> {
+  const attempt = await workloads.loadAttempt(ref, { credentials });
+  const store = clusters.get(ref.cluster);
+  // The archive also has runs of clusters that are no longer in the config.
+  if (!store) return [];
+  const targets = listEventTargets(ref, attempt);
+  const events = await store.listEvents(ref.namespace, targets, signal);
+  const { startedAt = '' } = attempt.view;
+  // A deleted run may have had pods of the same names.
+  const own = events.filter(
+    event =>
+      event.involvedObject?.kind !== 'Pod' ||
+      getLastEventTime(event).getTime() >= (Date.parse(startedAt) || 0),
+  );
+  const mask = createSecretMask(await getSecrets(ref));
+  return buildRunEvents(own, attempt.view, text => maskUtf8Text(text, mask));
+}
+
+/** The latest pods come first, because on a busy cluster only the events of the first objects are returned. */
+function listEventTargets(
+  { name }: AttemptRef,
+  { view, workloadUid }: AttemptSnapshot,
+): EventTarget[] {
+  const { workflowName, workflowUid } = view;
+  const pods = listRunPods(view).sort((a, b) =>
+    (b.node.startedAt ?? '').localeCompare(a.node.startedAt ?? ''),
+  );
+  return [
+    { kind: 'AgentWorkload', name, uid: workloadUid },
+    ...(workflowName
+      ? [{ kind: 'Workflow', name: workflowName, uid: workflowUid }]
+      : []),
+    ...pods.map(({ podName }) => ({ kind: 'Pod', name: podName })),
+  ];
+}
+
+/** The mask works on bytes, each as one character. */
+function maskUtf8Text(text: string, mask: (text: string) => string): string {
+  const bytes = Buffer.from(text, 'utf8').toString('latin1');
+  return Buffer.from(mask(bytes), 'latin1').toString('utf8');
+}

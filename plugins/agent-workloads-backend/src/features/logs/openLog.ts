@@ -1,0 +1,215 @@
+import { pipeline, Readable } from 'node:stream';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import { NotAllowedError, NotFoundError } from '@backstage/errors';
+import {
+  agentWorkloadLogReadPermission,
+  agentWorkloadReadPermission,
+  isSafeKey,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ArtifactLocation,
+  ArtifactStore,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import {
+  findTry,
+  ignoreNotFound,
+  readAll,
+  takeLastLines,
+  type AttemptRef,
+  type AttemptSnapshot,
+  type CoreServices,
+  type StepTry,
+} from '../../core';
+import { LogMask } from './LogMask';
+import { readPodLog } from './readPodLog';
+
+/** A step without output sends no response headers, so the API does not wait for them indefinitely. */
+const HEADER_WAIT_MS = 2_000;
+
+/** Identifies the log of a step. */
+export interface LogRef extends AttemptRef {
+  nodeId: string;
+  container: string;
+}
+
+export interface LogOptions {
+  credentials: BackstageCredentials;
+  signal: AbortSignal;
+  follow: boolean;
+  tail?: number;
+}
+
+type LogOpener = () => Promise<Readable>;
+
+/** A step's log without secrets, for a caller who may read it. Rejects with NotFoundError if it has none. */
+export async function openLog(
+  services: CoreServices,
+  ref: LogRef,
+  options: LogOptions,
+): Promise<Readable> {
+  const { snapshot, step } = await loadAuthorizedStep(
+    services,
+    ref,
+    options.credentials,
+  );
+  const secrets = await services.getSecrets(ref);
+  const log = await openRaw(services, ref, snapshot, step, options);
+  // The error reaches the reader through the returned stream.
+  return pipeline(log, new LogMask(secrets), () => {});
+}
+
+async function loadAuthorizedStep(
+  { permissions, workloads }: CoreServices,
+  ref: LogRef,
+  credentials: BackstageCredentials,
+): Promise<{ snapshot: AttemptSnapshot; step: StepTry }> {
+  const { readable, permitted } = await permissions.authorize(credentials, {
+    readable: agentWorkloadReadPermission,
+    permitted: agentWorkloadLogReadPermission,
+  });
+  const attempt = await workloads.loadAttempt(ref, { credentials, readable });
+  if (!permitted.includes(attempt.resource)) {
+    throw new NotAllowedError(
+      `You can't view the logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,
+    );
+  }
+  const step = findTry(attempt.view, ref.nodeId);
+  if (!step) {
+    throw new NotFoundError(
+      `Attempt ${ref.attempt} of ${ref.name} has no started step ${ref.nodeId}`,
+    );
+  }
+  return { snapshot: attempt, step };
+}
+
+/** The stored log of an ended step is complete. Kubernetes keeps only the last megabytes of a pod's log. */
+async function openRaw(
+  services: CoreServices,
+  ref: LogRef,
+  snapshot: AttemptSnapshot,
+  step: StepTry,
+  options: LogOptions,
+): Promise<Readable> {
+  const stored = findStoredLog(services, ref, snapshot, step, options);
+  const pod = snapshot.view.archived
+    ? undefined
+    : () => openPod(services, ref, step, options);
+  const sources = step.ended ? [stored, pod] : [pod, stored];
+  const [first, second] = sources.filter(source => source !== undefined);
+  if (!first) throw logNotFoundError(step);
+  try {
+    return await first();
+  } catch (error) {
+    options.signal.throwIfAborted();
+    // The first error is more informative: the second source is only a fallback.
+    const fallback = await second?.().catch(() => undefined);
+    if (fallback) return fallback;
+    throw NotFoundError.is(error) && step.ended
+      ? logNotFoundError(step)
+      : error;
+  }
+}
+
+/** Undefined if Argo has stored no log. */
+function findStoredLog(
+  services: CoreServices,
+  ref: LogRef,
+  { files }: AttemptSnapshot,
+  step: StepTry,
+  options: Pick<LogOptions, 'tail' | 'signal'>,
+): LogOpener | undefined {
+  const store = services.getArtifactStore(ref);
+  const { bucket, prefix = '', artifacts = [] } = files ?? {};
+  const log = artifacts.find(
+    ({ nodeId, artifact, key }) =>
+      (nodeId === step.nodeId || nodeId === ref.nodeId) &&
+      artifact === `${ref.container}-logs` &&
+      isSafeKey(key, prefix),
+  );
+  return store && bucket && log
+    ? () => openStoredLog(store, { bucket, key: log.key }, options)
+    : undefined;
+}
+
+async function openPod(
+  services: CoreServices,
+  ref: LogRef,
+  { podName, ended }: StepTry,
+  options: LogOptions,
+): Promise<Readable> {
+  const { signal } = options;
+  const follow = options.follow && !ended;
+  const cluster = services.clusters.get(ref.cluster);
+  if (!cluster) throw new NotFoundError(`No cluster ${ref.cluster}`);
+  const podRef = { namespace: ref.namespace, name: podName };
+  const readOptions = { ...options, follow, container: ref.container };
+  const log = cluster.openPodLog(podRef, readOptions);
+  await (follow
+    ? Promise.race([
+        log,
+        wait(HEADER_WAIT_MS, undefined, { signal, ref: false }),
+      ])
+    : log);
+  const parts = readPodLog({
+    log,
+    signal,
+    podExists: async () => {
+      const end = { ...readOptions, follow: false, tail: 1 };
+      const probe = await cluster.openPodLog(podRef, end).catch(ignoreNotFound);
+      probe?.destroy();
+      return probe !== undefined;
+    },
+    openStored: async () => {
+      const { snapshot, step } = await loadAuthorizedStep(
+        services,
+        ref,
+        options.credentials,
+      );
+      const stored = findStoredLog(services, ref, snapshot, step, { signal });
+      return stored?.();
+    },
+  });
+  return Readable.from(parts, { objectMode: false });
+}
+
+function logNotFoundError({ podName }: StepTry): NotFoundError {
+  return new NotFoundError(
+    `The pod ${podName} is gone, and Argo has stored no log of it`,
+  );
+}
+
+const MAX_TAIL_BYTES = 8 * 1024 * 1024;
+const MIN_TAIL_BYTES = 64 * 1024;
+const BYTES_PER_LINE = 1024;
+const NEWLINE = 10;
+
+/** Opens a log that Argo stored: all of it, or the last `tail` lines. */
+async function openStoredLog(
+  store: ArtifactStore,
+  location: ArtifactLocation,
+  { tail, signal }: { tail?: number; signal: AbortSignal },
+): Promise<Readable> {
+  const whole = await store.read(location, { signal });
+  if (tail === undefined) return whole.body;
+  const maxBytes = Math.min(
+    MAX_TAIL_BYTES,
+    Math.max(MIN_TAIL_BYTES, tail * BYTES_PER_LINE),
+  );
+  const first = Math.max(0, whole.totalLength - maxBytes);
+  if (first === 0) {
+    return Readable.from([
+      takeLastLines(await readAll(whole.body, maxBytes), tail),
+    ]);
+  }
+  whole.body.on('error', () => {}).destroy();
+  const range = `bytes=${first}-${whole.totalLength - 1}`;
+  const { body } = await store.read(location, { signal, range });
+  const end = await readAll(body, maxBytes);
+  const lines = takeLastLines(end, tail);
+  if (lines.length < end.length) return Readable.from([lines]);
+  return Readable.from([
+    '[portal: earlier lines are left out; download the log to read them]\n',
+    end.subarray(end.indexOf(NEWLINE) + 1),
+  ]);
+}
