@@ -1,7 +1,11 @@
-import { AuthorizedAttestations } from './AuthorizedAttestations';
-import { addAttestationRoutes } from './router';
 import type { Signer } from './Signer';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import {
+  type CoreServices,
+  type ExtensionRegistry,
+  DownloadLimiter,
+  parseAttemptParams,
+} from '../../core';
+import { signGateRecord } from './signGateRecord';
 
 /** Signs the records of decided gates for auditors. `signer` is undefined if the config has no key. */
 export function initAttestation(
@@ -9,8 +13,31 @@ export function initAttestation(
   extensions: ExtensionRegistry,
   signer: Signer | undefined,
 ): void {
-  const attestations = new AuthorizedAttestations({ ...services, signer });
-  extensions.addRoutes((router, helpers) =>
-    addAttestationRoutes(router, { ...helpers, attestations }),
-  );
+  extensions.addRoutes((router, { openAudited, read }) => {
+    // Each may read all evidence of a gate.
+    const readers = new DownloadLimiter({ maxTotal: 10 });
+    router.get(
+      '/signing-keys',
+      read(() => ({ items: signer?.keys ?? [] })),
+    );
+
+    router.get(
+      '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId/attestation',
+      async (req, res) => {
+        const { nodeId } = req.params;
+        const ref = { ...parseAttemptParams(req), nodeId };
+        const event = { eventId: 'gate-attestation-read', meta: { ...ref } };
+        const record = await openAudited([req, res], event, caller => {
+          readers.acquire(caller.credentials, res);
+          return signGateRecord(services, signer, ref, caller);
+        });
+        const name = `${nodeId}.sigstore.json`.replace(/[^-\w.]/g, '_');
+        res.set({
+          'Cache-Control': 'private, no-store',
+          'Content-Disposition': `attachment; filename="${name}"`,
+        });
+        res.json(record);
+      },
+    );
+  });
 }

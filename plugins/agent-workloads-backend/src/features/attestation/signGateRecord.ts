@@ -1,0 +1,130 @@
+import {
+  ConflictError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import type {
+  SignedRecord,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  listStartedEarlyActions,
+  listUpstreamNodes,
+  POLICY_ACTOR,
+  toKubeTimestamp,
+  type AttemptRef,
+  type AttemptSnapshot,
+  type CoreServices,
+  type ReadOptions,
+  type RecordedResolution,
+  type RunFiles,
+} from '../../core';
+import { buildGateStatement, type Subject } from './buildGateStatement';
+import { hashFiles } from './hashFiles';
+import {
+  verifyGateEvidence,
+  type VerifiedGateEvidence,
+} from './verifyGateEvidence';
+import type { Signer } from './Signer';
+
+/** For callers who may read the workload and its artifacts. Throws a ConflictError unless the whole record can be verified. */
+export async function signGateRecord(
+  { artifacts, clock }: CoreServices,
+  signer: Signer | undefined,
+  ref: AttemptRef & { nodeId: string },
+  { credentials, signal }: ReadOptions,
+): Promise<SignedRecord> {
+  const snapshot = await artifacts.getReadableAttempt(ref, credentials);
+  if (!signer)
+    throw new ServiceUnavailableError(
+      'No signing key is configured. Set agentWorkloads.signing in app-config',
+    );
+  const { gate, resolution } = getDecidedGate(snapshot, ref);
+  const stored = artifacts.getRunFiles(snapshot, signal);
+  const verified = await verifyAndHashEvidence(stored, snapshot, gate, signal);
+  const results = await stored.readResults([gate]);
+  const { items: own } = await stored.getGateActions(gate.nodeId);
+  const { actionRecords: items = own } = await stored.loadDossier(gate);
+  const early = listStartedEarlyActions(items).map(({ action }) => action.id);
+  const nodes = Object.fromEntries(
+    snapshot.view.nodes.map(node => [node.id, node]),
+  );
+  const { cluster, namespace, name } = snapshot.resource;
+  return signer.sign(
+    buildGateStatement({
+      workload: { cluster, namespace, name, uid: snapshot.workloadUid },
+      gate,
+      resolution,
+      ...verified,
+      actionRecords: items,
+      reported: {
+        at: toKubeTimestamp(clock.now()),
+        runFinishedAt: snapshot.view.finishedAt,
+        results: results
+          .filter(
+            ({ nodeId }) =>
+              nodeId === gate.nodeId ||
+              listUpstreamNodes({ nodes }, nodeId).has(gate.nodeId),
+          )
+          .map(({ result, ...step }) => ({ ...step, ...result })),
+        ...(early.length > 0 && { early }),
+      },
+    }),
+  );
+}
+
+async function verifyAndHashEvidence(
+  stored: RunFiles,
+  snapshot: AttemptSnapshot,
+  gate: WorkloadGate,
+  signal: AbortSignal,
+): Promise<VerifiedGateEvidence & { files: Subject[] }> {
+  const { store } = stored;
+  const source = { files: stored, attempt: snapshot, gate };
+  const verified = await verifyGateEvidence(source);
+  if (!verified.evidence) return { ...verified, files: [] };
+  const { bucket, prefix = '' } = snapshot.files ?? {};
+  const from = { store, bucket, prefix, signal };
+  const { files, hasRead } = await hashFiles(verified.evidence, from);
+  // A file may have been replaced before the backend read it.
+  return {
+    ...(hasRead ? await verifyGateEvidence(source) : verified),
+    files,
+  };
+}
+
+/** Throws unless the backend sealed the outcome and no part of the record was tampered with. */
+function getDecidedGate(
+  snapshot: AttemptSnapshot,
+  { nodeId, attempt }: { nodeId: string; attempt: number },
+): { gate: WorkloadGate; resolution: RecordedResolution } {
+  const found = snapshot
+    .gates()
+    .find(({ gate }) => gate.nodeId === nodeId && gate.attempt === attempt);
+  if (!found)
+    throw new NotFoundError(
+      `The attempt ${attempt} of ${snapshot.resource.name} has no gate ${nodeId}`,
+    );
+  const { gate: stored, trusted: gate } = found;
+  const refuse = (reason: string) =>
+    new ConflictError(
+      `Can't sign the record of the gate ${stored.name}, because ${reason}`,
+    );
+  if (stored.state === 'Waiting')
+    throw refuse('it still waits. Try again when it is decided');
+  const { decisions = [], resolution } = gate ?? {};
+  const voters = new Set([POLICY_ACTOR, ...decisions.map(({ by }) => by)]);
+  const isIntact =
+    decisions.length === (stored.decisions ?? []).length &&
+    Boolean(resolution) === Boolean(stored.resolution) &&
+    resolution?.by.every(by => voters.has(by)) !== false;
+  if (!gate || !isIntact)
+    throw refuse('the record was changed outside Backstage');
+  if (resolution?.state !== stored.state)
+    throw refuse(
+      `neither people nor the policy decided there: ${
+        stored.reason ?? stored.state
+      }`,
+    );
+  return { gate, resolution };
+}
