@@ -3,8 +3,8 @@ import {
   type CoreServices,
   type ExtensionRegistry,
 } from '../../core';
-import { AuthorizedInsights } from './AuthorizedInsights';
 import { InsightStore } from './InsightStore';
+import { getInsights } from './getInsights';
 
 /** Shows what agents did in a week, what it cost, and how people decided. */
 export function initInsights(
@@ -12,18 +12,13 @@ export function initInsights(
   extensions: ExtensionRegistry,
 ): void {
   const { db, logger, scheduler, settings } = services;
-  const { timeZone } = settings;
-  const store = new InsightStore(db, timeZone, logger);
-  const insights = new AuthorizedInsights({
-    ...services,
-    store,
-    usage: services.usageStore,
-    timeZone,
-  });
+  const store = new InsightStore(db, settings.timeZone, logger);
   extensions.addRoutes((router, { read }) =>
     router.get(
       '/insights',
-      read((req, caller) => insights.get(getValidatedQuery(req), caller)),
+      read((req, caller) =>
+        getInsights({ ...services, ...caller }, store, getValidatedQuery(req)),
+      ),
     ),
   );
   extensions.addService({

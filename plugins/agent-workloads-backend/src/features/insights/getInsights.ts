@@ -1,0 +1,162 @@
+import { isDeepStrictEqual } from 'node:util';
+import {
+  agentWorkloadReadPermission,
+  type Insights,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  addDays,
+  findClusterProblem,
+  toLocalDay,
+  type AllowedWorkloads,
+  type CallContext,
+  type UsageLoss,
+  type UsageOfDay,
+} from '../../core';
+import { SCOPE_COLUMNS, type DayKey, type InsightStore } from './InsightStore';
+import { narrowFilter } from './narrowFilter';
+import { addUp, getWait, toFigures, type Sums } from './sums';
+
+const MAX_GROUPS = 100;
+
+type Row = DayKey & Sums;
+
+const getPipelineKey = ({ cluster, namespace, pipeline }: DayKey) =>
+  `${cluster}/${namespace}/${pipeline}`;
+const getDayKey = (row: DayKey) =>
+  `${row.day}/${getPipelineKey(row)}/${row.owner}`;
+
+/** The figures of a week, from the runs that the caller may read. */
+export async function getInsights(
+  context: CallContext,
+  store: InsightStore,
+  { weeksAgo = 0 }: { weeksAgo?: number },
+): Promise<Insights> {
+  const { credentials, clock, liveWorkloads } = context;
+  const { timeZone } = context.settings;
+  const { readable } = await context.permissions.authorize(credentials, {
+    readable: agentWorkloadReadPermission,
+  });
+  const filter =
+    readable.filter && narrowFilter(readable.filter, SCOPE_COLUMNS);
+  const isCatchingUp = await store.update();
+  const firstDay = await store.getFirstDay();
+  const to = addDays(toLocalDay(clock.now(), timeZone), -7 * weeksAgo);
+  const from = addDays(to, -6);
+  const start = from < firstDay ? firstDay : from;
+  const [days, costs, losses] = await Promise.all([
+    store.listDays(start, to, filter),
+    context.usageStore.listDays(start, to, {}, filter),
+    context.usageStore.listLosses({ from: start, to }),
+  ]);
+  const rows = [
+    ...joinCosts(days, costs),
+    ...(weeksAgo === 0 ? listWaiting(context, readable, to) : []),
+  ];
+  const byDay = Array.from({ length: 7 }, (_, index) => addDays(from, index))
+    .filter(day => day >= start)
+    .map(day => {
+      const lost = losses.filter(
+        loss => loss.firstDay <= day && day <= loss.lastDay,
+      );
+      const items = rows.filter(row => row.day === day);
+      return { day, sums: addUp(withLosses(items, lost)) };
+    });
+  const pipelines = groupBy(rows, getPipelineKey);
+  const teams = groupBy(rows, row => row.owner);
+  const visible = await context.namespacePermissions.getVisible(credentials);
+  return {
+    ...{ from, to, timeZone, isCatchingUp },
+    ...(from < firstDay && { prunedBefore: firstDay }),
+    isPartial: !isDeepStrictEqual(filter, readable.filter),
+    incomplete: [...context.clusters.values()].flatMap(cluster => {
+      const { name, workloads } = cluster;
+      const message = findClusterProblem(cluster, { workloads }, visible);
+      return message && weeksAgo === 0 ? [{ cluster: name, message }] : [];
+    }),
+    total: toFigures(byDay.map(({ sums }) => sums)),
+    days: byDay.map(({ day, sums }) => ({ day, ...toFigures([sums]) })),
+    pipelineCount: pipelines.length,
+    pipelines: pipelines.slice(0, MAX_GROUPS).map(({ first, items }) => {
+      const { cluster, namespace, pipeline } = first;
+      const scope = { cluster, namespace, pipeline };
+      const title = liveWorkloads.getPipelineTitle(scope);
+      const lost = losses.filter(loss => loss.cluster === cluster);
+      return { ...scope, title, ...toFigures(withLosses(items, lost)) };
+    }),
+    teamCount: teams.length,
+    teams: teams.slice(0, MAX_GROUPS).map(({ first, items }) => ({
+      owner: first.owner || undefined,
+      ...toFigures(withLosses(items, losses)),
+    })),
+  };
+}
+
+function listWaiting(
+  context: CallContext,
+  readable: AllowedWorkloads,
+  day: string,
+): Row[] {
+  const now = context.clock.now();
+  const { newestFirst } = context.liveWorkloads.list.read(now);
+  return newestFirst.flatMap(({ source }) => {
+    const { resource, openGates, uid, attempt, spec } = source;
+    if (openGates.length === 0 || !readable.includes(resource)) return [];
+    const { cluster, namespace, name, owner = '' } = resource;
+    const run = { cluster, namespace, name, workloadUid: uid, attempt, spec };
+    const pipeline = spec.orchestration.workflowTemplateRef.name;
+    const key = {
+      day,
+      cluster,
+      namespace,
+      pipeline,
+      owner: owner.toLowerCase(),
+    };
+    return openGates.flatMap(({ trusted }) => {
+      if (!trusted || trusted.resolution) return [];
+      const wait = getWait(run, trusted, now.toISOString());
+      return [{ ...key, longestWait: { ...wait, isWaiting: true } }];
+    });
+  });
+}
+
+/** Runs of a pipeline that reported no usage that day have an unknown cost, so any sum with them is a lower bound. */
+function joinCosts(days: readonly Row[], costs: readonly UsageOfDay[]): Row[] {
+  const rows: Row[] = [...days];
+  const byKey = new Map<string, Row>();
+  for (const row of days) {
+    row.isCostLowerBound = Boolean(row.runs);
+    byKey.set(getDayKey(row), row);
+  }
+  for (const cost of costs) {
+    const { day, cluster, namespace, pipeline, owner } = cost;
+    const known = byKey.get(getDayKey(cost));
+    const row: Row = known ?? { day, cluster, namespace, pipeline, owner };
+    if (!known) rows.push(row);
+    row.isCostLowerBound = cost.isLowerBound;
+    if (cost.costUsd > 0 || !cost.isLowerBound) row.costUsd = cost.costUsd;
+  }
+  return rows;
+}
+
+/** A restore may have lost runs of which no row is left. */
+function withLosses(
+  items: readonly Sums[],
+  losses: readonly UsageLoss[],
+): Sums[] {
+  return [...items, { isCostLowerBound: losses.length > 0 }];
+}
+
+/** The group with the most runs first. */
+function groupBy(rows: readonly Row[], getKey: (row: Row) => string) {
+  const groups = new Map<string, { first: Row; items: Row[]; runs: number }>();
+  for (const row of rows) {
+    const key = getKey(row);
+    const group = groups.get(key) ?? { first: row, items: [], runs: 0 };
+    group.items.push(row);
+    group.runs += row.runs ?? 0;
+    groups.set(key, group);
+  }
+  return [...groups.values()].sort(
+    (a, b) => b.runs - a.runs || (getKey(a.first) < getKey(b.first) ? -1 : 1),
+  );
+}
