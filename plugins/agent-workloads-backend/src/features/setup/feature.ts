@@ -1,19 +1,17 @@
-import { SetupChecker } from './SetupChecker';
 import type { CoreServices, ExtensionRegistry } from '../../core';
+import { createSetupCheck } from './createSetupCheck';
 
 /** Reports what does not work, and how to fix it. */
 export function initSetup(
   services: CoreServices,
   extensions: ExtensionRegistry,
 ): void {
-  const { connections: clusters, namespacePermissions } = services;
-  const { unknownKeys } = services.config;
-  const setup = new SetupChecker({ ...services, clusters, unknownKeys });
+  const checkSetup = createSetupCheck(services);
   extensions.addRoutes((router, { read }) => {
     router.get(
       '/setup',
       read(async (_req, { credentials }) =>
-        setup.report(await namespacePermissions.getVisible(credentials)),
+        checkSetup(await services.namespacePermissions.getVisible(credentials)),
       ),
     );
   });

@@ -2,7 +2,7 @@ import {
   PLUGIN_ID,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { PLUGIN_SOURCES_KEY } from '../../core';
+import { PLUGIN_SOURCES_KEY, type ApprovalsConfig } from '../../core';
 
 const REQUIRED_PLUGIN_SOURCES = [
   [PLUGIN_ID, 'MCP clients can’t request approvals'],
@@ -29,4 +29,22 @@ export function checkActionSources(
       .map(([, effect]) => effect)
       .join(', and ')}`,
   };
+}
+
+/** Without a required claim, the token of an approver's MCP client can't be told from the approver's own. */
+export function checkOAuthClaim({
+  isOAuthEnabled,
+  requiredClaim,
+}: ApprovalsConfig): SetupLine[] {
+  if (!isOAuthEnabled) return [];
+  const what = 'MCP clients that sign in with OAuth can’t decide';
+  if (requiredClaim) return [{ what, healthy: true }];
+  return [
+    {
+      what,
+      healthy: false,
+      reason:
+        'OAuth sign-in is on, so an approver’s MCP client can decide at gates with its token. Add a claim in your sign-in resolver, and set agentWorkloads.approvals.requiredClaim to its name. See docs/how-to/connect-an-ai-tool.md',
+    },
+  ];
 }

@@ -9,7 +9,8 @@ import {
   InMemoryClusterStore,
 } from '../../testUtils';
 import { InMemoryObjects } from '../provisioning/__testUtils__/InMemoryObjects';
-import { SetupChecker } from './SetupChecker';
+import { createTestBackend } from '../../testUtils/createTestBackend';
+import { createSetupCheck } from './createSetupCheck';
 
 const ALL = { includes: () => true };
 const SOME = {
@@ -24,27 +25,24 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
     status: 200,
     body: { status: { allowed: true, userInfo: { username: 'portal' } } },
   });
-  const setup = new SetupChecker({
-    policyUpgrade: { describePlatformProblem: async () => undefined },
-    execution: {
-      registry: { pluginSources: ['agent-workloads', 'scaffolder'] },
-    },
-    clusters: [{ store, apiFetch, provisioner: objects }],
-    artifactStores: { forNamespace: () => ({ list, read: jest.fn() }) },
-    policyHealth: {
-      read: async () => ({ engine: 'built-in', healthy: true }),
-    },
-    approverValidator: {
-      check: async () => [
-        {
-          problems: ['group:default/gone is not in the catalog'],
-          canBeApproved: true,
-        },
-      ],
-    },
+  const { services } = createTestBackend({
+    connection: { store, apiFetch, provisioner: objects },
+    bucket: { list, read: jest.fn() },
     settings: { defaultApprovers: ['group:default/gone'] },
-    approvalsConfig: { isOAuthEnabled: true },
-    unknownKeys: ['default'],
+  });
+  jest
+    .spyOn(services.policyHealth, 'read')
+    .mockResolvedValue({ engine: 'built-in', healthy: true });
+  jest.spyOn(services.approverValidator, 'check').mockResolvedValue([
+    {
+      problems: ['group:default/gone is not in the catalog'],
+      canBeApproved: true,
+    },
+  ]);
+  const setup = createSetupCheck({
+    ...services,
+    approvalsConfig: { ...services.approvalsConfig, isOAuthEnabled: true },
+    config: { ...services.config, unknownKeys: ['default'] },
   });
   return { setup, store, ask: apiFetch, list };
 }
@@ -52,7 +50,7 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
 it('names what does not work', async () => {
   const { setup, list } = aSetup();
   list.mockRejectedValue(new ServiceUnavailableError('S3 does not answer'));
-  const { sections } = await setup.report(ALL);
+  const { sections } = await setup(ALL);
   const bad = sections.map(({ name, lines }) => [
     name,
     lines.filter(line => !line.healthy).map(({ reason }) => reason),
@@ -79,7 +77,7 @@ it('names what does not work', async () => {
 it('flags an old LiteLLM without a provisioner account, until the environment is updated', async () => {
   const { setup, store } = aSetup();
   const flagged = async () =>
-    (await setup.report(ALL)).sections[1]?.lines.filter(({ what }) =>
+    (await setup(ALL)).sections[1]?.lines.filter(({ what }) =>
       what.startsWith('demo: LiteLLM'),
     );
   const old = anEnvironment({ litellm_url: 'http://litellm.demo.svc:4000' });
@@ -97,9 +95,9 @@ it('flags an old LiteLLM without a provisioner account, until the environment is
 it('asks the cluster once for all who look at the same time, and again after a repair', async () => {
   const { setup, ask, list } = aSetup();
   list.mockRejectedValueOnce(new ServiceUnavailableError('no answer'));
-  const [before] = await Promise.all([setup.report(ALL), setup.report(ALL)]);
+  const [before] = await Promise.all([setup(ALL), setup(ALL)]);
   const calls = ask.mock.calls.length;
-  const after = await setup.report(ALL);
+  const after = await setup(ALL);
   expect(ask).toHaveBeenCalledTimes(2 * calls);
   const isHealthy = ({ sections }: typeof before) =>
     sections[1]?.lines.every(({ healthy, unchecked }) => healthy || unchecked);
@@ -112,7 +110,7 @@ it.each([
 ])('tells people who see only a part of %s no details', async (_, watched) => {
   const { setup, list } = aSetup(watched);
   list.mockRejectedValue(new Error('secret address'));
-  const { sections } = await setup.report(SOME);
+  const { sections } = await setup(SOME);
   expect(sections[1]).toEqual({
     name: 'embedded',
     lines: [{ what: 'Everything', healthy: false }],
@@ -121,7 +119,7 @@ it.each([
 
 it('names a namespace that the portal watches, and that is no environment', async () => {
   const { setup } = aSetup(['demo', 'empty']);
-  const { sections } = await setup.report(ALL);
+  const { sections } = await setup(ALL);
   const problems = sections[1]?.lines.filter(line => !line.healthy);
   expect(problems?.filter(line => !line.unchecked)).toEqual([
     {
@@ -135,7 +133,7 @@ it('names a namespace that the portal watches, and that is no environment', asyn
 it('needs no bucket for an environment until one of its pipelines has steps', async () => {
   const { setup, store } = aSetup();
   const findLine = async () =>
-    (await setup.report(ALL)).sections[1]?.lines.find(({ what }) =>
+    (await setup(ALL)).sections[1]?.lines.find(({ what }) =>
       what.includes('demo'),
     );
   store.put({ ...anEnvironment(), data: undefined });
@@ -157,7 +155,7 @@ it('needs no bucket for an environment until one of its pipelines has steps', as
 
 it('says for each environment what runs lack there, with the repair', async () => {
   const { setup } = aSetup(['demo', 'empty'], new InMemoryObjects());
-  const { sections } = await setup.report(ALL);
+  const { sections } = await setup(ALL);
   const problems = sections[1]?.lines.filter(line => !line.healthy);
   expect(problems).toContainEqual({
     what: 'demo: Required Secrets',
@@ -171,7 +169,7 @@ it('says for each environment what runs lack there, with the repair', async () =
 
 it('never says that everything works if it could not look', async () => {
   const { setup } = aSetup();
-  const { sections } = await setup.report(SOME);
+  const { sections } = await setup(SOME);
   expect(sections[1]?.lines).toEqual([
     { what: 'Everything', healthy: false, unchecked: true },
   ]);
@@ -179,7 +177,7 @@ it('never says that everything works if it could not look', async () => {
 
 it('says how many environments it has not checked', async () => {
   const { setup } = aSetup(Array.from({ length: 23 }, (_, at) => `team-${at}`));
-  const { sections } = await setup.report(ALL);
+  const { sections } = await setup(ALL);
   expect(sections[1]?.lines).toContainEqual(
     expect.objectContaining({ what: '3 more environments', unchecked: true }),
   );

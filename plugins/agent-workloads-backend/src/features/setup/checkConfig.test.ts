@@ -1,4 +1,4 @@
-import { checkActionSources } from './checkActionSources';
+import { checkActionSources } from './checkConfig';
 
 it.each([
   [[], 'Add agent-workloads and scaffolder to backend.actions.pluginSources'],

@@ -1,0 +1,313 @@
+import {
+  ENVIRONMENT_CONFIGMAP,
+  type SetupLine,
+  type SetupReport,
+  type SetupSection,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  getErrorMessage,
+  KINDS,
+  listVisibleNamespaces,
+  type AllowedNamespaces,
+  type Cluster,
+  type ClusterObjects,
+  type ClusterStore,
+  type CoreServices,
+} from '../../core';
+import {
+  checkEnvironment,
+  checkRecordedLitellm,
+  kubeCallOrThrow,
+  skippedCheck,
+  toCheckResults,
+} from '../provisioning';
+import { checkCluster } from './checkCluster';
+import { checkPipelinePolicies } from './checkPipelinePolicies';
+import { checkActionSources, checkOAuthClaim } from './checkConfig';
+
+/** Many permission policies deny what they don't know. */
+const NO_PERMISSION: SetupLine = {
+  what: 'You can view environments and pipelines',
+  healthy: false,
+  reason:
+    'The permission policy of this Backstage denies you agentworkload.environment.read. Add the permissions agentworkload.* to it. The README of the backend plugin lists them',
+};
+
+/** Each takes several requests to its cluster. */
+const MAX_ENVIRONMENTS = 20;
+const S3_TIMEOUT_MS = 5_000;
+
+/** Callers who do not see all namespaces of a cluster learn only whether it works. */
+export function createSetupCheck(
+  services: CoreServices,
+): (visible: AllowedNamespaces) => Promise<SetupReport> {
+  /** A check sends dozens of requests to a cluster, so concurrent callers share one. */
+  const running = new Map<string, Promise<SetupLine[]>>();
+  function deduplicate(key: string, check: () => Promise<SetupLine[]>) {
+    const lines =
+      running.get(key) ?? check().finally(() => running.delete(key));
+    running.set(key, lines);
+    return lines;
+  }
+  return async visible => {
+    const sections = services.connections.map(
+      async (cluster): Promise<SetupSection> => {
+        const { store } = cluster;
+        const lines = await deduplicate(store.name, () =>
+          checkConnection(services, cluster),
+        );
+        // A backend that watches all namespaces has no list of them.
+        const seesAll =
+          listVisibleNamespaces(store, visible).length ===
+            store.namespaces.length &&
+          store.environments.list().every(({ metadata }) =>
+            visible.includes({
+              cluster: store.name,
+              namespace: metadata.namespace ?? '',
+            }),
+          );
+        return {
+          name: store.name,
+          lines: seesAll ? lines : [summarizeChecks(lines)],
+        };
+      },
+    );
+    const backendChecks = deduplicate('', () => checkBackend(services));
+    return {
+      sections: [
+        {
+          name: '',
+          lines: [
+            ...(visible.isDenied ? [NO_PERMISSION] : []),
+            ...(await backendChecks),
+          ],
+        },
+        ...(await Promise.all(sections)),
+      ],
+    };
+  };
+}
+
+async function checkBackend(services: CoreServices): Promise<SetupLine[]> {
+  const { policyHealth, approverValidator, settings } = services;
+  const policy = await policyHealth.read();
+  // The line about the engine reports a file that can't be read.
+  const reason = await services.policyUpgrade
+    .describePlatformProblem()
+    .catch(() => undefined);
+  const approvers = [...settings.defaultApprovers];
+  const [check] = await approverValidator.check([{ approvers }]);
+  const problems = check?.problems ?? [];
+  return [
+    {
+      what: `The policy engine (${policy.engine}) answers`,
+      healthy: policy.healthy,
+      ...(policy.message && { reason: policy.message }),
+    },
+    ...(reason
+      ? [
+          {
+            what: 'The platform policy can auto-approve',
+            healthy: false,
+            reason,
+          },
+        ]
+      : []),
+    approvers.length === 0
+      ? {
+          what: 'Default approvers are set',
+          healthy: false,
+          reason:
+            'Each launch must name its approvers. Set agentWorkloads.defaults.approvers',
+        }
+      : {
+          what: `The default approvers can approve: ${approvers.join(', ')}`,
+          healthy: problems.length === 0,
+          ...(problems.length > 0 && {
+            reason: `${problems.join(
+              '. ',
+            )}. Correct agentWorkloads.defaults.approvers or the catalog`,
+          }),
+        },
+    checkActionSources(services.execution.registry.pluginSources),
+    ...checkOAuthClaim(services.approvalsConfig),
+    ...services.config.unknownKeys.map(key => ({
+      what: `The config has agentWorkloads.${key}`,
+      healthy: false,
+      reason: 'This key is unknown. Correct or remove it',
+    })),
+  ];
+}
+
+async function checkConnection(
+  services: CoreServices,
+  cluster: Cluster,
+): Promise<SetupLine[]> {
+  const { store, apiFetch } = cluster;
+  const what = 'The cluster answers';
+  if (!apiFetch || store.problem)
+    return [{ what, healthy: false, reason: store.problem }];
+  try {
+    const { namespaces, watchesAll } = store;
+    const { problems } = await checkCluster({
+      apiFetch,
+      kubectl: 'kubectl',
+      namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
+    });
+    return [
+      { what, healthy: true },
+      ...toCheckResults(
+        'Argo, the CRDs and the RBAC permissions are in place',
+        problems.map(({ what: reason, cure }) => ({ reason, cure })),
+      ),
+      {
+        what: 'This backend can manage workloads in the cluster',
+        healthy: !store.writeProblem,
+        ...(store.writeProblem && { reason: store.writeProblem }),
+      },
+      ...(await checkEnvironments(services, cluster)),
+      ...(await checkPipelinePolicies(store, MAX_ENVIRONMENTS)),
+    ];
+  } catch (error) {
+    return [{ what, healthy: false, reason: getErrorMessage(error) }];
+  }
+}
+
+/** One line for each environment, or what is wrong there. */
+async function checkEnvironments(
+  services: CoreServices,
+  { store, provisioner: account }: Cluster,
+): Promise<SetupLine[]> {
+  const { environments, namespaces, watchesAll } = store;
+  const targetNamespaces = watchesAll
+    ? environments.list().map(({ metadata }) => metadata.namespace)
+    : namespaces.filter(namespace => environments.hasSynced(namespace));
+  const name = ENVIRONMENT_CONFIGMAP;
+  const lines = targetNamespaces
+    .slice(0, MAX_ENVIRONMENTS)
+    .map(async namespace => {
+      if (isApprovalsOnly(store, namespace))
+        return [
+          {
+            what: `The environment ${namespace} is ready for approval requests`,
+            healthy: true,
+          },
+        ];
+      if (
+        account &&
+        !environments.get({ namespace, name }) &&
+        (await isNamespaceTerminating(account, namespace))
+      )
+        return [
+          {
+            what: `The environment ${namespace} is being removed`,
+            healthy: false,
+            reason:
+              'If this lasts, the status of its namespace says what blocks it',
+            cure: [`kubectl get namespace ${namespace} -o yaml`],
+          },
+        ];
+      const checks = await Promise.all([
+        checkArtifactStore(services, store, namespace),
+        account && environments.get({ namespace, name })
+          ? checkEnvironment(account, namespace, store)
+          : [],
+      ]);
+      const problems = checks.flat().filter(({ healthy }) => !healthy);
+      if (problems.length > 0)
+        return problems.map(line => ({
+          ...line,
+          what: `${namespace}: ${line.what}`,
+        }));
+      const has = account ? 'has what runs need' : 'has files';
+      return [{ what: `The environment ${namespace} ${has}`, healthy: true }];
+    });
+  // Without a provisioner account, the reason is the same for all environments.
+  const unchecked = account ? [] : checkEnvironment(undefined, '', store);
+  const more = targetNamespaces.length - MAX_ENVIRONMENTS;
+  const rest = skippedCheck(
+    `this page checks the first ${MAX_ENVIRONMENTS}. The page of each environment in the catalog says what it lacks`,
+    `${more} more ${more === 1 ? 'environment' : 'environments'}`,
+  );
+  // A vulnerable LiteLLM must also show in environments whose objects this page does not read.
+  const vulnerable = targetNamespaces
+    .slice(account ? MAX_ENVIRONMENTS : 0)
+    .flatMap(namespace => {
+      const environment = environments.get({ namespace, name });
+      return (environment ? checkRecordedLitellm(environment) : [])
+        .filter(({ healthy }) => !healthy)
+        .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
+    });
+  return (
+    await Promise.all([...lines, vulnerable, unchecked, more > 0 ? rest : []])
+  ).flat();
+}
+
+/** If the backend can't read an environment's files, nobody can approve its gates. */
+async function checkArtifactStore(
+  services: CoreServices,
+  store: ClusterStore,
+  namespace: string,
+): Promise<SetupLine> {
+  const what = 'Files';
+  const name = ENVIRONMENT_CONFIGMAP;
+  const environment = store.environments.get({ namespace, name });
+  const files = services.artifactStores.forNamespace(store, namespace);
+  const bucket = environment?.data?.bucket;
+  const unhealthy = (reason: string) => ({ what, healthy: false, reason });
+  if (!environment)
+    return unhealthy(
+      `The namespace has no ConfigMap ${name}, so gates show no proposals there. Set up an environment in it, or stop watching it`,
+    );
+  if (!files)
+    return unhealthy(
+      'No S3 storage is configured. Set agentWorkloads.artifacts.s3',
+    );
+  if (!bucket)
+    return unhealthy(
+      `The ConfigMap ${name} names no bucket. Apply the environment again`,
+    );
+  try {
+    const signal = AbortSignal.timeout(S3_TIMEOUT_MS);
+    const key = 'agent-workloads-setup';
+    await files.list({ bucket, key }, { signal, limit: 1 });
+    return { what, healthy: true };
+  } catch (error) {
+    return unhealthy(getErrorMessage(error));
+  }
+}
+
+/** An environment without a bucket is complete as long as its pipelines start no pods. */
+function isApprovalsOnly(store: ClusterStore, namespace: string): boolean {
+  const name = ENVIRONMENT_CONFIGMAP;
+  const environment = store.environments.get({ namespace, name });
+  if (!environment || environment.data?.bucket) return false;
+  const templates = store.templates
+    .list(namespace)
+    .flatMap(({ spec }) => spec.templates ?? []);
+  return (
+    templates.length > 0 &&
+    templates.every(({ dag, steps, suspend }) => dag ?? steps ?? suspend)
+  );
+}
+
+async function isNamespaceTerminating(
+  objects: ClusterObjects,
+  name: string,
+): Promise<boolean> {
+  const namespace = await kubeCallOrThrow(() =>
+    objects.read(KINDS.namespaces, { name }),
+  );
+  return namespace?.metadata.deletionTimestamp !== undefined;
+}
+
+function summarizeChecks(lines: readonly SetupLine[]): SetupLine {
+  const problems = lines.filter(({ healthy }) => !healthy);
+  const unchecked = problems.every(line => line.unchecked);
+  const healthy = problems.length === 0;
+  return {
+    what: 'Everything',
+    healthy,
+    ...(!healthy && unchecked && { unchecked }),
+  };
+}
