@@ -22,7 +22,7 @@ export {
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube';
 export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/createProvisioning';
 export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/prepareJob';
-export { AuthorizedEnvironments } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/AuthorizedEnvironments';
+export { getEnvironment } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/getEnvironment';
 export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/objectNames';
 export { extractEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/extractEnvironmentValues';
 export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/seals/WorkloadSeals';

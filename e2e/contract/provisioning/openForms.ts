@@ -13,7 +13,7 @@ import {
   writeEnvironment,
 } from '../../../scripts/lib/renderEnvironment';
 import {
-  AuthorizedEnvironments,
+  getEnvironment,
   createProvisioning,
   PLATFORM_MANAGER,
   systemClock,
@@ -23,7 +23,7 @@ import {
 import { SILENT } from '../engine/connect';
 
 type Portal = Parameters<typeof createApplyAction>[0];
-type Environments = ConstructorParameters<typeof AuthorizedEnvironments>[0];
+type Context = Parameters<typeof getEnvironment>[0];
 
 /** What an administrator shares with all environments of a cluster. */
 export interface SharedServices {
@@ -75,16 +75,16 @@ export function openForms(options: {
     sharedValues: shared.values,
   });
   const all = { includes: () => true };
-  const environments = new AuthorizedEnvironments({
-    clusters: new Map([[cluster, { store, provisioning }]]),
+  const context = {
+    clusters: new Map([[cluster, store]]),
     namespacePermissions: {
       authorize: async (_: unknown, asked: object) =>
         Object.fromEntries(Object.keys(asked).map(name => [name, all])),
-    } as unknown as Environments['namespacePermissions'],
-  });
+    },
+  } as unknown as Context;
   /** What the page of the environment shows. */
   const read = () =>
-    environments.get({ cluster, namespace }, { credentials: {} as never });
+    getEnvironment(context, { cluster, namespace }, provisioning);
   const portal = {
     auth: { getPluginRequestToken: async () => ({ token: '' }) },
     api: {

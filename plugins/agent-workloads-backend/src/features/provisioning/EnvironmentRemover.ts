@@ -8,16 +8,8 @@ import {
   type EnvironmentRemoval,
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
-import {
-  KINDS,
-  type Clock,
-  type ClusterObjects,
-  type KindInfo,
-  type KubeObject,
-  type ProvisioningConfig,
-} from '../../core';
+import { KINDS, type KindInfo, type KubeObject } from '../../core';
 import { CONTENT_KINDS } from './environmentKinds';
 import {
   isProvisionableNamespace,
@@ -25,6 +17,7 @@ import {
 } from './manifestRestrictions';
 import { toObjectKey, formatKindAndName } from './manifests';
 import { tryKubeCall, type KubeFailure } from './kubeFailures';
+import type { ProvisionerOptions } from './Provisioner';
 
 /** How to remove an environment, and for whom. */
 export interface RemovalRequest {
@@ -49,28 +42,17 @@ const SLOW_ARCHIVE_THRESHOLD_MS = 120_000;
  * progress is only in the cluster, so any replica can continue after a crash.
  */
 export class EnvironmentRemover {
-  readonly #objects: ClusterObjects;
-  readonly #config: ProvisioningConfig;
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
+  readonly #options: ProvisionerOptions;
 
-  constructor(options: {
-    objects: ClusterObjects;
-    config: ProvisioningConfig;
-    clock: Clock;
-    logger: LoggerService;
-  }) {
-    this.#objects = options.objects;
-    this.#config = options.config;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
+  constructor(options: ProvisionerOptions) {
+    this.#options = options;
   }
 
   async remove(
     namespace: string,
     request: RemovalRequest,
   ): Promise<EnvironmentRemoval> {
-    const { namespaces } = this.#config;
+    const { namespaces } = this.#options.config;
     if (!isProvisionableNamespace(namespaces, namespace))
       throw new NotAllowedError(formatNamespaceDenial(namespace, namespaces));
     const environment = await this.#readNamespace(namespace);
@@ -83,11 +65,11 @@ export class EnvironmentRemover {
     await this.#blockLaunches(namespace, request);
     const pending = await this.#deleteWorkloads(namespace);
     if (pending.length > 0) return this.#reportArchiving(pending);
-    this.#logger.info('Deleting environment, no workloads are left', {
+    this.#options.logger.info('Deleting environment, no workloads are left', {
       namespace,
     });
     await this.#runStep(`deleting the Namespace ${namespace}`, () =>
-      this.#objects.remove(
+      this.#options.objects.remove(
         KINDS.namespaces,
         { name: namespace },
         environment.metadata.uid,
@@ -121,18 +103,18 @@ export class EnvironmentRemover {
     const options = { fieldManager: REMOVAL_MANAGER };
     const { configMaps, quotas } = KINDS;
     const ref = { namespace, name: ENVIRONMENT_CONFIGMAP };
-    const environment = await this.#objects.read(configMaps, ref);
+    const environment = await this.#options.objects.read(configMaps, ref);
     const existingAnnotations = environment?.metadata.annotations ?? {};
     const since = existingAnnotations[ANNOTATIONS.removing];
     if (environment && !since) {
-      const now = this.#clock.now().toISOString();
+      const now = this.#options.clock.now().toISOString();
       const annotations = {
         [ANNOTATIONS.removing]: now,
         ...(by && { [ANNOTATIONS.removedBy]: by }),
       };
       const metadata = { annotations };
       await this.#runStep('closing the environment to launches', () =>
-        this.#objects.merge(configMaps, ref, { metadata }, options),
+        this.#options.objects.merge(configMaps, ref, { metadata }, options),
       );
     }
     const quota = {
@@ -143,13 +125,13 @@ export class EnvironmentRemover {
     };
     const closing = 'closing the namespace to workloads';
     const present = await this.#runStep(closing, () =>
-      this.#objects.read(quotas, quota.metadata),
+      this.#options.objects.read(quotas, quota.metadata),
     );
     if (isDeepStrictEqual(present?.spec, quota.spec)) return;
     const person = (since && existingAnnotations[ANNOTATIONS.removedBy]) || by;
     if (!present && person) await notify?.(person);
     await this.#runStep(closing, () =>
-      this.#objects.apply(quotas, quota, options),
+      this.#options.objects.apply(quotas, quota, options),
     );
   }
 
@@ -159,7 +141,7 @@ export class EnvironmentRemover {
     for (const { metadata } of await this.#listObjects(workloads, namespace)) {
       if (metadata.deletionTimestamp) continue;
       await this.#runStep(`deleting the workload ${metadata.name}`, () =>
-        this.#objects.remove(workloads, metadata, metadata.uid),
+        this.#options.objects.remove(workloads, metadata, metadata.uid),
       );
     }
     const remaining = await this.#listObjects(workloads, namespace);
@@ -173,7 +155,7 @@ export class EnvironmentRemover {
   }
 
   #reportArchiving(pending: readonly KubeObject[]): EnvironmentRemoval {
-    const now = this.#clock.now().getTime();
+    const now = this.#options.clock.now().getTime();
     const slow = pending.filter(
       ({ metadata: { deletionTimestamp } }) =>
         deletionTimestamp &&
@@ -226,7 +208,7 @@ export class EnvironmentRemover {
     const keys: ObjectKey[] = [];
     const { workloads, workflows } = KINDS;
     for (const kind of [workloads, workflows, ...CONTENT_KINDS]) {
-      const listed = await this.#objects.list(kind, { namespace });
+      const listed = await this.#options.objects.list(kind, { namespace });
       keys.push(...listed.map(toObjectKey));
     }
     return keys;
@@ -234,13 +216,13 @@ export class EnvironmentRemover {
 
   async #readNamespace(name: string): Promise<KubeObject | undefined> {
     return this.#runStep(`reading the Namespace ${name}`, () =>
-      this.#objects.read(KINDS.namespaces, { name }),
+      this.#options.objects.read(KINDS.namespaces, { name }),
     );
   }
 
   async #listObjects(kind: KindInfo, namespace: string): Promise<KubeObject[]> {
     return this.#runStep(`listing ${kind.plural} of ${namespace}`, () =>
-      this.#objects.list(kind, { namespace }),
+      this.#options.objects.list(kind, { namespace }),
     );
   }
 

@@ -1,7 +1,40 @@
-import type { ClusterProvisioning } from './AuthorizedProvisioning';
 import type { SharedValues } from './buildEnvironmentForm';
 import { EnvironmentRemover } from './EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './Provisioner';
+import type { ClusterObjects, CoreServices } from '../../core';
+
+/** The provisioning services of one cluster. */
+export interface ClusterProvisioning {
+  provisioner: Pick<Provisioner, 'plan' | 'apply' | 'status'>;
+  remover: Pick<EnvironmentRemover, 'remove'>;
+  /** For the checks of environments. */
+  objects: ClusterObjects;
+  /** What the platform shares with environments. */
+  sharedValues: SharedValues;
+}
+
+/** Undefined if the cluster has no provisioner account. */
+export function findProvisioning(
+  {
+    connections,
+    config: { provisioning: config },
+    clock,
+    logger,
+  }: CoreServices,
+  cluster: string,
+): ClusterProvisioning | undefined {
+  const objects = connections.find(
+    ({ store }) => store.name === cluster,
+  )?.provisioner;
+  const shared = config.sharedServices.find(one => one.cluster === cluster);
+  return (
+    objects &&
+    createProvisioning({
+      ...{ objects, config, clock, sharedValues: shared?.values },
+      logger: logger.child({ cluster }),
+    })
+  );
+}
 
 /** The provisioning services of a cluster, which use its provisioner account. */
 export function createProvisioning(

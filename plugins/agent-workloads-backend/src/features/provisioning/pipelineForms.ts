@@ -8,22 +8,17 @@ import {
   assertNamespacesAllowed,
   getClusterOrThrow,
   parseObjectRefParams,
-  type Clusters,
-  type NamespacePermissions,
+  type CoreServices,
   type RouteHelpers,
 } from '../../core';
 import { buildPipelineForm } from './buildPipelineForm';
 import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';
 
-interface Options extends RouteHelpers {
-  clusters: Clusters;
-  namespacePermissions: NamespacePermissions;
-}
-
 /** Serves pipelines as form values for the template that creates them, to callers who may change them. */
 export function addPipelineFormRoutes(
+  { clusters, namespacePermissions }: CoreServices,
   router: Router,
-  { clusters, namespacePermissions, readAsUser }: Options,
+  { readAsUser }: RouteHelpers,
 ): void {
   router.get(
     '/pipelines/:cluster/:namespace/:name/form',

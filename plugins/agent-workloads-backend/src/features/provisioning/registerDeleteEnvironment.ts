@@ -1,16 +1,8 @@
 import { withAuditEvent, type CoreServices } from '../../core';
-import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
+import { removeEnvironment } from './operations';
 
-type Options = Pick<CoreServices, 'actionsRegistry' | 'auditor' | 'callers'> & {
-  provisioning: Pick<AuthorizedProvisioning, 'remove'>;
-};
-
-export function registerDeleteEnvironment({
-  actionsRegistry,
-  auditor,
-  callers,
-  provisioning,
-}: Options): void {
+export function registerDeleteEnvironment(services: CoreServices): void {
+  const { actionsRegistry, auditor, callers } = services;
   actionsRegistry.register({
     name: 'delete-environment',
     title: 'Delete a pipeline environment',
@@ -43,9 +35,10 @@ export function registerDeleteEnvironment({
           credentials,
           'Only users, or services acting for a user, can remove environments',
         );
-        return provisioning.remove(
+        return removeEnvironment(
+          { ...services, credentials },
           { cluster, namespace },
-          { credentials, dryRun, by },
+          { dryRun, by },
         );
       };
       const { state, message, remaining } = await withAuditEvent(

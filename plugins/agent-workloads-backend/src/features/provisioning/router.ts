@@ -5,31 +5,40 @@ import type {
   ManifestResult,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type RouteHelpers, getValidatedQuery } from '../../core';
-import type { AuthorizedProvisioning } from './AuthorizedProvisioning';
-import type { AuthorizedEnvironments } from './AuthorizedEnvironments';
-
-interface Options extends RouteHelpers {
-  provisioning: AuthorizedProvisioning;
-  environments: AuthorizedEnvironments;
-}
+import {
+  type RouteHelpers,
+  getValidatedQuery,
+  type CoreServices,
+} from '../../core';
+import { findProvisioning } from './createProvisioning';
+import { getEnvironment } from './getEnvironment';
+import {
+  applyManifests,
+  planManifests,
+  prepareEnvironment,
+  readManifestStatus,
+  removeEnvironment,
+} from './operations';
 
 const MAX_AUDITED_OBJECTS = 50;
 
 /** Creates and removes environments. Only for people; a service may act on behalf of a person. */
 export function addProvisioningRoutes(
+  services: CoreServices,
   router: Router,
-  { mutate, environments, provisioning, read }: Options,
+  { mutate, read }: RouteHelpers,
 ): void {
+  const as = <T>(caller: T) => ({ ...services, ...caller });
   router.get(
     '/environments/:cluster/:namespace',
     read((req, caller) => {
       const { cluster = '', namespace = '' } = req.params;
-      return environments.get({ cluster, namespace }, caller);
+      const provisioning = findProvisioning(services, cluster);
+      return getEnvironment(as(caller), { cluster, namespace }, provisioning);
     }),
   );
 
-  const addManifestRoute = (operation: 'plan' | 'apply') =>
+  const addManifestRoute = (operation: string, run: typeof planManifests) =>
     router.post(
       `/clusters/:cluster/manifests/${operation}`,
       mutate(req => {
@@ -39,13 +48,13 @@ export function addProvisioningRoutes(
           eventId: `manifests-${operation}`,
           severityLevel: operation === 'plan' ? 'low' : 'high',
           meta: requestMeta(request),
-          act: caller => provisioning[operation](cluster, request, caller),
+          act: caller => run(as(caller), cluster, request),
           resultMeta,
         };
       }),
     );
-  addManifestRoute('plan');
-  addManifestRoute('apply');
+  addManifestRoute('plan', planManifests);
+  addManifestRoute('apply', applyManifests);
 
   router.post(
     '/clusters/:cluster/manifests/status',
@@ -59,7 +68,7 @@ export function addProvisioningRoutes(
           objects: objects.slice(0, MAX_AUDITED_OBJECTS).map(formatObjectPath),
         },
         act: async caller => ({
-          items: await provisioning.status(cluster, objects, caller),
+          items: await readManifestStatus(as(caller), cluster, objects),
         }),
       };
     }),
@@ -71,7 +80,7 @@ export function addProvisioningRoutes(
       const { cluster = '', namespace = '' } = req.params;
       return {
         eventId: 'environment-prepare',
-        act: caller => provisioning.prepare({ cluster, namespace }, caller),
+        act: caller => prepareEnvironment(as(caller), { cluster, namespace }),
         resultMeta: ({ changed }) => ({ changed }),
       };
     }),
@@ -87,13 +96,10 @@ export function addProvisioningRoutes(
         severityLevel: dryRun ? 'low' : 'high',
         meta: { dryRun },
         act: caller =>
-          provisioning.remove(
+          removeEnvironment(
+            as(caller),
             { cluster, namespace },
-            {
-              ...caller,
-              dryRun,
-              by: caller.credentials.principal.userEntityRef,
-            },
+            { dryRun, by: caller.credentials.principal.userEntityRef },
           ),
         resultMeta: ({ state }) => ({ state }),
       };

@@ -26,7 +26,6 @@ import {
   FakeClock,
   InMemoryClusterStore,
 } from '../../../testUtils';
-import type { ClusterProvisioning } from '../../../features/provisioning/AuthorizedProvisioning';
 import { createValidationRouter } from '../../api/rest/validation';
 import { InMemoryArtifactStore } from './InMemoryArtifactStore';
 import {
@@ -38,6 +37,7 @@ import { Provisioner } from '../../../features/provisioning/Provisioner';
 import { EnvironmentRemover } from '../../../features/provisioning/EnvironmentRemover';
 import { WorkloadSignals } from '../../api/workloads/WorkloadSignals';
 import { InventoryEvents } from '../../api/inventory/InventoryEvents';
+import type { ClusterProvisioning } from '../../../features/provisioning/createProvisioning';
 
 const VALIDATION = createValidationRouter({ responses: true });
 

@@ -11,38 +11,27 @@ import {
   type EnvironmentDetail,
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { NotFoundError } from '@backstage/errors';
 import {
   findEnvironment,
   getClusterOrThrow,
   toEnvironmentView,
+  type CallContext,
+  type ClusterObjects,
   type ClusterStore,
   type KubeObject,
-  type NamespacePermissions,
   type NamespaceRef,
 } from '../../core';
-import type { ClusterProvisioning } from './AuthorizedProvisioning';
 import { checkEnvironment } from './checkEnvironment';
 import {
   buildEnvironmentForm,
   type SharedValues,
 } from './buildEnvironmentForm';
-import { readEnvironment } from './readEnvironment';
 import { tryKubeCall } from './kubeFailures';
+import type { ClusterProvisioning } from './createProvisioning';
+import { CONTENT_KINDS } from './environmentKinds';
 
 const MAX_LISTED_NAMES = 50;
-
-interface Options {
-  clusters: ReadonlyMap<
-    string,
-    {
-      store: ClusterStore;
-      provisioning?: Pick<ClusterProvisioning, 'objects' | 'sharedValues'>;
-    }
-  >;
-  namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
-}
 
 /** The same error for missing environments and for those that the caller may not see. */
 const environmentNotFoundError = ({ cluster, namespace }: NamespaceRef) =>
@@ -59,64 +48,54 @@ const find = (
     object => object.kind === kind && object.metadata.name === name,
   );
 
-/** Shows environments as they are in their clusters. */
-export class AuthorizedEnvironments {
-  readonly #options: Options;
+/** Shows an environment as it is in its cluster. */
+export async function getEnvironment(
+  { credentials, clusters, namespacePermissions }: CallContext,
+  ref: NamespaceRef,
+  provisioning:
+    | Pick<ClusterProvisioning, 'objects' | 'sharedValues'>
+    | undefined,
+): Promise<EnvironmentDetail> {
+  const store = getClusterOrThrow(clusters, ref.cluster);
+  const allowed = await namespacePermissions.authorize(credentials, {
+    visible: agentWorkloadEnvironmentReadPermission,
+    launchable: agentWorkloadCreatePermission,
+    changeable: agentWorkloadManifestApplyPermission,
+    removable: agentWorkloadEnvironmentDeletePermission,
+  });
+  if (!allowed.visible.includes(ref)) throw environmentNotFoundError(ref);
 
-  constructor(options: Options) {
-    this.#options = options;
-  }
+  const { namespace } = ref;
+  const checks = checkEnvironment(provisioning?.objects, namespace, store);
+  // If the provisioner account can't read the objects, the checks report why.
+  const reading =
+    provisioning &&
+    (await tryKubeCall(() => readEnvironment(provisioning.objects, namespace)));
+  const objects = reading && 'value' in reading ? reading.value : undefined;
+  const configMap =
+    find(objects, 'ConfigMap', ENVIRONMENT_CONFIGMAP) ??
+    findEnvironment(store, namespace);
+  if (!configMap) throw environmentNotFoundError(ref);
 
-  async get(
-    ref: NamespaceRef,
-    { credentials }: { credentials: BackstageCredentials },
-  ): Promise<EnvironmentDetail> {
-    const { clusters, namespacePermissions } = this.#options;
-    const { store, provisioning } = getClusterOrThrow(clusters, ref.cluster);
-    const allowed = await namespacePermissions.authorize(credentials, {
-      visible: agentWorkloadEnvironmentReadPermission,
-      launchable: agentWorkloadCreatePermission,
-      changeable: agentWorkloadManifestApplyPermission,
-      removable: agentWorkloadEnvironmentDeletePermission,
-    });
-    if (!allowed.visible.includes(ref)) throw environmentNotFoundError(ref);
-
-    const { namespace } = ref;
-    const checks = checkEnvironment(provisioning?.objects, namespace, store);
-    // If the provisioner account can't read the objects, the checks report why.
-    const reading =
+  const mayChange = allowed.changeable.includes(ref);
+  return {
+    ...toEnvironmentView(store, configMap),
+    mayLaunch: allowed.launchable.includes(ref),
+    version: getTemplateVersionState(configMap, provisioning?.sharedValues),
+    limits: readQuotaLimits(find(objects, 'ResourceQuota', 'agent-workloads')),
+    ...((mayChange || allowed.removable.includes(ref)) && {
+      content: summarizeContent(store, namespace),
+    }),
+    ...(mayChange &&
       provisioning &&
-      (await tryKubeCall(() =>
-        readEnvironment(provisioning.objects, namespace),
-      ));
-    const objects = reading && 'value' in reading ? reading.value : undefined;
-    const configMap =
-      find(objects, 'ConfigMap', ENVIRONMENT_CONFIGMAP) ??
-      findEnvironment(store, namespace);
-    if (!configMap) throw environmentNotFoundError(ref);
-
-    const mayChange = allowed.changeable.includes(ref);
-    return {
-      ...toEnvironmentView(store, configMap),
-      mayLaunch: allowed.launchable.includes(ref),
-      version: getTemplateVersionState(configMap, provisioning?.sharedValues),
-      limits: readQuotaLimits(
-        find(objects, 'ResourceQuota', 'agent-workloads'),
-      ),
-      ...((mayChange || allowed.removable.includes(ref)) && {
-        content: summarizeContent(store, namespace),
+      objects && {
+        form: buildEnvironmentForm(ref, objects, provisioning.sharedValues),
+        dataServices: objects.flatMap(({ kind, metadata }) =>
+          kind === 'StatefulSet' ? metadata.name : [],
+        ),
       }),
-      ...(mayChange &&
-        provisioning &&
-        objects && {
-          form: buildEnvironmentForm(ref, objects, provisioning.sharedValues),
-          dataServices: objects.flatMap(({ kind, metadata }) =>
-            kind === 'StatefulSet' ? metadata.name : [],
-          ),
-        }),
-      checks: await checks,
-    };
-  }
+    checks: await checks,
+  };
 }
 
 /** The template makes its objects with the image that the platform shares. */
@@ -173,4 +152,17 @@ function summarizeContent(
     running: active.length - waiting.length,
     schedules: names(schedules).slice(0, MAX_LISTED_NAMES),
   };
+}
+
+/** All objects that an environment is made of. Secrets come without their values. */
+async function readEnvironment(
+  objects: ClusterObjects,
+  namespace: string,
+): Promise<KubeObject[]> {
+  const lists = CONTENT_KINDS.map(kind => objects.list(kind, { namespace }));
+  return (await Promise.all(lists))
+    .flat()
+    .map(object =>
+      object.kind === 'Secret' ? { ...object, data: undefined } : object,
+    );
 }
