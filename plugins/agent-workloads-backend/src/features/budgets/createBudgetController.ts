@@ -3,34 +3,31 @@ import { stringifyError } from '@backstage/errors';
 import {
   createControllerService,
   type ClusterStore,
-  type CoreServices,
   type Service,
   type WakeWorkloads,
 } from '../../core';
-import type { BudgetStore } from './BudgetStore';
 import {
   BUDGET_USED_UP,
+  findHold,
+  getBudgetKey,
   hasMonthlyBudget,
-  type MonthlyBudgets,
-} from './MonthlyBudgets';
+  reconcileBudget,
+  type BudgetServices,
+} from './budgets';
 
 /** Costs, answers, edits and the end of a month all change a budget. Polling covers them all. */
 export const CHECK_INTERVAL_MS = 10_000;
-
-type Options = Pick<CoreServices, 'clock' | 'execution' | 'logger'> & {
-  budgets: MonthlyBudgets;
-  records: BudgetStore;
-};
 
 const findHoldMessage = ({ status }: AgentWorkload) =>
   status?.conditions?.find(({ reason }) => reason === BUDGET_USED_UP)?.message;
 
 /** Reconciles the budgets of a cluster, and wakes the runs that they no longer hold. */
 export function createBudgetController(
-  { budgets, records, clock, execution, logger }: Options,
+  services: BudgetServices,
   store: ClusterStore,
   wake: WakeWorkloads,
 ): Service {
+  const { records, clock, execution, logger } = services;
   const onError = (budget: string, error: unknown) =>
     logger.warn('Failed to check a budget', {
       budget,
@@ -47,7 +44,7 @@ export function createBudgetController(
       .filter(hasMonthlyBudget)
       .flatMap(({ metadata: { namespace, name } }) =>
         (namespace ? [namespace] : namespaces).map(each =>
-          budgets.getKey(store, each, name),
+          getBudgetKey(services, store, each, name),
         ),
       );
     const keys = [...(await records.list(store.name)), ...current];
@@ -65,12 +62,13 @@ export function createBudgetController(
           metadata.namespace === key.namespace &&
           spec.orchestration.workflowTemplateRef.name === key.pipeline,
       );
-      await budgets
-        .reconcile(store, key, { isRunWaiting, signal })
-        .catch(error => onError(id, error));
+      await reconcileBudget(services, store, key, {
+        isRunWaiting,
+        signal,
+      }).catch(error => onError(id, error));
     }
     for (const workload of held) {
-      const hold = await budgets.findHold(store, workload);
+      const hold = await findHold(services, store, workload);
       if (hold?.message !== findHoldMessage(workload)) wake(workload.metadata);
     }
     return { requeueAt: new Date(clock.now().getTime() + CHECK_INTERVAL_MS) };

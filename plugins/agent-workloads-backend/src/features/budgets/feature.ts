@@ -1,19 +1,16 @@
 import { BudgetStore } from './BudgetStore';
 import { createBudgetController } from './createBudgetController';
-import { MonthlyBudgets } from './MonthlyBudgets';
 import type { CoreServices, ExtensionRegistry, StartLimit } from '../../core';
+import { checkBudget } from './budgets';
 
 /** Limits what a pipeline spends on models in a calendar month. */
 export function initBudgets(
   services: CoreServices,
   extensions: ExtensionRegistry,
 ): StartLimit {
-  const { db } = services;
-  const records = new BudgetStore(db);
-  const options = { ...services, records };
-  const budgets = new MonthlyBudgets(options);
+  const own = { ...services, records: new BudgetStore(services.db) };
   extensions.addClusterController((store, wake) =>
-    createBudgetController({ ...options, budgets }, store, wake),
+    createBudgetController(own, store, wake),
   );
-  return start => budgets.checkStart(start);
+  return start => checkBudget(own, start);
 }

@@ -1,0 +1,321 @@
+import { randomUUID } from 'node:crypto';
+import {
+  pipelineEntityName,
+  type AgentWorkload,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { InputError, stringifyError } from '@backstage/errors';
+import {
+  assertCacheSynced,
+  createTemplateLookup,
+  findPipelineOwner,
+  findWorkloadTemplate,
+  getErrorMessage,
+  ignoreNotFound,
+  readBudget,
+  toLocalDay,
+  truncate,
+  type ClusterStore,
+  type CoreServices,
+  type PendingStart,
+  type StartHold,
+  type UsageLoss,
+  type WorkflowTemplate,
+} from '../../core';
+import { buildNotificationScope, TOPICS } from '../notifications';
+import {
+  getApproval,
+  isOwnRequest,
+  isUndecided,
+  submitRequest,
+  withdrawRequest,
+} from '../requests';
+import type { BudgetStore } from './BudgetStore';
+import {
+  applyAnswer,
+  buildRequest,
+  formatHold,
+  formatSpending,
+  hasUsed,
+  type BudgetKey,
+  type BudgetRecord,
+  type BudgetStatus,
+} from './monthlyBudget';
+
+export const BUDGET_USED_UP = 'BudgetUsedUp';
+
+const RECOUNTING =
+  "Waiting for budget: the database was restored from a backup, and this month's spending is being counted again";
+
+export type BudgetServices = CoreServices & { records: BudgetStore };
+
+export const hasMonthlyBudget = (template?: WorkflowTemplate): boolean =>
+  readBudget(template).budget.monthUsd !== undefined;
+
+// Holds the runs of pipelines that have used up their monthly budget, and asks their owners for more.
+
+export function getBudgetKey(
+  services: BudgetServices,
+  store: ClusterStore,
+  namespace: string,
+  pipeline: string,
+): BudgetKey {
+  const month = getToday(services).slice(0, 7);
+  return { cluster: store.name, namespace, pipeline, month };
+}
+
+/** Nothing starts on the figures of a restore that hasn't been noticed yet. */
+export async function checkBudget(
+  services: BudgetServices,
+  { store, workload }: PendingStart,
+): Promise<StartHold | undefined> {
+  if (!hasMonthlyBudget(findWorkloadTemplate(store, workload)))
+    return undefined;
+  await services.execution.restores.detectRestore(store.name);
+  return findHold(services, store, workload);
+}
+
+export async function findHold(
+  services: BudgetServices,
+  store: ClusterStore,
+  workload: AgentWorkload,
+): Promise<StartHold | undefined> {
+  const { records } = services;
+  const template = findWorkloadTemplate(store, workload);
+  if (!template || !hasMonthlyBudget(template)) return undefined;
+  const key = getBudgetKey(
+    services,
+    store,
+    workload.metadata.namespace,
+    template.metadata.name,
+  );
+  const record = await records.get(key);
+  const status = await getStatus(services, key, template, record);
+  const usedUp = hasUsed(status) ? formatHold(status, record) : undefined;
+  const losses = await listNewLosses(services, key, record);
+  const message = losses.length > 0 ? RECOUNTING : usedUp;
+  return message && !(await isOwnRequest(services, workload.metadata))
+    ? { reason: BUDGET_USED_UP, message }
+    : undefined;
+}
+
+/** Takes the answer to the open request, warns, and asks. Only a waiting run causes a request after a refusal. */
+export async function reconcileBudget(
+  services: BudgetServices,
+  store: ClusterStore,
+  key: BudgetKey,
+  { isRunWaiting, signal }: { isRunWaiting: boolean; signal: AbortSignal },
+): Promise<void> {
+  const { records, auth } = services;
+  assertCacheSynced(store, key.namespace);
+  const today = getToday(services);
+  const caller = {
+    credentials: await auth.getOwnServiceCredentials(),
+    signal,
+  };
+  let record = await records.get(key);
+  if (record.request?.id) {
+    const answer = await getApproval(services, record.request.id, caller).catch(
+      ignoreNotFound,
+    );
+    if (!answer || !(isUndecided(answer) || answer.isHeld))
+      record = await records.save(key, applyAnswer(record, answer, today));
+  }
+  const isCurrent = today.startsWith(key.month);
+  const lookup = createTemplateLookup(store, key.namespace);
+  const template = [false, true]
+    .map(isShared => lookup(key.pipeline, isShared))
+    .find(hasMonthlyBudget);
+  if (isCurrent && template)
+    record = await recount(services, store, key, template, record);
+  const status = await getStatus(services, key, template, record);
+  if (isCurrent && template && !record.isWarned && hasUsed(status, 0.8)) {
+    await warn(
+      services,
+      key,
+      status,
+      getParties(services, store, key, template),
+    );
+    record = await records.save(key, { ...record, isWarned: true });
+  }
+  if (isCurrent && template && hasUsed(status)) {
+    const { request, askAgainOn } = record;
+    if (request?.id || (askAgainOn && !(isRunWaiting && today >= askAgainOn)))
+      return;
+    await askForMore(
+      services,
+      key,
+      record,
+      status,
+      getParties(services, store, key, template),
+    );
+    return;
+  }
+  const { request, askAgainOn, problem: _, ...kept } = record;
+  if (request?.id) await withdrawRequest(services, request.id, caller);
+  if (!isCurrent) await records.delete(key);
+  else if (request || askAgainOn) await records.save(key, kept);
+}
+
+/** After a restore, counts what is left of the month's usage, and tells the owner. Runs wait until then. */
+async function recount(
+  services: BudgetServices,
+  store: ClusterStore,
+  key: BudgetKey,
+  template: WorkflowTemplate,
+  record: BudgetRecord,
+): Promise<BudgetRecord> {
+  const { records, usage, logger } = services;
+  const losses = await listNewLosses(services, key, record);
+  const restoredAt = losses.at(-1)?.restoredAt;
+  if (!restoredAt) return record;
+  for (const loss of losses) await usage.recount(loss, key);
+  const status = await getStatus(services, key, template, record);
+  await notify(
+    services,
+    getParties(services, store, key, template),
+    restoredAt,
+    {
+      title: `${key.pipeline} in ${key.namespace} may have spent more than its budget shows`,
+      description: `The database was restored from a backup. Runs that have been deleted since then are no longer counted, and amounts that were added to the budget since then are lost. The pipeline has used ${formatSpending(
+        status,
+      )}. Compare that with your model gateway, and lower the budget if needed.`,
+      // Without the notifications plugin, the runs would wait for the whole month.
+    },
+  ).catch(error =>
+    logger.warn("Failed to tell a budget's owner of a restore", {
+      ...key,
+      error: stringifyError(error),
+    }),
+  );
+  return records.save(key, { ...record, restoredAt });
+}
+
+async function listNewLosses(
+  services: BudgetServices,
+  { cluster, month }: BudgetKey,
+  { restoredAt = '' }: BudgetRecord,
+): Promise<UsageLoss[]> {
+  const losses = await services.usageStore.listLosses({
+    cluster,
+    from: `${month}-01`,
+  });
+  return losses.filter(loss => loss.restoredAt > restoredAt);
+}
+
+async function askForMore(
+  services: BudgetServices,
+  key: BudgetKey,
+  before: BudgetRecord,
+  status: BudgetStatus,
+  { owners, entity }: Parties,
+): Promise<void> {
+  const { records, auth, approvalsConfig } = services;
+  const [owner = '', ...others] = owners;
+  const request = before.request ?? {
+    key: randomUUID(),
+    body: {
+      ...buildRequest(key, status, owners),
+      // A floor can replace the approvers, but it keeps this.
+      ...(owner.startsWith('group:') &&
+        others.length === 0 && { mustInclude: owners }),
+      ...(!approvalsConfig.namespace && {
+        cluster: key.cluster,
+        namespace: key.namespace,
+      }),
+    },
+  };
+  const record = await records.save(key, { ...before, request });
+  const credentials = await auth.getOwnServiceCredentials();
+  const result = await submitRequest(
+    services,
+    request.body,
+    credentials,
+    request.key,
+    `resource:default/${entity}`,
+  ).then(
+    ({ id, url }) => ({
+      request: { ...request, id, url },
+      problem: undefined,
+    }),
+    error => ({
+      // After any other error, the request may exist.
+      request: InputError.is(error) ? undefined : request,
+      problem: truncate(getErrorMessage(error), 400),
+    }),
+  );
+  await records.save(key, { ...record, ...result });
+}
+
+function warn(
+  services: BudgetServices,
+  key: BudgetKey,
+  status: BudgetStatus,
+  parties: Parties,
+): Promise<void> {
+  const percent = Math.round((100 * status.spent.costUsd) / status.limitUsd);
+  const share = percent < 100 ? `${percent}%` : 'all';
+  const spending = formatSpending(status);
+  return notify(services, parties, key.month, {
+    title: `${key.pipeline} in ${key.namespace} has used ${share} of its budget`,
+    description: `It has used ${spending}. When it is used up, new runs wait.`,
+  });
+}
+
+/** A notification replaces an earlier one about the same occasion. */
+async function notify(
+  services: BudgetServices,
+  { owners, entity }: Parties,
+  occasion: string,
+  text: { title: string; description: string },
+): Promise<void> {
+  if (owners.length === 0) return;
+  await services.notifications.send({
+    recipients: { type: 'entity', entityRef: owners },
+    payload: {
+      scope: buildNotificationScope('budget', entity, occasion),
+      topic: TOPICS.budget,
+      severity: 'high',
+      link: `/catalog/default/resource/${entity}`,
+      ...text,
+    },
+  });
+}
+
+async function getStatus(
+  services: BudgetServices,
+  key: BudgetKey,
+  template: WorkflowTemplate | undefined,
+  { approvedUsd }: BudgetRecord,
+): Promise<BudgetStatus> {
+  const { monthUsd = Infinity } = readBudget(template).budget;
+  const spent = await services.usageStore.getMonth(key, key.month);
+  return { limitUsd: monthUsd + approvedUsd, spent };
+}
+
+function getParties(
+  services: BudgetServices,
+  store: ClusterStore,
+  { cluster, namespace, pipeline: name }: BudgetKey,
+  template: WorkflowTemplate,
+): Parties {
+  const owner = findPipelineOwner(store, namespace, template);
+  return {
+    entity: pipelineEntityName({
+      cluster,
+      namespace,
+      name,
+      kind: template.kind,
+    }),
+    owners: owner ? [owner] : [...services.settings.defaultApprovers],
+  };
+}
+
+function getToday({ clock, settings }: BudgetServices): string {
+  return toLocalDay(clock.now(), settings.timeZone);
+}
+
+interface Parties {
+  /** The pipeline's name in the catalog. It is the requester, so that an owner who is a single user can approve. */
+  entity: string;
+  owners: string[];
+}
