@@ -4,8 +4,8 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
 import { getRuleVersion, upsertTeamRule } from './domain/editRules';
-import type { AuthorizedPolicies } from './AuthorizedPolicies';
-import type { PolicyCallOptions, PipelineRef } from './authorizePipelineRead';
+import type { PipelineRef, PolicyContext } from './authorizePipelineRead';
+import { getPolicy, writePolicy } from './policies';
 
 /** A rule with its tests, and the gates that it was inferred from. */
 export interface NewRule extends PolicyDraft {
@@ -22,12 +22,11 @@ export interface NewRule extends PolicyDraft {
 
 /** Adds the rule to the policy and saves it with the caller's permissions. */
 export async function addRule(
-  policies: Pick<AuthorizedPolicies, 'read' | 'write'>,
+  context: PolicyContext,
   ref: PipelineRef,
   { rule, proposedBy }: { rule: NewRule; proposedBy?: string[] },
-  options: PolicyCallOptions,
 ): Promise<void> {
-  const saved = await policies.read(ref, options);
+  const saved = await getPolicy(context, ref);
   const { version, problem } = saved;
   const { name, gates, acceptedRate, commandCheck } = rule;
   if (problem) throw new Error(problem);
@@ -37,10 +36,10 @@ export async function addRule(
     throw new ConflictError(
       'Somebody changed the rule for these actions after this one was requested. Nothing was changed. Request it again',
     );
-  await policies.write(
+  await writePolicy(
+    context,
     ref,
     { ...upsertTeamRule(saved, rule), version },
-    options,
     {
       changedRule: {
         name,

@@ -1,4 +1,3 @@
-import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { NotFoundError } from '@backstage/errors';
 import {
   agentWorkloadEnvironmentReadPermission,
@@ -9,10 +8,11 @@ import {
   getClusterOrThrow,
   getPolicyFileNames,
   type AllowedNamespaces,
-  type Clusters,
+  type CallOptions,
   type ClusterStore,
-  type NamespacePermissions,
+  type CoreServices,
   type PipelineKey,
+  type RegoEngine,
 } from '../../core';
 
 export interface PipelineRef {
@@ -27,21 +27,18 @@ export interface PipelineAccess {
   editable: AllowedNamespaces;
 }
 
-export interface PolicyCallOptions {
-  credentials: BackstageCredentials;
-  signal: AbortSignal;
-}
+export type PolicyServices = CoreServices & {
+  /** An engine of its own, so that no trial delays a gate. */
+  rego: RegoEngine;
+};
 
-export interface PipelineAccessOptions {
-  clusters: Clusters;
-  namespacePermissions: Pick<NamespacePermissions, 'authorize'>;
-}
+export type PolicyContext = PolicyServices &
+  CallOptions & { signal: AbortSignal };
 
 /** Throws if the pipeline does not exist or the caller may not see it. */
 export async function authorizePipelineRead(
-  { clusters, namespacePermissions }: PipelineAccessOptions,
+  { clusters, namespacePermissions, credentials }: PolicyContext,
   { cluster, namespace, name }: PipelineRef,
-  credentials: BackstageCredentials,
 ): Promise<PipelineAccess> {
   const store = getClusterOrThrow(clusters, cluster);
   const { visible, editable } = await namespacePermissions.authorize(

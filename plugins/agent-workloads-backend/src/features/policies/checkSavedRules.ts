@@ -1,27 +1,19 @@
-import type { Knex } from 'knex';
 import {
   getErrorMessage,
   getPolicyFileNames,
-  type GateEvaluationStore,
   type PipelineId,
-  type RegoEngine,
   type RuleOrigins,
 } from '../../core';
 import { approvesRejectedCommand } from './domain/approvesRejectedCommand';
 import { loadDecisions, MAX_GATES } from './ruleHistory';
-
-export interface SavedRuleCheckOptions {
-  db: Knex;
-  rego: RegoEngine;
-  gateEvaluations: Pick<GateEvaluationStore, 'listRecent'>;
-}
+import type { PolicyServices } from './authorizePipelineRead';
 
 /**
  * Flags the rules of earlier versions that approve a command which people mostly rejected. The result is stored with
  * each rule's origin, so the history is replayed once.
  */
 export async function checkSavedRules(
-  { db, rego, gateEvaluations }: SavedRuleCheckOptions,
+  { db, rego, gateEvaluations }: PolicyServices,
   id: PipelineId,
   signal: AbortSignal,
 ): Promise<void> {

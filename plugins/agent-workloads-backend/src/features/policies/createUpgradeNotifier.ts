@@ -19,24 +19,12 @@ import {
 } from '../notifications';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
 
-type Options = Pick<
-  CoreServices,
-  | 'approvalsConfig'
-  | 'clock'
-  | 'logger'
-  | 'members'
-  | 'notifications'
-  | 'policyChanges'
-  | 'policyUpgrade'
-  | 'settings'
->;
-
 /** Checks the policies of a cluster after the upgrade to OPA, and tells the owners of those that are affected. */
 export function createUpgradeNotifier(
-  options: Options,
+  services: CoreServices,
   store: ClusterStore,
 ): Service {
-  const { approvalsConfig, clock, logger, policyUpgrade, settings } = options;
+  const { approvalsConfig, clock, logger, policyUpgrade, settings } = services;
   const { governors } = approvalsConfig;
   const platformOwners =
     governors.length > 0 ? governors : settings.defaultApprovers;
@@ -45,7 +33,7 @@ export function createUpgradeNotifier(
   async function findRecipients(owner?: string): Promise<readonly string[]> {
     if (owner?.startsWith('user:')) return [owner];
     const candidates = [...(owner ? [[owner]] : []), platformOwners];
-    const users = await options.members.expandToUsers(candidates.flat(), true);
+    const users = await services.members.expandToUsers(candidates.flat(), true);
     const found = candidates.find(refs =>
       refs.some(ref => users.get(ref)?.size),
     );
@@ -66,7 +54,7 @@ export function createUpgradeNotifier(
       cluster: store.name,
     });
     if (owners.length === 0) return;
-    await options.notifications.send({
+    await services.notifications.send({
       recipients: { type: 'entity', entityRef: [...new Set(owners)] },
       payload: {
         // If two replicas send it, Backstage keeps one.
@@ -97,7 +85,7 @@ export function createUpgradeNotifier(
     findings: UpgradeFinding[],
   ) {
     const { namespace, pipeline } = key;
-    const [change] = await options.policyChanges.listRecent(
+    const [change] = await services.policyChanges.listRecent(
       store.clusterUid,
       key,
     );

@@ -1,11 +1,8 @@
-import { AuthorizedPolicies } from './AuthorizedPolicies';
-import { AuthorizedRules } from './AuthorizedRules';
 import { createUpgradeNotifier } from './createUpgradeNotifier';
 import { addPolicyRoutes } from './router';
-import { RuleDigests } from './RuleDigests';
-import { RuleOffers } from './RuleOffers';
-import { RuleRequests } from './RuleRequests';
 import type { CoreServices, ExtensionRegistry } from '../../core';
+import { registerAddRule } from './ruleRequests';
+import { sendRuleDigests } from './sendRuleDigests';
 
 const DIGEST_TASK = 'send-team-rule-digests';
 /** A trial evaluates many gates at once. */
@@ -17,33 +14,15 @@ export function initPolicies(
   extensions: ExtensionRegistry,
 ): void {
   const { autoApprovals, scheduler } = services;
-  // An engine of its own, so that no trial delays a gate.
   const rego = services.openRegoEngine(TRIAL_TIMEOUT_MS);
-  const base = {
-    ...services,
-    rego,
-    autoApprovalStore: autoApprovals,
-    platform: services.policy,
-  };
-  const options = { ...base, policies: new AuthorizedPolicies(base) };
-  const ruleRequests = new RuleRequests({
-    ...options,
-    governors: services.approvalsConfig.governors,
-    services,
-  });
-  ruleRequests.register();
+  const own = { ...services, rego };
+  registerAddRule(own);
   extensions.addRoutes((router, helpers) =>
-    addPolicyRoutes(router, {
-      ...helpers,
-      policies: options.policies,
-      rules: new AuthorizedRules(options),
-      offers: new RuleOffers({ ...options, ruleRequests }),
-    }),
+    addPolicyRoutes(own, router, helpers),
   );
   extensions.addClusterController(store =>
     createUpgradeNotifier(services, store),
   );
-  const digests = new RuleDigests(options);
   // If the task is running already, the next run tells the authors.
   autoApprovals.spotChecks.onPause = () =>
     void scheduler.triggerTask(DIGEST_TASK).catch(() => {});
@@ -54,7 +33,7 @@ export function initPolicies(
         // A digest is due once a week. The task runs more often to retry what failed.
         frequency: { minutes: 15 },
         timeout: { minutes: 10 },
-        fn: () => digests.send(),
+        fn: () => sendRuleDigests(own),
       }),
     stop: () => rego.stop(),
   });

@@ -1,28 +1,48 @@
-import type { Router } from 'express';
-import { type RouteHelpers, parseObjectRefParams } from '../../core';
-import type { AuthorizedPolicies } from './AuthorizedPolicies';
-import type { AuthorizedRules } from './AuthorizedRules';
-import type { RuleOffers } from './RuleOffers';
-
-interface Options extends RouteHelpers {
-  policies: AuthorizedPolicies;
-  rules: AuthorizedRules;
-  offers: RuleOffers;
-}
+import type { Request, Router } from 'express';
+import {
+  type RouteHelpers,
+  parseObjectRefParams,
+  type HttpCaller,
+} from '../../core';
+import type {
+  PolicyServices,
+  PolicyContext,
+  PipelineRef,
+} from './authorizePipelineRead';
+import { getPolicy, writePolicy, confirmPolicy } from './policies';
+import { tryPolicy } from './tryPolicy';
+import { getRules, changeRule } from './rules';
+import {
+  getOffer,
+  listSuggestions,
+  previewOffer,
+  acceptOffer,
+} from './ruleOffers';
 
 const RULES_PATH = '/pipelines/:cluster/:namespace/:name/rules';
 const POLICY_PATH = '/pipelines/:cluster/:namespace/:name/policy';
 
 /** The routes for pipeline policies and team rules. */
 export function addPolicyRoutes(
+  services: PolicyServices,
   router: Router,
-  { mutate, offers, policies, read, readAsUser, rules }: Options,
+  { mutate, read, readAsUser }: RouteHelpers,
 ): void {
+  /** Calls an operation on the pipeline in the path. */
+  const call = <Input, Output>(
+    operation: (
+      context: PolicyContext,
+      ref: PipelineRef,
+      input: Input,
+    ) => Output,
+    req: Request,
+    caller: HttpCaller,
+    input: Input = req.body,
+  ) => operation({ ...services, ...caller }, parseObjectRefParams(req), input);
+
   router.get(
     POLICY_PATH,
-    readAsUser((req, caller) =>
-      policies.read(parseObjectRefParams(req), caller),
-    ),
+    readAsUser((req, caller) => call(getPolicy, req, caller)),
   );
 
   router.put(
@@ -30,8 +50,7 @@ export function addPolicyRoutes(
     mutate(req => ({
       eventId: 'policy-change',
       severityLevel: 'high',
-      act: caller =>
-        policies.write(parseObjectRefParams(req), req.body, caller),
+      act: caller => call(writePolicy, req, caller),
       resultMeta: ({ revision }) => ({ revision }),
     })),
   );
@@ -42,22 +61,19 @@ export function addPolicyRoutes(
       eventId: 'policy-change',
       severityLevel: 'high',
       meta: { change: 'confirm' },
-      act: caller =>
-        policies.confirm(parseObjectRefParams(req), req.body, caller),
+      act: caller => call(confirmPolicy, req, caller),
       resultMeta: ({ revision }) => ({ revision }),
     })),
   );
 
   router.post(
     `${POLICY_PATH}/trials`,
-    read((req, caller) =>
-      policies.dryRun(parseObjectRefParams(req), req.body, caller),
-    ),
+    read((req, caller) => call(tryPolicy, req, caller)),
   );
 
   router.get(
     RULES_PATH,
-    read((req, caller) => rules.read(parseObjectRefParams(req), caller)),
+    read((req, caller) => call(getRules, req, caller)),
   );
 
   router.get(
@@ -65,22 +81,18 @@ export function addPolicyRoutes(
     readAsUser((req, caller) => {
       const { workflowUid, nodeId } = req.query;
       const gate = { workflowUid: String(workflowUid), nodeId: String(nodeId) };
-      return offers.getOffer(parseObjectRefParams(req), gate, caller);
+      return call(getOffer, req, caller, gate);
     }),
   );
 
   router.get(
     `${RULES_PATH}/suggestions`,
-    readAsUser((req, caller) =>
-      offers.listSuggestions(parseObjectRefParams(req), caller),
-    ),
+    readAsUser((req, caller) => call(listSuggestions, req, caller)),
   );
 
   router.post(
     `${RULES_PATH}/previews`,
-    readAsUser((req, caller) =>
-      offers.preview(parseObjectRefParams(req), req.body, caller),
-    ),
+    readAsUser((req, caller) => call(previewOffer, req, caller)),
   );
 
   router.post(
@@ -89,7 +101,7 @@ export function addPolicyRoutes(
       eventId: 'policy-change',
       severityLevel: 'high',
       meta: { offer: req.body.id },
-      act: caller => offers.accept(parseObjectRefParams(req), req.body, caller),
+      act: caller => call(acceptOffer, req, caller),
       resultMeta: ({ request }) => ({ request: request?.id }),
     })),
   );
@@ -100,7 +112,7 @@ export function addPolicyRoutes(
       eventId: 'policy-change',
       severityLevel: 'high',
       meta: req.body,
-      act: caller => rules.change(parseObjectRefParams(req), req.body, caller),
+      act: caller => call(changeRule, req, caller),
     })),
   );
 }

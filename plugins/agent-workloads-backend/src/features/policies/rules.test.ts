@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { parse } from 'yaml';
@@ -8,9 +8,9 @@ import { RegoEngine } from '../../core/policy/RegoEngine';
 import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
 import { EMPTY_POLICY, getRuleVersion } from './domain/editRules';
-import { RuleDigests } from './RuleDigests';
 import { aTemplate } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { sendRuleDigests } from './sendRuleDigests';
 
 const BASE =
   '/api/agent-workloads/pipelines/embedded/demo/visual-analysis-template';
@@ -75,13 +75,7 @@ const take = async () =>
 
 const preview = (choices?: object, as?: string) =>
   call('post', '/rules/previews', as).send({ ...LAST, actionId: 'a', choices });
-const sendNotifications = () =>
-  new RuleDigests({
-    ...{ ...api, rego, settings: {} },
-    autoApprovalStore: api.services.autoApprovals,
-    clusters: new Map([[api.store.name, api.store]]),
-    logger: mockServices.logger.mock(),
-  }).send();
+const sendNotifications = () => sendRuleDigests({ ...api.services, rego });
 
 async function save(text: string, as?: string) {
   const { version } = (await call('get', '/policy')).body;

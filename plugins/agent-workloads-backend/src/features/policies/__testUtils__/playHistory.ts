@@ -30,7 +30,7 @@ import { EMPTY_POLICY, upsertTeamRule } from '../domain/editRules';
 import { suggestRule } from '../proposeRule';
 import { reevaluateGates, type ReevaluatedGate } from '../reevaluateGates';
 import { loadDecisions, MAX_GATES } from '../ruleHistory';
-import { LOOKBACK_DAYS } from '../RuleOffers';
+import { LOOKBACK_DAYS } from '../ruleOffers';
 import { aHistory, aPastGate } from './pastGates';
 import type { HistoryGate } from './simulateHistory';
 

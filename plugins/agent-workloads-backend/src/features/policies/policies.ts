@@ -1,0 +1,286 @@
+import { ConflictError, InputError } from '@backstage/errors';
+import {
+  agentWorkloadPipelineGovernPermission,
+  type PipelinePolicy,
+  type PolicyDraft,
+  type PolicyTrial,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  assertInteractive,
+  assertNamespacesAllowed,
+  assertValidLimits,
+  computeDigest,
+  getPolicyFileNames,
+  hideGates,
+  listMissingPipelines,
+  readPolicy,
+  retryOnConflict,
+  updateRuleOrigins,
+  type ClusterStore,
+  type PolicyEdit,
+  type PolicyText,
+  type TeamRule,
+} from '../../core';
+import { listPolicyWarnings } from './domain/listPolicyWarnings';
+import { runTests } from './runTests';
+import {
+  authorizePipelineRead,
+  getPolicyDraft,
+  toPipelineKey,
+  type PipelineAccess,
+  type PipelineRef,
+  type PolicyContext,
+} from './authorizePipelineRead';
+
+export async function getPolicy(
+  context: PolicyContext,
+  ref: PipelineRef,
+): Promise<PipelinePolicy> {
+  const access = await authorizePipelineRead(context, ref);
+  return toPolicyView(context, ref, access);
+}
+
+async function toPolicyView(
+  context: PolicyContext,
+  ref: PipelineRef,
+  { store, editable }: PipelineAccess,
+): Promise<PipelinePolicy> {
+  const { rego, signal, policyChanges, policyUpgrade } = context;
+  const key = toPipelineKey(ref);
+  const { policies, found } = await readPolicy(store, key);
+  const { text, tests } = getPolicyDraft(policies.files, ref);
+  const pipelines = listMissingPipelines(store, ref.namespace, policies);
+  const unanswered = found
+    ? []
+    : await context.orphanedPolicies.findPossiblePredecessors(
+        store,
+        key,
+        policies,
+      );
+  // People must be able to open an invalid policy to correct it. The list of rules reports the error.
+  const decision =
+    text &&
+    (await rego.check({ name: ref.name, text }, signal).catch(() => {}));
+  const mayEdit = editable.includes(ref);
+  const findings =
+    found && 'text' in found
+      ? await policyUpgrade.listFindings(store, key, found)
+      : [];
+  return {
+    text,
+    tests,
+    ...(findings.length > 0 && {
+      upgradeReview: { findings: mayEdit ? findings : hideGates(findings) },
+    }),
+    ...collectWarnings(text, decision),
+    ...(found && 'problem' in found && { problem: found.problem }),
+    ...(text !== '' && {
+      revision: rego.getRevision({ name: ref.name, text }),
+    }),
+    version: computeDigest({ text, tests }),
+    mayEdit,
+    changes: await policyChanges.listRecent(store.clusterUid, key),
+    ...(pipelines.length > 0 && {
+      leftOvers: pipelines.map(name => ({
+        pipeline: name,
+        ...getPolicyDraft(policies.files, { name }),
+        isAsked: unanswered.includes(name),
+      })),
+    }),
+  };
+}
+
+/**
+ * Saves a valid policy. Empty text removes the pipeline's policy. `replaces` names a deleted pipeline whose policy
+ * this one takes over.
+ */
+export async function writePolicy(
+  context: PolicyContext,
+  ref: PipelineRef,
+  draft: PolicyDraft & { version: string; replaces?: string },
+  {
+    changedRule,
+    proposedBy = [],
+  }: Pick<PolicyEdit, 'changedRule'> & { proposedBy?: string[] } = {},
+): Promise<PipelinePolicy> {
+  const { rego, clock, policyChanges, policyUpgrade } = context;
+  const key = toPipelineKey(ref);
+  const { text, tests, replaces } = draft;
+  const { access, userEntityRef } = await authorizeChange(context, ref);
+  const { store } = access;
+  const keys = getPolicyFileNames(ref.name);
+  const rules = await checkPolicy(context, { name: keys.text, text }).catch(
+    (error: Error) => {
+      throw new InputError(error.message);
+    },
+  );
+  if (text.trim() !== '' && tests.trim() !== '') {
+    await assertTestsPass(context, keys, { text, tests });
+  }
+  // Otherwise the new text would be taken for one from before the upgrade.
+  await policyUpgrade.scan(store, ref.namespace);
+  const before = await savePolicy(store, ref, draft);
+  const at = clock.now().toISOString();
+  const origins = updateRuleOrigins(
+    await policyChanges.getLatest(store.clusterUid, key),
+    {
+      ...{ rules, at, changedRule, after: text },
+      before: before.text,
+      people: [
+        userEntityRef,
+        ...proposedBy,
+        ...(await listRuleAuthors(context, access, ref, replaces)),
+      ],
+    },
+  );
+  const revision =
+    text.trim() === '' ? '' : rego.getRevision({ name: keys.text, text });
+  await policyChanges.add(
+    store.clusterUid,
+    key,
+    { at, author: userEntityRef, revision, policy: text },
+    origins,
+  );
+  return toPolicyView(context, ref, access);
+}
+
+/** Lets a policy from before the upgrade auto-approve again, with the meaning that it has in OPA. */
+export async function confirmPolicy(
+  context: PolicyContext,
+  ref: PipelineRef,
+  { version }: { version: string },
+): Promise<PipelinePolicy> {
+  const { access } = await authorizeChange(context, ref);
+  const policy = await toPolicyView(context, ref, access);
+  if (policy.version !== version)
+    throw new ConflictError(
+      `Somebody changed the policy of ${ref.name}. Reload the page, and check it again`,
+    );
+  const { upgradeReview, ...confirmed } = policy;
+  if (upgradeReview?.findings.some(({ isError }) => isError))
+    throw new ConflictError(
+      `The policy of ${ref.name} doesn't compile, so it can't be confirmed. Correct it, and save it`,
+    );
+  if (upgradeReview)
+    await context.policyUpgrade.confirm(
+      access.store,
+      toPipelineKey(ref),
+      policy,
+    );
+  return confirmed;
+}
+
+async function authorizeChange(
+  context: PolicyContext,
+  ref: PipelineRef,
+): Promise<{ access: PipelineAccess; userEntityRef: string }> {
+  const { credentials } = context;
+  const person = await context.callers.assertPerson(
+    credentials,
+    'Only users can change policies',
+  );
+  assertInteractive(person, 'save policies or team rules');
+  const access = await authorizePipelineRead(context, ref);
+  assertNamespacesAllowed(
+    [ref],
+    access.editable,
+    agentWorkloadPipelineGovernPermission,
+  );
+  return { access, userEntityRef: person.userEntityRef };
+}
+
+/** The authors of a deleted pipeline's rules. They remain the authors in the pipeline that replaces it. */
+async function listRuleAuthors(
+  { policyChanges }: PolicyContext,
+  { store }: PipelineAccess,
+  { namespace }: PipelineRef,
+  pipeline: string | undefined,
+): Promise<string[]> {
+  if (pipeline === undefined) return [];
+  const last = await policyChanges.getLatest(store.clusterUid, {
+    namespace,
+    pipeline,
+  });
+  return Object.values(last?.origins ?? {}).flatMap(({ people }) => people);
+}
+
+/** Rejects if the text is not valid. Returns its team rules. */
+export async function checkPolicy(
+  { signal, rego }: PolicyContext,
+  policy: PolicyText,
+): Promise<TeamRule[]> {
+  if (policy.text.trim() === '') return [];
+  assertValidLimits(await rego.check(policy, signal));
+  return rego.evaluateTeamRules(policy, {}, signal);
+}
+
+async function assertTestsPass(
+  context: PolicyContext,
+  keys: ReturnType<typeof getPolicyFileNames>,
+  { text, tests }: PolicyDraft,
+): Promise<void> {
+  const { signal } = context;
+  const results = await runTests(
+    context.rego,
+    { name: keys.text, text },
+    { name: keys.tests, text: tests },
+    signal,
+  ).catch((error: Error) => {
+    throw new InputError(error.message);
+  });
+  const failed = results.filter(({ passed }) => !passed);
+  if (failed.length > 0) {
+    const names = failed.map(({ name }) => name).join(', ');
+    throw new InputError(
+      `These tests fail: ${names}. Correct the policy or the tests`,
+    );
+  }
+}
+
+export function collectWarnings(
+  text: string,
+  decision: unknown,
+): Pick<PolicyTrial, 'warnings'> {
+  const warnings = listPolicyWarnings(text, decision);
+  return warnings.length > 0 ? { warnings } : {};
+}
+
+/** All pipelines of an environment share one ConfigMap. Each conflict means that another save has completed. */
+const MAX_TRIES = 20;
+
+/** Writes the policy of a pipeline into its environment, unless somebody has changed this policy. Returns the old one. */
+async function savePolicy(
+  store: ClusterStore,
+  ref: PipelineRef,
+  draft: PolicyDraft & { version: string; replaces?: string },
+): Promise<PolicyDraft> {
+  const { text, tests, version, replaces } = draft;
+  const keys = getPolicyFileNames(ref.name);
+  const old = replaces === undefined ? undefined : getPolicyFileNames(replaces);
+  const changed = {
+    ...(old && { [old.text]: null, [old.tests]: null }),
+    [keys.text]: text.trim() === '' ? null : text,
+    [keys.tests]: tests.trim() === '' ? null : tests,
+  };
+  return retryOnConflict(MAX_TRIES, async () => {
+    const policies = await store.readPolicies(ref.namespace);
+    const before = getPolicyDraft(policies.files, ref);
+    if (computeDigest(before) !== version) {
+      throw new ConflictError(
+        `Somebody changed the policy of ${ref.name}. Reload the page, and make your change again`,
+      );
+    }
+    if (
+      replaces !== undefined &&
+      !listMissingPipelines(store, ref.namespace, policies).includes(replaces)
+    ) {
+      throw new ConflictError(
+        `The pipeline ${replaces} exists, or it has no policy. Reload the page`,
+      );
+    }
+    return async () => {
+      await store.changePolicies(ref.namespace, changed, policies.version);
+      return before;
+    };
+  });
+}
