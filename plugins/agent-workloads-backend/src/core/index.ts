@@ -1,117 +1,301 @@
 // Everything that features may use. The core itself never imports this file.
-export type { PendingStart, StartHold, StartLimit, WakeWorkloads } from './admission/admission';
+export type {
+  PendingStart,
+  StartHold,
+  StartLimit,
+  WakeWorkloads,
+} from './admission/admission';
 export type { StartLimits } from './admission/admit';
-export type { AttemptRef, ReadOptions } from './api/artifacts/AuthorizedArtifacts';
+export type {
+  AttemptRef,
+  ReadOptions,
+} from './api/artifacts/AuthorizedArtifacts';
 export type { GateRef } from './api/gates/AuthorizedApprovals';
 export { GroupMembership } from './api/gates/GroupMembership';
 export { getViewerPermissions } from './api/gates/viewer';
-export { listEnvironments, toEnvironmentView } from './api/inventory/Environments';
-export { findClusterProblem, findNamespaceGaps, listVisibleNamespaces } from './api/inventory/cacheGaps';
+export {
+  listEnvironments,
+  toEnvironmentView,
+} from './api/inventory/Environments';
+export {
+  findClusterProblem,
+  findNamespaceGaps,
+  listVisibleNamespaces,
+} from './api/inventory/cacheGaps';
 export { findPipelineOwner } from './api/inventory/findPipelineOwner';
 export { readParameterTypes } from './api/inventory/readParameterTypes';
-export { type AllowedNamespaces, type NamespacePermission, NamespacePermissions, assertNamespacesAllowed } from './api/permissions/NamespacePermissions';
+export {
+  type AllowedNamespaces,
+  type NamespacePermission,
+  assertNamespacesAllowed,
+} from './api/permissions/NamespacePermissions';
 export type { AllowedWorkloads } from './api/permissions/WorkloadPermissions';
 export type { NamespaceRef } from './api/permissions/namespaceResource';
-export { type WorkloadRef, type WorkloadResource, toResourceRef } from './api/permissions/resource';
+export {
+  type WorkloadRef,
+  type WorkloadResource,
+  toResourceRef,
+} from './api/permissions/resource';
 export { DownloadLimiter } from './api/rest/DownloadLimiter';
 export type { HttpCaller, RouteHelpers } from './api/rest/handlers';
-export { getValidatedQuery, parseAttemptParams, parseObjectRefParams, parseWorkloadParams } from './api/rest/requestParams';
+export {
+  getValidatedQuery,
+  parseAttemptParams,
+  parseObjectRefParams,
+  parseWorkloadParams,
+} from './api/rest/requestParams';
 export { BODY_LIMIT } from './api/rest/validation';
 export type { AttemptSnapshot } from './api/workloads/AttemptReader';
-export { type CallOptions, type Caller, type CallerWith, type Person, VIEW_PERMISSIONS, assertInteractive, assertPerson } from './api/workloads/CallerResolver';
+export {
+  type CallOptions,
+  type Caller,
+  type CallerWith,
+  type Person,
+  VIEW_PERMISSIONS,
+  assertInteractive,
+  assertPerson,
+} from './api/workloads/CallerResolver';
 export type { LaunchedWorkload } from './api/workloads/Launcher';
 export type { LiveWorkload } from './api/workloads/LiveWorkloads';
 export type { WorkloadSnapshot } from './api/workloads/WorkloadSnapshot';
-export { computeLaunchId, generateWorkloadName } from './api/workloads/buildLaunchSpec';
+export {
+  computeLaunchId,
+  generateWorkloadName,
+} from './api/workloads/buildLaunchSpec';
 export type { PipelineTitleLookup } from './api/workloads/collectFilterValues';
 export { createWorkload } from './api/workloads/createWorkload';
 export { hasClaim } from './api/workloads/hasClaim';
 export { paginateRows } from './api/workloads/paginateRows';
-export { type PreparedLaunch, assertNotBeingRemoved, prepareLaunch } from './api/workloads/prepareLaunch';
+export {
+  type PreparedLaunch,
+  assertNotBeingRemoved,
+  prepareLaunch,
+} from './api/workloads/prepareLaunch';
 export { queryLiveWorkloads } from './api/workloads/queryLiveWorkloads';
 export { toDecisionView } from './api/workloads/toGateView';
-export { assertNoProblems, validateRunStart } from './api/workloads/validateRunStart';
-export { toWorkloadSummary, truncateObjective } from './api/workloads/workloadViews';
+export {
+  assertNoProblems,
+  validateRunStart,
+} from './api/workloads/validateRunStart';
+export {
+  toWorkloadSummary,
+  truncateObjective,
+} from './api/workloads/workloadViews';
 export type { ApprovalsConfig } from './config/approvalsConfig';
 export { PLUGIN_SOURCES_KEY } from './config/configValues';
 export { readKey } from './config/integrity/loadKey';
 export type { ProvisioningConfig } from './config/provisioningConfig';
 export type { SigningConfig } from './config/readConfig';
 export { listReadsUserWarnings } from './domain/actions/actionDescriptors';
-export { type ActionRecord, type GateActions, describeEarlyActions, findCurrentAction, listStartedEarlyActions, toPortalResult } from './domain/actions/actionRecords';
+export {
+  type ActionRecord,
+  type GateActions,
+  describeEarlyActions,
+  findCurrentAction,
+  listStartedEarlyActions,
+  toPortalResult,
+} from './domain/actions/actionRecords';
 export { type Proposal, parseProposal } from './domain/contract/proposal';
 export { RESULT_ARTIFACT } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
 export { findReachable } from './domain/findReachable';
-export { getActionVerdict, listVerdictReasons } from './domain/gate/actionVerdicts';
+export {
+  getActionVerdict,
+  listVerdictReasons,
+} from './domain/gate/actionVerdicts';
 export { serializeApprovedFile } from './domain/gate/buildApprovedFiles';
 export { toLocalTime, toPolicyActions } from './domain/gate/buildPolicyInput';
 export { findActiveClaim } from './domain/gate/claim';
-export { type FinalVerdict, computeFinalVerdict } from './domain/gate/computeFinalVerdict';
-export { getCurrentApprovers, getCurrentDeadline, isOverdue } from './domain/gate/deadlines';
-export { type Dossier, buildDossier, listActionsToRun } from './domain/gate/dossier';
+export {
+  type FinalVerdict,
+  computeFinalVerdict,
+} from './domain/gate/computeFinalVerdict';
+export {
+  getCurrentApprovers,
+  getCurrentDeadline,
+  isOverdue,
+} from './domain/gate/deadlines';
+export {
+  type Dossier,
+  buildDossier,
+  listActionsToRun,
+} from './domain/gate/dossier';
 export { POLICY_ACTOR, getEffectiveVotes } from './domain/gate/evaluateGate';
-export { type Evidence, buildEvidence, computeEvidenceDigest, listUpstreamNodes } from './domain/gate/evidence';
+export {
+  type Evidence,
+  buildEvidence,
+  computeEvidenceDigest,
+  listUpstreamNodes,
+} from './domain/gate/evidence';
 export { readPipelineApproval } from './domain/gate/floor';
 export type { RecordedResolution } from './domain/gate/resolution';
 export { readSelection } from './domain/gate/selection';
-export { UNCONFIRMED_POLICY_CODE, type UpgradeFinding, hideGates, summarizeFindings } from './domain/gate/unconfirmedPolicy';
+export {
+  UNCONFIRMED_POLICY_CODE,
+  type UpgradeFinding,
+  hideGates,
+  summarizeFindings,
+} from './domain/gate/unconfirmedPolicy';
 export { haveSameProposal, listGateNodes } from './domain/gate/unopenedGates';
 export { loosensBudget, readBudget } from './domain/pipeline/budget';
 export { listTaskDependencies } from './domain/pipeline/depends';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export { readGateSeconds } from './domain/pipeline/gateSeconds';
-export { type StepRequirements, listStepRequirements } from './domain/pipeline/lint/listStepRequirements';
+export {
+  type StepRequirements,
+  listStepRequirements,
+} from './domain/pipeline/lint/listStepRequirements';
 export { listStepsAfterGate } from './domain/pipeline/lint/parts';
 export { findSecretReferences } from './domain/pipeline/lint/secrets';
-export { type Pipeline, type PipelineTask, type PipelineTemplate, readPipeline } from './domain/pipeline/lint/shape';
+export {
+  type Pipeline,
+  type PipelineTask,
+  type PipelineTemplate,
+  readPipeline,
+} from './domain/pipeline/lint/shape';
 export { MASTER_KEY_SECRET } from './domain/pipeline/masterKey';
-export { checkParameters, listUserParameters } from './domain/pipeline/preflightParameters';
+export {
+  checkParameters,
+  listUserParameters,
+} from './domain/pipeline/preflightParameters';
 export type { Problem } from './domain/pipeline/problem';
 export { listTemplateTasks } from './domain/pipeline/walkPipeline';
-export { type KubeEvent, formatRawEvent, getLastEventTime } from './domain/pods/KubeEvent';
+export {
+  type KubeEvent,
+  formatRawEvent,
+  getLastEventTime,
+} from './domain/pods/KubeEvent';
 export { findPendingCause } from './domain/pods/findPendingCause';
-export { findPodStartProblem, formatBlockedStep } from './domain/pods/findPodStartProblem';
-export { type RequestContent, buildRequestContent } from './domain/request/requestContent';
-export { getArchivedRequestKey, getRequestKey, isRequestId } from './domain/request/requestKey';
+export {
+  findPodStartProblem,
+  formatBlockedStep,
+} from './domain/pods/findPodStartProblem';
+export {
+  type RequestContent,
+  buildRequestContent,
+} from './domain/request/requestContent';
+export {
+  getArchivedRequestKey,
+  getRequestKey,
+  isRequestId,
+} from './domain/request/requestKey';
 export { REQUEST_LOST_MESSAGE } from './domain/restore/lostActions';
 export type { PipelineId } from './domain/rules/autoApprovalUsage';
-export { ALL_AUTO_APPROVALS, ALL_RULES, type AutoApprovalTotals, type DailyUsage, EMPTY_TOTALS, type TeamRuleLimits, addAutoApprovals, clampToPlatformLimits, toLimitsView } from './domain/rules/dailyLimits';
-export { addDays, daysBetween, getWeekStart, toLocalDay } from './domain/rules/days';
+export {
+  ALL_AUTO_APPROVALS,
+  ALL_RULES,
+  type AutoApprovalTotals,
+  type DailyUsage,
+  EMPTY_TOTALS,
+  type TeamRuleLimits,
+  addAutoApprovals,
+  clampToPlatformLimits,
+  toLimitsView,
+} from './domain/rules/dailyLimits';
+export {
+  addDays,
+  daysBetween,
+  getWeekStart,
+  toLocalDay,
+} from './domain/rules/days';
 export { listAutoApprovalLimits } from './domain/rules/limitAutoApprovals';
-export { type LastPolicyChange, type PolicyEdit, type RuleOrigins, findRuleOrigin, needsReview, updateRuleOrigins } from './domain/rules/origins';
+export {
+  type LastPolicyChange,
+  type PolicyEdit,
+  type RuleOrigins,
+  findRuleOrigin,
+  needsReview,
+  updateRuleOrigins,
+} from './domain/rules/origins';
 export type { PipelineVerdict } from './domain/rules/overruleWithTeamRules';
-export { COMMENT_OR_STRING_PATTERN, type RegoRule, parseRegoRules, splitPolicyLines } from './domain/rules/parseRegoRules';
+export {
+  COMMENT_OR_STRING_PATTERN,
+  type RegoRule,
+  parseRegoRules,
+  splitPolicyLines,
+} from './domain/rules/parseRegoRules';
 export { type SpotCheck, summarizeSpotChecks } from './domain/rules/spotChecks';
-export { type AutoApproval, RULE_REASON_PREFIX, TEAM_RULES_ENTRYPOINT, type TeamRule } from './domain/rules/teamRule';
-export { type UnknownField, findUnknownFields, listUnknownObjectFields } from './domain/rules/unknownFields';
+export {
+  type AutoApproval,
+  RULE_REASON_PREFIX,
+  TEAM_RULES_ENTRYPOINT,
+  type TeamRule,
+} from './domain/rules/teamRule';
+export {
+  type UnknownField,
+  findUnknownFields,
+  listUnknownObjectFields,
+} from './domain/rules/unknownFields';
 export type { RunArtifact } from './domain/run/RunArtifact';
-export type { ArgoParameter, ArgoTemplate, WorkflowTemplate } from './domain/run/argo';
+export type {
+  ArgoParameter,
+  ArgoTemplate,
+  WorkflowTemplate,
+} from './domain/run/argo';
 export { buildRunEvents } from './domain/run/buildRunEvents';
 export { hasTruncatedOutput } from './domain/run/buildStepGraph';
 export { isRecord } from './domain/run/nodeShape';
 export { type StepTry, findTry, listRunPods } from './domain/run/stepLog';
-export { getNextMinute, getScheduledTime, getScheduledWorkloadName, isScheduledRunName } from './domain/schedule/scheduledNames';
+export {
+  getNextMinute,
+  getScheduledTime,
+  getScheduledWorkloadName,
+  isScheduledRunName,
+} from './domain/schedule/scheduledNames';
 export type { Sealer } from './domain/seals/Sealer';
 export { createWorkloadSeals } from './domain/seals/WorkloadSeals';
 export { verifyLaunchRequester } from './domain/seals/launch';
-export { type ScheduleRequester, computeScheduleDigest, sealScheduleRequester, verifyScheduleRequester } from './domain/seals/schedule';
+export {
+  type ScheduleRequester,
+  computeScheduleDigest,
+  sealScheduleRequester,
+  verifyScheduleRequester,
+} from './domain/seals/schedule';
 export { sealScheduledBy } from './domain/seals/scheduledBy';
 export { getTargetParameter, normalizeTargetRef } from './domain/target/target';
-export { describeFetchError, getErrorMessage, splitCommaList, truncate } from './domain/text';
+export {
+  describeFetchError,
+  getErrorMessage,
+  splitCommaList,
+  truncate,
+} from './domain/text';
 export { toKubeTimestamp } from './domain/time';
 export { type NewCondition, withCondition } from './domain/workload/conditions';
 export type { StepReport } from './domain/workload/findResultProblems';
 export { areSpecsEquivalent, computeSpecDigest } from './domain/workload/spec';
 export { computeStanding } from './domain/workload/standing';
 export { type StopState, getStopIntent } from './domain/workload/stop';
-export { EMERGENCY_STOP_PREFIX, type StopTarget, type StoredStop, covers, describeStop, toStopTarget } from './domain/workload/storedStops';
+export {
+  EMERGENCY_STOP_PREFIX,
+  type StopTarget,
+  type StoredStop,
+  covers,
+  describeStop,
+  toStopTarget,
+} from './domain/workload/storedStops';
 export type { ExecutionServices } from './execution/ExecutionServices';
 export { resolveActionDescriptors } from './execution/resolveActionDescriptors';
-export type { ApiServerFetch, Schema, SetupProblem } from './kube/ApiServerFetch';
-export type { ClusterObjects, Condition, ContainerStatus, KubeObject, ManagedFields, NewObject, ObjectStatus } from './kube/ClusterObjects';
+export type {
+  ApiServerFetch,
+  Schema,
+  SetupProblem,
+} from './kube/ApiServerFetch';
+export type {
+  ClusterObjects,
+  Condition,
+  ContainerStatus,
+  KubeObject,
+  ManagedFields,
+  NewObject,
+  ObjectStatus,
+} from './kube/ClusterObjects';
 export type { ClusterStore } from './kube/ClusterStore';
-export { type Clusters, assertCacheSynced, getClusterOrThrow, isReachable } from './kube/Clusters';
+export {
+  type Clusters,
+  assertCacheSynced,
+  getClusterOrThrow,
+  isReachable,
+} from './kube/Clusters';
 export { StopRegistry } from './kube/StopRegistry';
 export { takeLastLines } from './kube/TailStream';
 export { KubeApiError, formatKubeApiError } from './kube/errors';
@@ -121,13 +305,25 @@ export { listByLabel } from './kube/listByLabel';
 export { OBJECT_STORE_SECRET } from './kube/parseObjectStoreSecret';
 export { buildShutdownPatch } from './kube/stopWorkflow';
 export type { ConfigMap, EventTarget, ObjectRef } from './kube/storedObjects';
-export { createTemplateLookup, findEnvironment, findWorkloadTemplate } from './kube/templates';
+export {
+  createTemplateLookup,
+  findEnvironment,
+  findWorkloadTemplate,
+} from './kube/templates';
 export { type GateEvaluation, toGateLink } from './policy/GateEvaluationStore';
 export { listMissingPipelines } from './policy/OrphanedPolicies';
 export { RegoEngine } from './policy/RegoEngine';
-export { type PipelineKey, getPolicyFileNames, readPolicy } from './policy/findPolicy';
+export {
+  type PipelineKey,
+  getPolicyFileNames,
+  readPolicy,
+} from './policy/findPolicy';
 export type { PolicyText } from './policy/formatRegoErrors';
-export { assertValidLimits, parsePolicyDecision, readTeamRules } from './policy/parsePolicyDecision';
+export {
+  assertValidLimits,
+  parsePolicyDecision,
+  readTeamRules,
+} from './policy/parsePolicyDecision';
 export { listOwnedWorkflows } from './reconciler/findRun';
 export { parseQueueKey, toQueueKey } from './reconciler/queueKeys';
 export { CATALOG_UNAVAILABLE } from './reconciler/resolveTarget';
@@ -140,19 +336,36 @@ export { ignoreNotFound } from './runtime/ignoreNotFound';
 export { repeat } from './runtime/repeat';
 export { retryOnConflict } from './runtime/retryOnConflict';
 export type { GateId } from './storage/ActionStore';
-export type { OpenRequest, StoredRequest, WebhookDelivery, WebhookEvent } from './storage/RequestStore';
+export type {
+  OpenRequest,
+  StoredRequest,
+  WebhookDelivery,
+  WebhookEvent,
+} from './storage/RequestStore';
 export { ArtifactStores } from './storage/artifacts/ArtifactStores';
 export { readAll } from './storage/artifacts/readAll';
 export type { History } from './storage/history/History';
 export { decodeCursor, encodeCursor } from './storage/history/cursor';
 export { applyFilter } from './storage/history/filterSql';
-export type { AttemptKey, AttemptRecord, HistoryFilter } from './storage/history/records';
+export type {
+  AttemptKey,
+  AttemptRecord,
+  HistoryFilter,
+} from './storage/history/records';
 export { toStorableRow } from './storage/history/storable';
 export { RunFiles, type StoredRun } from './storage/runFiles/RunFiles';
 export { mapLimited } from './storage/runFiles/mapLimited';
 export { toArchivedRun } from './storage/runFiles/storedRun';
-export { type UsageLoss, type UsageOfDay, UsageStore } from './storage/usage/UsageStore';
-export { type PipelineScope, type UsageSum, addUp } from './storage/usage/usage';
+export {
+  type UsageLoss,
+  type UsageOfDay,
+  UsageStore,
+} from './storage/usage/UsageStore';
+export {
+  type PipelineScope,
+  type UsageSum,
+  addUp,
+} from './storage/usage/usage';
 export { ExtensionRegistry } from './wiring/ExtensionRegistry';
 export type { CallContext, CoreServices } from './wiring/createCoreServices';
 export type { Cluster } from './wiring/edges';

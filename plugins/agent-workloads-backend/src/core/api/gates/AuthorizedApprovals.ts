@@ -67,6 +67,7 @@ import {
 import { type Admit, assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
 import { getNextRecordTime } from '../../domain/gate/deadlines';
+import { retryOnConflict } from '../../runtime/retryOnConflict';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;
@@ -141,13 +142,14 @@ export class AuthorizedApprovals {
     }
     assertInteractive(person, 'decide at a gate');
     checkComment(request);
-    for (let tries = 1; ; tries += 1) {
+    return retryOnConflict(MAX_TRIES, async () => {
       const workload = await liveWorkloads.readUncached(ref, caller);
       const gate = getTrustedGate(workload, ref);
       const id = computeDecisionId(person.userEntityRef, gate, idempotencyKey);
       const recorded = gate.decisions?.find(decision => decision.id === id);
       if (recorded) {
-        return checkIdempotentRetry(recorded, request);
+        const same = checkIdempotentRetry(recorded, request);
+        return async () => same;
       }
       const permitted = caller.decidable.includes(workload.resource);
       const viewer = { ...person, permitted };
@@ -161,7 +163,7 @@ export class AuthorizedApprovals {
       if (operation)
         await assertAdmitted(this.#options.admit, { operation, target });
       const decision = buildSealedDecision(context, id, request);
-      try {
+      return async () => {
         await workload.store.appendDecision(workload.stored, gate, decision);
         const { credentials } = options;
         if (needsCredentials)
@@ -172,12 +174,8 @@ export class AuthorizedApprovals {
         if (['reject', 'sendBack'].includes(request.decision))
           approverCredentials.delete(toGateKey(gate));
         return decision;
-      } catch (error) {
-        if (!ConflictError.is(error) || tries === MAX_TRIES) {
-          throw error;
-        }
-      }
-    }
+      };
+    });
   }
 
   /**

@@ -44,6 +44,7 @@ import {
 } from './buildRunControls';
 import { type Admit, assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
+import { retryOnConflict } from '../../runtime/retryOnConflict';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_CONFLICT_ATTEMPTS = 6;
@@ -251,22 +252,20 @@ export class WorkloadControl {
     read: () => Promise<LiveWorkload>,
     prepare: (found: LiveWorkload) => Promise<StatusUpdate>,
   ): Promise<RequestResult> {
-    for (let tries = 1; ; tries += 1) {
+    return retryOnConflict(MAX_CONFLICT_ATTEMPTS, async () => {
       const found = await read();
       const { answer, status, message, end } = await prepare(found);
-      if (answer.kind === 'settled') return unchangedResult(answer.message);
+      if (answer.kind === 'settled')
+        return async () => unchangedResult(answer.message);
       if (answer.kind === 'refused') throw new ConflictError(answer.message);
-      try {
+      return async () => {
         await found.store.replaceStatus(found.stored, status);
-      } catch (error) {
-        if (!ConflictError.is(error) || tries === MAX_CONFLICT_ATTEMPTS)
-          throw error;
-        continue;
-      }
-      const run = found.stored.status?.argoWorkflow;
-      if (run && end) await stopWorkflow(found.store, run, end).catch(() => {});
-      return { changed: true, message };
-    }
+        const run = found.stored.status?.argoWorkflow;
+        if (run && end)
+          await stopWorkflow(found.store, run, end).catch(() => {});
+        return { changed: true, message };
+      };
+    });
   }
 
   #buildStopRequest(
