@@ -148,7 +148,13 @@ module.exports = {
       from: { path: `${CORE}/${layer}/`, pathNot: TESTS },
       to: {
         path: `${CORE}/`,
-        pathNot: `${CORE}/(${CORE_LAYERS.slice(0, index + 1).join('|')})/`,
+        pathNot: [
+          `${CORE}/(${CORE_LAYERS.slice(0, index + 1).join('|')})/`,
+          // The API's functions take the services, so they need their type.
+          ...(layer === 'api'
+            ? [`${CORE}/wiring/createCoreServices[.]ts$`]
+            : []),
+        ],
       },
     })),
     {

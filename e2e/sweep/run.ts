@@ -143,10 +143,7 @@ async function main(): Promise<void> {
       for (const column of [story, 'all'])
         if (counts) counts[column] = (counts[column] ?? 0) + 1;
     total[violations.length > 0 ? 'failed' : 'passed'] += 1;
-    if (
-      violations.length > 0 &&
-      total.failed <= Number(process.env.MAXF ?? MAX_PRINTED_FAILURES)
-    )
+    if (violations.length > 0 && total.failed <= MAX_PRINTED_FAILURES)
       console.log(
         [
           `FAILED at ${label.slice(0, 100)}`,

@@ -4,8 +4,8 @@ const WRITES = [
 ];
 /** They call the admission check first, or only pass such a write on. */
 const WRITERS = [
-  'api/workloads/{createWorkload,WorkloadControl}.ts',
-  'api/gates/AuthorizedApprovals.ts',
+  'api/workloads/{createWorkload,controlWorkload}.ts',
+  'api/gates/decideGate.ts',
   'reconciler/applyEffect.ts',
   'execution/{ActionRunner,BackstageActions}.ts',
   'domain/{gate/gateStatus,workload/sentBack}.ts',

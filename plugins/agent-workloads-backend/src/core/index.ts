@@ -6,11 +6,14 @@ export type {
   WakeWorkloads,
 } from './admission/admission';
 export type { StartLimits } from './admission/admit';
-export type {
-  AttemptRef,
-  ReadOptions,
-} from './api/artifacts/AuthorizedArtifacts';
-export type { GateRef } from './api/gates/AuthorizedApprovals';
+export {
+  getReadableAttempt,
+  getRunFiles,
+  readRunFiles,
+  type AttemptRef,
+  type ReadOptions,
+} from './api/artifacts/readArtifacts';
+export type { GateRef } from './api/gates/decideGate';
 export { GroupMembership } from './api/gates/GroupMembership';
 export { getViewerPermissions } from './api/gates/viewer';
 export {
@@ -55,7 +58,20 @@ export {
   assertInteractive,
   assertPerson,
 } from './api/workloads/CallerResolver';
-export type { LaunchedWorkload } from './api/workloads/Launcher';
+export {
+  runWorkloadAgain,
+  stopWorkload,
+  withdrawWorkload,
+} from './api/workloads/controlWorkload';
+export {
+  launchWorkload,
+  type LaunchedWorkload,
+} from './api/workloads/launchWorkload';
+export {
+  describeLaunched,
+  getWorkload,
+  loadAttempt,
+} from './api/workloads/readWorkloads';
 export type { LiveWorkload } from './api/workloads/LiveWorkloads';
 export type { WorkloadSnapshot } from './api/workloads/WorkloadSnapshot';
 export {

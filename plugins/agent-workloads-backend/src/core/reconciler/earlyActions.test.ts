@@ -4,7 +4,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
-import { AuthorizedApprovals } from '../api/gates/AuthorizedApprovals';
+import { decideGate } from '../api/gates/decideGate';
 import { listActionsToRun } from '../domain/gate/dossier';
 import { aBackstage } from '../execution/__testUtils__/aBackstage';
 import type { InvocationResult } from '../execution/BackstageActions';
@@ -114,29 +114,27 @@ async function aGate({
       });
     },
     async approve(selection?: Selection) {
-      const stored = await files();
-      const approvals = new AuthorizedApprovals({
-        ...{ ...services, approverCredentials },
-        callers: {
-          resolve: jest.fn().mockResolvedValue({
-            person,
-            readable: all,
-            decidable: all,
-            artifacts: all,
-          }),
-        },
-        members: { getOwnershipRefs: async () => [] },
-        attempts: { getLive: jest.fn().mockResolvedValue({}) },
-        artifacts: { getRunFiles: () => stored },
-      });
+      jest.spyOn(services.callers, 'resolve').mockImplementation(
+        jest.fn().mockResolvedValue({
+          person,
+          readable: all,
+          decidable: all,
+          artifacts: all,
+        }),
+      );
+      jest
+        .spyOn(services, 'getArtifactStore')
+        .mockReturnValue(cluster.artifacts.store);
       const { nodeId, evidenceDigest } = gate();
-      await approvals.decide(
-        { ...KEY, cluster: store.name, nodeId },
-        { decision: 'approve', evidenceDigest, selection, idempotencyKey: 'k' },
+      await decideGate(
         {
+          ...services,
+          approverCredentials,
           credentials: mockCredentials.user(GRACE),
           signal: new AbortController().signal,
         },
+        { ...KEY, cluster: store.name, nodeId },
+        { decision: 'approve', evidenceDigest, selection, idempotencyKey: 'k' },
       );
     },
     /** Argo ends the run after a rejection. */

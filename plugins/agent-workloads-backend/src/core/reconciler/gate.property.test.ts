@@ -13,7 +13,7 @@ import {
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import * as fc from 'fast-check';
-import { AuthorizedApprovals } from '../api/gates';
+import { decideGate } from '../api/gates/decideGate';
 import type { Workflow } from '../domain/run/argo';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { KubeGateResolver } from '../kube/KubeGateResolver';
@@ -32,8 +32,7 @@ import {
   SETTINGS,
   launched,
 } from '../../testUtils/reconcilerHarness';
-import type { CallerWith } from '../api/workloads/CallerResolver';
-import { WorkloadControl } from '../api/workloads/WorkloadControl';
+import { stopWorkload } from '../api/workloads/controlWorkload';
 import { reconcile } from './reconcile';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 import { aConnection } from '../../testUtils/aConnection';
@@ -256,40 +255,22 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
     }
   };
   const all = { includes: () => true, filter: undefined };
-  const unused = () => {
-    throw new Error('no gate has a proposal');
-  };
-  const parts = {
-    ...second.services,
-    callers: {
-      async resolve<Name extends string>(
-        { principal }: BackstageCredentials,
-        asked: Record<Name, object>,
-      ): Promise<CallerWith<Name>> {
-        const { userEntityRef } = principal as { userEntityRef: string };
-        const name = userEntityRef.split('/')[1] as Person;
-        const person = { userEntityRef, ownershipEntityRefs: PEOPLE[name] };
-        const names = Object.keys(asked) as Name[];
-        return {
-          person,
-          ...Object.fromEntries(names.map(one => [one, all])),
-        } as CallerWith<Name>;
-      },
+  const { services, approverCredentials } = second;
+  // A mock function would remember every call of every run.
+  Object.assign(services.callers, {
+    async resolve({ principal }: BackstageCredentials, asked: object) {
+      const { userEntityRef } = principal as { userEntityRef: string };
+      const name = userEntityRef.split('/')[1] as Person;
+      return {
+        person: { userEntityRef, ownershipEntityRefs: PEOPLE[name] },
+        ...Object.fromEntries(Object.keys(asked).map(one => [one, all])),
+      };
     },
-    clock,
-    // Only gates with a proposal need it.
-    attempts: { getLive: async () => undefined },
-    artifacts: { getRunFiles: unused },
-    members: { getOwnershipRefs: async () => [RISK] },
-  };
-  const approvals = new AuthorizedApprovals({
-    ...parts,
-    approverCredentials: { set() {}, delete() {} },
   });
-  const control = new WorkloadControl({
-    ...parts,
-    approverValidator: { check: async () => [] },
-    settings: SETTINGS,
+  services.members.getOwnershipRefs = async () => [RISK];
+  const as = (name: string) => ({
+    ...{ ...services, approverCredentials, clock, signal },
+    credentials: mockCredentials.user(`user:default/${name}`),
   });
   store.put(
     launched({
@@ -322,13 +303,14 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
     settle,
     store,
     stop: () =>
-      control.stop(
+      stopWorkload(
+        as('ada'),
         { ...KEY, cluster: store.name },
         { attempt: 1, strategy: 'Stop' },
-        { credentials: mockCredentials.user('user:default/ada') },
       ),
     vote: (by: Person, decision: GateDecision['decision'], key: string) =>
-      approvals.decide(
+      decideGate(
+        as(by),
         { ...KEY, cluster: store.name, nodeId: opened.nodeId },
         {
           decision,
@@ -336,7 +318,6 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
           evidenceDigest: opened.evidenceDigest,
           idempotencyKey: key,
         },
-        { credentials: mockCredentials.user(`user:default/${by}`), signal },
       ),
   };
 }

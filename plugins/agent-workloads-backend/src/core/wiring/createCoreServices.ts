@@ -16,10 +16,7 @@ import {
   type CallOptions,
 } from '../api/workloads/CallerResolver';
 import { CatalogTargets } from '../api/targets/CatalogTargets';
-import { AuthorizedWorkloads } from '../api/workloads/AuthorizedWorkloads';
-import { AuthorizedArtifacts } from '../api/artifacts/AuthorizedArtifacts';
-import { WorkloadControl } from '../api/workloads/WorkloadControl';
-import { Launcher } from '../api/workloads/Launcher';
+import { ArtifactReadCache } from '../api/artifacts/ArtifactReadCache';
 import type { Clusters } from '../kube/Clusters';
 import { listConfigSecrets } from '../config/listConfigSecrets';
 import { HmacSealer } from '../config/integrity/HmacSealer';
@@ -89,21 +86,14 @@ export function createCoreServices(
     pipelineChecks,
     admit: createAdmit(base.stops, limits),
   };
-  const api = {
+  return {
     ...authorized,
     approverValidator: new ApproverValidator(authorized),
+    artifactCache: new ArtifactReadCache(clock),
     attempts: new AttemptReader(authorized),
     audience: new ActiveViewers(clock),
     callers: new CallerResolver(authorized),
     targets: new CatalogTargets(authorized),
-  };
-  const workloads = new AuthorizedWorkloads(api);
-  return {
-    ...api,
-    workloads,
-    artifacts: new AuthorizedArtifacts({ ...api, workloads }),
-    control: new WorkloadControl(api),
-    launcher: new Launcher(api),
   };
 }
 

@@ -4,13 +4,15 @@ import type { CoreServices } from './createCoreServices';
 import type { ExtensionRegistry } from './ExtensionRegistry';
 import type { ApproverCredentials } from '../execution/ApproverCredentials';
 import { createHandlers } from '../api/rest/handlers';
-import { addCoreRoutes } from '../api/rest/addCoreRoutes';
-import { AuthorizedApprovals } from '../api/gates/AuthorizedApprovals';
-import { AuthorizedObjections } from '../api/gates/AuthorizedObjections';
-import { AuthorizedContinuations } from '../api/gates/AuthorizedContinuations';
-import { PastGates } from '../api/gates/PastGates';
+import { addArtifactRoutes } from '../api/rest/artifacts';
+import { addClusterRoutes } from '../api/rest/clusters';
+import { addControlRoutes } from '../api/rest/control';
+import { addGateRoutes } from '../api/rest/gates';
+import { addLintRoutes } from '../api/rest/lint';
+import { addPastGateRoutes } from '../api/rest/pastGates';
+import { addWorkloadRoutes } from '../api/rest/workloads';
 
-/** Puts the routes of the core and of the features together. Only the core's routes get the approvers' credentials. */
+/** Puts the routes of the core and of the features together. Only the gates' routes get the approvers' credentials. */
 export function createRouter(
   services: CoreServices,
   options: {
@@ -20,18 +22,16 @@ export function createRouter(
   },
 ): Router {
   const { extensions, approverCredentials, validation } = options;
-  const deciding = { ...services, approverCredentials };
   const helpers = createHandlers(services);
   const router = PromiseRouter();
   router.use(...extensions.bodyParsers, validation);
-  addCoreRoutes(router, {
-    ...services,
-    ...helpers,
-    approvals: new AuthorizedApprovals(deciding),
-    objections: new AuthorizedObjections(services),
-    continuations: new AuthorizedContinuations(deciding),
-    pastGates: new PastGates(services),
-  });
+  addClusterRoutes(services, router, helpers);
+  addLintRoutes(services, router, helpers);
+  addWorkloadRoutes(services, router, helpers);
+  addControlRoutes(services, router, helpers);
+  addArtifactRoutes(services, router, helpers);
+  addGateRoutes({ ...services, approverCredentials }, router, helpers);
+  addPastGateRoutes(services, router, helpers);
   for (const addRoutes of extensions.routes) addRoutes(router, helpers);
   return router;
 }

@@ -8,6 +8,8 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  getReadableAttempt,
+  getRunFiles,
   listStartedEarlyActions,
   listUpstreamNodes,
   POLICY_ACTOR,
@@ -29,18 +31,19 @@ import type { Signer } from './Signer';
 
 /** For callers who may read the workload and its artifacts. Throws a ConflictError unless the whole record can be verified. */
 export async function signGateRecord(
-  { artifacts, clock }: CoreServices,
+  services: CoreServices,
   signer: Signer | undefined,
   ref: AttemptRef & { nodeId: string },
   { credentials, signal }: ReadOptions,
 ): Promise<SignedRecord> {
-  const snapshot = await artifacts.getReadableAttempt(ref, credentials);
+  const context = { ...services, credentials, signal };
+  const snapshot = await getReadableAttempt(context, ref);
   if (!signer)
     throw new ServiceUnavailableError(
       'No signing key is configured. Set agentWorkloads.signing in app-config',
     );
   const { gate, resolution } = getDecidedGate(snapshot, ref);
-  const stored = artifacts.getRunFiles(snapshot, signal);
+  const stored = getRunFiles(context, snapshot);
   const verified = await verifyAndHashEvidence(stored, snapshot, gate, signal);
   const results = await stored.readResults([gate]);
   const { items: own } = await stored.getGateActions(gate.nodeId);
@@ -58,7 +61,7 @@ export async function signGateRecord(
       ...verified,
       actionRecords: items,
       reported: {
-        at: toKubeTimestamp(clock.now()),
+        at: toKubeTimestamp(services.clock.now()),
         runFinishedAt: snapshot.view.finishedAt,
         results: results
           .filter(

@@ -8,6 +8,9 @@ import {
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  launchWorkload,
+  runWorkloadAgain,
+  stopWorkload,
   assertCacheSynced,
   computeDigest,
   computeSpecDigest,
@@ -102,9 +105,10 @@ async function launchTarget(
   { entityRef, name }: TargetRecord,
 ): Promise<TargetChange> {
   const parameters = { ...launch.parameters, [targetParameter]: entityRef };
-  const { workload } = await context.launcher.launch(
+  const { workload } = await launchWorkload(
+    context,
     { ...launch, name, parameters },
-    context.credentials,
+
     `${id} ${entityRef}`,
     { [LABELS.batch]: id },
   );
@@ -116,7 +120,7 @@ function retryTargets(
   batch: BatchRecord,
   all: TargetStatus[],
 ) {
-  const { control, reader } = context;
+  const { reader } = context;
   const targets = all.filter(
     ({ state }) => state === 'Failed' || state === 'Refused',
   );
@@ -138,7 +142,7 @@ function retryTargets(
         );
       const specDigest = computeSpecDigest(live.stored.spec);
       const ref = { ...live.resource, uid: live.uid };
-      await control.runAgain(ref, { attempt, specDigest }, context);
+      await runWorkloadAgain(context, ref, { attempt, specDigest });
       return markRequested(context, attempt + 1);
     },
   );
@@ -149,7 +153,7 @@ async function stopTargets(
   batch: BatchRecord,
   all: TargetStatus[],
 ) {
-  const { control, permissions, reader } = context;
+  const { permissions, reader } = context;
   const { cluster, namespace, owner } = batch.launch;
   const allowed = await permissions.authorize(context.credentials, {
     read: agentWorkloadReadPermission,
@@ -184,7 +188,7 @@ async function stopTargets(
     const { name, uid = status.run?.uid } = status.target;
     const request = { attempt: status.attempt, strategy: 'Stop' } as const;
     try {
-      await control.stop({ cluster, namespace, name, uid }, request, context);
+      await stopWorkload(context, { cluster, namespace, name, uid }, request);
       return {};
     } catch (error) {
       // If the queue holds it, it is as good as stopped.

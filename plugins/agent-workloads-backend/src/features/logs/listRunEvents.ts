@@ -1,5 +1,6 @@
 import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  loadAttempt,
   buildRunEvents,
   getLastEventTime,
   listRunPods,
@@ -13,11 +14,12 @@ import { createSecretMask } from './createSecretMask';
 
 /** Lists the Kubernetes and Argo events of an attempt, for callers who may read its workload. */
 export async function listRunEvents(
-  { workloads, clusters, getSecrets }: CoreServices,
+  services: CoreServices,
   ref: AttemptRef,
   { credentials, signal }: HttpCaller,
 ): Promise<RunEvent[]> {
-  const attempt = await workloads.loadAttempt(ref, { credentials });
+  const { clusters, getSecrets } = services;
+  const attempt = await loadAttempt({ ...services, credentials }, ref);
   const store = clusters.get(ref.cluster);
   // The archive also has runs of clusters that are no longer in the config.
   if (!store) return [];

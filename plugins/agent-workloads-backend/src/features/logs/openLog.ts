@@ -12,6 +12,7 @@ import type {
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
+  loadAttempt,
   findTry,
   ignoreNotFound,
   readAll,
@@ -60,15 +61,22 @@ export async function openLog(
 }
 
 async function loadAuthorizedStep(
-  { permissions, workloads }: CoreServices,
+  services: CoreServices,
   ref: LogRef,
   credentials: BackstageCredentials,
 ): Promise<{ snapshot: AttemptSnapshot; step: StepTry }> {
-  const { readable, permitted } = await permissions.authorize(credentials, {
-    readable: agentWorkloadReadPermission,
-    permitted: agentWorkloadLogReadPermission,
-  });
-  const attempt = await workloads.loadAttempt(ref, { credentials, readable });
+  const { readable, permitted } = await services.permissions.authorize(
+    credentials,
+    {
+      readable: agentWorkloadReadPermission,
+      permitted: agentWorkloadLogReadPermission,
+    },
+  );
+  const attempt = await loadAttempt(
+    { ...services, credentials },
+    ref,
+    readable,
+  );
   if (!permitted.includes(attempt.resource)) {
     throw new NotAllowedError(
       `You can't view the logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,

@@ -1,5 +1,7 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  getWorkload,
+  launchWorkload,
   withAuditEvent,
   listEnvironments,
   type CoreServices,
@@ -64,11 +66,8 @@ function registerListEnvironments({
   });
 }
 
-function registerGetWorkload({
-  actionsRegistry,
-  workloads,
-}: CoreServices): void {
-  actionsRegistry.register({
+function registerGetWorkload(services: CoreServices): void {
+  services.actionsRegistry.register({
     name: 'get-workload',
     title: 'Get an agent workload',
     description:
@@ -97,14 +96,14 @@ function registerGetWorkload({
         }),
     },
     async action({ input, credentials }) {
-      const detail = await workloads.get(input, { credentials });
+      const detail = await getWorkload({ ...services, credentials }, input);
       return { output: toWorkloadOutput(detail) };
     },
   });
 }
 
 function registerLaunchWorkload(services: CoreServices): void {
-  const { actionsRegistry, auditor, launcher } = services;
+  const { actionsRegistry, auditor } = services;
   actionsRegistry.register({
     name: 'launch-workload',
     title: 'Launch an agent workload',
@@ -143,9 +142,10 @@ function registerLaunchWorkload(services: CoreServices): void {
         meta: { cluster, namespace, name: '', pipeline, by: 'action' },
       } as const;
       const launch = async () => {
-        const { workload } = await launcher.launch(
+        const { workload } = await launchWorkload(
+          { ...services, credentials },
           { cluster, namespace, pipeline: { name: pipeline }, ...rest },
-          credentials,
+
           idempotencyKey,
         );
         const { name, uid } = workload.metadata;

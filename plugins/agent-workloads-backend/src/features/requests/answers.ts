@@ -6,6 +6,9 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
+  getWorkload,
+  readRunFiles,
+  withdrawWorkload,
   getRequestKey,
   haveSameProposal,
   ignoreNotFound,
@@ -66,7 +69,7 @@ export async function withdrawRequest(
   id: string,
   caller: ReadOptions,
 ): Promise<Approval> {
-  const { auth, control, execution } = services;
+  const { auth, execution } = services;
   const { credentials } = caller;
   const before = await getApproval(services, id, caller);
   const { workload } = before;
@@ -82,8 +85,11 @@ export async function withdrawRequest(
     );
   // Everything has run, and a client may already be acting on it. Only Argo has not ended the run yet.
   if (before.mayProceed) return before;
-  const stoppedBy = await control
-    .withdraw(workload, { credentials, service })
+  const stoppedBy = await withdrawWorkload(
+    { ...services, credentials },
+    workload,
+    service,
+  )
     // Only the archive has it, so it has ended.
     .catch(ignoreNotFound);
   await execution.requests.close(id);
@@ -103,13 +109,15 @@ async function readAnswer(
   caller: ReadOptions,
   stoppedBy?: string,
 ): Promise<Approval> {
-  const { workloads, artifacts, portalUrl, execution } = services;
-  const workload = await workloads.get({ ...ref, attempt: 1 }, caller);
+  const { portalUrl, execution } = services;
+  const context = { ...services, ...caller };
+  const workload = await getWorkload(context, { ...ref, attempt: 1 });
   const { uid } = workload;
-  const { snapshot, files } = await artifacts.read(
-    { ...ref, uid, attempt: 1 },
-    caller,
-  );
+  const { snapshot, files } = await readRunFiles(context, {
+    ...ref,
+    uid,
+    attempt: 1,
+  });
   const request = (stored?.workloadUid ?? uid) === uid ? stored : undefined;
   const spec = workload.spec as Pick<AgentWorkloadSpec, 'orchestration'>;
   const key = getRequestKey({ name: ref.name, workloadUid: uid, spec });

@@ -3,6 +3,7 @@ import type { ScheduleRequest } from '@agent-workloads/backstage-plugin-agent-wo
 import { createScheduleController } from './createScheduleController';
 import { describeBrokenSchedules } from './describeBrokenSchedules';
 import {
+  describeLaunched,
   getValidatedQuery,
   parseObjectRefParams,
   type CallOptions,
@@ -89,7 +90,7 @@ function addScheduleRoutes(
         const key = req.get('Idempotency-Key');
         const ref = parseObjectRefParams(req);
         const run = await runSchedule(as(caller), ref, req.body, key);
-        return services.workloads.describe(run, caller);
+        return describeLaunched(as(caller), run);
       },
       status: 201,
     })),

@@ -1,8 +1,13 @@
 import type { Request, Router } from 'express';
 import { NotFoundError } from '@backstage/errors';
 import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
-import type { CoreRouteOptions } from './CoreRouteOptions';
-import type { HttpCaller } from './handlers';
+import {
+  listArtifacts,
+  openArtifact,
+  readRunFiles,
+} from '../artifacts/readArtifacts';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { HttpCaller, RouteHelpers } from './handlers';
 import { DownloadLimiter } from './DownloadLimiter';
 import { parseAttemptParams, getValidatedQuery } from './requestParams';
 import { sendFile } from './sendFile';
@@ -10,9 +15,11 @@ import { sendFile } from './sendFile';
 const ATTEMPT_PATH = '/workloads/:cluster/:namespace/:name/attempts/:attempt';
 
 export function addArtifactRoutes(
+  services: CoreServices,
   router: Router,
-  { artifacts, openAudited, read }: CoreRouteOptions,
+  { openAudited, read }: RouteHelpers,
 ): void {
+  const as = (caller: HttpCaller) => ({ ...services, ...caller });
   const limiter = new DownloadLimiter();
   const readFiles = (handler: (req: Request, caller: HttpCaller) => unknown) =>
     read((req, caller, res) => {
@@ -23,7 +30,7 @@ export function addArtifactRoutes(
   router.get(
     `${ATTEMPT_PATH}/artifacts`,
     readFiles(async (req, caller) => ({
-      items: await artifacts.list(parseAttemptParams(req), caller),
+      items: await listArtifacts(as(caller), parseAttemptParams(req)),
     })),
   );
 
@@ -31,7 +38,7 @@ export function addArtifactRoutes(
     `${ATTEMPT_PATH}/proposals/:digest`,
     readFiles(async (req, caller) => {
       const ref = parseAttemptParams(req);
-      const { snapshot, files } = await artifacts.read(ref, caller);
+      const { snapshot, files } = await readRunFiles(as(caller), ref);
       const found = snapshot
         .gates()
         .find(({ gate }) => gate.proposalDigest === req.params.digest);
@@ -49,7 +56,7 @@ export function addArtifactRoutes(
   router.get(
     `${ATTEMPT_PATH}/results`,
     readFiles(async (req, caller) => {
-      const { files } = await artifacts.read(parseAttemptParams(req), caller);
+      const { files } = await readRunFiles(as(caller), parseAttemptParams(req));
       const results = await files.readResults();
       return {
         items: results.map(({ result, ...location }) => ({
@@ -75,7 +82,7 @@ export function addArtifactRoutes(
       };
       const opened = await openAudited([req, res], event, caller => {
         limiter.acquire(caller.credentials, res);
-        return artifacts.open(ref, { ...caller, range: req.get('Range') });
+        return openArtifact(as(caller), ref, req.get('Range'));
       });
       await sendFile(res, opened, { download });
     },

@@ -3,24 +3,19 @@ import { listClusterViews } from '../inventory/listClusterViews';
 import { listEnvironments } from '../inventory/Environments';
 import { findInventoryGaps } from '../inventory/cacheGaps';
 import { listPipelines } from '../inventory/Pipelines';
-import type { CoreRouteOptions } from './CoreRouteOptions';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RouteHelpers } from './handlers';
 import { getValidatedQuery } from './requestParams';
 import { isReachable } from '../../kube/Clusters';
 
 /** Lists clusters, environments and pipelines in the namespaces that the caller may see. All others seem not to exist. */
 export function addClusterRoutes(
+  services: CoreServices,
   router: Router,
-  {
-    clusters,
-    connections,
-    gateSeconds,
-    newNamespaces,
-    namespacePermissions,
-    policyHealth,
-    read,
-    settings,
-  }: CoreRouteOptions,
+  { read }: RouteHelpers,
 ): void {
+  const { clusters, connections, gateSeconds, newNamespaces } = services;
+  const { namespacePermissions, policyHealth, settings } = services;
   router.get(
     '/clusters',
     read(async (_req, { credentials }) => {

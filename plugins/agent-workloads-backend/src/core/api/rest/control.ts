@@ -4,7 +4,13 @@ import type {
   RunAgainRequest,
   StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { CoreRouteOptions } from './CoreRouteOptions';
+import {
+  deleteWorkload,
+  runWorkloadAgain,
+  stopWorkload,
+} from '../workloads/controlWorkload';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { HttpCaller, RouteHelpers } from './handlers';
 import {
   parseObjectRefParams,
   getValidatedQuery,
@@ -16,9 +22,11 @@ const resultMeta = ({ changed }: RequestResult) => ({ changed });
 
 /** Runs workloads again, stops and deletes them. */
 export function addControlRoutes(
+  services: CoreServices,
   router: Router,
-  { mutate, control }: CoreRouteOptions,
+  { mutate }: RouteHelpers,
 ): void {
+  const as = (caller: HttpCaller) => ({ ...services, ...caller });
   router.post(
     `${PATH}/run-again`,
     mutate(req => {
@@ -26,7 +34,8 @@ export function addControlRoutes(
       return {
         eventId: 'workload-run-again',
         meta: { attempt: body.attempt },
-        act: caller => control.runAgain(parseWorkloadParams(req), body, caller),
+        act: caller =>
+          runWorkloadAgain(as(caller), parseWorkloadParams(req), body),
         resultMeta,
       };
     }),
@@ -39,7 +48,7 @@ export function addControlRoutes(
       return {
         eventId: 'workload-stop',
         meta: { ...body },
-        act: caller => control.stop(parseWorkloadParams(req), body, caller),
+        act: caller => stopWorkload(as(caller), parseWorkloadParams(req), body),
         resultMeta,
       };
     }),
@@ -51,7 +60,7 @@ export function addControlRoutes(
       eventId: 'workload-delete',
       act: caller => {
         const { uid } = getValidatedQuery<{ uid: string }>(req);
-        return control.delete(parseObjectRefParams(req), uid, caller);
+        return deleteWorkload(as(caller), parseObjectRefParams(req), uid);
       },
       resultMeta,
     })),

@@ -15,24 +15,35 @@ import {
   toPortalResult,
 } from '../../domain/actions/actionRecords';
 import { toDecisionView } from '../workloads/toGateView';
-import type { CoreRouteOptions } from './CoreRouteOptions';
+import { readRunFiles } from '../artifacts/readArtifacts';
+import { continueActions, mayContinueActions } from '../gates/continueActions';
+import { decideGate } from '../gates/decideGate';
+import { listObjections } from '../gates/listObjections';
+import { getWorkload } from '../workloads/readWorkloads';
+import type { ApproverCredentials } from '../../execution/ApproverCredentials';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { HttpCaller, RouteHelpers } from './handlers';
 import { DownloadLimiter } from './DownloadLimiter';
 import { parseAttemptParams, parseWorkloadParams } from './requestParams';
 
 /** Routes to read gates and to submit decisions. */
-export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
-  const { approvals, artifacts, continuations, workloads } = routes;
-  const { gateEvaluations, mutate, objections, read } = routes;
+export function addGateRoutes(
+  services: CoreServices & { approverCredentials: ApproverCredentials },
+  router: Router,
+  { mutate, read }: RouteHelpers,
+): void {
+  const as = (caller: HttpCaller) => ({ ...services, ...caller });
   const limiter = new DownloadLimiter();
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt/gates/:nodeId',
     read(async (req, caller, res) => {
       limiter.acquire(caller.credentials, res);
+      const context = as(caller);
       const { nodeId } = req.params;
       const ref = parseAttemptParams(req);
-      const { snapshot, files } = await artifacts.read(ref, caller);
+      const { snapshot, files } = await readRunFiles(context, ref);
       const found = snapshot.gates().find(({ gate }) => gate.nodeId === nodeId);
-      const { gateHistory, phase, pipeline } = await workloads.get(ref, caller);
+      const { gateHistory, phase, pipeline } = await getWorkload(context, ref);
       const gate = gateHistory.find(view => view.nodeId === nodeId);
       if (!found || !gate)
         throw new NotFoundError(
@@ -45,11 +56,11 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
         findCurrentAction(
           dossier.actionRecords?.filter(item => !item.otherGate) ?? [],
         )?.state === 'waiting' &&
-        (await continuations.mayContinue(snapshot.resource, found, caller));
-      const objected = await objections.list(
+        (await mayContinueActions(context, snapshot.resource, found));
+      const objected = await listObjections(
+        context,
         { ...ref, pipeline: pipeline.name },
         dossier,
-        caller.credentials,
       );
       return {
         gate,
@@ -72,11 +83,13 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
         meta: { decision: body.decision },
         act: async caller => {
           const request = { ...body, idempotencyKey };
-          const decision = await approvals.decide(gate, request, caller);
+          const decision = await decideGate(as(caller), gate, request);
           // The decision is already recorded. Without the mark, a rule's form counts it as given
           // from the list.
           if (body.onPage && body.decision === 'approve')
-            await gateEvaluations.markApprovedInUi(decision).catch(() => {});
+            await services.gateEvaluations
+              .markApprovedInUi(decision)
+              .catch(() => {});
           return toDecisionView(decision);
         },
         resultMeta: ({ id, by }) => ({ decisionId: id, by }),
@@ -95,7 +108,7 @@ export function addGateRoutes(router: Router, routes: CoreRouteOptions): void {
       return {
         eventId: 'gate-continue',
         severityLevel: 'high',
-        act: caller => continuations.continue(gate, caller),
+        act: caller => continueActions(as(caller), gate),
       };
     }),
   );

@@ -3,16 +3,19 @@ import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage
 import { getClusterOrThrow } from '../../kube/Clusters';
 import { lintPipeline } from '../inventory/lintPipeline';
 import type { WorkflowTemplate } from '../../domain/run/argo';
-import type { CoreRouteOptions } from './CoreRouteOptions';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RouteHelpers } from './handlers';
 
 /**
  * Lints a WorkflowTemplate, for any authenticated caller. With a namespace, also resolves templates
  * there and reports missing prerequisites, which requires the permission to apply pipelines in it.
  */
 export function addLintRoutes(
+  services: CoreServices,
   router: Router,
-  { clusters, namespacePermissions, pipelineChecks, read }: CoreRouteOptions,
+  { read }: RouteHelpers,
 ): void {
+  const { clusters, namespacePermissions, pipelineChecks } = services;
   router.post(
     '/clusters/:cluster/pipelines/lint',
     read(async (req, { credentials }) => {

@@ -1,24 +1,25 @@
 import type { Router } from 'express';
-import type { PastGatesQuery } from '../gates/PastGates';
-import type { CoreRouteOptions } from './CoreRouteOptions';
+import { getGateReport, listDecidedGates } from '../gates/decidedGates';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { HttpCaller, RouteHelpers } from './handlers';
 import { getValidatedQuery } from './requestParams';
 
 /** How gates ended. */
 export function addPastGateRoutes(
+  services: CoreServices,
   router: Router,
-  { pastGates, read }: CoreRouteOptions,
+  { read }: RouteHelpers,
 ): void {
+  const as = (caller: HttpCaller) => ({ ...services, ...caller });
   router.get(
     '/gates/decided',
-    read((req, caller) =>
-      pastGates.list(getValidatedQuery<PastGatesQuery>(req), caller),
-    ),
+    read((req, caller) => listDecidedGates(as(caller), getValidatedQuery(req))),
   );
 
   router.get(
     '/gates/report',
     read((req, caller) =>
-      pastGates.report(getValidatedQuery<{ days: number }>(req).days, caller),
+      getGateReport(as(caller), getValidatedQuery<{ days: number }>(req).days),
     ),
   );
 }

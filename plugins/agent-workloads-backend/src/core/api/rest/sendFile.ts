@@ -1,6 +1,6 @@
 import { pipeline } from 'node:stream/promises';
 import type { Response } from 'express';
-import type { OpenFile } from '../artifacts/AuthorizedArtifacts';
+import type { OpenFile } from '../artifacts/readArtifacts';
 
 /** How long a download may be idle. Node may need twice as long to notice. */
 const IDLE_TIMEOUT_MS = 30_000;

@@ -1,9 +1,15 @@
 import type { Router } from 'express';
-import type {
-  LaunchRequest,
-  ListWorkloadsQuery,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { CoreRouteOptions } from './CoreRouteOptions';
+import type { LaunchRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { launchWorkload, previewLaunch } from '../workloads/launchWorkload';
+import {
+  describeLaunched,
+  getWorkload,
+  getWorkloadFilters,
+  listWorkloads,
+  loadAttempt,
+} from '../workloads/readWorkloads';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { HttpCaller, RouteHelpers } from './handlers';
 import {
   parseAttemptParams,
   parseListQuery,
@@ -12,26 +18,25 @@ import {
 } from './requestParams';
 
 export function addWorkloadRoutes(
+  services: CoreServices,
   router: Router,
-  { mutate, launcher, read, readAsUser, workloads }: CoreRouteOptions,
+  { mutate, read, readAsUser }: RouteHelpers,
 ): void {
+  const as = (caller: HttpCaller) => ({ ...services, ...caller });
   router.get(
     '/workloads',
-    read((req, caller) => workloads.list(parseListQuery(req), caller)),
+    read((req, caller) => listWorkloads(as(caller), parseListQuery(req))),
   );
 
   router.get(
     '/workloads/filters',
     read((req, caller) =>
-      workloads.getFilters(
-        getValidatedQuery<Pick<ListWorkloadsQuery, 'archived'>>(req),
-        caller,
-      ),
+      getWorkloadFilters(as(caller), getValidatedQuery(req)),
     ),
   );
 
-  const preview = readAsUser((req, { credentials }) =>
-    launcher.preview(req.body, credentials, req.get('Idempotency-Key')),
+  const preview = readAsUser((req, caller) =>
+    previewLaunch(as(caller), req.body, req.get('Idempotency-Key')),
   );
   const launch = mutate(req => {
     const request: LaunchRequest = req.body;
@@ -41,9 +46,9 @@ export function addWorkloadRoutes(
       eventId: 'workload-launch',
       meta: { cluster, namespace, name, pipeline: pipeline.name },
       act: async caller =>
-        workloads.describe(
-          await launcher.launch(request, caller.credentials, key),
-          caller,
+        describeLaunched(
+          as(caller),
+          await launchWorkload(as(caller), request, key),
         ),
       resultMeta: ({ name: created, uid }) => ({ name: created, uid }),
       status: 201,
@@ -58,14 +63,15 @@ export function addWorkloadRoutes(
     '/workloads/:cluster/:namespace/:name',
     read((req, caller) => {
       const { attempt } = getValidatedQuery<{ attempt?: number }>(req);
-      return workloads.get({ ...parseWorkloadParams(req), attempt }, caller);
+      return getWorkload(as(caller), { ...parseWorkloadParams(req), attempt });
     }),
   );
 
   router.get(
     '/workloads/:cluster/:namespace/:name/attempts/:attempt',
-    read((req, caller) =>
-      workloads.getAttempt(parseAttemptParams(req), caller),
+    read(
+      async (req, caller) =>
+        (await loadAttempt(as(caller), parseAttemptParams(req))).view,
     ),
   );
 }

@@ -1,0 +1,277 @@
+import { Readable } from 'node:stream';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
+import {
+  ConflictError,
+  NotAllowedError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import {
+  agentWorkloadArtifactReadPermission,
+  agentWorkloadReadPermission,
+  type ArtifactView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { WorkloadRef, WorkloadResource } from '../permissions/resource';
+import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
+import { mapLimited } from '../../storage/runFiles/mapLimited';
+import { RunFiles } from '../../storage/runFiles/RunFiles';
+import { toStoredRun } from '../../storage/runFiles/storedRun';
+import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import { loadAttempt } from '../workloads/readWorkloads';
+import { parseRange, type ByteRange } from './byteRange';
+import { getServeOptions, type ServeOptions } from './contentTypes';
+import { readAll } from '../../storage/artifacts/readAll';
+import { listBrowsableFiles, type BrowsableFile } from './listBrowsableFiles';
+import type { ArtifactReadCache } from './ArtifactReadCache';
+import { assertDigest, VerifyingStream } from './VerifyingStream';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../wiring/createCoreServices';
+
+/** Files up to this size are checked before the first byte is sent. */
+const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
+/** File lists that one request reads at the same time: a run may have hundreds of steps. */
+const READ_CONCURRENCY = 8;
+/** A user is waiting for the response. */
+const TIMEOUT_MS = 30_000;
+
+/** Identifies an attempt. */
+export interface AttemptRef extends WorkloadRef {
+  attempt: number;
+}
+
+/** Identifies a file of an attempt. */
+export interface FileRef extends AttemptRef {
+  nodeId: string;
+  artifact: string;
+  /** Path inside a directory artifact. */
+  file?: string;
+}
+
+/** A file that is ready to send. */
+export interface OpenFile {
+  serving: ServeOptions;
+  /** The name for downloads. */
+  fileName: string;
+  /** Bytes of the whole file. */
+  length: number;
+  /** Set if the client asked for a part. */
+  range?: ByteRange;
+  body: Readable;
+}
+
+/** The caller's credentials and abort signal. */
+export interface ReadOptions {
+  credentials: BackstageCredentials;
+  signal: AbortSignal;
+}
+
+export type ReadContext = CoreServices & ReadOptions;
+
+/** Throws a NotAllowedError if the caller may not read the artifacts of a workload. */
+export function assertCanReadArtifacts(
+  permitted: AllowedWorkloads,
+  workload: WorkloadResource,
+): void {
+  const { name } = agentWorkloadArtifactReadPermission;
+  if (!permitted.includes(workload))
+    throw new NotAllowedError(
+      `You can't view the artifacts of ${workload.name}. You need the permission ${name}`,
+    );
+}
+
+export async function listArtifacts(
+  context: ReadContext,
+  ref: AttemptRef,
+): Promise<ArtifactView[]> {
+  const attempt = await getReadableAttempt(context, ref);
+  if (!attempt.files) {
+    return [];
+  }
+  const store = getStore(context, attempt);
+  const nodeIds = attempt.files.artifacts.map(({ nodeId }) => nodeId);
+  const perStep = await mapLimited(
+    [...new Set(nodeIds)],
+    READ_CONCURRENCY,
+    nodeId => listStep(context, store, attempt, nodeId),
+  );
+  return perStep.flat().map(toArtifactView);
+}
+
+/** Rejects with NotFoundError if the step has no such file. */
+export async function openArtifact(
+  context: ReadContext,
+  ref: FileRef,
+  rangeHeader: string | undefined,
+): Promise<OpenFile> {
+  const attempt = await getReadableAttempt(context, ref);
+  const store = getStore(context, attempt);
+  const found = await listStep(context, store, attempt, ref.nodeId);
+  const file = found.find(
+    entry => entry.artifact === ref.artifact && entry.file === ref.file,
+  );
+  if (!file) {
+    throw new NotFoundError(
+      `The step has no file ${[ref.artifact, ref.file]
+        .filter(Boolean)
+        .join('/')}`,
+    );
+  }
+  if (file.problem) throw new NotFoundError(file.problem);
+  const range = parseRange(rangeHeader, file.bytes);
+  return {
+    serving: getServeOptions(file.contentType),
+    fileName: getDownloadName(file),
+    length: file.bytes,
+    ...(range && { range }),
+    body: await openBody(store, file, range, context.signal),
+  };
+}
+
+function listStep(
+  services: CoreServices,
+  store: ArtifactStore,
+  attempt: AttemptSnapshot,
+  nodeId: string,
+): Promise<BrowsableFile[]> {
+  // A list is outdated as soon as the Workflow's status names other locations.
+  const locations = attempt.files?.artifacts
+    .filter(artifact => artifact.nodeId === nodeId)
+    .map(artifact => artifact.key);
+  const key = `list ${attempt.view.workflowUid}/${nodeId} ${locations}`;
+  return services.artifactCache.get(key, toCacheOptions(attempt), () =>
+    listBrowsableFiles(store, attempt, nodeId, AbortSignal.timeout(TIMEOUT_MS)),
+  );
+}
+
+/** The files that an attempt's steps stored for the backend. */
+export async function readRunFiles(
+  context: ReadContext,
+  ref: AttemptRef,
+): Promise<{ snapshot: AttemptSnapshot; files: RunFiles }> {
+  const attempt = await getReadableAttempt(context, ref);
+  return {
+    snapshot: attempt,
+    files: getRunFiles(context, attempt, context.artifactCache),
+  };
+}
+
+/** Like `readRunFiles`, for an attempt that the request has already loaded. */
+export function getRunFiles(
+  context: ReadContext,
+  attempt: AttemptSnapshot,
+  cache?: ArtifactReadCache,
+): RunFiles {
+  const { view, files, resource } = attempt;
+  const { workflowUid = '' } = view;
+  const run = toStoredRun({
+    ...view,
+    workflowUid,
+    artifacts: files?.artifacts ?? [],
+    bucket: files?.bucket,
+    request: files?.request,
+  });
+  const options = {
+    ...{
+      signal: context.signal,
+      timeoutMs: TIMEOUT_MS,
+      execution: context.execution,
+    },
+    ...(cache && {
+      // Other callers may share this read, so it must not abort with this one.
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+      readCached: <T>(key: string, read: () => Promise<T>) =>
+        cache.get(key, toCacheOptions(attempt), read),
+    }),
+  };
+  return new RunFiles(context.getArtifactStore(resource), run, options);
+}
+
+/** An attempt whose files the caller may read. */
+export async function getReadableAttempt(
+  context: CallContext,
+  ref: AttemptRef,
+): Promise<AttemptSnapshot> {
+  const { readable, permitted } = await context.permissions.authorize(
+    context.credentials,
+    {
+      readable: agentWorkloadReadPermission,
+      permitted: agentWorkloadArtifactReadPermission,
+    },
+  );
+  const attempt = await loadAttempt(context, ref, readable);
+  assertCanReadArtifacts(permitted, attempt.resource);
+  return attempt;
+}
+
+/**
+ * Reads small files completely and checks them before it sends anything. Checks large files while it sends them, and
+ * cuts them off if the digest differs. Can't check a part of a large file, or a file whose digest nobody recorded.
+ */
+async function openBody(
+  store: ArtifactStore,
+  file: BrowsableFile,
+  range: ByteRange | undefined,
+  signal: AbortSignal,
+): Promise<Readable> {
+  const { sha256 } = file;
+  if (file.bytes <= MAX_BUFFERED_BYTES) {
+    const { body } = await store.read(file, { signal });
+    const bytes = await readAll(body, file.bytes);
+    if (sha256) assertDigest(bytes, sha256);
+    else if (bytes.length !== file.bytes)
+      throw new ConflictError('Somebody changed this file. Try again');
+    const part = range ? bytes.subarray(range.first, range.last + 1) : bytes;
+    return Readable.from(part.length > 0 ? [part] : []);
+  }
+  if (range) {
+    const header = `bytes=${range.first}-${range.last}`;
+    return (await store.read(file, { signal, range: header })).body;
+  }
+  const { body } = await store.read(file, { signal });
+  if (!sha256) return body;
+  const verified = new VerifyingStream(sha256);
+  body.on('error', error => verified.destroy(error));
+  verified.on('close', () => body.destroy());
+  return body.pipe(verified);
+}
+
+function getStore(
+  context: ReadContext,
+  attempt: AttemptSnapshot,
+): ArtifactStore {
+  const { store } = getRunFiles(context, attempt);
+  if (!store) {
+    throw new ServiceUnavailableError(
+      'No S3 storage is configured. Set agentWorkloads.artifacts.s3 in app-config',
+    );
+  }
+  return store;
+}
+
+function toCacheOptions({ view }: AttemptSnapshot): { isEnded: boolean } {
+  return { isEnded: view.finishedAt !== undefined };
+}
+
+function toArtifactView(file: BrowsableFile): ArtifactView {
+  const { nodeId, step, artifact, bytes, sha256, title, problem } = file;
+  const { contentType, view } = getServeOptions(file.contentType);
+  return {
+    nodeId,
+    step,
+    artifact,
+    ...(file.file !== undefined && { file: file.file }),
+    contentType,
+    view,
+    bytes,
+    ...(sha256 && { sha256 }),
+    ...(title && { title }),
+    ...(problem && { problem, view: 'download' }),
+  };
+}
+
+function getDownloadName({ file, key }: BrowsableFile): string {
+  return (file ?? key).split('/').at(-1) ?? 'artifact';
+}

@@ -1,0 +1,90 @@
+import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ConflictError,
+  NotAllowedError,
+  NotFoundError,
+} from '@backstage/errors';
+import type { DecidingContext, GateRef } from './decideGate';
+import { findContinueDenial } from './viewer';
+import type { WorkloadResource } from '../permissions/resource';
+import type { GateSnapshot } from '../workloads/WorkloadSnapshot';
+import {
+  assertInteractive,
+  assertPerson,
+  toGateViewer,
+  VIEW_PERMISSIONS,
+} from '../workloads/CallerResolver';
+import { canRunAction } from './canRunAction';
+import { toGateKey } from '../../storage/ActionStore';
+import { assertAdmitted } from '../../admission/admission';
+import { toStopTarget } from '../../domain/workload/storedStops';
+import type { CallContext } from '../../wiring/createCoreServices';
+
+export async function mayContinueActions(
+  context: CallContext,
+  resource: WorkloadResource,
+  { trusted }: GateSnapshot,
+): Promise<boolean> {
+  const caller = await context.callers.resolve(
+    context.credentials,
+    VIEW_PERMISSIONS,
+  );
+  return (
+    trusted?.resolution?.state === 'Approved' &&
+    !caller.person?.actor &&
+    !caller.person?.missingClaim &&
+    findContinueDenial(trusted, toGateViewer(caller, resource)) === undefined
+  );
+}
+
+/** Lets an approver continue paused actions with their own credentials. */
+export async function continueActions(
+  context: DecidingContext,
+  ref: GateRef,
+): Promise<RequestResult> {
+  const { liveWorkloads, callers, execution, approverCredentials } = context;
+  const caller = await callers.resolve(context.credentials, VIEW_PERMISSIONS, {
+    fresh: true,
+  });
+  const peopleOnlyMessage = 'Only users can continue approved actions';
+  const person = assertPerson(caller, peopleOnlyMessage);
+  const { userEntityRef: user, actor } = person;
+  if (actor)
+    throw new NotAllowedError(
+      `${peopleOnlyMessage}. ${actor} can't do it on behalf of ${user}`,
+    );
+  assertInteractive(person, 'continue');
+  const workload = await liveWorkloads.readUncached(ref, caller);
+  const gate = workload
+    .gates()
+    .find(({ trusted }) => trusted?.nodeId === ref.nodeId)?.trusted;
+  if (!gate)
+    throw new NotFoundError(
+      `The workload ${ref.name} has no gate ${ref.nodeId} in its current attempt`,
+    );
+  const denial = findContinueDenial(
+    gate,
+    toGateViewer(caller, workload.resource),
+  );
+  if (denial) throw new NotAllowedError(denial);
+  await assertAdmitted(context.admit, {
+    operation: 'execute',
+    target: toStopTarget(ref.cluster, workload.workload),
+  });
+  if (!canRunAction(workload, gate))
+    throw new ConflictError(
+      "There's nothing to continue: the gate isn't approved, or the run has ended",
+    );
+  const key = toGateKey(gate);
+  // Store the credentials afterwards, so that a second caller does not replace those already in
+  // use.
+  const changed = await execution.actionStore.continue(key, user);
+  if (changed)
+    approverCredentials.set(key, { user, credentials: context.credentials });
+  return {
+    changed,
+    message: changed
+      ? 'Continuing with your permissions'
+      : 'No action is waiting. Another approver may have continued already',
+  };
+}

@@ -1,0 +1,328 @@
+import {
+  ConflictError,
+  InputError,
+  NotAllowedError,
+  NotFoundError,
+} from '@backstage/errors';
+import {
+  agentWorkloadArtifactReadPermission,
+  type DecisionRequest,
+  type GateDecision,
+  type Selection,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  assertCanReadArtifacts,
+  getRunFiles,
+  type ReadContext,
+} from '../artifacts/readArtifacts';
+import { mergeDenials } from '../../domain/gate/actionVerdicts';
+import {
+  findSelectionProblem,
+  serializeSelection,
+} from '../../domain/gate/selection';
+import { findEditProblem } from '../../domain/actions/checkInput';
+import {
+  listStartedEarlyActions,
+  isChangedBySelection,
+  type ActionRecord,
+} from '../../domain/actions/actionRecords';
+import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
+import { truncate } from '../../domain/text';
+import type { ApproverCredentials } from '../../execution/ApproverCredentials';
+import { toGateKey } from '../../storage/ActionStore';
+import {
+  MAX_SEND_BACK_ROUNDS,
+  getNextRound,
+} from '../../domain/workload/sentBack';
+import { includesRef } from '../permissions/refs';
+import type { WorkloadRef } from '../permissions/resource';
+import {
+  assertInteractive,
+  assertPerson,
+  VIEW_PERMISSIONS,
+  type CallerWith,
+} from '../workloads/CallerResolver';
+import type { LiveWorkload } from '../workloads/LiveWorkloads';
+import {
+  checkComment,
+  checkEvidence,
+  checkIdempotentRetry,
+  checkRecordLimit,
+  checkSelection,
+  computeDecisionId,
+  toDecisionFields,
+} from './decisionRecord';
+import {
+  getViewerPermissions,
+  mayWithdraw,
+  RUN_STOPPING_DENIAL,
+  type Viewer,
+  type ViewerPermissions,
+} from './viewer';
+import { assertAdmitted } from '../../admission/admission';
+import { toStopTarget } from '../../domain/workload/storedStops';
+import { getNextRecordTime } from '../../domain/gate/deadlines';
+import { retryOnConflict } from '../../runtime/retryOnConflict';
+import type { CoreServices } from '../../wiring/createCoreServices';
+
+/** The reconciler writes the status often. More conflicts in a row have another cause. */
+const MAX_TRIES = 6;
+
+/** Only the routes that decide and continue get the approvers' credentials. */
+export type DecidingContext = ReadContext & {
+  approverCredentials: ApproverCredentials;
+};
+
+/** A gate, and the person who decides there. */
+interface Voter {
+  workload: LiveWorkload;
+  gate: WorkloadGate;
+  viewer: Viewer;
+  caller: CallerWith<'artifacts'>;
+  now: Date;
+}
+
+/** Identifies a gate of a workload's current attempt. */
+export interface GateRef extends WorkloadRef {
+  nodeId: string;
+}
+
+/** The decisions that lead to more work. */
+const OPERATIONS: Partial<
+  Record<DecisionRequest['decision'], 'approve' | 'runAgain'>
+> = { approve: 'approve', sendBack: 'runAgain' };
+
+const PERMISSIONS = {
+  ...VIEW_PERMISSIONS,
+  artifacts: agentWorkloadArtifactReadPermission,
+};
+
+/**
+ * Appends a person's sealed decision to the gate, with optimistic locking. The reconciler decides whether and when the
+ * run resumes. If repeated with the same key, returns the recorded one. Rejects with NotAllowedError
+ * if this person may not decide here, with ConflictError if nobody can any more or the evidence differs.
+ */
+export async function decideGate(
+  context: DecidingContext,
+  ref: GateRef,
+  { idempotencyKey, ...request }: DecisionRequest & { idempotencyKey: string },
+): Promise<GateDecision> {
+  const { liveWorkloads, callers, clock, approverCredentials } = context;
+  const caller = await callers.resolve(context.credentials, PERMISSIONS, {
+    fresh: true,
+  });
+  const person = assertPerson(caller, 'Only users can approve or reject');
+  if (person.actor) {
+    throw new NotAllowedError(
+      `Only users can approve or reject. ${person.actor} can't decide on behalf of ${person.userEntityRef}`,
+    );
+  }
+  assertInteractive(person, 'decide at a gate');
+  checkComment(request);
+  return retryOnConflict(MAX_TRIES, async () => {
+    const workload = await liveWorkloads.readUncached(ref, caller);
+    const gate = getTrustedGate(workload, ref);
+    const id = computeDecisionId(person.userEntityRef, gate, idempotencyKey);
+    const recorded = gate.decisions?.find(decision => decision.id === id);
+    if (recorded) {
+      const same = checkIdempotentRetry(recorded, request);
+      return async () => same;
+    }
+    const permitted = caller.decidable.includes(workload.resource);
+    const viewer = { ...person, permitted };
+    const voter = { workload, gate, viewer, caller, now: clock.now() };
+    const needsCredentials = await checkDecision(context, voter, request);
+    const operation = OPERATIONS[request.decision];
+    const target = toStopTarget(ref.cluster, workload.workload);
+    if (operation) await assertAdmitted(context.admit, { operation, target });
+    const decision = buildSealedDecision(voter, id, request);
+    return async () => {
+      await workload.store.appendDecision(workload.stored, gate, decision);
+      const { credentials } = context;
+      if (needsCredentials)
+        approverCredentials.set(toGateKey(gate), {
+          user: decision.by,
+          credentials,
+        });
+      if (['reject', 'sendBack'].includes(request.decision))
+        approverCredentials.delete(toGateKey(gate));
+      return decision;
+    };
+  });
+}
+
+/**
+ * Throws unless the decision is valid. Returns true if the action runner may need the user's
+ * credentials afterwards.
+ */
+async function checkDecision(
+  context: DecidingContext,
+  voter: Voter,
+  request: DecisionRequest,
+): Promise<boolean> {
+  const { workload, gate } = voter;
+  checkRecordLimit(workload.stored, request);
+  if (request.decision === 'claim' && request.assignee) {
+    await checkAssignee(context, gate, request.assignee);
+  }
+  assertCanDecide(voter, request);
+  if (request.decision === 'sendBack') {
+    assertSendBackLimit(workload);
+  }
+  checkEvidence(gate, request);
+  checkSelection(gate, request);
+  if (request.decision === 'approve')
+    return checkProposal(context, voter, request);
+  if (serializeSelection(request.selection ?? {}) !== undefined)
+    await checkProposal(context, voter, request);
+  return false;
+}
+
+/** A gate can only be assigned to a user who may decide it. */
+async function checkAssignee(
+  services: CoreServices,
+  gate: WorkloadGate,
+  assignee: string,
+): Promise<void> {
+  const { clock, members } = services;
+  const ownershipEntityRefs = await members.getOwnershipRefs(assignee, {
+    fresh: true,
+  });
+  if (!ownershipEntityRefs) {
+    throw new InputError(`The catalog has no user ${assignee}`);
+  }
+  const viewer = {
+    userEntityRef: assignee,
+    ownershipEntityRefs,
+    permitted: true,
+  };
+  const { mayDecide, reason } = getViewerPermissions(gate, viewer, clock.now());
+  if (!mayDecide) {
+    throw new InputError(`${assignee} can't decide at this gate: ${reason}`);
+  }
+}
+
+/**
+ * Ensures that the acting step gets only a selection that fits the proposal, and every answer
+ * that the agent needs. Returns true if the backend runs actions itself.
+ */
+async function checkProposal(
+  context: DecidingContext,
+  { workload, gate, caller }: Voter,
+  { decision, selection = {} }: DecisionRequest,
+): Promise<boolean> {
+  if (!gate.proposalDigest) return false;
+  assertCanReadArtifacts(caller.artifacts, workload.resource);
+  const attempt = await context.attempts.getLive(workload, gate.attempt);
+  const files = attempt && getRunFiles(context, attempt);
+  const { proposal, descriptors, actionRecords } =
+    (await files?.loadDossier(gate)) ?? {};
+  if (!proposal && (await files?.isRequestLost()))
+    throw new NotFoundError(REQUEST_LOST_MESSAGE);
+  if (!proposal)
+    throw new NotFoundError(
+      `The proposal of attempt ${gate.attempt} is no longer available. Its file in the S3 bucket was changed or deleted`,
+    );
+  assertEarlyActionsUnchanged(actionRecords, selection);
+  // Whoever sends a proposal back need not answer its questions.
+  const questions = proposal.questions?.filter(
+    ({ id }) =>
+      decision === 'approve' || Object.hasOwn(selection.answers ?? {}, id),
+  );
+  const verdicts = gate.policy?.actionVerdicts;
+  const problem =
+    findSelectionProblem({ ...proposal, questions }, verdicts, selection) ??
+    (descriptors && findEditProblem(proposal, descriptors, selection));
+  if (problem) {
+    throw new InputError(problem);
+  }
+  return descriptors !== undefined;
+}
+
+function getTrustedGate(workload: LiveWorkload, ref: GateRef): WorkloadGate {
+  const snapshot = workload
+    .gates()
+    .find(({ gate }) => gate.nodeId === ref.nodeId);
+  if (!snapshot) {
+    throw new NotFoundError(
+      `The workload ${ref.name} has no gate ${ref.nodeId} in its current attempt`,
+    );
+  }
+  if (!snapshot.trusted) {
+    throw new ConflictError(
+      "This gate's record was changed outside Backstage, so it can't be approved or rejected. Launch the workload again",
+    );
+  }
+  return snapshot.trusted;
+}
+
+function assertCanDecide(
+  { workload, gate, viewer, now }: Voter,
+  { decision }: DecisionRequest,
+): void {
+  if (decision === 'withdraw') {
+    if (workload.stopping || !mayWithdraw(gate, viewer, now)) {
+      throw new ConflictError('You have no approval to withdraw');
+    }
+    return;
+  }
+  const permissions = workload.stopping
+    ? RUN_STOPPING_DENIAL
+    : getViewerPermissions(gate, viewer, now);
+  if (!permissions.mayDecide) {
+    throw toDenialError(permissions);
+  }
+}
+
+/** A conflict, because the action may have begun after the person opened the page. */
+function assertEarlyActionsUnchanged(
+  actionRecords: readonly ActionRecord[] | undefined,
+  selection: Selection,
+): void {
+  const item = listStartedEarlyActions(actionRecords).find(record =>
+    isChangedBySelection(selection, record),
+  );
+  if (item) {
+    throw new ConflictError(
+      `“${truncate(
+        item.action.title,
+        120,
+      )}” was auto-approved and has already started, so it can't be excluded or edited. Reload the page to review the other actions`,
+    );
+  }
+}
+
+function assertSendBackLimit({ requests, attempt }: LiveWorkload): void {
+  if (getNextRound(requests, attempt) > MAX_SEND_BACK_ROUNDS) {
+    throw new ConflictError(
+      `Approvers have sent this workload back ${MAX_SEND_BACK_ROUNDS} times. Approve or reject`,
+    );
+  }
+}
+
+function buildSealedDecision(
+  { workload, gate, viewer, now }: Voter,
+  id: string,
+  request: DecisionRequest,
+): GateDecision {
+  const groups = (gate.terms.mustInclude ?? []).filter(group =>
+    includesRef(viewer.ownershipEntityRefs, group),
+  );
+  return workload.seals.sealDecision(gate, {
+    ...toDecisionFields(request),
+    id,
+    by: viewer.userEntityRef,
+    ...(groups.length > 0 && { groups }),
+    // The person does not expect these actions, even if the policy changes.
+    actionVerdicts: mergeDenials([gate.policy?.actionVerdicts]),
+    at: getNextRecordTime(gate.decisions ?? [], now).toISOString(),
+  });
+}
+
+/** If the gate's state prevents the decision, it is a conflict. If the person may not decide, it is forbidden. */
+function toDenialError({ code, reason }: ViewerPermissions): Error {
+  return code && ['resolved', 'expired', 'already-decided'].includes(code)
+    ? new ConflictError(reason)
+    : new NotAllowedError(reason);
+}

@@ -1,0 +1,159 @@
+import {
+  agentWorkloadReadPermission,
+  type DecidedGate,
+  type GateReport,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  groupGateStatistics,
+  computeGateStatistics,
+} from '../../domain/gate/statistics';
+import {
+  AFTER_CURSOR_SQL,
+  NEWEST_FIRST,
+  type GateEvaluation,
+  type GateEvaluationRow,
+} from '../../policy/GateEvaluationStore';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../wiring/createCoreServices';
+
+const DAY_MS = 86_400_000;
+/** Enough for a busy month. More would take long to add up. */
+const MAX_REPORT_GATES = 10_000;
+/** The most rows that one request scans for gates that the caller may read. */
+const MAX_SCANNED_ROWS = 1_000;
+const PAGE_SIZE = 25;
+
+type Position = Pick<GateEvaluation, 'at' | 'workflowUid' | 'nodeId'>;
+
+function encodeGateCursor({ at, workflowUid, nodeId }: Position): string {
+  return [at, workflowUid, nodeId].join(' ');
+}
+
+function decodeGateCursor(cursor: string | undefined): Position | undefined {
+  const [at, workflowUid, nodeId] = cursor?.split(' ') ?? [];
+  return at && workflowUid && nodeId !== undefined
+    ? { at, workflowUid, nodeId }
+    : undefined;
+}
+
+/** Filters of the ended gates. */
+interface DecidedGatesQuery {
+  cursor?: string;
+  cluster?: string;
+  namespace?: string;
+  pipeline?: string;
+}
+
+/** A page of the gates that ended, the newest first. */
+export async function listDecidedGates(
+  context: CallContext,
+  { cursor, cluster: clusterFilter, ...scope }: DecidedGatesQuery,
+): Promise<{ items: DecidedGate[]; nextCursor?: string }> {
+  const { readable } = await context.permissions.authorize(
+    context.credentials,
+    {
+      readable: agentWorkloadReadPermission,
+    },
+  );
+  const names = getClusterNames(context);
+  const clusters = [...names].flatMap(([uid, name]) =>
+    clusterFilter === undefined || clusterFilter === name ? [uid] : [],
+  );
+  const items: DecidedGate[] = [];
+  let last = decodeGateCursor(cursor);
+  for (let read = 0; read < MAX_SCANNED_ROWS; read += PAGE_SIZE) {
+    const rows = await listRowsAfter(context, last, clusters, scope);
+    for (const { cluster_uid: clusterUid, pipeline, record } of rows) {
+      const { input, ...gate }: GateEvaluation = JSON.parse(record);
+      last = gate;
+      const cluster = names.get(clusterUid);
+      if (cluster === undefined) continue;
+      const { requester } = input;
+      const { objective, owner, namespace, name } = input.workload;
+      const ref = { cluster, namespace, name };
+      if (!readable.includes({ ...ref, owner, requester })) continue;
+      items.push({
+        ...ref,
+        pipeline,
+        objective: objective.slice(0, 200),
+        ...(requester !== undefined && { requester }),
+        ...(input.target && { target: input.target.entityRef }),
+        uid: gate.workloadUid,
+        nodeId: gate.nodeId,
+        attempt: input.gate.attempt,
+        outcome: gate.outcome,
+        by: gate.by,
+        at: gate.at,
+      });
+      if (items.length === PAGE_SIZE)
+        return { items, nextCursor: encodeGateCursor(last) };
+    }
+    if (rows.length < PAGE_SIZE) return { items };
+  }
+  // The id of a gate contains the name of its workload, which the caller may not read.
+  const hidden = last && { ...last, nodeId: '' };
+  return { items, ...(hidden && { nextCursor: encodeGateCursor(hidden) }) };
+}
+
+/** How the gates of the last days ended, in the environments that the caller may see. */
+export async function getGateReport(
+  context: CallContext,
+  days: number,
+): Promise<GateReport> {
+  const { db, namespacePermissions, clock } = context;
+  const visible = await namespacePermissions.getVisible(context.credentials);
+  const names = getClusterNames(context);
+  const since = new Date(clock.now().getTime() - days * DAY_MS);
+  const rows: GateEvaluationRow[] = await db<GateEvaluationRow>('gate_cases')
+    .where('at', '>=', since.toISOString())
+    .orderBy('at', 'desc')
+    .limit(MAX_REPORT_GATES)
+    .select(
+      ...(['cluster_uid', 'namespace', 'pipeline', 'opened_at'] as const),
+      ...(['at', 'outcome', 'by_policy', 'approvers', 'rule'] as const),
+    );
+  const endedGates = rows.flatMap(row => {
+    const { cluster_uid: uid, namespace, opened_at: openedAt } = row;
+    const cluster = names.get(uid);
+    if (cluster === undefined || !visible.includes({ cluster, namespace }))
+      return [];
+    // SQLite has no booleans.
+    return [{ ...row, openedAt, byPolicy: Boolean(row.by_policy) }];
+  });
+  return {
+    all: computeGateStatistics('', endedGates),
+    pipelines: groupGateStatistics(endedGates, ({ pipeline }) => pipeline),
+    approvers: groupGateStatistics(endedGates, ({ approvers }) => approvers),
+    rules: groupGateStatistics(endedGates, ({ rule }) => rule),
+  };
+}
+
+/** The newest gates after a position. Several gates can end in the same second. */
+async function listRowsAfter(
+  services: CoreServices,
+  last: Position | undefined,
+  clusters: string[],
+  scope: { namespace?: string; pipeline?: string },
+): Promise<GateEvaluationRow[]> {
+  const rows = services
+    .db<GateEvaluationRow>('gate_cases')
+    .whereIn('cluster_uid', clusters)
+    .orderBy(NEWEST_FIRST)
+    .limit(PAGE_SIZE);
+  for (const column of ['namespace', 'pipeline'] as const)
+    if (scope[column] !== undefined) rows.where(column, scope[column]);
+  if (last)
+    rows.whereRaw(AFTER_CURSOR_SQL, [last.at, last.workflowUid, last.nodeId]);
+  return rows;
+}
+
+function getClusterNames(services: CoreServices): Map<string, string> {
+  return new Map(
+    [...services.clusters.values()].map(({ clusterUid, name }) => [
+      clusterUid,
+      name,
+    ]),
+  );
+}

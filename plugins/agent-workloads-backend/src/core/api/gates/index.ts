@@ -1,2 +1,0 @@
-export * from './AuthorizedApprovals';
-export * from './viewer';

@@ -1,0 +1,314 @@
+import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
+import {
+  agentWorkloadReadPermission,
+  type AgentWorkloadStatus,
+  type RequestResult,
+  type RunAgainRequest,
+  type RunRequest,
+  type StopRequest,
+  type StopRunRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeDigest } from '../../domain/digest';
+import {
+  getNextAttemptSpec,
+  evaluateRunAgain,
+  evaluateStopRequest,
+  type AttemptRequestOutcome,
+} from '../../domain/workload/runAgain';
+import { isRequestId } from '../../domain/request/requestKey';
+import { getTargetRef } from '../../domain/target/target';
+import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
+import { getStopIntent } from '../../domain/workload/stop';
+import { findWorkloadTemplate } from '../../kube/templates';
+import { stopWorkflow } from '../../kube/stopWorkflow';
+import type { WorkloadRef } from '../permissions/resource';
+import { assertPerson, type CallerWith } from './CallerResolver';
+import { assertNoProblems, validateRunStart } from './validateRunStart';
+import type { LiveWorkload } from './LiveWorkloads';
+import { assertNotBeingRemoved } from './prepareLaunch';
+import {
+  CONTROL_PERMISSIONS,
+  formatMissingPermission,
+  listRequiredPermissions,
+} from './buildRunControls';
+import { assertAdmitted } from '../../admission/admission';
+import { toStopTarget } from '../../domain/workload/storedStops';
+import { retryOnConflict } from '../../runtime/retryOnConflict';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../wiring/createCoreServices';
+
+/** The reconciler writes the status often. More conflicts in a row have another cause. */
+const MAX_CONFLICT_ATTEMPTS = 6;
+
+type ControlOperation = keyof typeof CONTROL_PERMISSIONS;
+
+/** A user, the operation that they request, and their permissions on workloads. */
+interface ControlCaller extends CallerWith<'readable' | ControlOperation> {
+  by: string;
+  action: ControlOperation;
+}
+
+/** The outcome of a request, and the status that records it. */
+interface StatusUpdate {
+  answer: AttemptRequestOutcome;
+  status: AgentWorkloadStatus;
+  message: string;
+  /**
+   * How to stop the current run immediately. If that fails, the reconciler stops it shortly after.
+   */
+  end?: StopRunRequest['strategy'];
+}
+
+export async function runWorkloadAgain(
+  context: CallContext,
+  ref: WorkloadRef,
+  request: RunAgainRequest,
+): Promise<RequestResult> {
+  const caller = await resolveCaller(context, 'runAgain');
+  const read = () => readAuthorized(context, ref, caller);
+  return updateStatus(read, async found => {
+    const { stored, requests } = found;
+    const answer = evaluateRunAgain(stored, requests, request.attempt);
+    const status = { ...stored.status };
+    const message = 'The next attempt starts in a moment';
+    if (answer.kind !== 'record') return { answer, status, message };
+    assertPermitted(found, caller, answer);
+    const next = await buildRunRequest(context, found, request, {
+      by: caller.by,
+      attempt: answer.attempt,
+    });
+    const current = requests.filter(item => item.attempt === status.attempt);
+    status.runRequests = [...current, next];
+    if (!answer.endsCurrent) return { answer, status, message };
+    const end = 'Stop';
+    status.stopRequest = buildStopRequest(context, found, caller, {
+      attempt: request.attempt,
+      strategy: end,
+    });
+    return { answer, status, message, end };
+  });
+}
+
+/**
+ * Also stops the Workflow directly, so that an in-flight approval fails on its stale resource
+ * version.
+ */
+export async function stopWorkload(
+  context: CallContext,
+  ref: WorkloadRef,
+  request: StopRunRequest,
+): Promise<RequestResult> {
+  const caller = await resolveCaller(context, 'stop');
+  return updateStatus(
+    () => readAuthorized(context, ref, caller),
+    async found => prepareStop(context, found, caller, request),
+  );
+}
+
+/**
+ * Stops the workload of a request. `service` is set if that service made the request. A person must be its requester,
+ * or have the permission to stop it. Returns who stopped it, or undefined if nobody did so in time.
+ */
+export async function withdrawWorkload(
+  context: CallContext,
+  ref: WorkloadRef,
+  service?: string,
+): Promise<string | undefined> {
+  const { callers, liveWorkloads } = context;
+  const caller = await callers.resolve(context.credentials, {
+    readable: agentWorkloadReadPermission,
+    stop: CONTROL_PERMISSIONS.stop,
+  });
+  const by =
+    service ??
+    assertPerson(caller, 'Sign in to withdraw a request').userEntityRef;
+  let stoppedBy: string | undefined;
+  const { changed } = await updateStatus(
+    () => liveWorkloads.readUncached(ref, caller),
+    async found => {
+      const { resource, stopRequest } = found;
+      const isOwn = service !== undefined || resource.requester === by;
+      if (!isOwn && !caller.stop.includes(resource))
+        throw new NotAllowedError(
+          `${formatMissingPermission(
+            CONTROL_PERMISSIONS.stop,
+          )}, and somebody else made the request`,
+        );
+      stoppedBy = stopRequest?.by;
+      const request = { attempt: 1, strategy: 'Stop' } as const;
+      return prepareStop(context, found, { by }, request);
+    },
+  );
+  return changed ? by : stoppedBy;
+}
+
+function prepareStop(
+  services: CoreServices,
+  found: LiveWorkload,
+  caller: Pick<ControlCaller, 'by'>,
+  { attempt: expectedAttempt, strategy }: StopRunRequest,
+): StatusUpdate {
+  const { stored, requests } = found;
+  const answer = evaluateStopRequest(stored, requests, {
+    expectedAttempt,
+    strategy,
+    stop: getStopIntent(stored, expectedAttempt, found.stopRequest),
+  });
+  const stopRequest = buildStopRequest(services, found, caller, {
+    attempt: expectedAttempt,
+    strategy,
+  });
+  return {
+    answer,
+    status: { ...stored.status, stopRequest },
+    message: `Attempt ${expectedAttempt} ends in a moment`,
+    end: strategy,
+  };
+}
+
+export async function deleteWorkload(
+  context: CallContext,
+  ref: WorkloadRef,
+  uid: string,
+): Promise<RequestResult> {
+  const caller = await resolveCaller(context, 'delete');
+  const { store, stored } = await readAuthorized(context, ref, caller);
+  if (stored.metadata.uid !== uid)
+    return unchangedResult(
+      `The workload was already deleted. Another one has the name ${ref.name} now, and it was not deleted`,
+    );
+  if (stored.metadata.deletionTimestamp)
+    return unchangedResult('The workload is already being deleted');
+  await store.deleteWorkload(ref, uid);
+  // Distinguishes this from a cleanup, which leaves the answer of a finished request unchanged.
+  if (isRequestId(ref.name))
+    await context.execution.requests.recordDeletion(ref.name, uid, caller.by);
+  const message =
+    'The workload is being deleted. Its attempts and artifacts stay in the archive';
+  return { changed: true, message };
+}
+
+/** Resolves the user and their permissions. */
+async function resolveCaller(
+  context: CallContext,
+  action: ControlOperation,
+): Promise<ControlCaller> {
+  const caller = await context.callers.resolve(context.credentials, {
+    readable: agentWorkloadReadPermission,
+    ...CONTROL_PERMISSIONS,
+  });
+  const { userEntityRef: by } = assertPerson(
+    caller,
+    'Only users, or services acting for a user, can do this. Change the resource in the cluster instead',
+  );
+  return { ...caller, by, action };
+}
+
+async function readAuthorized(
+  services: CoreServices,
+  ref: WorkloadRef,
+  caller: ControlCaller,
+): Promise<LiveWorkload> {
+  const found = await services.liveWorkloads.readUncached(ref, caller);
+  assertPermitted(found, caller);
+  return found;
+}
+
+/**
+ * Records a sealed request in the status, because a GitOps tool would revert a change to the spec. The reconciler does
+ * the rest. Writes only to the version that was checked. After a conflict, checks again.
+ */
+async function updateStatus(
+  read: () => Promise<LiveWorkload>,
+  prepare: (found: LiveWorkload) => Promise<StatusUpdate>,
+): Promise<RequestResult> {
+  return retryOnConflict(MAX_CONFLICT_ATTEMPTS, async () => {
+    const found = await read();
+    const { answer, status, message, end } = await prepare(found);
+    if (answer.kind === 'settled')
+      return async () => unchangedResult(answer.message);
+    if (answer.kind === 'refused') throw new ConflictError(answer.message);
+    return async () => {
+      await found.store.replaceStatus(found.stored, status);
+      const run = found.stored.status?.argoWorkflow;
+      if (run && end) await stopWorkflow(found.store, run, end).catch(() => {});
+      return { changed: true, message };
+    };
+  });
+}
+
+function buildStopRequest(
+  services: CoreServices,
+  { seals }: LiveWorkload,
+  { by }: Pick<ControlCaller, 'by'>,
+  stop: StopRunRequest,
+): StopRequest {
+  const at = services.clock.now().toISOString();
+  return seals.sealStopRequest({ ...stop, by, at });
+}
+
+/** Checks the spec of the next attempt, and seals the request for it. */
+async function buildRunRequest(
+  context: CallContext,
+  { store, stored, requests, seals, target }: LiveWorkload,
+  request: RunAgainRequest,
+  { by, attempt }: { by: string; attempt: number },
+): Promise<RunRequest> {
+  const { namespace, name } = stored.metadata;
+  assertNotBeingRemoved(store, namespace);
+  const nextSpec = getNextAttemptSpec(stored, requests);
+  if (computeSpecDigest(nextSpec) !== request.specDigest)
+    throw new ConflictError(
+      "The workload's spec has changed since you loaded it. Reload the page and review what would run",
+    );
+  const spec = applyRunChanges(nextSpec, request.changes);
+  const workload = { metadata: { namespace, name }, spec };
+  await assertAdmitted(context.admit, {
+    operation: 'runAgain',
+    target: toStopTarget(store.name, workload),
+  });
+  const template = findWorkloadTemplate(store, workload);
+  const previousTarget = target?.();
+  if (previousTarget && getTargetRef(template, spec) !== previousTarget)
+    throw new InputError(
+      `This workload works on ${previousTarget}, so it can't run again for another component. Launch a new workload`,
+    );
+  const run = {
+    store,
+    by,
+    workload,
+    template,
+    credentials: context.credentials,
+  };
+  const { problems } = await validateRunStart(run, context);
+  assertNoProblems(problems, "The workload can't run again");
+  const last = requests.find(item => item.attempt === stored.status?.attempt);
+  const changes = { ...last?.changes, ...request.changes };
+  const at = context.clock.now().toISOString();
+  return seals.sealRunRequest({
+    id: computeDigest({ attempt, by, at }).slice(-32),
+    attempt,
+    ...(Object.keys(changes).length > 0 && { changes }),
+    specDigest: computeSpecDigest(spec),
+    by,
+    at,
+  });
+}
+
+function assertPermitted(
+  { resource }: LiveWorkload,
+  caller: ControlCaller,
+  answer?: AttemptRequestOutcome,
+): void {
+  for (const action of listRequiredPermissions(caller.action, answer))
+    if (!caller[action].includes(resource))
+      throw new NotAllowedError(
+        formatMissingPermission(CONTROL_PERMISSIONS[action]),
+      );
+}
+
+function unchangedResult(message: string): RequestResult {
+  return { changed: false, message };
+}

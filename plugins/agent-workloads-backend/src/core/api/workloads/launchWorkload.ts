@@ -1,0 +1,200 @@
+import { randomUUID } from 'node:crypto';
+import { ConflictError, InputError } from '@backstage/errors';
+import {
+  ANNOTATIONS,
+  API_VERSION,
+  KIND,
+  writeYaml,
+  type AgentWorkload,
+  type LaunchPreview,
+  type LaunchRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { verifyLaunchRequester } from '../../domain/seals/launch';
+import { findWorkloadTemplate } from '../../kube/templates';
+import type { ClusterStore } from '../../kube/ClusterStore';
+import type { Person } from './CallerResolver';
+import { assertNoProblems } from './validateRunStart';
+import { createWorkload } from './createWorkload';
+import { generateWorkloadName, computeLaunchId } from './buildLaunchSpec';
+import { prepareLaunch, type PreparedLaunch } from './prepareLaunch';
+import { NotAdmittedError } from '../../admission/admission';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../wiring/createCoreServices';
+
+interface Launch extends PreparedLaunch {
+  id: string;
+  person: Person;
+}
+
+/** A workload that was just launched, and by whom. */
+export interface LaunchedWorkload {
+  store: ClusterStore;
+  workload: AgentWorkload;
+  person: Person;
+}
+
+/**
+ * Takes the requester from the credentials and seals it. Rejects a workload that can't run, listing all reasons.
+ * Idempotent for the same user and key.
+ */
+export async function launchWorkload(
+  context: CallContext,
+  request: LaunchRequest,
+  key?: string,
+  labels?: Record<string, string>,
+): Promise<LaunchedWorkload> {
+  const launch = await prepare(context, request, key);
+  if (labels) launch.workload.metadata.labels = labels;
+  const workload = await createIdempotently(context, launch, async () => {
+    assertNoProblems(launch.problems, "The workload can't be launched");
+    return createLaunched(context, launch, { dryRun: false });
+  });
+  return { store: launch.store, workload, person: launch.person };
+}
+
+/** Runs the same checks and a dry run on the API server. Creates nothing. */
+export async function previewLaunch(
+  context: CallContext,
+  request: LaunchRequest,
+  key?: string,
+): Promise<LaunchPreview> {
+  const launch = await prepare(context, request, key);
+  const [dryRunProblems, missingPrerequisites] = await Promise.all([
+    tryDryRun(context, launch),
+    findMissingPrerequisites(context, launch),
+  ]);
+  const { namespace, name } = launch.workload.metadata;
+  return {
+    name,
+    manifest: writeYaml({
+      apiVersion: API_VERSION,
+      kind: KIND,
+      metadata: { name, namespace },
+      spec: launch.workload.spec,
+    }),
+    terms: launch.terms,
+    problems: [
+      ...launch.problems.map(({ field, message }) => ({ field, message })),
+      ...dryRunProblems,
+    ],
+    warnings: [...launch.warnings, ...missingPrerequisites],
+  };
+}
+
+async function prepare(
+  context: CallContext,
+  request: LaunchRequest,
+  key: string = randomUUID(),
+): Promise<Launch> {
+  const person = await context.callers.assertPerson(
+    context.credentials,
+    'Only users, or services acting for a user, can launch workloads here. Apply the resource to the cluster instead',
+  );
+  const { userEntityRef: by } = person;
+  const { cluster, namespace, pipeline } = request;
+  const id = computeLaunchId({ by, cluster, namespace, key });
+  const name = request.name || generateWorkloadName(pipeline.name, id);
+  const named = { ...request, name };
+  const launch = await prepareLaunch(
+    context,
+    named,
+    person,
+    context.credentials,
+  );
+  return { ...launch, id, person };
+}
+
+/** After an error, looks for the workload: an earlier try may have created it and lost the response. */
+async function createIdempotently(
+  services: CoreServices,
+  launch: Launch,
+  create: () => Promise<AgentWorkload>,
+): Promise<AgentWorkload> {
+  try {
+    return await create();
+  } catch (error) {
+    const { namespace, name } = launch.workload.metadata;
+    const existing = await launch.store.readWorkload({ namespace, name });
+    if (existing && hasCreated(services, launch, existing)) {
+      return existing;
+    }
+    if (existing && ConflictError.is(error)) {
+      throw new ConflictError(
+        `The workload ${name} already exists in the namespace ${namespace}. Choose another name`,
+      );
+    }
+    throw error;
+  }
+}
+
+/** Anybody who edits workloads can copy the id. The seal proves the requester and the spec. */
+function hasCreated(
+  services: CoreServices,
+  { id, by, store, workload }: Launch,
+  existing: AgentWorkload,
+): boolean {
+  const { name, annotations } = existing.metadata;
+  if (annotations?.[ANNOTATIONS.launchId] !== id) {
+    return false;
+  }
+  const requested = { ...existing, spec: workload.spec };
+  const requester = verifyLaunchRequester(
+    services.sealer,
+    store.clusterUid,
+    requested,
+  );
+  if (requester.kind !== 'known' || requester.by !== by) {
+    throw new ConflictError(
+      `This Idempotency-Key has already launched the workload ${name} with other content. Use a new key for another launch`,
+    );
+  }
+  return true;
+}
+
+async function findMissingPrerequisites(
+  services: CoreServices,
+  { store, workload }: Launch,
+): Promise<string[]> {
+  const pipeline = findWorkloadTemplate(store, workload);
+  const { namespace } = workload.metadata;
+  if (!pipeline) return [];
+  const warnings = await Promise.all(
+    services.pipelineChecks
+      .filter(({ appliesToLaunch }) => appliesToLaunch)
+      .map(({ check }) => check(pipeline, namespace, store)),
+  );
+  return warnings.flat();
+}
+
+async function tryDryRun(
+  services: CoreServices,
+  launch: Launch,
+): Promise<LaunchPreview['problems']> {
+  try {
+    await createIdempotently(services, launch, () =>
+      createLaunched(services, launch, { dryRun: true }),
+    );
+    return [];
+  } catch (error) {
+    if (error instanceof NotAdmittedError) return [{ message: error.message }];
+    if (ConflictError.is(error)) {
+      return [{ field: 'name', message: error.message }];
+    }
+    if (InputError.is(error)) {
+      return [{ message: error.message }];
+    }
+    throw error;
+  }
+}
+
+function createLaunched(
+  services: CoreServices,
+  { id, store, by, workload: { metadata, spec } }: Launch,
+  { dryRun }: { dryRun: boolean },
+): Promise<AgentWorkload> {
+  const annotations = { [ANNOTATIONS.launchId]: id };
+  const workload = { metadata: { ...metadata, annotations }, spec };
+  return createWorkload(store, workload, { ...services, by, dryRun });
+}

@@ -1,0 +1,277 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  agentWorkloadReadPermission,
+  type ListWorkloadsQuery,
+  type WorkloadDetail,
+  type WorkloadFilters,
+  type WorkloadPage,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeStanding } from '../../domain/workload/standing';
+import type {
+  AttemptRecord,
+  ArchivedRunScope,
+} from '../../storage/history/History';
+import type { WorkloadRef } from '../permissions/resource';
+import {
+  createWorkloadNotFoundError,
+  type AllowedWorkloads,
+} from '../permissions/WorkloadPermissions';
+import { buildArchiveQuery } from './buildArchiveQuery';
+import { listAttemptSummaries, type AttemptSnapshot } from './AttemptReader';
+import { VIEW_PERMISSIONS, type Caller } from './CallerResolver';
+import { collectFilterValues } from './collectFilterValues';
+import type { LaunchedWorkload } from './launchWorkload';
+import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
+import type { LiveWorkload, LiveWorkloads } from './LiveWorkloads';
+import { CONTROL_PERMISSIONS, buildRunControls } from './buildRunControls';
+import { toArchivedResource, type WorkloadSnapshot } from './WorkloadSnapshot';
+import {
+  toWorkloadDetail,
+  toWorkloadSummary,
+  type ViewContext,
+} from './workloadViews';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../wiring/createCoreServices';
+
+type WorkloadLookup =
+  | { kind: 'live'; live: LiveWorkload }
+  | { kind: 'archived'; record: AttemptRecord };
+
+/** The most combinations of cluster, namespace, owner and pipeline that are read for filters. */
+const MAX_FILTER_SCOPES = 5_000;
+
+/** Returns only what the caller may read. That includes the counts. */
+export async function listWorkloads(
+  context: CallContext,
+  query: ListWorkloadsQuery,
+): Promise<WorkloadPage> {
+  const { audience, callers, history, liveWorkloads } = context;
+  const view = buildViewContext(
+    context,
+    await callers.resolve(context.credentials, VIEW_PERMISSIONS),
+  );
+  audience.add(view.caller);
+  const toItems = (items: WorkloadSnapshot[]) =>
+    items.map(snapshot => toWorkloadSummary(snapshot, view));
+  if (!query.archived) {
+    const page = queryLiveWorkloads(liveWorkloads.list, query, view);
+    return { ...page, items: toItems(page.items) };
+  }
+  const { counts } = queryLiveWorkloads(liveWorkloads.list, {}, view);
+  const find = (asked: ListWorkloadsQuery) =>
+    history.list(buildArchiveQuery(asked, view.caller));
+  const finishedSince = oneDayBefore(view.now);
+  const [page, failures] = await Promise.all([
+    find(query),
+    // The archive also includes deleted runs.
+    find({ shown: ['Failed'], finishedSince, limit: 1 }),
+  ]);
+  return {
+    ...page,
+    items: toItems(
+      page.items.map(record => liveWorkloads.getArchivedSnapshot(record)),
+    ),
+    counts: { ...counts, failures24h: failures.total },
+  };
+}
+
+/** The values by which the caller can filter lists. */
+export async function getWorkloadFilters(
+  context: CallContext,
+  { archived }: Pick<ListWorkloadsQuery, 'archived'>,
+): Promise<WorkloadFilters> {
+  const { callers, history, liveWorkloads } = context;
+  const view = buildViewContext(
+    context,
+    await callers.resolve(context.credentials, VIEW_PERMISSIONS),
+  );
+  const { filter } = buildArchiveQuery({}, view.caller);
+  const scopes = archived
+    ? await history.listRunScopes({ filter, limit: MAX_FILTER_SCOPES })
+    : listLiveScopes(liveWorkloads.list.read(view.now), view.caller);
+  return collectFilterValues(scopes, view.getTitle);
+}
+
+/** Returns the current attempt unless `attempt` is set. */
+export async function getWorkload(
+  context: CallContext,
+  { attempt: requestedAttempt, ...ref }: WorkloadRef & { attempt?: number },
+): Promise<WorkloadDetail> {
+  const { audience, callers, history, liveWorkloads } = context;
+  const asked = { ...VIEW_PERMISSIONS, ...CONTROL_PERMISSIONS };
+  const caller = await callers.resolve(context.credentials, asked);
+  audience.add(caller);
+  const found = await findWorkload(context, ref, caller);
+  const newest =
+    found.kind === 'live'
+      ? found.live
+      : liveWorkloads.getArchivedSnapshot(found.record);
+  if (requestedAttempt !== undefined && requestedAttempt !== newest.attempt)
+    return getEarlierAttempt(context, newest, requestedAttempt, caller);
+  const { attempt, status, uid, clusterUid } = newest;
+  const archived = await history.listAttempts({
+    clusterUid,
+    workloadUid: uid,
+  });
+  const attempts = listAttemptSummaries(archived, {
+    attempt,
+    ...computeStanding(status),
+    startedAt: status.startedAt,
+    finishedAt: status.finishedAt,
+  });
+  const usage = await context.usage.get(uid, attempt);
+  const currentRecord = archived.find(record => record.attempt === attempt);
+  return withApproverProblems(context, {
+    ...toWorkloadDetail(newest, attempts, buildViewContext(context, caller)),
+    ...(usage && { usage }),
+    ...(found.kind === 'live' && {
+      controls: buildRunControls(found.live, caller, currentRecord?.spec),
+    }),
+  });
+}
+
+async function getEarlierAttempt(
+  services: CoreServices,
+  { clusterUid, uid, resource }: WorkloadSnapshot,
+  attempt: number,
+  caller: Caller,
+): Promise<WorkloadDetail> {
+  const { history, liveWorkloads } = services;
+  const record = await history.get({ clusterUid, workloadUid: uid, attempt });
+  if (!record) throw attemptNotFoundError(resource.name, attempt);
+  const usage = await services.usage.get(uid, attempt);
+  return {
+    ...toWorkloadDetail(
+      liveWorkloads.getArchivedSnapshot(record),
+      [],
+      buildViewContext(services, caller),
+    ),
+    ...(usage && { usage }),
+  };
+}
+
+/** Adds problems with approvers to the gates that wait for people. */
+async function withApproverProblems(
+  services: CoreServices,
+  detail: WorkloadDetail,
+): Promise<WorkloadDetail> {
+  const waiting = detail.gateHistory.filter(
+    ({ state, terms }) => state === 'Waiting' && terms.mode !== 'Policy',
+  );
+  const checks = await services.approverValidator.check(
+    waiting.map(({ terms }) => terms),
+  );
+  return {
+    ...detail,
+    gateHistory: detail.gateHistory.map(gate => {
+      const approverProblems = checks[waiting.indexOf(gate)]?.problems ?? [];
+      return approverProblems.length > 0 ? { ...gate, approverProblems } : gate;
+    }),
+  };
+}
+
+/** Describes a workload right after its launch, when the caches may not have it yet. */
+export async function describeLaunched(
+  context: CallContext,
+  { store, workload, person }: LaunchedWorkload,
+): Promise<WorkloadDetail> {
+  const { callers, liveWorkloads } = context;
+  const caller = await callers.resolve(context.credentials, VIEW_PERMISSIONS, {
+    person,
+  });
+  const snapshot = liveWorkloads.getSnapshot(store, workload);
+  const { attempt, status } = snapshot;
+  const attempts = [{ attempt, ...computeStanding(status) }];
+  return toWorkloadDetail(
+    snapshot,
+    attempts,
+    buildViewContext(context, caller),
+  );
+}
+
+/** Returns an attempt with the location of its files, if the caller may read the workload. Pass `readable` if known. */
+export async function loadAttempt(
+  context: CallContext,
+  ref: WorkloadRef & { attempt: number },
+  readable?: AllowedWorkloads,
+): Promise<AttemptSnapshot> {
+  const { attempts, permissions } = context;
+  const caller = readable
+    ? { readable }
+    : await permissions.authorize(context.credentials, {
+        readable: agentWorkloadReadPermission,
+      });
+  const found = await findWorkload(context, ref, caller);
+  const snapshot =
+    found.kind === 'live'
+      ? await attempts.getLive(found.live, ref.attempt)
+      : await attempts.getArchived(found.record, ref.attempt);
+  if (!snapshot) throw attemptNotFoundError(ref.name, ref.attempt);
+  return snapshot;
+}
+
+async function findWorkload(
+  context: CallContext,
+  ref: WorkloadRef,
+  { readable }: { readable: AllowedWorkloads },
+): Promise<WorkloadLookup> {
+  const live = await context.liveWorkloads.read(ref);
+  if (live) {
+    if (!readable.includes(live.resource)) {
+      throw createWorkloadNotFoundError(ref);
+    }
+    return { kind: 'live', live };
+  }
+  const record = await context.history.findByName(ref);
+  if (!record) {
+    await assertMissing(context, ref);
+  }
+  if (!record || !readable.includes(toArchivedResource(record))) {
+    throw createWorkloadNotFoundError(ref);
+  }
+  return { kind: 'archived', record };
+}
+
+/** Only callers who may see the namespace learn that the backend can't read it. */
+async function assertMissing(
+  context: CallContext,
+  ref: WorkloadRef,
+): Promise<void> {
+  const { namespacePermissions, liveWorkloads } = context;
+  const visible = await namespacePermissions.getVisible(context.credentials);
+  if (visible.includes(ref)) {
+    liveWorkloads.assertMissing(ref);
+  }
+}
+
+function buildViewContext(services: CoreServices, caller: Caller): ViewContext {
+  const { clock, liveWorkloads } = services;
+  return {
+    caller,
+    now: clock.now(),
+    getTitle: scope => liveWorkloads.getPipelineTitle(scope),
+  };
+}
+
+/** The scopes of the live workloads that the caller may read. */
+function listLiveScopes(
+  { groups }: ReturnType<LiveWorkloads['list']['read']>,
+  { readable }: Caller,
+): ArchivedRunScope[] {
+  return [...groups].flatMap(({ rows }) => {
+    const [first] = rows;
+    if (!first || !readable.includes(first.source.resource)) return [];
+    const pipelines = Array.from(
+      rows,
+      ({ source }) => source.spec.orchestration.workflowTemplateRef.name,
+    );
+    const { resource } = first.source;
+    return [...new Set(pipelines)].map(pipeline => ({ ...resource, pipeline }));
+  });
+}
+
+function attemptNotFoundError(name: string, attempt: number): NotFoundError {
+  return new NotFoundError(`The workload ${name} has no attempt ${attempt}`);
+}
