@@ -152,9 +152,14 @@ export function describeGates(argo: () => ArgoCluster): void {
     const report = {
       ...TICK,
       name: 'report',
-      inputs: { parameters: [{ name: 'text', value: '{{workflow.failures}}' }] },
+      inputs: {
+        parameters: [{ name: 'text', value: '{{workflow.failures}}' }],
+      },
     };
-    await argo().submit('reported', dag([gate], [GATE, report], { onExit: 'report' }));
+    await argo().submit(
+      'reported',
+      dag([gate], [GATE, report], { onExit: 'report' }),
+    );
     const { workflow, node } = await argo().untilGate('reported');
     await argo().jsonPatch('reported', [
       ...resolving(workflow.metadata, node.id, {

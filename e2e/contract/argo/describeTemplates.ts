@@ -170,7 +170,11 @@ export function describeTemplates(argo: () => ArgoCluster): void {
     const goodbye = {
       ...TICK,
       name: 'goodbye',
-      inputs: { parameters: [{ name: 'text', value: '{{workflow.status}} {{workflow.failures}}' }] },
+      inputs: {
+        parameters: [
+          { name: 'text', value: '{{workflow.status}} {{workflow.failures}}' },
+        ],
+      },
     };
     await argo().submit(
       'handled',

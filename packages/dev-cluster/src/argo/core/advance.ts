@@ -197,7 +197,12 @@ function runExitHandler(
   const { status, now, nodes } = operation;
   Object.assign(
     operation.globals,
-    exitParameters(nodes.all(), { workflow: operation.workflow.metadata.name, phase, startedAt: status.startedAt, now }),
+    exitParameters(nodes.all(), {
+      workflow: operation.workflow.metadata.name,
+      phase,
+      startedAt: status.startedAt,
+      now,
+    }),
   );
   const nodeName = `${operation.workflow.metadata.name}.onExit`;
   return executeTemplate(operation, {

@@ -59,7 +59,12 @@ export function globalParameters(
 /** Values for the exit handler only. */
 export function exitParameters(
   nodes: readonly NodeStatus[],
-  result: { workflow: string; phase: string; startedAt?: string | null; now: Date },
+  result: {
+    workflow: string;
+    phase: string;
+    startedAt?: string | null;
+    now: Date;
+  },
 ): Record<string, string> {
   const failures = nodes.filter(hasFailed).map(node => {
     const templateName = node.templateRef?.template ?? node.templateName ?? '';
