@@ -1,7 +1,8 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { FakeClock } from '../../testUtils';
 import { InMemoryObjects, refusal } from './__testUtils__/InMemoryObjects';
-import { EnvironmentRemover, REMOVAL_QUOTA } from './EnvironmentRemover';
+import { REMOVAL_QUOTA } from './cancelRemovals';
+import { EnvironmentRemover } from './EnvironmentRemover';
 
 const namespace = 'team-a';
 const FINALIZERS = ['agent-workloads.io/archive'];

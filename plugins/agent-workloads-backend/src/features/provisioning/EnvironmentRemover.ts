@@ -17,6 +17,7 @@ import {
 } from './manifestRestrictions';
 import { toObjectKey, formatKindAndName } from './manifests';
 import { tryKubeCall, type KubeFailure } from './kubeFailures';
+import { REMOVAL_MANAGER, REMOVAL_QUOTA } from './cancelRemovals';
 import type { ProvisionerOptions } from './Provisioner';
 
 /** How to remove an environment, and for whom. */
@@ -28,11 +29,6 @@ export interface RemovalRequest {
   notify?(by: string): Promise<void>;
 }
 
-/** Blocks new workloads while the old ones end. Deleted with the namespace. */
-export const REMOVAL_QUOTA = 'agent-workloads-removal';
-
-/** The field manager of the objects that close an environment to launches. */
-export const REMOVAL_MANAGER = 'agent-workloads-removal';
 const MAX_REPORTED_OBJECTS = 50;
 /** If archiving takes longer than this, the message explains why. */
 const SLOW_ARCHIVE_THRESHOLD_MS = 120_000;

@@ -5,10 +5,15 @@ import {
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type ClusterObjects, KINDS, type KindInfo } from '../../core';
-import { REMOVAL_MANAGER, REMOVAL_QUOTA } from './EnvironmentRemover';
 import { toObjectKey } from './manifests';
 import { tryKubeCallAfterWrite } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';
+
+/** Blocks new workloads while the old ones end. Deleted with the namespace. */
+export const REMOVAL_QUOTA = 'agent-workloads-removal';
+
+/** The field manager of the objects that close an environment to launches. */
+export const REMOVAL_MANAGER = 'agent-workloads-removal';
 
 /**
  * Applying an environment again cancels an unfinished removal. Deletes the quota first and the annotation last: after a
