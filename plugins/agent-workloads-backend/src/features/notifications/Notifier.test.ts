@@ -15,6 +15,7 @@ import {
 import { anOrg } from './__testUtils__/anOrg';
 import { soon } from './__testUtils__/soon';
 import { startNotifications } from './__testUtils__/startNotifications';
+import { getReminderTime } from './gateNotifications';
 import type { Notifier, NotifierOptions } from './Notifier';
 import { anArchive } from '../../testUtils/openTestDatabase';
 
@@ -94,7 +95,9 @@ it('reminds once of those who have not decided', async () => {
   await sees('linus', 'ada asks');
   await cluster.decide({ by: 'user:default/grace' });
   await cluster.settle();
-  await cluster.skipToDeadline();
+  const gate = cluster.gate();
+  const reminderAt = Number(gate && getReminderTime(gate));
+  await cluster.clock.advance(reminderAt - cluster.clock.now().getTime());
   await soon(async () => {
     // The notifier may set its timer only after the clock has jumped.
     await cluster.clock.advance(1);
