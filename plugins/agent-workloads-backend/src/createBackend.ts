@@ -44,9 +44,10 @@ export function createBackend(options: BackendOptions): Backend {
   const { config, signer, validation = createValidationRouter() } = options;
   const extensions = new ExtensionRegistry();
   const services = createCoreServices(options, extensions.pipelineChecks, {
-    // The features need the services, so these limits exist only afterwards.
+    /* eslint-disable @typescript-eslint/no-use-before-define -- The features need the services, so these limits exist only afterwards. */
     budget: start => limits.budget(start),
     batchQueue: start => limits.batchQueue(start),
+    /* eslint-enable @typescript-eslint/no-use-before-define */
   });
   const limits: StartLimits = initFeatures(services, extensions, signer);
 

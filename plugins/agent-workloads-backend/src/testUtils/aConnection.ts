@@ -2,7 +2,7 @@ import type { LeaseLock, LeaseRecord } from '../core/runtime/LeaderElector';
 import type { ClusterStore } from '../core/kube/ClusterStore';
 import type { Cluster } from '../core/wiring/edges';
 import { KubeGateResolver } from '../core/kube/KubeGateResolver';
-import { aMarker } from '../core/storage/restore/__testUtils__/restorableDatabase';
+import { aMarker } from './aMarker';
 import { InMemoryLeaseNote } from './InMemoryLeaseNote';
 
 /** A Lease for leader election in memory. */

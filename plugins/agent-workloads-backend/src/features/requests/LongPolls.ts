@@ -42,15 +42,17 @@ export class LongPolls {
     const isOver = () => caller.signal.aborted || this.#isStopping;
     let wake = () => {};
     const waker = () => wake();
+    const untilWoken = () =>
+      new Promise<void>(resolve => {
+        wake = resolve;
+      });
     const wakers = this.#wakers.get(id) ?? new Set();
     this.#wakers.set(id, wakers.add(waker));
     caller.signal.addEventListener('abort', waker);
     try {
       for (let isFirst = true; ; isFirst = false) {
         // Before the read, so that a change during it isn't missed.
-        const woken = new Promise<void>(resolve => {
-          wake = resolve;
-        });
+        const woken = untilWoken();
         const approval = await getApproval(this.#services, id, caller);
         const leftMs = end - clock.now().getTime();
         // Waits at least once unless it has ended, so that a client that repeats until `isEnded` does not spin.

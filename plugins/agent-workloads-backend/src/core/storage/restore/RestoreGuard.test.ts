@@ -1,7 +1,8 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { DatabaseHistory } from '../history';
 import { FakeClock } from '../../../testUtils';
-import { aMarker, backUp, lose } from './__testUtils__/restorableDatabase';
+import { aMarker } from '../../../testUtils/aMarker';
+import { backUp, lose } from './__testUtils__/restorableDatabase';
 import { RestoreGuard } from './RestoreGuard';
 import { SILENT_LOGGER } from '../../../testUtils/backstageStubs';
 

@@ -6,7 +6,8 @@ import { toGateKey } from '../../ActionStore';
 import { RunFiles } from '../../runFiles/RunFiles';
 import { DOM, proposing } from '../../../../testUtils/proposing';
 import { RUN } from '../../../../testUtils/reconcilerHarness';
-import { aMarker, backUp, lose } from './restorableDatabase';
+import { aMarker } from '../../../../testUtils/aMarker';
+import { backUp, lose } from './restorableDatabase';
 import { migrate } from '../../history/migrate';
 
 export const PROPOSAL_FILES = DOM.map(id => [id, 'proposal'] as const);
