@@ -16,7 +16,7 @@ export const stopMessages = {
   reason: 'Reason',
   reasonHelp: 'Shown to everyone who is affected.',
   effect:
-    'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected.',
+    'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected. Approvals that clients haven’t used yet are held.',
   argo: 'Workflows started directly in Argo are not stopped.',
   scope: {
     everything: 'all workloads',
