@@ -49,6 +49,8 @@ export class World {
     time: () => this.time,
     length: () => this.events.length,
   });
+  /** Called at the moment when the cluster stores a stop. */
+  onStopped: (() => Promise<void>) | undefined;
   readonly database: Database;
   readonly clock = new FakeClock(START);
   readonly cluster = new InMemoryClusterStore({ now: () => this.clock.now() });
@@ -90,6 +92,7 @@ export class World {
     const { events, time } = this;
     events.push({ ...happening, time, sentAt: sentAt ?? events.length });
     this.note(happening);
+    if (happening.kind === 'stopped') void this.onStopped?.();
   }
 
   note(what: string | Happening): void {

@@ -84,20 +84,31 @@ const failover = (backup: number): Fault => ({
   },
 });
 
-/** Another replica stores an emergency stop while the call is on its way. Only a read of the cluster can reveal it. */
-const stop: Fault = {
-  name: 'stop',
+/**
+ * Another replica stores an emergency stop while the call is on its way. Only a read of the cluster can reveal it. If
+ * that replica then stalls, no run is terminated yet, so nothing but the admission check holds the first one back.
+ */
+const stop = (name: string, stallMs: number): Fault => ({
+  name,
   dependsOn: call => isWrite(call) || goesTo(call, 'stops', 'cluster'),
   async strike(world, replica) {
     replica.state = 'paused';
-    const stopping = new People(world, world.startReplica()).stop();
+    const other = world.startReplica();
+    if (stallMs > 0)
+      world.onStopped = async () => {
+        world.onStopped = undefined;
+        other.state = 'paused';
+        await world.sleep(stallMs);
+        other.state = 'running';
+      };
+    const stopping = new People(world, other).stop();
     await world.sleep(0);
     replica.state = 'running';
     const release = await stopping;
     await world.sleep(4000);
     await release();
   },
-};
+});
 
 export const FAULTS: Fault[] = [
   // What a replica has read or staged dies with it.
@@ -108,5 +119,6 @@ export const FAULTS: Fault[] = [
   takeover,
   ...[0, 1, 2].map(restore),
   ...[0, 1, 2].map(failover),
-  stop,
+  stop('stop', 0),
+  stop('slow-stop', 2000),
 ];
