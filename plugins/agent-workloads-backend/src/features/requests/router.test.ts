@@ -14,6 +14,7 @@ import {
 import { RequestStore } from '../../core/storage/RequestStore';
 import { aTemplate, requesterOf } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { until } from '../../testUtils/until';
 
 const BASE = '/api/agent-workloads/approvals';
 const ADA = mockCredentials.user.header('user:default/ada');
@@ -511,44 +512,28 @@ describe('withdrawing', () => {
 });
 
 describe('a long poll', () => {
-  /** Moves the clock until the call answers. */
-  async function poll(
-    id: string,
-    wait: number,
-    after3Seconds = async () => {},
-  ) {
-    const call = { isDone: false };
+  /** Returns once the call has set its timer of 25 seconds. The clock stands still. */
+  async function startPoll(id: string, wait: number) {
+    const schedule = jest.spyOn(api.clock, 'schedule');
     const answer = read(id)
       .query({ wait })
-      .then(({ body }) => body)
-      .finally(() => (call.isDone = true));
-    const schedule = jest.spyOn(api.clock, 'schedule');
-    let seconds = 0;
-    while (!call.isDone) {
-      await new Promise(setImmediate);
-      if (!schedule.mock.calls.some(([, ms]) => ms === 1_000)) continue;
-      schedule.mockClear();
-      if (seconds === 3) await after3Seconds();
-      seconds += 1;
-      await api.clock.advance(1_000);
-    }
-    return { ...(await answer), seconds };
+      .then(({ body }) => body);
+    await until(() => schedule.mock.calls.some(([, ms]) => ms === 25_000));
+    return { answer };
   }
 
   it('ends when the request does', async () => {
     const { id } = (await ask()).body;
-    expect(await poll(id, 20, () => finish(id))).toMatchObject({
-      isEnded: true,
-      seconds: 4,
-    });
+    const { answer } = await startPoll(id, 25);
+    await finish(id);
+    expect(await answer).toMatchObject({ isEnded: true });
   });
 
   it('waits at most 25 seconds', async () => {
     const { id } = (await ask()).body;
-    expect(await poll(id, 600)).toMatchObject({
-      state: 'Pending',
-      seconds: 25,
-    });
+    const { answer } = await startPoll(id, 600);
+    await api.clock.advance(25_000);
+    expect(await answer).toMatchObject({ state: 'Pending' });
   });
 });
 
