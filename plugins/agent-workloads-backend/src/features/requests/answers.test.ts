@@ -87,6 +87,27 @@ describe('under an emergency stop', () => {
     expect(await run.answer()).toMatchObject(HELD);
   });
 
+  it('keeps a withdrawn approval revoked after the release', async () => {
+    const run = await approved();
+    const { body: stop } = await portal.pull();
+    const revoked = { state: 'Failed', isStopped: true, mayProceed: false };
+    expect(
+      await withdrawRequest(portal.api.services, ID, aCaller()),
+    ).toMatchObject(revoked);
+    await portal.release(stop.id);
+    expect(await run.answer()).toMatchObject(revoked);
+  });
+
+  it("refuses to withdraw somebody else's archived approval", async () => {
+    await approved();
+    portal.store.remove('AgentWorkload', { namespace: 'demo', name: ID });
+    await portal.settle();
+    await portal.pull();
+    await expect(
+      withdrawRequest(portal.api.services, ID, aCaller()),
+    ).rejects.toThrow('only the requester');
+  });
+
   it('names the stop to a request that waits', async () => {
     const run = await waiting();
     await portal.pull();

@@ -85,15 +85,33 @@ export async function withdrawRequest(
     );
   // Everything has run, and a client may already be acting on it. Only Argo has not ended the run yet.
   if (before.mayProceed) return before;
-  const stoppedBy = await withdrawWorkload(
+  const withdrawn = await withdrawWorkload(
     { ...services, credentials },
     workload,
     service,
   )
+    .then(stoppedBy => ({ stoppedBy }))
     // Only the archive has it, so it has ended.
     .catch(ignoreNotFound);
+  // A held approval has no run left to stop, but its client would be told to proceed after the release.
+  if (before.isHeld && before.state === 'Approved' && !withdrawn?.stoppedBy) {
+    const by =
+      service ??
+      (
+        await services.callers.assertPerson(
+          credentials,
+          'Sign in to withdraw a request',
+        )
+      ).userEntityRef;
+    if (!withdrawn && request?.caller !== by)
+      throw new NotAllowedError(
+        `The workload of ${id} is no longer in the cluster, so only the requester can withdraw it`,
+      );
+    await execution.requests.recordDeletion(id, workload.uid, by);
+  }
   await execution.requests.close(id);
-  return readAnswer(services, workload, request, caller, stoppedBy);
+  const current = await execution.requests.get(id);
+  return readAnswer(services, workload, current, caller, withdrawn?.stoppedBy);
 }
 
 /**
