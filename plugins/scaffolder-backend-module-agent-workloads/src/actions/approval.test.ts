@@ -204,6 +204,26 @@ it('holds an approved task during an emergency stop, and continues it after Retr
   expect((await run({ checkpoints })).error).toBeUndefined();
 });
 
+it('holds a task that starts during an emergency stop, and asks after Retry', async () => {
+  const found = aPortal();
+  const error = { name: 'ConflictError', message: 'Emergency stop' };
+  server.use(
+    rest.post(`${BASE}/approvals`, (_req, res, ctx) =>
+      res.once(
+        ctx.status(409),
+        ctx.json({ error, response: { statusCode: 409 } }),
+      ),
+    ),
+  );
+  const held = await run();
+  expect(held.error).toMatchObject({
+    name: 'UndecidedError',
+    message: expect.stringContaining('Emergency stop'),
+  });
+  await run({ checkpoints: held.checkpoints });
+  expect(found.launches.size).toBe(1);
+});
+
 it('waits a moment for a decision that has no effect yet', async () => {
   const found = aPortal();
   const { checkpoints } = await run();

@@ -1,5 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import { NotAllowedError, NotFoundError, toError } from '@backstage/errors';
+import {
+  ConflictError,
+  NotAllowedError,
+  NotFoundError,
+  toError,
+} from '@backstage/errors';
 import type {
   ActionContext,
   ScaffolderService,
@@ -125,7 +130,17 @@ async function ask(options: ApprovalOptions, ctx: Context) {
   await assertContinues(ctx, spec, options);
   const request = requestOf(options, ctx, spec.parameters);
   const call = await callOf(options, ctx);
-  return (await options.api.requestApproval(request, call)).workload;
+  try {
+    return (await options.api.requestApproval(request, call)).workload;
+  } catch (error) {
+    if (!ConflictError.is(error)) throw error;
+    // For example an emergency stop. Retry can still ask, so the steps that handle a failure must not run yet.
+    throw new UndecidedError(
+      `Approval can't be requested now: ${withoutPoint(
+        error.message,
+      )}. To try again, select Retry here`,
+    );
+  }
 }
 
 /** How the request stands as soon as only people can change it. Undefined if that takes too long. */
