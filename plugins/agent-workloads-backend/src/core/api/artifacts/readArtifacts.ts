@@ -174,11 +174,9 @@ export function getRunFiles(
     request: files?.request,
   });
   const options = {
-    ...{
-      signal: context.signal,
-      timeoutMs: TIMEOUT_MS,
-      execution: context.execution,
-    },
+    signal: context.signal,
+    timeoutMs: TIMEOUT_MS,
+    execution: context.execution,
     ...(cache && {
       // Other callers may share this read, so it must not abort with this one.
       signal: AbortSignal.timeout(TIMEOUT_MS),

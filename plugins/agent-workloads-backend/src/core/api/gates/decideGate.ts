@@ -75,7 +75,7 @@ export type DecidingContext = ReadContext & {
 };
 
 /** A gate, and the person who decides there. */
-interface Voter {
+interface PendingDecision {
   workload: LiveWorkload;
   gate: WorkloadGate;
   viewer: Viewer;
@@ -131,12 +131,12 @@ export async function decideGate(
     }
     const permitted = caller.decidable.includes(workload.resource);
     const viewer = { ...person, permitted };
-    const voter = { workload, gate, viewer, caller, now: clock.now() };
-    const needsCredentials = await checkDecision(context, voter, request);
+    const pending = { workload, gate, viewer, caller, now: clock.now() };
+    const needsCredentials = await checkDecision(context, pending, request);
     const operation = OPERATIONS[request.decision];
     const target = toStopTarget(ref.cluster, workload.workload);
     if (operation) await assertAdmitted(context.admit, { operation, target });
-    const decision = buildSealedDecision(voter, id, request);
+    const decision = buildSealedDecision(pending, id, request);
     return async () => {
       await workload.store.appendDecision(workload.stored, gate, decision);
       const { credentials } = context;
@@ -158,24 +158,24 @@ export async function decideGate(
  */
 async function checkDecision(
   context: DecidingContext,
-  voter: Voter,
+  pending: PendingDecision,
   request: DecisionRequest,
 ): Promise<boolean> {
-  const { workload, gate } = voter;
+  const { workload, gate } = pending;
   checkRecordLimit(workload.stored, request);
   if (request.decision === 'claim' && request.assignee) {
     await checkAssignee(context, gate, request.assignee);
   }
-  assertCanDecide(voter, request);
+  assertCanDecide(pending, request);
   if (request.decision === 'sendBack') {
     assertSendBackLimit(workload);
   }
   checkEvidence(gate, request);
   checkSelection(gate, request);
   if (request.decision === 'approve')
-    return checkProposal(context, voter, request);
+    return checkProposal(context, pending, request);
   if (serializeSelection(request.selection ?? {}) !== undefined)
-    await checkProposal(context, voter, request);
+    await checkProposal(context, pending, request);
   return false;
 }
 
@@ -209,7 +209,7 @@ async function checkAssignee(
  */
 async function checkProposal(
   context: DecidingContext,
-  { workload, gate, caller }: Voter,
+  { workload, gate, caller }: PendingDecision,
   { decision, selection = {} }: DecisionRequest,
 ): Promise<boolean> {
   if (!gate.proposalDigest) return false;
@@ -258,7 +258,7 @@ function getTrustedGate(workload: LiveWorkload, ref: GateRef): WorkloadGate {
 }
 
 function assertCanDecide(
-  { workload, gate, viewer, now }: Voter,
+  { workload, gate, viewer, now }: PendingDecision,
   { decision }: DecisionRequest,
 ): void {
   if (decision === 'withdraw') {
@@ -302,7 +302,7 @@ function assertSendBackLimit({ requests, attempt }: LiveWorkload): void {
 }
 
 function buildSealedDecision(
-  { workload, gate, viewer, now }: Voter,
+  { workload, gate, viewer, now }: PendingDecision,
   id: string,
   request: DecisionRequest,
 ): GateDecision {
