@@ -9,6 +9,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import type { KubeEvent } from '../core/domain/pods/KubeEvent';
+import { isSameFile } from '../core/domain/contract/isSameFile';
 import type { RunFile } from '../core/domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../core/domain/run/argo';
 import { applySpecDefaults } from '../core/domain/workload/spec';
@@ -213,12 +214,10 @@ export class InMemoryClusterStore implements ClusterStore {
     return this.#store(created);
   }
 
-  async createFile(
-    _owner: AgentWorkload,
-    { configMap, text, legacyText, attachment }: RunFile,
-  ): Promise<boolean> {
+  async createFile(_owner: AgentWorkload, file: RunFile): Promise<boolean> {
+    const { configMap, text, attachment } = file;
     const found = this.files.get(configMap);
-    if (found !== undefined) return found === text || found === legacyText;
+    if (found !== undefined) return isSameFile(file, found);
     this.#write('createFile');
     this.files.set(configMap, text);
     if (attachment)

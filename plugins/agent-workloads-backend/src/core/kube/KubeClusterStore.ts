@@ -15,6 +15,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
 import type { KubeEvent } from '../domain/pods/KubeEvent';
+import { isSameFile } from '../domain/contract/isSameFile';
 import type { RunFile } from '../domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
 import {
@@ -262,8 +263,9 @@ export class KubeClusterStore {
    */
   async createFile(
     { metadata }: AgentWorkload,
-    { configMap, name, text, legacyText = text, attachment }: RunFile,
+    file: RunFile,
   ): Promise<boolean> {
+    const { configMap, name, text, attachment } = file;
     const { namespace, uid } = metadata;
     const ref = { namespace, name: configMap };
     const isText = attachment && isUtf8(attachment.bytes);
@@ -295,7 +297,7 @@ export class KubeClusterStore {
       };
       // An earlier release wrote no attachment.
       return (
-        (found === text || found === legacyText) &&
+        isSameFile(file, found) &&
         [{}, attached].some(accepted => isDeepStrictEqual(others, accepted))
       );
     }
