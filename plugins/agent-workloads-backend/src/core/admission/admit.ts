@@ -32,10 +32,15 @@ export function createAdmit(
   limits: StartLimits,
 ): Admit {
   const checks: Check[] = [
-    request => checkEmergencyStop(stops, request),
-    // Before the queue, so that a run that waits for budget takes no slot.
+    // In this order, so that a run that waits for a release or for budget takes no slot in its batch.
+    async request =>
+      request.operation === 'start'
+        ? checkEmergencyStop(stops, { ...request, cached: true })
+        : undefined,
     request => checkStartLimit(limits.budget, request),
     request => checkStartLimit(limits.batchQueue, request),
+    // Last, so that no call comes between this read and the write.
+    request => checkEmergencyStop(stops, request),
   ];
   return async request => {
     try {

@@ -87,19 +87,18 @@ export class WebhookDispatcher {
 
   /** Sends what is due for one request. */
   async reconcile(id: string, signal: AbortSignal): Promise<void> {
-    const { execution, auth, clock } = this.#services;
+    const { execution, clock } = this.#services;
     const request = await execution.requests.get(id);
     if (!request?.delivery.event) return;
     const { delivery } = request;
     const now = clock.now().toISOString();
     const isDue = (delivery.due ?? '') <= now;
     if (delivery.tries > 0 && !isDue) return;
-    const credentials = await auth.getOwnServiceCredentials();
     const updateDelivery = (next: WebhookDelivery) =>
       execution.requests.updateDelivery(id, delivery, next);
     let approval: Approval;
     try {
-      approval = await this.#read(id, { credentials, signal });
+      approval = await this.#readApproval(id, signal);
     } catch (error) {
       // The workload may be about to exist.
       const isLost = this.#timestampAfter(-DAY_MS) > request.createdAt;
@@ -116,12 +115,7 @@ export class WebhookDispatcher {
     }
     const { event } = request.delivery;
     if (approval.isHeld && !isUndecided(approval))
-      // This is no try, and the day for retries starts again after the release.
-      await updateDelivery({
-        ...delivery,
-        since: undefined,
-        due: this.#timestampAfter(HELD_POLL_MS),
-      });
+      await updateDelivery(this.#holdDelivery(delivery));
     else if (isAboutToEnd(event, approval) && !(delivery.since && isDue)) {
       // Argo ends the run within seconds, and then a single event carries the final state.
       if (!delivery.since)
@@ -166,6 +160,12 @@ export class WebhookDispatcher {
     const claimed = { ...delivery, since, tries: tries + 1, due };
     if (!(await execution.requests.updateDelivery(id, delivery, claimed)))
       return;
+    // A stop may have been stored during the claim.
+    if (approval.mayProceed && (await this.#readApproval(id, signal)).isHeld) {
+      const held = this.#holdDelivery(delivery);
+      await execution.requests.updateDelivery(id, claimed, held);
+      return;
+    }
     const messageId = `${id}_${event.replace('approval.', '')}`;
     const message = { type: event, timestamp: since, data: approval };
     const failure = await this.#send(webhook, messageId, message, signal);
@@ -187,6 +187,17 @@ export class WebhookDispatcher {
       next = { ...claimed, problem, due: this.#timestampAfter(delayMs) };
     }
     await execution.requests.updateDelivery(id, claimed, next);
+  }
+
+  async #readApproval(id: string, signal: AbortSignal): Promise<Approval> {
+    const credentials = await this.#services.auth.getOwnServiceCredentials();
+    return this.#read(id, { credentials, signal });
+  }
+
+  /** A hold is no try, and the day for retries starts again after the release. */
+  #holdDelivery(delivery: WebhookDelivery): WebhookDelivery {
+    const due = this.#timestampAfter(HELD_POLL_MS);
+    return { ...delivery, since: undefined, due };
   }
 
   /** The event to wait for after this one. */
