@@ -170,8 +170,10 @@ async function main(): Promise<void> {
     console.log(
       `A sample with the seed ${seed}. To repeat it: npm run test:sweep -- --seed ${seed}`,
     );
-  console.log(`${total.passed} passed, ${total.failed} failed`);
-  process.exit(total.failed > 0 ? 1 : 0);
+  // Exiting at once would cut off what a pipe hasn't taken yet.
+  process.stdout.write(`${total.passed} passed, ${total.failed} failed\n`, () =>
+    process.exit(total.failed > 0 ? 1 : 0),
+  );
 }
 
 void (flags.worker ? work() : main());
