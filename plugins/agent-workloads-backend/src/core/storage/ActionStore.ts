@@ -17,7 +17,7 @@ import { isBeforeRestore } from '../domain/restore/marker';
 import { truncate } from '../domain/text';
 import { toStorable } from './history/storable';
 import type { RestoreGuard } from './restore/RestoreGuard';
-import { selectActiveGates } from './selectActiveGates';
+import { selectRecentGates } from './selectActiveGates';
 
 /** Identifies a gate in all clusters. */
 export interface GateId {
@@ -196,7 +196,7 @@ export class ActionStore {
   ): Promise<GateActions[]> {
     if (checkRestore) {
       const active: Pick<GateRow, 'cluster'> | undefined =
-        await selectActiveGates(this.#db)
+        await selectRecentGates(this.#db, this.#clock.now())
           .where({ workflow_uid: workflowUid })
           .first('cluster');
       if (active) await this.#restores.detectRestore(active.cluster);

@@ -3,7 +3,7 @@ import {
   OUTCOME_LOST_MESSAGE,
   TASK_RESTORED_MESSAGE,
 } from '../../domain/restore/lostActions';
-import { selectActiveGates } from '../selectActiveGates';
+import { selectRecentGates } from '../selectActiveGates';
 
 /** After a restore, every action that had not started in the backup may have started since. Returns their number. Running tasks are flagged. */
 export async function markActionOutcomesUnknown(
@@ -11,7 +11,8 @@ export async function markActionOutcomesUnknown(
   cluster: string,
   restoredAt: string,
 ): Promise<number> {
-  const gates = () => selectActiveGates(db).where({ cluster });
+  const gates = () =>
+    selectRecentGates(db, new Date(restoredAt)).where({ cluster });
   await gates().update({ restored_at: restoredAt });
   await db('portal_actions')
     .whereIn('gate', gates().select('gate'))
