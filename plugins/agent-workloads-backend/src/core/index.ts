@@ -5,6 +5,7 @@ export type {
   StartLimit,
   WakeWorkloads,
 } from './admission/admission';
+export { NotAdmittedError } from './admission/admission';
 export type { StartLimits } from './admission/admit';
 export {
   getReadableAttempt,

@@ -123,6 +123,10 @@ const BEGINS_WORK: Record<string, EntryPoint> = {
     ),
   'a request': async ({ creates, post }) =>
     creates(() => post('/approvals', REQUEST)),
+  'the dry run of a request':
+    async ({ post }) =>
+    async () =>
+      (await post('/approvals?dryRun=true', REQUEST)).ok,
   'a request by an MCP client': async ({ creates, action }) =>
     creates(() => action('request-approval', REQUEST)),
   'a scheduled time': async portal => {

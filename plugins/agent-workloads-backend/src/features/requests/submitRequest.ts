@@ -25,6 +25,7 @@ import {
   createWorkload,
   getClusterOrThrow,
   listReadsUserWarnings,
+  NotAdmittedError,
   prepareLaunch,
   readGateSeconds,
   resolveActionDescriptors,
@@ -212,8 +213,9 @@ async function checkCall(
         problems: [{ code: 'Refused', field: '', message }],
       };
     }
-    // A parallel call with this key was faster.
-    if (!ConflictError.is(error)) throw error;
+    // Any other conflict means that a parallel call with this key was faster.
+    if (error instanceof NotAdmittedError || !ConflictError.is(error))
+      throw error;
   }
   return launch;
 }
