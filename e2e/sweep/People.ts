@@ -62,13 +62,16 @@ export class People {
       targets: runs.map(run => `component:default/${run}`),
     };
     const request = { method: 'POST', path: '/batches', by: 'ada' } as const;
-    let batch = await this.#send<Batch>({ ...request, key: 'the-batch', body });
+    // Documented loss: after a restore, the batch is gone, even during this call.
+    const launch = () =>
+      this.#send<Batch>({ ...request, key: 'the-batch', body }, [404]);
+    let batch = await launch();
     while (runs.some(run => !this.#find(run))) {
       await this.wait(1);
       const path = `/batches/${batch.body.id}/retry`;
       if (batch.body.targets?.some(({ state }) => state === 'Refused'))
         await this.#send({ ...request, path }, [404]);
-      batch = await this.#send<Batch>({ ...request, key: 'the-batch', body });
+      batch = await launch();
     }
   }
 
