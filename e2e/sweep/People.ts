@@ -192,17 +192,38 @@ export class People {
       by: 'linus',
     } as const;
     const body = { scope: {}, reason: 'Wrong amounts' };
+    const sentAt = this.#world.time;
     const { body: stop } = await this.#send<EmergencyStop>({
       ...request,
       body,
     });
     this.#world.record({ kind: 'stopAnswered', stop });
+    const wasRepeated = this.#world.time - sentAt >= TIMEOUT_MS;
     return async () => {
-      await this.#send({
-        ...request,
-        path: `${request.path}/${stop.id}/release`,
-      });
+      await this.#release(stop);
+      if (wasRepeated) void this.#releaseLateStops();
     };
+  }
+
+  /** A call that got no answer can still store its stop. The operator sees it on the page, and releases it too. */
+  async #releaseLateStops(): Promise<void> {
+    for (; ; await this.wait(1)) {
+      const { body } = await this.#send<{ items: EmergencyStop[] }>({
+        method: 'GET',
+        path: '/emergency-stops',
+        by: 'linus',
+      });
+      for (const stop of body.items)
+        if (stop.state !== 'Released') await this.#release(stop);
+    }
+  }
+
+  async #release({ id }: EmergencyStop): Promise<void> {
+    await this.#send({
+      method: 'POST',
+      path: `/emergency-stops/${id}/release`,
+      by: 'linus',
+    });
   }
 
   /** What the API says about each workload now. */
