@@ -1,7 +1,9 @@
 import { execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { startLitellm } from './support/startLitellm';
+import { KEY } from './support/startMeter';
 import { Scenario } from './support/Scenario';
 import { startScriptedModel } from './support/scriptedModel';
 
@@ -20,16 +22,29 @@ describe.each([
     execSync(install, { env: { ...process.env, npm_config_prefix: prefix } });
   });
 
-  async function runAgent(key: string, budget?: Scenario['budget']) {
+  async function runAgent(
+    key: string,
+    budget?: Scenario['budget'],
+    throughLitellm = false,
+  ) {
     const s = new Scenario({ 'api/a.txt': 'one\n' });
     s.budget = budget;
     s.target.treePath = 'trunk/api';
     s.objective = '--count to "two" in $FILE\n\nGröße';
     const model = await startScriptedModel('echo two >> a.txt', 'key');
+    const litellm = throughLitellm
+      ? await startLitellm({
+          'acme/scripted': {
+            model: 'openai/gpt-5',
+            api_base: `${model.url}/v1`,
+          },
+        })
+      : undefined;
+    onTestFinished(() => litellm?.stop());
     await s.run('', {
       PATH: `${prefix}/bin:${process.env.PATH}`,
       CODING_AGENT_COMMAND: command,
-      OPENAI_BASE_URL: `${model.url}/v1`,
+      OPENAI_BASE_URL: `${(litellm ?? model).url}/v1`,
       OPENAI_API_KEY: key,
       MODEL_NAME: 'acme/scripted',
       HTTP_PROXY: model.url,
@@ -55,6 +70,20 @@ describe.each([
       models: [{ calls, 'gen_ai.usage.input_tokens': calls * 100 }],
     });
   });
+
+  it.runIf(process.env.LITELLM)(
+    "works through the template's LiteLLM, and gets a price",
+    async () => {
+      const { s, model } = await runAgent(KEY, { usd: 1 }, true);
+      expect(s.diff).toContain(' one\n+two\n');
+      // LiteLLM also asks for the list of models.
+      const calls = model.requests.filter(({ body }) => body).length;
+      expect(s.usage).toMatchObject({
+        complete: true,
+        models: [{ calls, costUsd: expect.closeTo(calls * 0.000225, 9) }],
+      });
+    },
+  );
 
   it('is stopped at the budget, and proposes the diff so far', async () => {
     // OpenCode first asks for a title.

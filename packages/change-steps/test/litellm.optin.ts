@@ -1,10 +1,8 @@
-import { getListPrice } from '@agent-workloads/model-meter';
-import { spawn } from 'node:child_process';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { type Api, KEY, startMeter } from './support/startMeter';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { startLitellm } from './support/startLitellm';
+import { type Api, startMeter } from './support/startMeter';
 import { listen, stubProvider } from './support/stubProvider';
 
 const MODELS = {
@@ -21,12 +19,10 @@ class Ledger(CustomLogger):
     async def async_log_success_event(self, kwargs, response_obj, start_time, end_time):
         with open("ledger.txt", "a") as file:
             print(kwargs["standard_logging_object"]["response_cost"], file=file)
-ledger = Ledger()
+callback = Ledger()
 `;
 
-const folder = fs.mkdtempSync(join(tmpdir(), 'litellm-'));
-const ledger = join(folder, 'ledger.txt');
-const cleanUps: (() => unknown)[] = [];
+let ledger: string;
 let gateway: string;
 
 beforeAll(async () => {
@@ -37,52 +33,24 @@ beforeAll(async () => {
       return [5000 + (calls % 97) * 131, 300 + (calls % 89) * 17];
     }),
   );
-  const spare = await listen(() => {});
-  spare.close();
-  gateway = spare.url;
-  const config = {
-    model_list: Object.entries(MODELS).map(([name, model]) => ({
-      model_name: name,
-      litellm_params: {
-        model,
-        api_key: 'none',
-        api_base: provider.url + (model.startsWith('openai') ? '/v1' : ''),
-      },
-    })),
-    litellm_settings: {
-      telemetry: false,
-      num_retries: 0,
-      include_cost_in_streaming_usage: true,
-      callbacks: 'ledger.ledger',
-    },
-  };
-  fs.writeFileSync(join(folder, 'config.yaml'), JSON.stringify(config));
-  fs.writeFileSync(join(folder, 'ledger.py'), LEDGER);
-  const { port } = new URL(gateway);
-  const litellm = spawn(
-    process.env.LITELLM ?? '',
-    ['--config', 'config.yaml', '--host', '127.0.0.1', '--port', port],
-    {
-      cwd: folder,
-      stdio: ['ignore', 'ignore', 'inherit'],
-      env: {
-        PATH: process.env.PATH,
-        LITELLM_LOCAL_MODEL_COST_MAP: 'True',
-        LITELLM_MODE: 'PRODUCTION',
-        LITELLM_MASTER_KEY: KEY,
-      },
-    },
+  const litellm = await startLitellm(
+    Object.fromEntries(
+      Object.entries(MODELS).map(([name, model]) => [
+        name,
+        {
+          model,
+          api_base: provider.url + (model.startsWith('openai') ? '/v1' : ''),
+        },
+      ]),
+    ),
+    LEDGER,
   );
-  cleanUps.push(provider.close, () => litellm.kill('SIGKILL'));
-  await vi.waitFor(() => fetch(`${gateway}/health/liveliness`), {
-    timeout: 170_000,
-    interval: 500,
-  });
-});
-
-afterAll(() => {
-  cleanUps.forEach(cleanUp => cleanUp());
-  fs.rmSync(folder, { recursive: true });
+  gateway = litellm.url;
+  ledger = join(litellm.folder, 'ledger.txt');
+  return () => {
+    provider.close();
+    litellm.stop();
+  };
 });
 
 const sum = (values: number[]) => values.reduce((a, b) => a + b, 0);
@@ -151,7 +119,7 @@ it('agrees with LiteLLM by list prices, where it prices only a part of a stream'
   const fields = { model: 'opus', stream: true };
   const { charged, usage } = await callInParallel('messages', fields);
   const [entry] = usage.models;
-  console.log('list prices', getListPrice(entry), sum(charged));
-  expect([entry.calls, entry.costUsd]).toEqual([100, undefined]);
-  expect(getListPrice(entry)).toBeCloseTo(sum(charged), 9);
+  console.log('list prices', entry.costUsd, sum(charged));
+  expect(entry.calls).toBe(100);
+  expect(entry.costUsd).toBeCloseTo(sum(charged), 9);
 });

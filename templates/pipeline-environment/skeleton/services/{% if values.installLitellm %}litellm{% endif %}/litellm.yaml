@@ -42,7 +42,7 @@ data:
     from openai.types.chat import completion_create_params as chat
     from openai.types.responses import response_create_params as responses
 
-    MODEL_PATHS = {"/chat/completions", "/completions", "/responses", "/messages", "/messages/count_tokens", "/embeddings"}
+    MODEL_PATHS = {"/chat/completions", "/completions", "/responses", "/responses/compact", "/messages", "/messages/count_tokens", "/embeddings"}
     # LiteLLM also reads its own settings from a request, such as api_base and credentials, and blocks only some of them.
     PARAMETERS = {
         *chat.CompletionCreateParamsBase.__annotations__,
@@ -50,6 +50,8 @@ data:
         *responses.ResponseCreateParamsBase.__annotations__,
         *embeddings.EmbeddingCreateParams.__annotations__,
         "stream",
+        # Codex
+        "client_metadata",
         # Anthropic
         "system", "stop_sequences", "thinking", "top_k", "cache_control", "context_management", "output_config", "output_format",
         # vLLM and Ollama
