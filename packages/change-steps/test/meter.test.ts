@@ -97,6 +97,166 @@ describe('the meter', () => {
     expect([unpriced.calls, unpriced.costUsd]).toEqual([2, undefined]);
   });
 
+  const sonnet = { input_tokens: 1000, output_tokens: 100 };
+  const chat = { prompt_tokens: 2000, completion_tokens: 200 };
+  const reasoning = { completion_tokens_details: { reasoning_tokens: 20_000 } };
+  // The prices are worked out by hand from the providers' rates.
+  it.each([
+    [
+      'reasoning that only the total has',
+      'gemini-2.5-pro',
+      { usage: { ...chat, total_tokens: 22_200 } },
+      0.2045,
+    ],
+    [
+      'reasoning beside the completion',
+      'grok-4',
+      { usage: { ...chat, ...reasoning } },
+      0.309,
+    ],
+    [
+      'reasoning that a gateway has moved into the completion',
+      'grok-4',
+      {
+        usage: {
+          ...chat,
+          ...reasoning,
+          completion_tokens: 20_200,
+          total_tokens: 22_200,
+        },
+      },
+      0.309,
+    ],
+    [
+      'an embedding',
+      'text-embedding-3-small',
+      { usage: { prompt_tokens: 1e6, total_tokens: 1e6 } },
+      0.02,
+    ],
+    [
+      "a gateway's fee and the provider's price",
+      'x',
+      {
+        usage: {
+          ...chat,
+          cost: 0.0225,
+          is_byok: true,
+          cost_details: { upstream_inference_cost: 0.45 },
+        },
+      },
+      0.4725,
+    ],
+    [
+      "a gateway's price that includes the provider's",
+      'x',
+      {
+        usage: {
+          ...chat,
+          cost: 0.45,
+          cost_details: { upstream_inference_cost: 0.45 },
+        },
+      },
+      0.45,
+    ],
+    [
+      'web searches',
+      'claude-sonnet-4-5',
+      {
+        usage: {
+          ...sonnet,
+          server_tool_use: { web_search_requests: 5, web_fetch_requests: 1 },
+        },
+      },
+      0.0545,
+    ],
+    [
+      'cache writes for an hour',
+      'claude-sonnet-4-5',
+      {
+        usage: {
+          ...sonnet,
+          cache_creation_input_tokens: 100_000,
+          cache_creation: { ephemeral_1h_input_tokens: 100_000 },
+        },
+      },
+      0.6045,
+    ],
+    [
+      'compaction',
+      'claude-sonnet-4-5',
+      {
+        usage: {
+          ...sonnet,
+          iterations: [
+            { type: 'compaction', input_tokens: 50_000, output_tokens: 0 },
+            { type: 'message', ...sonnet },
+          ],
+        },
+      },
+      0.1545,
+    ],
+    [
+      'the priority tier',
+      'gpt-5',
+      { service_tier: 'priority', usage: chat },
+      0.009,
+    ],
+    [
+      'a tool without a price',
+      'gpt-5',
+      {
+        usage: sonnet,
+        output: [
+          { type: 'web_search_call' },
+          { type: 'code_interpreter_call' },
+        ],
+      },
+      0.01225,
+      'code_interpreter_call',
+    ],
+    [
+      'a surcharge without a price',
+      'claude-sonnet-4-5',
+      { usage: { ...sonnet, speed: 'fast' } },
+      0.0045,
+      'speed=fast',
+    ],
+  ])('prices %s', async (_, model, body, usd, unpriced?: string) => {
+    const meter = await startMeter(
+      await startGateway((__, response) =>
+        response.end(JSON.stringify({ model, ...body })),
+      ),
+      { usd: 5 },
+    );
+    await (await meter.call(CHAT, { model })).text();
+    expect((await meter.finish()).models).toEqual([
+      expect.objectContaining({ calls: 1, costUsd: expect.closeTo(usd, 9) }),
+    ]);
+    expect(meter.readUsage().models[0].unpriced).toBe(unpriced);
+  });
+
+  it('waits for the usage when the client leaves at finish_reason', async () => {
+    const streams: ServerResponse[] = [];
+    const meter = await startMeter(
+      await startGateway((_, response) =>
+        streams.push(
+          startStream(response, { choices: [{ finish_reason: 'stop' }] }),
+        ),
+      ),
+    );
+    const client = new AbortController();
+    const { body } = await meter.call(CHAT, { stream: true }, client.signal);
+    await body?.getReader().read();
+    client.abort();
+    // By its answer to this request, the meter has seen the first client leave.
+    await fetch(`${meter.env.OPENAI_BASE_URL}/models`);
+    streams[0]?.end(toEvent({ choices: [], usage: chat }));
+    expect(await meter.finish()).toMatchObject({
+      complete: true,
+      models: [{ 'gen_ai.usage.input_tokens': 2000 }],
+    });
+  });
+
   it('shows the usage of a chat stream only to a client that asked for it', async () => {
     const meter = await startMeter(await startGateway());
     const read = async (options?: object) =>
@@ -182,8 +342,10 @@ describe('the meter', () => {
       413,
     );
     expect(await post('/v1/messages?beta=true')).toBe(200);
+    expect(await post('/messages')).toBe(200);
     expect(seen.mock.calls).toEqual([
       ['/team/v1/messages?beta=true', `Bearer ${KEY}`, undefined],
+      ['/team/v1/messages', `Bearer ${KEY}`, undefined],
     ]);
   });
 

@@ -15,6 +15,8 @@ export interface MeterOptions {
   /** The path of usage.json. */
   file: string;
   budget: Budget;
+  /** The model's URL. If it is that of a provider, its list prices apply. */
+  url?: string;
   /** Calls of other pods. They count against the budget, but are not in this pod's file. */
   earlier?: UsageEntry[];
   /** Calls that this pod has already made. */
@@ -60,7 +62,8 @@ export class Meter {
     const turn = hasLimit(this.options.budget) ? this.settled : undefined;
     const result = Promise.resolve(turn).then(() => {
       signal?.throwIfAborted();
-      return this.run(new ModelCall(model.slice(0, 256)), send);
+      const call = new ModelCall(model.slice(0, 256), this.options.url);
+      return this.run(call, send);
     });
     this.settled = Promise.allSettled([this.settled, result]).then(() => {});
     return result;
@@ -121,12 +124,14 @@ const getKey = (entry: UsageEntry): string =>
     entry['gen_ai.response.model'],
     entry['gen_ai.provider.name'],
     entry.costUsd === undefined,
+    entry.unpriced,
     isMeasured(entry),
   ]);
 
-function addCall(entries: UsageEntry[], call: ModelCall): UsageEntry[] {
-  const added = call.toEntry();
-  if (!added) return entries;
+const addCall = (entries: UsageEntry[], call: ModelCall): UsageEntry[] =>
+  call.toEntries().reduce(addEntry, entries);
+
+function addEntry(entries: UsageEntry[], added: UsageEntry): UsageEntry[] {
   const same = entries.find(entry => getKey(entry) === getKey(added));
   for (const field of AMOUNTS) {
     const value = added[field];

@@ -1,31 +1,27 @@
-import type { UsageEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  getListPrice,
+  type UsageEntry,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Usage } from '@pydantic/genai-prices';
 import { z } from 'zod';
+import {
+  name,
+  optional,
+  outputItemSchema,
+  price,
+  readReportedCost,
+  readUsage,
+  type CallUsage,
+  type OutputItem,
+  type Report,
+} from './readUsage';
 
-const optional = <T>(schema: z.ZodType<T>) =>
-  schema.optional().catch(undefined);
-const count = optional(z.int().min(0));
-const name = optional(z.string().min(1).max(256));
-/** Gateways report 0 for a model that they have no price for. */
-const price = optional(z.coerce.number().positive());
-const details = optional(
-  z.object({ cached_tokens: count, cache_write_tokens: count }),
-);
-
-/** The fields of Chat Completions, Responses, Embeddings and Anthropic's Messages. */
-const reportSchema = z.object({
-  prompt_tokens: count,
-  completion_tokens: count,
-  prompt_tokens_details: details,
-  input_tokens: count,
-  output_tokens: count,
-  input_tokens_details: details,
-  cache_read_input_tokens: count,
-  cache_creation_input_tokens: count,
-  cost: price,
+const bodySchema = z.object({
+  model: name,
+  service_tier: name,
+  output: optional(z.array(outputItemSchema)),
+  usage: optional(z.record(z.string(), z.unknown())),
 });
-type Report = z.infer<typeof reportSchema>;
-
-const bodySchema = z.object({ model: name, usage: optional(reportSchema) });
 const eventSchema = bodySchema.extend({
   type: name,
   response: optional(bodySchema),
@@ -33,6 +29,13 @@ const eventSchema = bodySchema.extend({
   choices: optional(z.array(z.object({ finish_reason: name }))),
 });
 
+const NOT_IN_ENTRY = [
+  'web_searches',
+  'storage_searches',
+  'cache_write_1h_tokens',
+  'input_audio_tokens',
+  'output_audio_tokens',
+];
 const LAST_EVENT = /^(message_delta|response\.(completed|incomplete|failed))$/;
 /** The gateway gave up, but the model may have gone on. */
 const TIMEOUTS = [408, 504, 524];
@@ -41,13 +44,20 @@ const NOT_SENT =
 
 /** Reads what one call used from its response. */
 export class ModelCall {
+  /** The model has finished, so at most its usage is still to come. */
+  hasEnded = false;
   private report: Report = {};
+  private cost: number | undefined;
+  private serviceTier: string | undefined;
+  private output: OutputItem[] = [];
   private model: string | undefined;
   private gateway: { model?: string; cost?: number } = {};
-  private isFinal = false;
   private isFree = false;
 
-  constructor(private readonly requestedModel: string) {}
+  constructor(
+    private readonly requestedModel: string,
+    private readonly url?: string,
+  ) {}
 
   readHeaders(status: number, get: (header: string) => unknown): void {
     this.isFree = status >= 300 && !TIMEOUTS.includes(status);
@@ -61,25 +71,31 @@ export class ModelCall {
   /** The whole body of a response that is no stream. */
   readBody(body: unknown): void {
     this.readEvent(body);
-    this.isFinal = true;
+    this.hasEnded = true;
   }
 
   readEvent(data: unknown): void {
     const event = eventSchema.safeParse(data).data;
     if (!event) return;
-    const { model, usage } = event.response ?? event.message ?? event;
+    const body = event.response ?? event.message ?? event;
+    const { model, usage } = body;
     this.model = model ?? this.model;
-    this.isFinal ||=
+    this.serviceTier = body.service_tier ?? this.serviceTier;
+    this.output = body.output ?? this.output;
+    this.hasEnded ||=
       LAST_EVENT.test(event.type ?? '') ||
       Boolean(event.choices?.some(choice => choice.finish_reason));
     if (!usage) return;
-    const given = Object.entries(usage).filter(([, n]) => n !== undefined);
+    const given = Object.fromEntries(
+      Object.entries(usage).filter(([, value]) => value !== null),
+    );
     // LiteLLM prices only the tokens that the same event names.
     const isPartial = Object.entries(this.report).some(
-      ([field, n]) => n && !given.some(([other]) => other === field),
+      ([field, tokens]) =>
+        field.endsWith('_tokens') && tokens && !(field in given),
     );
-    const cost = isPartial ? undefined : usage.cost;
-    this.report = { ...this.report, ...Object.fromEntries(given), cost };
+    this.cost = isPartial ? undefined : readReportedCost(given);
+    this.report = { ...this.report, ...given };
   }
 
   readError(error: unknown): void {
@@ -91,31 +107,55 @@ export class ModelCall {
     this.readError(error.cause);
   }
 
-  /** Without tokens if the usage is unknown. Undefined if the call was refused, and so cost nothing. */
-  toEntry(): UsageEntry | undefined {
-    if (this.isFree) return undefined;
-    const { report, gateway } = this;
+  /** Without tokens if the usage is unknown. Empty if the call was refused, and so cost nothing. */
+  toEntries(): UsageEntry[] {
+    if (this.isFree) return [];
+    const { report, gateway, serviceTier, output } = this;
     const entry = { 'gen_ai.request.model': this.requestedModel, calls: 1 };
-    const cache = report.prompt_tokens_details ?? report.input_tokens_details;
-    const read = cache?.cached_tokens ?? report.cache_read_input_tokens ?? 0;
-    const written =
-      cache?.cache_write_tokens ?? report.cache_creation_input_tokens ?? 0;
-    // Only Anthropic leaves cached tokens out of the input.
-    const input =
-      report.prompt_tokens ??
-      (report.input_tokens ?? 0) + (cache ? 0 : read + written);
-    if (!this.isFinal || input === 0) return entry;
-    const [, provider, model] = /^(.+?)\/(.+)/.exec(gateway.model ?? '') ?? [];
-    return {
+    const [, provider, rest] = /^(.+?)\/(.+)/.exec(gateway.model ?? '') ?? [];
+    const answering = rest ?? gateway.model ?? this.model;
+    const model = answering ?? this.requestedModel;
+    const usage = readUsage(report, { model, serviceTier, output });
+    if (!this.hasEnded || !usage.amounts.input_tokens) return [entry];
+    const toEntry = (amounts: Usage, other = answering): UsageEntry => ({
       ...entry,
-      'gen_ai.response.model': model ?? gateway.model ?? this.model,
+      'gen_ai.response.model': other,
       'gen_ai.provider.name': provider,
-      'gen_ai.usage.input_tokens': input,
-      'gen_ai.usage.output_tokens':
-        report.completion_tokens ?? report.output_tokens ?? 0,
-      'gen_ai.usage.cache_read.input_tokens': read,
-      'gen_ai.usage.cache_creation.input_tokens': written,
-      costUsd: gateway.cost ?? report.cost,
-    };
+      'gen_ai.usage.input_tokens': amounts.input_tokens ?? 0,
+      'gen_ai.usage.output_tokens': amounts.output_tokens ?? 0,
+      'gen_ai.usage.cache_read.input_tokens': amounts.cache_read_tokens ?? 0,
+      'gen_ai.usage.cache_creation.input_tokens':
+        amounts.cache_write_tokens ?? 0,
+    });
+    // A gateway in front of OpenRouter may repeat only its fee.
+    const cost = report.is_byok ? this.cost : gateway.cost ?? this.cost;
+    return [
+      { ...toEntry(usage.amounts), costUsd: cost },
+      ...usage.iterations.map(item => ({
+        ...toEntry(item.amounts, item.model),
+        calls: 0,
+        costUsd: cost === undefined ? undefined : 0,
+      })),
+    ].map((part, index) =>
+      cost === undefined
+        ? this.withListPrice(part, {
+            ...usage,
+            ...usage.iterations[index - 1],
+          })
+        : part,
+    );
+  }
+
+  /** Prices each call by itself, because sums hide long prompts, tiers and fees. */
+  private withListPrice(entry: UsageEntry, usage: CallUsage): UsageEntry {
+    const { amounts: details, context } = usage;
+    const listed = getListPrice(entry, { details, context, url: this.url });
+    // The backend may know a newer model, but sees only its tokens.
+    const left = listed?.unpriced ?? [
+      ...NOT_IN_ENTRY.filter(key => details[key]),
+      ...Object.entries(context).map(pair => pair.join('=')),
+    ];
+    const unpriced = [...usage.unpriced, ...left].join(', ').slice(0, 256);
+    return { ...entry, costUsd: listed?.usd, ...(unpriced && { unpriced }) };
   }
 }

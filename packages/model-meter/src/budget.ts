@@ -1,5 +1,7 @@
-import type { UsageEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { calcPrice } from '@pydantic/genai-prices';
+import {
+  getListPrice,
+  type UsageEntry,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 
 /** `budget` of request.json. */
@@ -38,7 +40,9 @@ export function findLimit(
     entry['gen_ai.usage.output_tokens'],
   ]);
   if (sum(tokens) * factor >= (budget.tokens ?? Infinity)) return 'tokens';
-  const costs = measured.map(entry => entry.costUsd ?? getListPrice(entry));
+  const costs = measured.map(
+    entry => entry.costUsd ?? getListPrice(entry)?.usd,
+  );
   if (sum(costs) * factor >= (budget.usd ?? Infinity)) return 'usd';
   const isUnlimited = costs.includes(undefined) && budget.tokens === undefined;
   return isUnlimited ? 'no-price' : undefined;
@@ -53,31 +57,6 @@ export function describeLimit(limit: Limit, budget: Budget): string {
     'no-usage':
       "The model reports no usage, so the budget can't be enforced. Use a gateway that reports it.",
   }[limit];
-}
-
-/** Prices the average call, because some models charge more for a long prompt. */
-export function getListPrice(entry: UsageEntry): number | undefined {
-  const calls = entry.calls || 1;
-  const average = (tokens = 0) => tokens / calls;
-  const usage = {
-    input_tokens: average(entry['gen_ai.usage.input_tokens']),
-    output_tokens: average(entry['gen_ai.usage.output_tokens']),
-    cache_read_tokens: average(entry['gen_ai.usage.cache_read.input_tokens']),
-    cache_write_tokens: average(
-      entry['gen_ai.usage.cache_creation.input_tokens'],
-    ),
-  };
-  const model = entry['gen_ai.response.model'] ?? entry['gen_ai.request.model'];
-  try {
-    // As in the backend: "openai" stands for every compatible server, and with "litellm" the model's name decides.
-    const provider = entry['gen_ai.provider.name'] ?? 'openai';
-    const providerId = provider === 'openai' ? 'litellm' : provider;
-    const price = calcPrice(usage, model ?? '', { providerId });
-    return price?.total_price ? price.total_price * calls : undefined;
-  } catch {
-    // The counts contradict each other.
-    return undefined;
-  }
 }
 
 function sum(values: (number | undefined)[]): number {

@@ -6,7 +6,6 @@ export {
   type Budget,
   budgetSchema,
   describeLimit,
-  getListPrice,
   hasLimit,
   type Limit,
   limitSchema,

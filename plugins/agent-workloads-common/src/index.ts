@@ -22,4 +22,9 @@ export * from './phases';
 export * from './proposal';
 export * from './text';
 export * from './validation';
+export {
+  getListPrice,
+  type ListPrice,
+  type ListPriceOptions,
+} from './listPrice';
 export { usageSchema, type UsageEntry } from './usageSchema';

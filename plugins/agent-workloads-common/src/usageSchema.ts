@@ -12,13 +12,19 @@ const entrySchema = z.object({
   'gen_ai.usage.output_tokens': count,
   'gen_ai.usage.cache_read.input_tokens': count,
   'gen_ai.usage.cache_creation.input_tokens': count,
+  'gen_ai.usage.cache_write.input_tokens': count.describe(
+    "OpenTelemetry's newer name for cache_creation.",
+  ),
   calls: count.describe('Default: 1.'),
   costUsd: z
     .number()
     .min(0)
     .max(1e6)
     .optional()
-    .describe('Only if the gateway priced all calls of this entry.'),
+    .describe('Of all calls of this entry. Default: the list price.'),
+  unpriced: name.describe(
+    'Billable things that the cost leaves out. The run then shows "at least".',
+  ),
 });
 
 /** The content of `out/usage.json`. @public */

@@ -5,14 +5,14 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasLimit, Meter } from '@agent-workloads/model-meter';
 import { randomUUID } from 'node:crypto';
-import { type RunOptions, scopeOf, storeAccess } from '../options';
+import { type ModelOptions, scopeOf, storeAccess } from '../options';
 import type { Log } from '../ports';
 import type { WorkFolder } from '../WorkFolder';
 import { readBudget } from './agentInputs';
 import { S3ObjectStore } from './S3ObjectStore';
 
 /** Runs a step that calls the model. Under a budget, each pod also keeps its usage in S3, for later steps and retries. */
-export async function withMeter<T extends RunOptions>(
+export async function withMeter<T extends ModelOptions>(
   step: (
     options: T,
     folder: WorkFolder,
@@ -40,6 +40,12 @@ export async function withMeter<T extends RunOptions>(
       contentType: 'application/json',
     });
   };
-  const meter = new Meter({ file: folder.usageFile, budget, earlier, share });
+  const meter = new Meter({
+    file: folder.usageFile,
+    url: options.LITELLM_URL,
+    budget,
+    earlier,
+    share,
+  });
   await step(options, folder, meter, log).finally(() => meter.close());
 }

@@ -1,7 +1,6 @@
 import type { ModelCall } from '@agent-workloads/model-meter';
 import { createParser } from 'eventsource-parser';
 import type { ServerResponse } from 'node:http';
-import { pipeline } from 'node:stream/promises';
 import type { Dispatcher } from 'undici';
 import { z } from 'zod';
 
@@ -33,10 +32,25 @@ export async function relayResponse(
   }
   response.writeHead(statusCode).flushHeaders();
   const isStream = String(headers['content-type']).includes('event-stream');
-  await pipeline(
-    isStream ? readEvents(body, call, hidesUsage) : readBody(body, call),
-    response,
-  );
+  const chunks = isStream
+    ? readEvents(body, call, hidesUsage)
+    : readBody(body, call);
+  // Unlike a pipeline, this reads on after the client has left.
+  for await (const chunk of chunks) {
+    if (!response.destroyed && !response.write(chunk))
+      await untilWritable(response);
+  }
+  response.end();
+}
+
+function untilWritable(response: ServerResponse): Promise<void> {
+  return new Promise(resolve => {
+    const done = () => {
+      response.off('drain', done).off('close', done);
+      resolve();
+    };
+    response.on('drain', done).on('close', done);
+  });
 }
 
 async function* readBody(body: AsyncIterable<Buffer>, call?: ModelCall) {

@@ -20,6 +20,7 @@ const COUNTED =
   /^POST \/v1\/((chat\/)?completions|responses(\/compact)?|messages|embeddings)$/;
 const FREE = /^(GET \/v1\/models|POST \/v1\/messages\/count_tokens)$/;
 const OWN_HEADERS = /^(host|authorization|x-api-key)$/;
+const USAGE_WAIT_MS = 10_000;
 
 const callSchema = z.looseObject({
   model: z.string(),
@@ -78,11 +79,25 @@ async function forward(
   dispatcher: EnvHttpProxyAgent,
 ): Promise<void> {
   const abandoned = new AbortController();
-  response.once('close', () => abandoned.abort());
-  const { pathname, searchParams } = new URL(request.url ?? '', 'http://meter');
+  let counted: ModelCall | undefined;
+  response.once('close', () => {
+    // Many clients stop reading at finish_reason, and the usage comes after it.
+    if (!counted?.hasEnded) abandoned.abort();
+    else setTimeout(() => abandoned.abort(), USAGE_WAIT_MS).unref();
+  });
+  const { pathname: asked, searchParams } = new URL(
+    request.url ?? '',
+    'http://meter',
+  );
+  // Clients disagree on whether a base URL includes /v1.
+  const pathname = asked.replace(/^(\/v1)*\//, '/v1/');
   const route = `${request.method} ${pathname}`;
   if (!COUNTED.test(route) && !FREE.test(route)) {
-    return refuse(response, 404, `The meter doesn't forward ${route}.`);
+    return refuse(
+      response,
+      404,
+      `The meter doesn't forward ${request.method} ${asked}.`,
+    );
   }
   let body = await readRequestBody(request);
   if (body === undefined) {
@@ -104,6 +119,7 @@ async function forward(
     ([name]) => !HOP_HEADERS.test(name) && !OWN_HEADERS.test(name),
   );
   const relay = async (call?: ModelCall) => {
+    counted = call;
     const answer = await send(target, {
       method: request.method,
       headers: {

@@ -22,7 +22,7 @@ export async function withMeter<T>(
   // A Secret that was made from a file ends with a newline.
   const key = environment.OPENAI_API_KEY?.trim() ?? '';
   const file = agentPath(environment, 'out/usage.json');
-  const meter = new Meter({ ...options, file });
+  const meter = new Meter({ ...options, file, url: url.href });
   const limit = new AbortController();
   limit.signal.onabort = () => console.error(meter.limitMessage);
   const onLimit = () => limit.abort();

@@ -33,6 +33,19 @@ it.each([
     }),
     0.001335,
   ],
+  ['an embedding', entry('text-embedding-3-small', 1e6), 0.02],
+  [
+    "OpenTelemetry's name of a provider",
+    entry('grok-4', 1e5, { 'gen_ai.provider.name': 'x_ai' }),
+    0.3,
+  ],
+  [
+    "OpenTelemetry's new name for cache writes",
+    entry('claude-sonnet-4-5', 1e5, {
+      'gen_ai.usage.cache_write.input_tokens': 1e5,
+    }),
+    0.375,
+  ],
   ['many short prompts', entry('gemini-2.5-pro', 1e6, { calls: 100 }), 1.25],
   ['one long prompt', entry('gemini-2.5-pro', 1e6), 2.5],
 ])('prices %s', (_name, model, costUsd) => {
@@ -45,7 +58,6 @@ it.each([
 it.each([
   ['an alias', entry('default', 10)],
   ['a local model', entry('gpt-4o', 10, { 'gen_ai.provider.name': 'ollama' })],
-  ['a call without tokens', { 'gen_ai.request.model': 'gpt-4o', calls: 1 }],
   [
     'more cached tokens than input',
     entry('gpt-4o', 1, { 'gen_ai.usage.cache_read.input_tokens': 5 }),
@@ -54,6 +66,22 @@ it.each([
   const usage = parse({ models: [model] });
   expect(usage).not.toHaveProperty('costUsd');
   expect(usage.problem).toMatch(/^No price is known for calls to /);
+});
+
+it.each([
+  [
+    { 'gen_ai.request.model': 'gpt-4o', calls: 1 },
+    'The usage of some calls to gpt-4o is unknown.',
+  ],
+  [
+    entry('gpt-4o', 10, { unpriced: 'code_interpreter_call' }),
+    'The cost of calls to gpt-4o leaves out code_interpreter_call.',
+  ],
+])('says why %j makes the cost a lower bound', (model, problem) => {
+  expect(parse({ models: [PAID, model] })).toMatchObject({
+    isLowerBound: true,
+    problem,
+  });
 });
 
 it.each([-1, 1e300, 1.5, '12'])(

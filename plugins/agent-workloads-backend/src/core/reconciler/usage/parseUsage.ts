@@ -1,10 +1,10 @@
 import {
+  getListPrice,
   problemOf,
   usageSchema,
   withoutNulls,
   type UsageEntry,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { calcPrice } from '@pydantic/genai-prices';
 import { isRecord } from '../../domain/run/nodeShape';
 import { truncate } from '../../domain/text';
 import type { FileReadFailure } from '../../storage/runFiles/readFile';
@@ -40,15 +40,13 @@ export function parseUsage(
     .slice(0, MAX_ENTRIES)
     .flatMap(entry => entrySchema.safeParse(entry).data ?? [])
     .map(entry => ({ entry, costUsd: getPrice(entry, day) }));
-  const unpriced = entries.find(({ costUsd }) => costUsd === undefined);
   const problem = [
     error && unreadable(problemOf(error)),
     !(complete ?? !hasFailed) &&
       `Step ${step} may have made more calls than it reported.`,
-    unpriced &&
-      `No price is known for calls to ${
-        getModel(unpriced.entry) ?? 'an unnamed model'
-      }.`,
+    entries
+      .map(({ entry, costUsd }) => findPriceProblem(entry, costUsd))
+      .find(Boolean),
   ]
     .filter(Boolean)
     .join(' ');
@@ -66,38 +64,34 @@ export function parseUsage(
   };
 }
 
-function getModel(entry: UsageEntry): string | undefined {
-  return entry['gen_ai.response.model'] || entry['gen_ai.request.model'];
+function findPriceProblem(
+  entry: UsageEntry,
+  costUsd: number | undefined,
+): string | undefined {
+  const model =
+    entry['gen_ai.response.model'] ||
+    entry['gen_ai.request.model'] ||
+    'an unnamed model';
+  if (costUsd === undefined)
+    return hasTokens(entry)
+      ? `No price is known for calls to ${model}.`
+      : `The usage of some calls to ${model} is unknown.`;
+  return (
+    entry.unpriced &&
+    `The cost of calls to ${model} leaves out ${entry.unpriced}.`
+  );
+}
+
+function hasTokens(entry: UsageEntry): boolean {
+  return Boolean(
+    entry['gen_ai.usage.input_tokens'] || entry['gen_ai.usage.output_tokens'],
+  );
 }
 
 function getPrice(entry: UsageEntry, day: string): number | undefined {
-  const input = entry['gen_ai.usage.input_tokens'] ?? 0;
-  const output = entry['gen_ai.usage.output_tokens'] ?? 0;
   if (entry.costUsd !== undefined) return entry.costUsd;
-  if (input + output === 0) return entry.calls === 0 ? 0 : undefined;
-  // Long prompts cost more per token, so price the average call, not the sum.
-  const calls = entry.calls || 1;
-  const average = {
-    input_tokens: input / calls,
-    output_tokens: output / calls,
-    cache_read_tokens:
-      (entry['gen_ai.usage.cache_read.input_tokens'] ?? 0) / calls,
-    cache_write_tokens:
-      (entry['gen_ai.usage.cache_creation.input_tokens'] ?? 0) / calls,
-  };
-  // Clients say "openai" for every compatible gateway. With "litellm", the model's name selects the provider.
-  const provider = entry['gen_ai.provider.name'] || 'openai';
-  try {
-    const price = calcPrice(average, getModel(entry) ?? '', {
-      providerId: provider === 'openai' ? 'litellm' : provider,
-      timestamp: new Date(day),
-    })?.total_price;
-    // The data has models without prices, for which the library returns 0.
-    return price ? price * calls : undefined;
-  } catch {
-    // The counts contradict each other, e.g. more cached tokens than input tokens.
-    return undefined;
-  }
+  if (!hasTokens(entry)) return entry.calls === 0 ? 0 : undefined;
+  return getListPrice(entry, { at: new Date(day) })?.usd;
 }
 
 function describeFailure(file: FileReadFailure): string {

@@ -1,0 +1,110 @@
+import { calcPrice, type PriceCalculation } from '@pydantic/genai-prices';
+import type { UsageEntry } from './usageSchema';
+
+/** What a response reports beyond the tokens of a {@link UsageEntry}. @public */
+export interface ListPriceOptions {
+  /** Amounts by their name in `@pydantic/genai-prices`, such as `web_searches`. */
+  details?: Readonly<Record<string, number | undefined>>;
+  /** Settings that can change the rates, such as `service_tier`. */
+  context?: Readonly<Record<string, string>>;
+  /** Names the provider, if the entry doesn't. */
+  url?: string;
+  at?: Date;
+}
+
+/** @public */
+export interface ListPrice {
+  usd: number;
+  /** The details and settings that the price leaves out. */
+  unpriced: string[];
+}
+
+/** OpenTelemetry's names that the library doesn't know, or takes for another provider. */
+const PROVIDERS: Readonly<Record<string, string>> = {
+  x_ai: 'x-ai',
+  'gcp.gen_ai': 'google',
+  'azure.ai.inference': 'azure',
+  'azure.ai.openai': 'azure',
+  azure_ai: 'azure',
+};
+
+/** Fees by the key of their price. The library counts a fee without a price as free. */
+const FEES: Readonly<Record<string, string>> = {
+  web_searches: 'web_searches_kcount',
+  storage_searches: 'storage_searches_kcount',
+};
+
+/**
+ * Prices an entry with the bundled list prices. Undefined if the model has none, or if the counts contradict each other.
+ * @public
+ */
+export function getListPrice(
+  entry: UsageEntry,
+  options: ListPriceOptions = {},
+): ListPrice | undefined {
+  const { details = {}, context = {} } = options;
+  const price = calculateAverageCall(entry, options);
+  if (!price) return undefined;
+  const isFree = price.model.id.endsWith(':free');
+  // The data has models without prices, for which the library returns 0.
+  if (!price.total_price && !isFree) return undefined;
+  const fees = Object.entries(FEES).flatMap(([name, key]) =>
+    details[name] && !price.model_price[key] ? [name] : [],
+  );
+  const settings = Object.entries(context).flatMap(([name, value]) => {
+    const { [name]: _, ...others } = context;
+    const plain = calculateAverageCall(entry, { ...options, context: others });
+    return plain?.total_price === price.total_price ? [`${name}=${value}`] : [];
+  });
+  return {
+    usd: price.total_price * (entry.calls || 1),
+    unpriced: [...fees, ...settings],
+  };
+}
+
+/** Some models charge more per token for a long prompt, so the sum of many calls must not look like one. */
+function calculateAverageCall(
+  entry: UsageEntry,
+  { details, context, url, at }: ListPriceOptions,
+): PriceCalculation | undefined {
+  const sums = {
+    ...details,
+    input_tokens: entry['gen_ai.usage.input_tokens'],
+    output_tokens: entry['gen_ai.usage.output_tokens'],
+    cache_read_tokens: entry['gen_ai.usage.cache_read.input_tokens'],
+    cache_write_tokens:
+      entry['gen_ai.usage.cache_creation.input_tokens'] ??
+      entry['gen_ai.usage.cache_write.input_tokens'],
+  };
+  const usage = Object.fromEntries(
+    Object.entries(sums).map(([name, sum = 0]) => [
+      name,
+      sum / (entry.calls || 1),
+    ]),
+  );
+  const model =
+    entry['gen_ai.response.model'] || entry['gen_ai.request.model'] || '';
+  try {
+    for (const provider of listProviders(entry, url)) {
+      const price = calcPrice(usage, model, {
+        ...provider,
+        priceContext: context,
+        timestamp: at,
+      });
+      if (price) return price;
+    }
+  } catch {
+    // For example, there are more cached tokens than input tokens.
+  }
+  return undefined;
+}
+
+/** Clients say "openai" for every compatible server. With "litellm", the model's name selects the provider. */
+function listProviders(entry: UsageEntry, url: string | undefined) {
+  const name = entry['gen_ai.provider.name'] || 'openai';
+  if (name !== 'openai') return [{ providerId: PROVIDERS[name] ?? name }];
+  return [
+    ...(url ? [{ providerApiUrl: url }] : []),
+    ...['litellm', 'openai', 'openrouter'].map(providerId => ({ providerId })),
+  ];
+}
