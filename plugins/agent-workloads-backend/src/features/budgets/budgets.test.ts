@@ -259,13 +259,68 @@ it('asks once, across replicas and restarts, and adds the amount that the owner 
       selection: { edited: { raise: { amount: 10, currency: 'USD' } } },
     }),
   ).toBe(201);
-  expect([hasStarted('a'), hasStarted('b')]).toEqual([true, true]);
+  expect([hasStarted('a'), hasStarted('b')]).toEqual([true, false]);
 
   await spend(6);
   await launch('c');
   await check();
   expect(getHold('c')).toContain('$110.00 of $110.00');
   expect(listRequests()).toHaveLength(2);
+});
+
+it.each([
+  [{ monthUsd: 101 }, 1],
+  [{ monthUsd: 107, runUsd: 2 }, 3],
+  [{ monthUsd: 9000 }, 5],
+])(
+  'says how many runs wait, and with %j starts %i at a time',
+  async (budget, slots) => {
+    const {
+      spend,
+      launch,
+      check,
+      setBudget,
+      hasStarted,
+      getHold,
+      store,
+      services,
+    } = await start();
+    const names = [...'abcdefg'];
+    await spend(100);
+    for (const name of names) await launch(name);
+    await check();
+    const [row] = await services.db('budget_months');
+    expect(JSON.parse(row.record).request.body.description).toContain(
+      '7 runs are waiting',
+    );
+    setBudget(budget);
+    await check();
+    await launch('a');
+    await check();
+    expect(names.filter(hasStarted)).toEqual(names.slice(0, slots));
+    expect(getHold('g')).toContain('a few at a time');
+    const first = store.workloads.get({ namespace: 'demo', name: 'a' });
+    if (first)
+      store.put({ ...first, status: { ...first.status, phase: 'Suspended' } });
+    await check();
+    expect(names.filter(hasStarted)).toEqual(names.slice(0, slots + 1));
+  },
+);
+
+it('warns again at 80% of a raised budget', async () => {
+  const { spend, check, setBudget, notifications } = await start();
+  await spend(90);
+  await check();
+  setBudget({ monthUsd: 200 });
+  await check();
+  await spend(70);
+  await check();
+  expect(
+    notifications.send.mock.calls.map(([{ payload }]) => payload.description),
+  ).toEqual([
+    expect.stringContaining('$90.00 of $100.00'),
+    expect.stringContaining('$160.00 of $200.00'),
+  ]);
 });
 
 it('ignores an approval that was written into the status', async () => {

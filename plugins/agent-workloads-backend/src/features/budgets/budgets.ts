@@ -40,8 +40,16 @@ import {
   type BudgetRecord,
   type BudgetStatus,
 } from './monthlyBudget';
+import {
+  BUDGET_USED_UP,
+  findHoldMessage,
+  hasTurn,
+  toBudgetQueue,
+  type BudgetQueue,
+} from './waitingRuns';
 
-export const BUDGET_USED_UP = 'BudgetUsedUp';
+const QUEUED =
+  'Waiting for budget: the runs that have waited start a few at a time, oldest first, for as long as the budget lasts';
 
 const RECOUNTING =
   "Waiting for budget: the database was restored from a backup, and this month's spending is being counted again";
@@ -74,10 +82,12 @@ export async function checkBudget(
   return findHold(services, store, workload);
 }
 
+/** `known` is the queue of the workload's pipeline, from before this call. */
 export async function findHold(
   services: BudgetServices,
   store: ClusterStore,
   workload: AgentWorkload,
+  known?: BudgetQueue,
 ): Promise<StartHold | undefined> {
   const { records } = services;
   const template = findWorkloadTemplate(store, workload);
@@ -88,9 +98,18 @@ export async function findHold(
     workload.metadata.namespace,
     template.metadata.name,
   );
+  // Before the spending, so that a run that ends in between counts in at least one of them.
+  const queue =
+    findHoldMessage(workload) &&
+    (known ?? toBudgetQueue(store.workloads.list(key.namespace), key.pipeline));
   const record = await records.get(key);
   const status = await getStatus(services, key, template, record);
-  const usedUp = hasUsed(status) ? formatHold(status, record) : undefined;
+  const { runUsd } = readBudget(template).budget;
+  const queued =
+    queue && !hasTurn(workload.metadata.uid, queue, status, runUsd)
+      ? QUEUED
+      : undefined;
+  const usedUp = hasUsed(status) ? formatHold(status, record) : queued;
   const losses = await listNewLosses(services, key, record);
   const message = losses.length > 0 ? RECOUNTING : usedUp;
   return message && !(await isOwnRequest(services, workload.metadata))
@@ -103,7 +122,7 @@ export async function reconcileBudget(
   services: BudgetServices,
   store: ClusterStore,
   key: BudgetKey,
-  { isRunWaiting, signal }: { isRunWaiting: boolean; signal: AbortSignal },
+  { waiting, signal }: { waiting: number; signal: AbortSignal },
 ): Promise<void> {
   const { records, auth } = services;
   assertCacheSynced(store, key.namespace);
@@ -136,16 +155,18 @@ export async function reconcileBudget(
       getParties(services, store, key, template),
     );
     record = await records.save(key, { ...record, isWarned: true });
-  }
+  } else if (record.isWarned && !hasUsed(status, 0.8))
+    // The budget was raised, and can run low again.
+    record = await records.save(key, { ...record, isWarned: false });
   if (isCurrent && template && hasUsed(status)) {
     const { request, askAgainOn } = record;
-    if (request?.id || (askAgainOn && !(isRunWaiting && today >= askAgainOn)))
+    if (request?.id || (askAgainOn && !(waiting > 0 && today >= askAgainOn)))
       return;
     await askForMore(
       services,
       key,
       record,
-      status,
+      { ...status, waiting },
       getParties(services, store, key, template),
     );
     return;
@@ -206,7 +227,7 @@ async function askForMore(
   services: BudgetServices,
   key: BudgetKey,
   before: BudgetRecord,
-  status: BudgetStatus,
+  status: BudgetStatus & { waiting: number },
   { owners, entity }: Parties,
 ): Promise<void> {
   const { records, auth, approvalsConfig } = services;

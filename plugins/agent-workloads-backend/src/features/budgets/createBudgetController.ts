@@ -1,4 +1,3 @@
-import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import {
   createControllerService,
@@ -7,19 +6,20 @@ import {
   type WakeWorkloads,
 } from '../../core';
 import {
-  BUDGET_USED_UP,
   findHold,
   getBudgetKey,
   hasMonthlyBudget,
   reconcileBudget,
   type BudgetServices,
 } from './budgets';
+import {
+  findHoldMessage,
+  toBudgetQueue,
+  type BudgetQueue,
+} from './waitingRuns';
 
 /** Costs, answers, edits and the end of a month all change a budget. Polling covers them all. */
 export const CHECK_INTERVAL_MS = 10_000;
-
-const findHoldMessage = ({ status }: AgentWorkload) =>
-  status?.conditions?.find(({ reason }) => reason === BUDGET_USED_UP)?.message;
 
 /** Reconciles the budgets of a cluster, and wakes the runs that they no longer hold. */
 export function createBudgetController(
@@ -50,6 +50,7 @@ export function createBudgetController(
     const keys = [...(await records.list(store.name)), ...current];
     if (keys.length > 0) await execution.restores.detectRestore(store.name);
     const held = store.workloads.list().filter(findHoldMessage);
+    const queues = new Map<string, BudgetQueue>();
     for (const [id, key] of new Map(
       keys.map(each => [
         `${each.namespace}/${each.pipeline} ${each.month}`,
@@ -57,19 +58,21 @@ export function createBudgetController(
       ]),
     )) {
       signal.throwIfAborted();
-      const isRunWaiting = held.some(
-        ({ metadata, spec }) =>
-          metadata.namespace === key.namespace &&
-          spec.orchestration.workflowTemplateRef.name === key.pipeline,
-      );
+      const { namespace, pipeline } = key;
+      const queue = toBudgetQueue(store.workloads.list(namespace), pipeline);
+      queues.set(`${namespace}/${pipeline}`, queue);
       await reconcileBudget(services, store, key, {
-        isRunWaiting,
+        waiting: queue.waiting.length,
         signal,
       }).catch(error => onError(id, error));
     }
     for (const workload of held) {
-      const hold = await findHold(services, store, workload);
-      if (hold?.message !== findHoldMessage(workload)) wake(workload.metadata);
+      const { metadata, spec } = workload;
+      const queue = queues.get(
+        `${metadata.namespace}/${spec.orchestration.workflowTemplateRef.name}`,
+      );
+      const hold = await findHold(services, store, workload, queue);
+      if (hold?.message !== findHoldMessage(workload)) wake(metadata);
     }
     return { requeueAt: new Date(clock.now().getTime() + CHECK_INTERVAL_MS) };
   }

@@ -60,17 +60,18 @@ export function formatHold(status: BudgetStatus, record: BudgetRecord): string {
 /** Proposes a quarter of the budget, on top of what was overspent. */
 export function buildRequest(
   { namespace, pipeline, month }: BudgetKey,
-  status: BudgetStatus,
+  status: BudgetStatus & { waiting: number },
   approvers: string[],
 ): ApprovalRequest {
-  const { spent, limitUsd } = status;
+  const { spent, limitUsd, waiting } = status;
+  const runs = waiting === 1 ? '1 run is' : `${waiting || 'no'} runs are`;
   const amount = Math.max(1, Math.ceil(spent.costUsd - limitUsd * 0.75));
   const field = { title: 'Amount to add', type: 'number', minimum: 0.01 };
   return {
     title: `Raise the budget of ${pipeline} for ${month}`,
     description: `The pipeline ${pipeline} in ${namespace} has used ${formatSpending(
       status,
-    )}. New runs wait until the budget is raised or the month ends.`,
+    )}. New runs wait until the budget is raised or the month ends. At the time of this request, ${runs} waiting. After a raise, waiting runs start a few at a time until it is used up.`,
     mode: 'Manual',
     approvers,
     actions: [
