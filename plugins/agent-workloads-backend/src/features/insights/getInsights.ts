@@ -5,6 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   addDays,
+  createTemplateLookup,
   findClusterProblem,
   toLocalDay,
   type AllowedWorkloads,
@@ -49,7 +50,7 @@ export async function getInsights(
     context.usageStore.listLosses({ from: start, to }),
   ]);
   const rows = [
-    ...joinCosts(days, costs),
+    ...joinCosts(days, costs, row => runsNoPod(context, row)),
     ...(weeksAgo === 0 ? listWaiting(context, readable, to) : []),
   ];
   const byDay = Array.from({ length: 7 }, (_, index) => addDays(from, index))
@@ -119,12 +120,32 @@ function listWaiting(
   });
 }
 
+/** True for a pipeline that has nothing but gates, like that of requests. */
+function runsNoPod({ clusters }: CallContext, row: DayKey): boolean {
+  const store = clusters.get(row.cluster);
+  const lookup = store && createTemplateLookup(store, row.namespace);
+  const pipeline =
+    lookup?.(row.pipeline, false) ?? lookup?.(row.pipeline, true);
+  const templates = pipeline?.spec.templates ?? [];
+  return (
+    templates.length > 0 &&
+    templates.every(
+      ({ suspend, dag, steps }) =>
+        suspend ?? (dag?.tasks ?? steps?.flat())?.every(task => task.template),
+    )
+  );
+}
+
 /** Runs of a pipeline that reported no usage that day have an unknown cost, so any sum with them is a lower bound. */
-function joinCosts(days: readonly Row[], costs: readonly UsageOfDay[]): Row[] {
+function joinCosts(
+  days: readonly Row[],
+  costs: readonly UsageOfDay[],
+  isFree: (row: Row) => boolean,
+): Row[] {
   const rows: Row[] = [...days];
   const byKey = new Map<string, Row>();
   for (const row of days) {
-    row.isCostLowerBound = Boolean(row.runs);
+    row.isCostLowerBound = Boolean(row.runs) && !isFree(row);
     byKey.set(getDayKey(row), row);
   }
   for (const cost of costs) {

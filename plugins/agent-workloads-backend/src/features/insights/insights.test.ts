@@ -23,7 +23,12 @@ import type {
 import { migrate } from '../../core/storage/history/migrate';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
-import { aGate, aWorkload, InMemoryClusterStore } from '../../testUtils';
+import {
+  aGate,
+  aTemplate,
+  aWorkload,
+  InMemoryClusterStore,
+} from '../../testUtils';
 import { InsightStore, SCOPE_COLUMNS } from './InsightStore';
 import { narrowFilter } from './narrowFilter';
 import { UsageStore } from '../../core/storage/usage/UsageStore';
@@ -251,6 +256,24 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
       [undefined, true],
       [undefined, true],
     ]);
+  });
+
+  it('keeps the cost exact beside a pipeline that runs no pod', async () => {
+    const { add, get, api } = await start();
+    const templates = [
+      { name: 'main', dag: { tasks: [{ name: 'gate', template: 'gate' }] } },
+      { name: 'gate', suspend: {} },
+    ];
+    const pipeline = { ...BASE.pipeline, name: 'approvals' };
+    api.store.put(
+      aTemplate({ metadata: { name: pipeline.name }, spec: { templates } }),
+    );
+    await add(anAttempt('a'), 2);
+    await add(anAttempt('request', { pipeline }));
+    expect((await get()).total).toMatchObject({
+      costUsd: 2,
+      isCostLowerBound: false,
+    });
   });
 
   it('includes a gate that still waits, if the caller may read it', async () => {
