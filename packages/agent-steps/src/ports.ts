@@ -56,7 +56,7 @@ export type RenderResult =
   | { kind: 'rendered'; html: string }
   | { kind: 'failure'; message: string };
 
-export interface PageCamera {
+export interface PageBrowser {
   capture(url: string): Promise<CaptureResult>;
   /** The page's HTML after its scripts have run. */
   render(url: string, options: RenderOptions): Promise<RenderResult>;

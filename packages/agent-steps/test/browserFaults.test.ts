@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { CAMERA_LIMITS, CdpCamera } from '../src/adapters/CdpCamera';
+import { BROWSER_LIMITS, CdpBrowser } from '../src/adapters/CdpBrowser';
 import {
-  CAMERA_POLICY,
-  ResilientCamera,
-} from '../src/adapters/ResilientCamera';
+  BROWSER_POLICY,
+  ResilientBrowser,
+} from '../src/adapters/ResilientBrowser';
 import { EgressGuard } from '../src/egress/EgressGuard';
 import { startEgressProxy } from '../src/egress/EgressProxy';
 import { openFakeBrowser } from './support/fakeBrowser';
@@ -16,7 +16,7 @@ import { html, openSite } from './support/site';
 import { waitFor } from './support/waitFor';
 
 const LIMITS = {
-  ...CAMERA_LIMITS,
+  ...BROWSER_LIMITS,
   connectMs: 400,
   pageMs: 400,
   navigationMs: 4_000,
@@ -24,7 +24,7 @@ const LIMITS = {
   pingMs: 1_000,
 };
 const POLICY = {
-  ...CAMERA_POLICY,
+  ...BROWSER_POLICY,
   firstDelayMs: 10,
   maxDelayMs: 40,
   failuresToOpen: 3,
@@ -38,7 +38,7 @@ afterEach(async () => {
   cleanups = [];
 });
 
-async function openCamera(
+async function openBrowser(
   url: string,
   allowedHosts: string[] = [],
   policy = POLICY,
@@ -53,13 +53,13 @@ async function openCamera(
     listenHost: '127.0.0.1',
     log,
   });
-  const camera = new ResilientCamera(
-    new CdpCamera({ url, token: 'wrong', egress, limits: LIMITS }),
+  const client = new ResilientBrowser(
+    new CdpBrowser({ url, token: 'wrong', egress, limits: LIMITS }),
     log,
     policy,
   );
-  cleanups.push(egress.close, () => camera.close());
-  return { camera, warnings };
+  cleanups.push(egress.close, () => client.close());
+  return { client, warnings };
 }
 
 async function fakeBrowser(mood: Parameters<typeof openFakeBrowser>[0]) {
@@ -69,9 +69,9 @@ async function fakeBrowser(mood: Parameters<typeof openFakeBrowser>[0]) {
 }
 
 const PAGES = ['a', 'b', 'c', 'd', 'e', 'f'];
-const captureAll = (camera: ResilientCamera) =>
+const captureAll = (client: ResilientBrowser) =>
   Promise.allSettled(
-    PAGES.map(page => camera.capture(`http://shop.example/${page}`)),
+    PAGES.map(page => client.capture(`http://shop.example/${page}`)),
   );
 const reasonOf = (result: PromiseSettledResult<unknown>) =>
   result.status === 'rejected' ? String(result.reason.message) : 'captured';
@@ -88,11 +88,11 @@ describe('a browser that is no help', () => {
     '(%s over %s) is left alone while the circuit is open, and every page says why',
     async (mood, protocol, reason) => {
       const browser = await fakeBrowser(mood);
-      const { camera, warnings } = await openCamera(
+      const { client, warnings } = await openBrowser(
         `${protocol}://${browser.host}`,
       );
       const started = Date.now();
-      const results = await captureAll(camera);
+      const results = await captureAll(client);
       expect(Date.now() - started).toBeLessThan(6_000);
       for (const result of results) {
         expect(reasonOf(result)).toMatch(reason);
@@ -122,8 +122,8 @@ describe('a browser that is no help', () => {
     'and refuses the token (over %s) is asked by two captures at most',
     async protocol => {
       const browser = await fakeBrowser(401);
-      const { camera } = await openCamera(`${protocol}://${browser.host}`);
-      for (const result of await captureAll(camera)) {
+      const { client } = await openBrowser(`${protocol}://${browser.host}`);
+      for (const result of await captureAll(client)) {
         expect(reasonOf(result)).toBe(
           "The browser at browserless_url of the environment can't be reached: it refuses our token (HTTP 401). Check the Secret agent-workloads-browserless",
         );
@@ -168,12 +168,12 @@ describe('a browser that breaks down', () => {
 
   it('killed while it captures a page, is used again once it is back', async () => {
     const { site, held, release } = await openSlowSite();
-    const { camera, warnings } = await openCamera(
+    const { client, warnings } = await openBrowser(
       chrome.endpoint,
       [site.host],
       patient,
     );
-    const capture = camera.capture(`${site.origin}/`);
+    const capture = client.capture(`${site.origin}/`);
     await waitFor('the page in the browser', () => held.length > 0);
     signalChrome('SIGKILL');
     await waitFor('the second try', () => {
@@ -188,16 +188,16 @@ describe('a browser that breaks down', () => {
 
   it('frozen while it captures a page, costs bounded time and does not blame the page', async () => {
     const { site, held } = await openSlowSite();
-    const { camera } = await openCamera(chrome.endpoint, [site.host]);
+    const { client } = await openBrowser(chrome.endpoint, [site.host]);
     const started = Date.now();
-    const capture = camera.capture(`${site.origin}/`);
+    const capture = client.capture(`${site.origin}/`);
     await waitFor('the page in the browser', () => held.length > 0);
     signalChrome('SIGSTOP');
     try {
       await expect(capture).rejects.toThrow(
         /^The browser (went away while it captured a page: No sign of life within 1 s|at browserless_url of the environment can't be reached: no answer within 0.4 s)/,
       );
-      await camera.close();
+      await client.close();
       expect(Date.now() - started).toBeLessThan(20_000);
     } finally {
       signalChrome('SIGCONT');
@@ -212,8 +212,8 @@ describe('a browser that breaks down', () => {
       html(response, `<div style="${style};background:red">big</div>`),
     );
     cleanups.push(site.close);
-    const { camera } = await openCamera(chrome.endpoint, [site.host], patient);
-    const result = await camera.capture(`${site.origin}/`);
+    const { client } = await openBrowser(chrome.endpoint, [site.host], patient);
+    const result = await client.capture(`${site.origin}/`);
     expect(result).toMatchObject({ kind: 'captured', fullPage: { cut: true } });
     // Width and height stand at the beginning of every PNG.
     const png = result.kind === 'captured' ? result.fullPage.png : undefined;
@@ -227,8 +227,8 @@ describe('a browser that breaks down', () => {
       response.write('<h1>And so on');
     });
     cleanups.push(site.close);
-    const { camera } = await openCamera(chrome.endpoint, [site.host], patient);
-    expect(await camera.capture(`${site.origin}/`)).toEqual({
+    const { client } = await openBrowser(chrome.endpoint, [site.host], patient);
+    expect(await client.capture(`${site.origin}/`)).toEqual({
       kind: 'failure',
       message: 'The page was not ready within 4 s',
     });

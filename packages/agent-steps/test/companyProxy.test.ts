@@ -1,7 +1,7 @@
 import { createServer } from 'node:https';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { freePort } from '@agent-workloads/dev-cluster/test/ports';
-import { CdpCamera } from '../src/adapters/CdpCamera';
+import { CdpBrowser } from '../src/adapters/CdpBrowser';
 import { OpenAiLlm } from '../src/adapters/OpenAiLlm';
 import { ProxiedFetcher } from '../src/adapters/ProxiedFetcher';
 import { CompanyProxy } from '../src/egress/CompanyProxy';
@@ -226,7 +226,7 @@ describe('a page in Chrome behind a proxy of the company', () => {
   async function capture(url: string, proxy: string) {
     const own = await egress(proxy, {});
     const fetcher = new ProxiedFetcher(own, LIMITS);
-    const camera = new CdpCamera({
+    const client = new CdpBrowser({
       url: chrome.endpoint,
       token: '',
       egress: own,
@@ -235,9 +235,9 @@ describe('a page in Chrome behind a proxy of the company', () => {
     });
     cleanups.push(
       () => fetcher.close(),
-      () => camera.close(),
+      () => client.close(),
     );
-    return camera.capture(url);
+    return client.capture(url);
   }
 
   it('comes through it', async () => {

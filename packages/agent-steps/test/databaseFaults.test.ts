@@ -4,7 +4,7 @@ import { startPostgres } from '@agent-workloads/dev-cluster/src/services/postgre
 import pg from 'pg';
 import { freePort } from '@agent-workloads/dev-cluster/test/ports';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { isDatabaseAway } from '../src/adapters/databaseAway';
+import { isDatabaseUnavailable } from '../src/adapters/databaseErrors';
 import { scraperOptions } from '../src/options';
 import { StepError } from '../src/StepError';
 import { openPgFront, type PgFront } from './support/pgFront';
@@ -235,7 +235,7 @@ describe('what counts as "away"', () => {
     ['a cut connection', new Error('Connection terminated unexpectedly')],
     ['a pooler that lost its server', coded('08P01')],
   ])('%s does', (_, error) => {
-    expect(isDatabaseAway(error)).toBe(true);
+    expect(isDatabaseUnavailable(error)).toBe(true);
   });
 
   it.each([
@@ -248,6 +248,6 @@ describe('what counts as "away"', () => {
     ['an error of the driver', new pg.DatabaseError('syntax', 1, 'error')],
     ['anything else', 'text'],
   ])('%s does not', (_, error) => {
-    expect(isDatabaseAway(error)).toBe(false);
+    expect(isDatabaseUnavailable(error)).toBe(false);
   });
 });

@@ -1,7 +1,7 @@
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { CdpCamera } from '../src/adapters/CdpCamera';
+import { CdpBrowser } from '../src/adapters/CdpBrowser';
 import { ProxiedFetcher } from '../src/adapters/ProxiedFetcher';
 import { EgressGuard, type Resolver } from '../src/egress/EgressGuard';
 import { type EgressProxy, startEgressProxy } from '../src/egress/EgressProxy';
@@ -260,8 +260,8 @@ describe('a page in Chrome behind the egress proxy', () => {
     await folder?.remove();
   });
 
-  async function camera(allowedHosts: string[]) {
-    const opened = new CdpCamera({
+  async function client(allowedHosts: string[]) {
+    const opened = new CdpBrowser({
       url: chrome.endpoint,
       token: '',
       egress: await proxy(allowedHosts),
@@ -292,7 +292,7 @@ describe('a page in Chrome behind the egress proxy', () => {
       html(response, path === '/' ? page : ''),
     );
     const result = await (
-      await camera([outer.host])
+      await client([outer.host])
     ).capture(`${outer.origin}/`);
     expect(result).toMatchObject({ kind: 'captured' });
     expect(
@@ -311,7 +311,7 @@ describe('a page in Chrome behind the egress proxy', () => {
       response.writeHead(302, { location: `${inner.origin}/secret` }).end(),
     );
     const result = await (
-      await camera([outer.host])
+      await client([outer.host])
     ).capture(`${outer.origin}/`);
     expect(result).toMatchObject({
       kind: 'failure',
@@ -323,7 +323,7 @@ describe('a page in Chrome behind the egress proxy', () => {
   it('reports an error page instead of a picture of it', async () => {
     const outer = await site((_, response) => html(response, 'oops', 404));
     const result = await (
-      await camera([outer.host])
+      await client([outer.host])
     ).capture(`${outer.origin}/`);
     expect(result).toEqual({
       kind: 'failure',
@@ -336,7 +336,7 @@ describe('a page in Chrome behind the egress proxy', () => {
       html(response, '<div style="height:200000px">tall</div>'),
     );
     const result = await (
-      await camera([outer.host])
+      await client([outer.host])
     ).capture(`${outer.origin}/`);
     expect(result).toMatchObject({ kind: 'captured', fullPage: { cut: true } });
   });

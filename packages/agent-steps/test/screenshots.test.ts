@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { openCamera } from '../src/adapters/openCamera';
-import type { PageCamera } from '../src/ports';
+import { openBrowser } from '../src/adapters/openBrowser';
+import type { PageBrowser } from '../src/ports';
 import { openChrome, tempFolder } from './support/services';
 import { html, openSite, type Site } from './support/site';
 
@@ -23,7 +23,7 @@ const PAGES: Record<string, string> = {
 
 const cleanups: Array<() => Promise<unknown>> = [];
 let site: Site;
-let camera: PageCamera;
+let client: PageBrowser;
 
 beforeAll(async () => {
   const folder = await tempFolder('screenshots');
@@ -32,7 +32,7 @@ beforeAll(async () => {
   cleanups.push(() => chrome.stop());
   site = await openSite((path, response) => html(response, PAGES[path] ?? ''));
   cleanups.push(site.close);
-  camera = await openCamera(
+  client = await openBrowser(
     {
       BROWSERLESS_URL: chrome.endpoint,
       BROWSERLESS_TOKEN: '',
@@ -43,7 +43,7 @@ beforeAll(async () => {
     },
     { info: () => {}, warn: () => {} },
   );
-  cleanups.push(camera.close);
+  cleanups.push(client.close);
 });
 
 afterAll(async () => {
@@ -51,7 +51,7 @@ afterAll(async () => {
 });
 
 async function picturesOf(path: string) {
-  const result = await camera.capture(site.origin + path);
+  const result = await client.capture(site.origin + path);
   if (result.kind === 'failure') throw new Error(result.message);
   return [result.viewport, result.fullPage].map(({ png }) =>
     png.toString('base64'),

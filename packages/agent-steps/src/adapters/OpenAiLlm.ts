@@ -14,14 +14,14 @@ import {
   isRetryable,
   mayAcceptFewerImages,
 } from './modelErrors';
-import { GaveUp, retryAfterMs, withPatience } from './withPatience';
+import { RetryError, retryAfterMs, withRetries } from './retry';
 
 /** Reasoning models think for minutes. */
 const TIMEOUT_MS = 300_000;
 /** Only our own limit counts. */
 const NO_LIMITS = { headersTimeout: 0, bodyTimeout: 0 };
 /** Long enough for a gateway's restart, or for a rate limit per minute. */
-const PATIENCE = { totalMs: 90_000, maxDelayMs: 30_000, maxTries: 8 };
+const RETRY_LIMITS = { totalMs: 90_000, maxDelayMs: 30_000, maxTries: 8 };
 /** Size of the token bucket: this many requests can start at once. */
 const BURST = 3;
 
@@ -142,7 +142,7 @@ export class OpenAiLlm implements Llm {
       return await this.completeWithRetries(request, deadline);
     } catch (error) {
       const isRefused =
-        error instanceof GaveUp && mayAcceptFewerImages(error.cause);
+        error instanceof RetryError && mayAcceptFewerImages(error.cause);
       if (!isRefused || request.images.length === 0) throw error;
       const images = request.images.slice(0, request.images.length > 1 ? 1 : 0);
       this.options.log.warn('asking the model again with fewer images', {
@@ -174,10 +174,10 @@ export class OpenAiLlm implements Llm {
         this.completeOnce(request, signal, call);
       return meter ? meter.count(this.model, send, signal) : send();
     };
-    return withPatience(work, {
-      patience: { ...PATIENCE, firstDelayMs },
-      isPassing: error => isRetryable(error, tries),
-      askedPause,
+    return withRetries(work, {
+      limits: { ...RETRY_LIMITS, firstDelayMs },
+      isRetryable: error => isRetryable(error, tries),
+      getRetryAfterMs,
       onRetry: (error, pause) =>
         log.warn('the model gave no answer, trying again', {
           delay: pause,
@@ -194,7 +194,7 @@ export class OpenAiLlm implements Llm {
     if (/[^ -~]/.test(this.options.apiKey.trim()))
       return "the model's key contains a line break or another invalid character. Check the Secret agent-workloads-litellm";
     const { cause, effort } =
-      error instanceof GaveUp ? error : { cause: error, effort: '' };
+      error instanceof RetryError ? error : { cause: error, effort: '' };
     // The meter could not store its sum.
     if (cause instanceof StepError) throw cause;
     const { problem, advice } = explainModelError(cause);
@@ -349,7 +349,7 @@ function addressOf(url: string) {
 }
 
 /** LiteLLM renames the provider's retry-after header. */
-function askedPause(error: unknown): number | undefined {
+function getRetryAfterMs(error: unknown): number | undefined {
   const headers = error instanceof OpenAI.APIError ? error.headers : undefined;
   return retryAfterMs(
     headers?.get('retry-after') ?? headers?.get('llm_provider-retry-after'),

@@ -3,8 +3,11 @@ import pg from 'pg';
 import type { DatabaseOptions } from '../options';
 import type { Log } from '../ports';
 import { describeError, StepError } from '../StepError';
-import { databasePatience, isDatabaseAway } from './databaseAway';
-import { GaveUp, withPatience } from './withPatience';
+import {
+  getDatabaseRetryLimits,
+  isDatabaseUnavailable,
+} from './databaseErrors';
+import { RetryError, withRetries } from './retry';
 
 /** Another pod created the same table, type or schema at the same time. */
 const RACE_CODES = new Set(['23505', '42P07', '42P06', '42710']);
@@ -45,15 +48,15 @@ export async function retrySetup(
   setup: () => Promise<void>,
 ): Promise<void> {
   try {
-    await withPatience(setup, {
-      patience: { ...databasePatience(patienceSeconds), firstDelayMs: 40 },
-      isPassing: error =>
+    await withRetries(setup, {
+      limits: { ...getDatabaseRetryLimits(patienceSeconds), firstDelayMs: 40 },
+      isRetryable: error =>
         RACE_CODES.has((error as { code?: string }).code ?? '') ||
-        isDatabaseAway(error),
+        isDatabaseUnavailable(error),
     });
   } catch (error) {
     const [effort, cause] =
-      error instanceof GaveUp ? [error.effort, error.cause] : ['', error];
+      error instanceof RetryError ? [error.effort, error.cause] : ['', error];
     throw new StepError(
       `${what} could not be prepared in PostgreSQL${effort}: ${describeError(
         cause,

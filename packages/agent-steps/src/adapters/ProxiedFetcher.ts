@@ -4,7 +4,7 @@ import { ProxyAgent, request } from 'undici';
 import type { EgressProxy } from '../egress/EgressProxy';
 import type { Fetcher, FetchResult } from '../ports';
 import { describeError } from '../StepError';
-import { GaveUp, retryAfterMs, withPatience } from './withPatience';
+import { RetryError, retryAfterMs, withRetries } from './retry';
 import { parseWebUrl } from '../parseWebUrl';
 
 export const USER_AGENT = 'agent-workloads-scraper/0.1';
@@ -14,7 +14,7 @@ const PAUSES = { firstDelayMs: 300, maxDelayMs: 5_000, maxTries: 4 };
 const MAX_URL = 1500;
 
 /** The server is busy, restarting or broken. The same request may succeed later. */
-export function isPassing(status: number): boolean {
+export function isRetryableStatus(status: number): boolean {
   return [408, 425, 429].includes(status) || status >= 500;
 }
 
@@ -134,15 +134,15 @@ export class ProxiedFetcher implements Fetcher {
     // The last try needs time too.
     const totalMs = until - this.limits.timeoutMs - Date.now();
     try {
-      return await withPatience(work, {
-        patience: { ...PAUSES, totalMs },
-        isPassing: error => error instanceof Unsettled,
-        askedPause: error =>
+      return await withRetries(work, {
+        limits: { ...PAUSES, totalMs },
+        isRetryable: error => error instanceof Unsettled,
+        getRetryAfterMs: error =>
           error instanceof Unsettled ? error.hop.retryAfterMs : undefined,
         signal,
       });
     } catch (error) {
-      const cause = error instanceof GaveUp ? error.cause : error;
+      const cause = error instanceof RetryError ? error.cause : error;
       if (cause instanceof Unsettled) return cause.hop;
       throw cause;
     }
@@ -209,7 +209,7 @@ export class ProxiedFetcher implements Fetcher {
 }
 
 function mayPass(hop: Hop): boolean {
-  return hop.kind === 'failure' ? !hop.isFinal : isPassing(hop.status);
+  return hop.kind === 'failure' ? !hop.isFinal : isRetryableStatus(hop.status);
 }
 
 function nextLocation(

@@ -17,7 +17,7 @@ import {
   type S3Access,
   s3StatusOf,
 } from './s3Client';
-import { GaveUp, withPatience } from './withPatience';
+import { RetryError, withRetries } from './retry';
 
 const TRY_MS = 20_000;
 const FIRST_DELAY_MS = 250;
@@ -179,7 +179,7 @@ export class S3ObjectStore implements ObjectStore {
   ): Promise<T> {
     const { signal, patienceSeconds, log } = this.options;
     try {
-      return await withPatience(
+      return await withRetries(
         async () => {
           const late = AbortSignal.timeout(this.tryMs);
           try {
@@ -192,12 +192,12 @@ export class S3ObjectStore implements ObjectStore {
           }
         },
         {
-          patience: {
+          limits: {
             totalMs: patienceSeconds * 1000,
             firstDelayMs: FIRST_DELAY_MS,
             maxDelayMs: MAX_DELAY_MS,
           },
-          isPassing: isS3Outage,
+          isRetryable: isS3Outage,
           onRetry: (error, delayMs) => {
             log.warn('the object store is away or busy, trying again', {
               ...about,
@@ -209,7 +209,7 @@ export class S3ObjectStore implements ObjectStore {
         },
       );
     } catch (error) {
-      if (!(error instanceof GaveUp)) throw error;
+      if (!(error instanceof RetryError)) throw error;
       const { cause, effort } = error;
       const outcome = `${effort}: ${reasonOf(cause)}`;
       throw new StepError(explain(outcome, cause), { cause });

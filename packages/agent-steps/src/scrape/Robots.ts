@@ -1,5 +1,5 @@
 import robotsParser from 'robots-parser';
-import { isPassing, USER_AGENT } from '../adapters/ProxiedFetcher';
+import { isRetryableStatus, USER_AGENT } from '../adapters/ProxiedFetcher';
 import type { Fetcher } from '../ports';
 
 const MAX_ROBOTS_BYTES = 500_000;
@@ -40,7 +40,7 @@ export class Robots {
     if (result.kind === 'failure') {
       return { problem: result.message };
     }
-    if (isPassing(result.status)) {
+    if (isRetryableStatus(result.status)) {
       return { problem: `${robotsUrl} answered ${result.status}` };
     }
     return toRules(robotsUrl, result.status, result.body);

@@ -1,11 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CrawlClaim, CrawlLedger } from '../adapters/CrawlLedger';
 import {
-  databasePatience,
+  getDatabaseRetryLimits,
   DatabaseSilence,
-  isDatabaseAway,
-} from '../adapters/databaseAway';
-import { GaveUp, withPatience } from '../adapters/withPatience';
+  isDatabaseUnavailable,
+} from '../adapters/databaseErrors';
+import { RetryError, withRetries } from '../adapters/retry';
 import type { Log } from '../ports';
 import { describeError, StepError } from '../StepError';
 
@@ -46,7 +46,7 @@ export async function holdCrawl(
       return;
     } catch (error) {
       options.stop.throwIfAborted();
-      if (!isDatabaseAway(error)) {
+      if (!isDatabaseUnavailable(error)) {
         throw error;
       }
       if (resumptions === MAX_RESUMPTIONS) {
@@ -119,7 +119,7 @@ async function claimOnce(
   options: HoldOptions,
 ): Promise<CrawlClaim | undefined> {
   try {
-    return await withPatience(
+    return await withRetries(
       () =>
         options.ledger.claim(
           options.thread,
@@ -127,13 +127,13 @@ async function claimOnce(
           options.continues,
         ),
       {
-        patience: databasePatience(options.patienceSeconds),
-        isPassing: isDatabaseAway,
+        limits: getDatabaseRetryLimits(options.patienceSeconds),
+        isRetryable: isDatabaseUnavailable,
         signal: options.stop,
       },
     );
   } catch (error) {
-    throw error instanceof GaveUp
+    throw error instanceof RetryError
       ? databaseGone(error.cause, error.effort)
       : error;
   }

@@ -3,7 +3,7 @@ import { formatPrice } from '../analysis/format';
 import { MAX_HTML_BYTES } from '../extract/extractPage';
 import type { FactsPage } from '../model/facts';
 import type { DomOptions } from '../options';
-import type { Log, PageCamera } from '../ports';
+import type { Log, PageBrowser } from '../ports';
 import { describeError } from '../StepError';
 
 /** Leaves time for the rest of the step, whose deadline is 600 s. */
@@ -30,8 +30,8 @@ export async function renderPages(
         : page,
     );
   // Loading the browser's client takes a while, and most runs don't need it.
-  const { openCamera } = await import('../adapters/openCamera');
-  const camera = await openCamera(
+  const { openBrowser } = await import('../adapters/openBrowser');
+  const browser = await openBrowser(
     {
       ...options,
       BROWSERLESS_URL,
@@ -50,12 +50,12 @@ export async function renderPages(
       results.set(
         page,
         Date.now() < deadline
-          ? await renderPage(page, camera, worker)
+          ? await renderPage(page, browser, worker)
           : notRendered(page, 'the time for rendering was used up'),
       );
     }
   } finally {
-    await camera.close();
+    await browser.close();
   }
   return pages.map(page => results.get(page) ?? page);
 }
@@ -88,10 +88,10 @@ function isLikelyMiss({ url, site, facts }: FactsPage): boolean {
 
 async function renderPage(
   page: FactsPage,
-  camera: PageCamera,
+  browser: PageBrowser,
   worker: DomWorker,
 ): Promise<FactsPage> {
-  const result = await camera
+  const result = await browser
     .render(page.finalUrl, {
       maxLength: MAX_HTML_BYTES,
       waitMs: isLikelyMiss(page) ? LATE_PRICE_MS : 0,

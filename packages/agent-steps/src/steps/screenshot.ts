@@ -1,5 +1,5 @@
 import { count } from '../count';
-import { openCamera } from '../adapters/openCamera';
+import { openBrowser } from '../adapters/openBrowser';
 import {
   type Capture,
   type CapturesFile,
@@ -8,7 +8,7 @@ import {
 } from '../model/captures';
 import { type Page, pagesFileSchema } from '../model/pages';
 import type { ScreenshotOptions } from '../options';
-import type { Log, PageCamera, Shot } from '../ports';
+import type { Log, PageBrowser, Shot } from '../ports';
 import { describeError, StepError } from '../StepError';
 import type { WorkFolder } from '../WorkFolder';
 import { groupBy } from '../analysis/groupBy';
@@ -23,16 +23,16 @@ export async function screenshot(
 ): Promise<void> {
   const { pages } = await folder.readInput('pages.json', pagesFileSchema);
   const chosen = choosePages(pages, options.MAX_CAPTURES);
-  const camera = await openCamera(options, log);
+  const browser = await openBrowser(options, log);
   try {
     const captures = await Promise.all(
       chosen.map((page, index) =>
-        capture(page, index, { camera, folder, log }),
+        capture(page, index, { browser, folder, log }),
       ),
     );
     await finish(captures, options.MIN_CAPTURES, { folder, log });
   } finally {
-    await camera.close();
+    await browser.close();
   }
 }
 
@@ -57,16 +57,16 @@ export function choosePages(pages: readonly Page[], limit: number): Page[] {
 async function capture(
   page: Page,
   index: number,
-  parts: { camera: PageCamera; folder: WorkFolder; log: Log },
+  parts: { browser: PageBrowser; folder: WorkFolder; log: Log },
 ): Promise<Capture> {
-  const { camera, folder, log } = parts;
+  const { browser, folder, log } = parts;
   const base = { url: page.url, seed: page.seed };
   const failed = (message: string): Capture => {
     log.warn('page not captured', { url: page.url, message });
     return { ...base, message: message.slice(0, 500) };
   };
   try {
-    const result = await camera.capture(page.url);
+    const result = await browser.capture(page.url);
     if (result.kind === 'failure') return failed(result.message);
     const name = fileName(index, page.url);
     const kept = async (shot: Shot, kind: 'viewport' | 'full') => {

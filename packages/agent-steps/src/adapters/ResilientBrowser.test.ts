@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { BrowserFailure } from './BrowserFailure';
-import { CAMERA_POLICY, ResilientCamera } from './ResilientCamera';
+import { BROWSER_POLICY, ResilientBrowser } from './ResilientBrowser';
 
 const PATIENCE_MS = 60_000;
 const page = { kind: 'failure' as const, message: 'The page is empty' };
@@ -10,14 +10,14 @@ afterEach(() => vi.useRealTimers());
 
 it('forgives one failure of the browser, however long ago the last success was', async () => {
   const capture = vi.fn(async () => page);
-  const camera = new ResilientCamera(
+  const browser = new ResilientBrowser(
     { capture, render: capture, close: async () => {} },
     { info: () => {}, warn: () => {} },
-    { ...CAMERA_POLICY, firstDelayMs: 1, patienceMs: PATIENCE_MS },
+    { ...BROWSER_POLICY, firstDelayMs: 1, patienceMs: PATIENCE_MS },
   );
   for (let captures = 0; captures < 3; captures += 1) {
     capture.mockRejectedValueOnce(new BrowserFailure('It broke', 'text'));
-    await expect(camera.capture('http://shop.example/')).resolves.toBe(page);
+    await expect(browser.capture('http://shop.example/')).resolves.toBe(page);
     vi.setSystemTime(Date.now() + PATIENCE_MS + 1);
   }
 });

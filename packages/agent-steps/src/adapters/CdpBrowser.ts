@@ -8,7 +8,7 @@ import {
 import { type EgressProxy, REFUSAL_HEADER } from '../egress/EgressProxy';
 import type {
   CaptureResult,
-  PageCamera,
+  PageBrowser,
   RenderOptions,
   RenderResult,
   Shot,
@@ -24,7 +24,7 @@ const MAX_PICTURE = { width: 2560, height: 6000 };
 
 type Failure = { kind: 'failure'; message: string };
 
-export interface CameraLimits {
+export interface BrowserLimits {
   /** A full Browserless lets connections wait. */
   connectMs: number;
   /** Limit for the start of a page. */
@@ -38,7 +38,7 @@ export interface CameraLimits {
   pingMs: number;
 }
 
-export const CAMERA_LIMITS: CameraLimits = {
+export const BROWSER_LIMITS: BrowserLimits = {
   connectMs: 30_000,
   pageMs: 10_000,
   navigationMs: 20_000,
@@ -48,28 +48,28 @@ export const CAMERA_LIMITS: CameraLimits = {
   pingMs: 5_000,
 };
 
-export interface CdpCameraOptions {
+export interface CdpBrowserOptions {
   /** ws(s)://… for Browserless, http(s)://… for a Chrome with remote debugging. */
   url: string;
   token: string;
   egress: EgressProxy;
   /** Whether this process trusts the certificate of the page. It knows the authorities of the company, the browser doesn't. */
   trusts?(url: string): Promise<boolean>;
-  limits?: CameraLimits;
+  limits?: BrowserLimits;
 }
 
 /**
  * Takes screenshots with a browser over CDP. Browserless counts connections, so each page has its own. All requests of a
  * page use the egress proxy.
  */
-export class CdpCamera implements PageCamera {
+export class CdpBrowser implements PageBrowser {
   private readonly open = new Set<Browser>();
-  private readonly options: CdpCameraOptions;
-  private readonly limits: CameraLimits;
+  private readonly options: CdpBrowserOptions;
+  private readonly limits: BrowserLimits;
 
-  constructor(options: CdpCameraOptions) {
+  constructor(options: CdpBrowserOptions) {
     this.options = options;
-    this.limits = options.limits ?? CAMERA_LIMITS;
+    this.limits = options.limits ?? BROWSER_LIMITS;
   }
 
   capture(url: string): Promise<CaptureResult> {
@@ -265,7 +265,7 @@ export class CdpCamera implements PageCamera {
 }
 
 /** Otherwise Browserless ends the session after its own time. A plain Chrome has an http address, and no such limit. */
-function withTimeout(address: string, limits: CameraLimits): string {
+function withTimeout(address: string, limits: BrowserLimits): string {
   if (!address.startsWith('ws')) return address;
   const url = new URL(address);
   const needed = limits.pageMs + limits.captureMs + 2 * limits.pingMs;
@@ -282,7 +282,7 @@ async function ping(browser: Browser): Promise<void> {
 
 function shoot(
   page: Page,
-  limits: CameraLimits,
+  limits: BrowserLimits,
   size?: { width: number; height: number },
 ): Promise<Buffer> {
   return page.screenshot({
@@ -294,7 +294,7 @@ function shoot(
 }
 
 /** Captures the whole page up to a maximum size, even if the page grows meanwhile. */
-async function shootWhole(page: Page, limits: CameraLimits): Promise<Shot> {
+async function shootWhole(page: Page, limits: BrowserLimits): Promise<Shot> {
   const session = await page.context().newCDPSession(page);
   const { cssContentSize } = await session.send('Page.getLayoutMetrics');
   await session.detach();

@@ -1,8 +1,8 @@
 import { describeError, StepError } from '../StepError';
-import type { Patience } from './withPatience';
+import type { RetryLimits } from './retry';
 
 /** Codes of PostgreSQL and of the network for a restart, a failover, or a pooler that lost its server. */
-const AWAY_CODES = new Set([
+const UNAVAILABLE_CODES = new Set([
   '57P01', // admin_shutdown
   '57P02', // crash_shutdown
   '57P03', // cannot_connect_now: it is starting
@@ -18,11 +18,11 @@ const AWAY_CODES = new Set([
 ]);
 
 /** Messages of the driver and the pooler, which have no code. */
-const AWAY_WORDS =
+const UNAVAILABLE_MESSAGES =
   /connection terminated|timeout exceeded when trying to connect|query read timeout|server conn crashed|server closed the connection|query_wait_timeout|the database system is (starting up|shutting down)|cannot connect to server|not queryable/i;
 
 /** PgBouncer refuses with the code of a broken connection. Another try does not help. */
-const REFUSED_WORDS =
+const REFUSED_MESSAGES =
   /no such database|database .* does not exist|authentication failed/i;
 
 /** The lease was not renewed for so long that another pod may hold it. */
@@ -39,7 +39,7 @@ export class DatabaseSilence extends StepError {
 }
 
 /** Whether PostgreSQL is temporarily unavailable, so that a retry may succeed. */
-export function isDatabaseAway(error: unknown): boolean {
+export function isDatabaseUnavailable(error: unknown): boolean {
   if (error instanceof DatabaseSilence) {
     return true;
   }
@@ -48,18 +48,18 @@ export function isDatabaseAway(error: unknown): boolean {
     return false;
   }
   if (error instanceof AggregateError) {
-    return error.errors.some(isDatabaseAway);
+    return error.errors.some(isDatabaseUnavailable);
   }
-  if (REFUSED_WORDS.test(error.message)) return false;
+  if (REFUSED_MESSAGES.test(error.message)) return false;
   const { code } = error as { code?: unknown };
   return (
     (typeof code === 'string' &&
-      (AWAY_CODES.has(code) || code.startsWith('08'))) ||
-    AWAY_WORDS.test(error.message)
+      (UNAVAILABLE_CODES.has(code) || code.startsWith('08'))) ||
+    UNAVAILABLE_MESSAGES.test(error.message)
   );
 }
 
-export const databasePatience = (seconds: number): Patience => ({
+export const getDatabaseRetryLimits = (seconds: number): RetryLimits => ({
   totalMs: seconds * 1000,
   firstDelayMs: 250,
   maxDelayMs: 5_000,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isDatabaseAway } from '../src/adapters/databaseAway';
+import { isDatabaseUnavailable } from '../src/adapters/databaseErrors';
 
 const failure = (message: string, code: string) =>
   Object.assign(new Error(message), { code });
@@ -9,5 +9,5 @@ it.each([
   ['password authentication failed for user "a"', false],
   ['server conn crashed?', true],
 ])('tells a refusal of PgBouncer from an outage: %s', (message, isAway) => {
-  expect(isDatabaseAway(failure(message, '08P01'))).toBe(isAway);
+  expect(isDatabaseUnavailable(failure(message, '08P01'))).toBe(isAway);
 });

@@ -1,19 +1,19 @@
 import { EgressGuard } from '../egress/EgressGuard';
 import { startEgressProxy } from '../egress/EgressProxy';
 import { type BrowserOptions, companyProxy } from '../options';
-import type { Log, PageCamera } from '../ports';
-import { CdpCamera } from './CdpCamera';
+import type { Log, PageBrowser } from '../ports';
+import { CdpBrowser } from './CdpBrowser';
 import { ProxiedFetcher } from './ProxiedFetcher';
-import { CAMERA_POLICY, ResilientCamera } from './ResilientCamera';
+import { BROWSER_POLICY, ResilientBrowser } from './ResilientBrowser';
 
 /** For a look at the certificate of a page. */
 const TRUST_LIMITS = { maxBytes: 1, timeoutMs: 10_000, totalMs: 10_000 };
 
 /** The environment's browser, which loads pages through an egress proxy in this pod. Closing it stops the proxy too. */
-export async function openCamera(
+export async function openBrowser(
   options: BrowserOptions,
   log: Log,
-): Promise<PageCamera> {
+): Promise<PageBrowser> {
   const egress = await startEgressProxy({
     guard: new EgressGuard({
       allowedHosts: options.ALLOWED_HOSTS,
@@ -23,8 +23,8 @@ export async function openCamera(
     log,
   });
   const fetcher = new ProxiedFetcher(egress, TRUST_LIMITS);
-  const camera = new ResilientCamera(
-    new CdpCamera({
+  const browser = new ResilientBrowser(
+    new CdpBrowser({
       url: options.BROWSERLESS_URL,
       token: options.BROWSERLESS_TOKEN,
       egress,
@@ -34,14 +34,14 @@ export async function openCamera(
       },
     }),
     log,
-    { ...CAMERA_POLICY, patienceMs: options.BROWSER_PATIENCE_SECONDS * 1000 },
+    { ...BROWSER_POLICY, patienceMs: options.BROWSER_PATIENCE_SECONDS * 1000 },
   );
   return {
-    capture: url => camera.capture(url),
-    render: (url, limits) => camera.render(url, limits),
+    capture: url => browser.capture(url),
+    render: (url, limits) => browser.render(url, limits),
     close: async () => {
       await Promise.allSettled([
-        camera.close(),
+        browser.close(),
         fetcher.close(),
         egress.close(),
       ]);

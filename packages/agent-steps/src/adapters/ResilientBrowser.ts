@@ -12,14 +12,14 @@ import {
 import type {
   CaptureResult,
   Log,
-  PageCamera,
+  PageBrowser,
   RenderOptions,
   RenderResult,
 } from '../ports';
 import { describeError, StepError } from '../StepError';
 import { BrowserFailure } from './BrowserFailure';
 
-export interface CameraPolicy {
+export interface BrowserPolicy {
   parallel: number;
   firstDelayMs: number;
   maxDelayMs: number;
@@ -31,7 +31,7 @@ export interface CameraPolicy {
   patienceMs: number;
 }
 
-export const CAMERA_POLICY: CameraPolicy = {
+export const BROWSER_POLICY: BrowserPolicy = {
   parallel: 2,
   firstDelayMs: 500,
   maxDelayMs: 8_000,
@@ -43,21 +43,21 @@ export const CAMERA_POLICY: CameraPolicy = {
 const MAX_QUEUE = 100;
 
 /**
- * Adds a parallelism limit, retries and a circuit breaker to a camera. Retries and counts only failures of the
+ * Adds a parallelism limit, retries and a circuit breaker to a browser. Retries and counts only failures of the
  * browser, not those of a page. While the circuit is open, captures wait for the browser. When `patienceMs` is over,
  * all of them fail with the same reason.
  */
-export class ResilientCamera implements PageCamera {
-  private readonly camera: PageCamera;
-  private readonly policy: CameraPolicy;
+export class ResilientBrowser implements PageBrowser {
+  private readonly browser: PageBrowser;
+  private readonly policy: BrowserPolicy;
   private readonly run: <T>(work: () => Promise<T>) => Promise<T>;
   /** Time of the first failure since the last success. */
   private failingSince: number | undefined;
   private lastFailure: BrowserFailure | undefined;
   private givenUp: StepError | undefined;
 
-  constructor(camera: PageCamera, log: Log, policy = CAMERA_POLICY) {
-    this.camera = camera;
+  constructor(browser: PageBrowser, log: Log, policy = BROWSER_POLICY) {
+    this.browser = browser;
     this.policy = policy;
     const retries = retry(
       handleWhen(error => this.isWorthWaiting(error)),
@@ -94,11 +94,11 @@ export class ResilientCamera implements PageCamera {
   }
 
   capture(url: string): Promise<CaptureResult> {
-    return this.withRetries(() => this.camera.capture(url));
+    return this.withRetries(() => this.browser.capture(url));
   }
 
   render(url: string, options: RenderOptions): Promise<RenderResult> {
-    return this.withRetries(() => this.camera.render(url, options));
+    return this.withRetries(() => this.browser.render(url, options));
   }
 
   private async withRetries<T>(work: () => Promise<T>): Promise<T> {
@@ -114,7 +114,7 @@ export class ResilientCamera implements PageCamera {
   }
 
   close(): Promise<void> {
-    return this.camera.close();
+    return this.browser.close();
   }
 
   private async tryOnce<T>(work: () => Promise<T>): Promise<T> {
