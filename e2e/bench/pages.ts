@@ -138,6 +138,7 @@ function main(): void {
   const samples: Grade[] = [];
   const names: Grade[] = [];
   let doubts = 0;
+  let silent = 0;
   for (const { want, html } of pages) {
     const { kind, offers } = extract(want, html);
     const [offer] = offers;
@@ -157,6 +158,7 @@ function main(): void {
     const grade = gradePrice(want, offer);
     grades.push(grade);
     if (offer?.doubt) doubts += 1;
+    else if (grade === 'wrong') silent += 1;
     if (offer && want.name)
       names.push(isSameName(offer.name, want.name) ? 'right' : 'wrong');
     if (grade !== 'right' || offer?.doubt) {
@@ -196,13 +198,13 @@ function main(): void {
   const withoutPrice = timed.filter(
     ({ want }) => want.prices?.length === 0,
   ).length;
-  console.log(`Offers with a doubt: ${doubts}`);
   console.log(
     `Pages that show no price: ${withoutPrice}. They count as right without an offer, and as wrong with one.`,
   );
   console.log(
     'A right amount counts as missed if its labelled currency stays unresolved, and as wrong with another currency.',
   );
+  console.log(`${silent} wrong without a doubt, ${doubts} doubtful`);
   const perPage = (ownMs / ROUNDS / timed.length).toFixed(0);
   console.log(
     `${formatGrades(grades)}, ${perPage} ms per page, ${(

@@ -529,3 +529,58 @@ describe('hostile pages', () => {
     expect(headings).toEqual([{ level: 1, text: 'Before' }]);
   });
 });
+
+describe('a price that only the text shows', () => {
+  const BUY = '<button>Add to cart</button>';
+  const STORY = `<p>${'Two poles and a light fly sheet make it quick to pitch. '.repeat(
+    6,
+  )}</p>`;
+
+  it.each([
+    [
+      'an amount without tax',
+      `<p class="price"><span class="price-old-live">61.00€</span></p><p class="price-tax">Brez DDV: <span>50.00€</span></p>${BUY}`,
+    ],
+    [
+      "another seller's offer",
+      `<div class="price">Hikers Ltd 48.00€</div><div class="price">61.00€</div>${BUY}`,
+    ],
+    [
+      'a legend of loyalty points',
+      `<p>Points: 4 (1 = 1€)</p><p><b>61.00€</b></p>${BUY}`,
+    ],
+    [
+      'a recommended product',
+      `<p>Peg set</p><p>9.00€</p>${STORY}<div class="buy"><span>61.00€</span></div>${BUY}`,
+    ],
+  ])('is right or doubtful beside %s', (_, body) => {
+    const [found] = extract(HEAD + body).offers;
+    expect(`${found?.price?.toFixed(2)} ${found?.doubt}`).toContain('61.00');
+  });
+
+  it.each([
+    [
+      'a struck price',
+      '<del>61.00€</del> Heute: <span class="price">50.00€</span>',
+    ],
+    [
+      'a class for the old price',
+      '<span class="old-price">61.00€</span> <span class="price">50.00€</span>',
+    ],
+    ['shipping costs', '<p class="price">50.00€</p><p>Shipping: 4.90€</p>'],
+  ])('has no doubt because of %s', (_, body) => {
+    const [found] = extract(HEAD + body + BUY).offers;
+    expect([found?.price, found?.doubt]).toEqual([50, undefined]);
+  });
+
+  it.each([
+    ['It opens a large 3D CAD model on the train.', 'USD'],
+    ['All of our prices are in CAD.', 'CAD'],
+  ])(
+    'takes its currency from "%s" only if that is about money',
+    (text, currency) => {
+      const html = `<html lang="en-US">${HEAD}<p class="price">$1299</p>${BUY}<p>${text}</p>`;
+      expect(extract(html).offers).toMatchObject([{ currency }]);
+    },
+  );
+});

@@ -9,6 +9,8 @@ export interface RankedPrice extends VisiblePrice {
 
 /** From this score on, a price is trusted without markup. */
 export const TRUSTED_SCORE = 5;
+/** A price must lead every other amount by this much to be more than a guess. */
+const CLEAR_LEAD = 2.5;
 
 /** Orders prices by how much they look like the price of the page's product, best first. */
 export function rankPrices(
@@ -45,6 +47,42 @@ export function rankPrices(
       return { ...price, score };
     })
     .sort((a, b) => b.score - a.score);
+}
+
+/** Another amount that may be the price as well as the best one. `all` includes those that were not ranked. */
+export function findRival(
+  [best, ...others]: readonly RankedPrice[],
+  all: readonly VisiblePrice[],
+): VisiblePrice | undefined {
+  if (!best) return undefined;
+  const differs = ({ amount }: VisiblePrice) =>
+    amount !== best.amount && amount !== best.maxPrice;
+  const close = others.find(
+    price =>
+      differs(price) &&
+      price.amount !== best.listPrice &&
+      best.score - price.score < CLEAR_LEAD,
+  );
+  // What set the other amounts aside is a guess too, so it counts for little against weak or unclear evidence.
+  const hasUnknownLabel =
+    /\p{L}{2}/u.test(best.before) &&
+    ![words.PRICE_BEFORE, words.FROM_BEFORE].some(known =>
+      known.test(best.before),
+    ) &&
+    !words.CURRENT_PRICE_CLASS.test(best.label);
+  // After "from", other amounts are to be expected.
+  const isWeak =
+    best.score < TRUSTED_SCORE + 1 && !words.FROM_BEFORE.test(best.before);
+  return (
+    close ??
+    all.find(
+      price =>
+        differs(price) &&
+        (price.role === 'list' && Math.abs(price.start - best.start) < 100
+          ? hasUnknownLabel && !price.isShownAsList
+          : isWeak && price.role === 'current'),
+    )
+  );
 }
 
 /** 3 right below the heading, and 1 less each time the distance triples. Above the heading, it drops faster. */

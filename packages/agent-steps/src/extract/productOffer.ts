@@ -1,6 +1,7 @@
+import { formatAmount } from '../analysis/format';
 import type { Offer } from '../model/pageFacts';
 import { currenciesOf } from './currencies';
-import { type RankedPrice, TRUSTED_SCORE } from './mainPrice';
+import { findRival, type RankedPrice, TRUSTED_SCORE } from './mainPrice';
 import type { MarkedOffer } from './schemaProducts';
 import { toOffer, type VisiblePrice } from './visiblePrices';
 import { USED_BEFORE } from './vocabulary';
@@ -12,6 +13,8 @@ export interface PriceEvidence {
   /** All amounts in the text that don't belong to another product. */
   visible: VisiblePrice[];
   ranked: RankedPrice[];
+  /** Also those that seem to belong to other products. */
+  prices?: VisiblePrice[];
 }
 
 /** Overruling the markup takes more evidence than standing in for it. */
@@ -40,9 +43,14 @@ export function chooseProductOffer(evidence: PriceEvidence): Offer | undefined {
   const [best] = ranked;
   const [first] = marked;
   if (!first) {
-    return best && best.score >= TRUSTED_SCORE
-      ? toOffer(name, best)
-      : undefined;
+    if (!best || best.score < TRUSTED_SCORE) return undefined;
+    const rival = findRival(ranked, evidence.prices ?? visible);
+    const doubt =
+      rival &&
+      `The page also shows ${formatAmount(
+        rival.amount,
+      )}, which may be the price.`;
+    return { ...toOffer(name, best), doubt };
   }
   const confirmed = ranked.find(
     price =>

@@ -4,6 +4,8 @@ import type { Page } from './parsePage';
 
 const CURRENCY_SETTING =
   /currency(?:[-_.]?(?:code|iso))?(?:&quot;|[\s"'\\:={]|active|content|value){1,12}([a-z]{3})\b/gi;
+const MONEY =
+  /\p{Sc}|pric|prix|preci|preis|pris|currenc|devise|moneda|dollar|peso|charge|bill|\bpay/iu;
 /** Spoken in too many countries to tell the currency. */
 const WORLD_LANGUAGE = /^(en|es|fr|ar)$/i;
 /** Sold worldwide, so they say nothing about the country. */
@@ -22,7 +24,7 @@ export function resolveCurrencies(
   const sources = [
     marked,
     [...html.matchAll(CURRENCY_SETTING)].map(match => match[1] ?? ''),
-    page.text.match(/\b[A-Z]{3}\b/g) ?? [],
+    findCodes(page.text),
     findNamedCurrencies(page.text, offers),
     [currencyOfDomain(url)],
     [currencyOfLocale(page.language)],
@@ -36,6 +38,21 @@ export function resolveCurrencies(
         .map(codes => possible.filter(code => codes.has(code)))
         .find(codes => codes.length === 1) ?? [];
     return currency ? { ...offer, currency } : { ...offer, currencySign };
+  });
+}
+
+/** A code such as CAD or ALL is also a word. In a sentence, it counts only beside an amount or a word for money. */
+function findCodes(text: string): string[] {
+  return [...text.matchAll(/\b[A-Z]{3}\b/g)].flatMap(({ 0: code, index }) => {
+    const before = text
+      .slice(Math.max(0, index - 60), index)
+      .replace(/^[^]*[\n\t]/, '');
+    const after = text.slice(index + 3, index + 63).replace(/[\n\t][^]*/, '');
+    const isInSentence = /\p{Ll}{2}.* .*\p{Ll}{2}/u.test(before + after);
+    const isAtAmount = /\d ?$/.test(before) || /^ ?\d/.test(after);
+    return !isInSentence || isAtAmount || MONEY.test(before + after)
+      ? code
+      : [];
   });
 }
 

@@ -19,6 +19,8 @@ export interface VisiblePrice extends LocatedPrice {
   before: string;
   /** `other` is shipping, a saving, a price per kilogram and the like. */
   role: 'current' | 'list' | 'other';
+  /** The page strikes it through, or calls it a list price. A class name only suggests that. */
+  isShownAsList: boolean;
   isHidden: boolean;
   /** In navigation, recommendations or the cart. */
   isAside: boolean;
@@ -82,6 +84,8 @@ export function readVisiblePrices(
         label: near.map(labelOf).join(' '),
         before: leadIn,
         role: isOther ? 'other' : role,
+        isShownAsList:
+          near.some(isStruckTag) || words.LIST_PRICE_BEFORE.test(leadIn),
         isHidden: ancestors.some(isHidden),
         isAside: ancestors.some(isAside),
         period: findPeriod(after),
