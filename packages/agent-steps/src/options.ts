@@ -249,6 +249,7 @@ const proposal = {
   /** Only to say why nothing was found. */
   MAX_CAPTURES: wholeNumber(0, 30).optional(),
   PROPOSE_CLEANUP: flag('false'),
+  ANALYZE_SITE: flag('false'),
 };
 export type ProposalOptions = Variables<typeof proposal>;
 

@@ -44,6 +44,10 @@ const PAGES: Record<string, () => string> = {
 function answer({ messages }: { messages: Array<{ content: unknown }> }) {
   const request = JSON.stringify(messages);
   if (request.split('data:image').length > 2) return undefined;
+  if (request.includes('page_texts'))
+    return request.includes('doubloons')
+      ? 'They sell the Lake Tour for 80 doubloons![1] It beats Patagonia [7].\n\nThey are nice.'
+      : undefined;
   if (request.includes('matches')) return '{"matches": [[0, 1]]}';
   if (!request.includes('Answer with JSON only'))
     return 'Patagonia sells the Pump for 3.33 EUR.';
@@ -156,7 +160,7 @@ async function runPipeline(
     readUsage: async (step: string) =>
       JSON.parse(await read(step, 'usage.json')),
     proposal,
-    evidence: await read(proposer, 'comparison.md'),
+    evidence: await read(proposer, 'comparison.md').catch(() => ''),
     report: await read('synthesis', 'report.md'),
     result: JSON.parse(await read('synthesis', 'result.json')),
   };
@@ -211,7 +215,7 @@ it('shows approvers what came from the model, and drops what it invented', async
     'A model read 1 price. A model matched 1 product.',
   );
   for (const text of [run.evidence, run.report]) {
-    expect(rowsOf(text).slice(1, 3)).toEqual([
+    expect(rowsOf(text).slice(3, 5)).toEqual([
       'Lake Tour | not found | not found | 80.00 (check, read by the model) | not compared: only one price found',
       expect.stringMatching(
         /^Luftpumpe \(matched by the model\) \| 22.00 EUR \| 24.00 EUR \(as “Bike pump”\)/,
@@ -274,9 +278,60 @@ it('reports without a failing model, and doubts a price that a script changed', 
     LITELLM_URL: `${site.origin}/missing`,
   });
   expect(run.evidence).toMatch(
-    /75.00 EUR[^]*changed the price from 100.00 EUR/,
+    /changed the price from 100.00 EUR[^]*75.00 EUR/,
   );
   expect(run.evidence).toMatch(/gave no usable answer: .*404/);
   expect(run.report).toMatch(/Without a summary:.*404/);
   expect(run.result.done).toMatchObject([{ ok: true }]);
 });
+
+it('answers the objective for a site without prices, and cites its pages', async () => {
+  const { proposal, evidence, report, result } = await runPipeline(
+    'story',
+    'workload-story',
+    ['/tours/', '/gone/'],
+    { MAX_CAPTURES: '1' },
+  );
+  expect(proposal).toMatchObject({
+    summary: 'Read 1 page, and found no prices. 1 page could not be read.',
+    confidence: 0.5,
+    actions: [{ kind: 'publish-report', title: 'Publish the report' }],
+  });
+  expect(rowsOf(evidence).at(-1)).toMatch(
+    /^Our story \| .*\/tours\/ \| \d+ words$/,
+  );
+  expect(result.done).toMatchObject([{ id: 'publish-report', ok: true }]);
+  expect(report).toContain(
+    `> They sell the Lake Tour for 80 doubloons! \\[[1](<${site.origin}/tours/>)\\] It beats Patagonia \\[?] \\[7] \\[?].`,
+  );
+  expect(report).toContain('**No page is cited in 1 paragraph.**');
+});
+
+it('shows the pages, and says how to add a model, if there is none', async () => {
+  const { report } = await runPipeline('plain', 'workload-plain', ['/tours/'], {
+    MAX_CAPTURES: '1',
+    LITELLM_URL: `${site.origin}/nowhere`,
+  });
+  expect(report).toContain('To add a model');
+  expect(report).toMatch(
+    /### 1\. \[Our story\].*\n\n- Our story\n\n.*\n\n!\[Screenshot/,
+  );
+});
+
+it.each([
+  [{}, [], 0],
+  [{ ANALYZE_SITE: 'true' }, ['publish-report'], 1],
+])(
+  'analyzes a site in a schedule only on request: %j',
+  async (variables, ids, calls) => {
+    const name = `scheduled-${calls}`;
+    const { proposal, readUsage } = await runPipeline(
+      name,
+      `schedule-${name}`,
+      ['/tours/'],
+      variables,
+    );
+    expect(proposal.actions.map(({ id }: { id: string }) => id)).toEqual(ids);
+    expect((await readUsage('synthesis')).models).toHaveLength(calls);
+  },
+);

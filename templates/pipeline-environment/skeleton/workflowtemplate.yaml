@@ -335,10 +335,10 @@ metadata:
 {%- endif %}
     agent-workloads.io/title: Visual analysis
     agent-workloads.io/description: >-
-      Reads the prices of shops, compares them with each other and with the last published run, and writes a report after approval.
-    agent-workloads.io/user-parameters: follow_links,max_pages,notify_threshold,use_model,max_captures,min_captures,propose_cleanup
+      Reads competitors' websites, compares their prices with each other and with the last published run, and answers your objective after approval.
+    agent-workloads.io/user-parameters: follow_links,max_pages,notify_threshold,use_model,analyze_site,max_captures,min_captures,propose_cleanup
     agent-workloads.io/parameter-types: >-
-      {"follow_links":"boolean","max_pages":"integer","notify_threshold":"number","use_model":"boolean",
+      {"follow_links":"boolean","max_pages":"integer","notify_threshold":"number","use_model":"boolean","analyze_site":"boolean",
       "max_captures":"integer","min_captures":"integer","propose_cleanup":"boolean"}
     # Terms that a workload may tighten, never loosen.
     agent-workloads.io/approval-floor: >-
@@ -409,6 +409,10 @@ spec:
         value: '0'
       - name: use_model
         description: Let the model read pages that gave no price and match product names. The run then needs approval.
+        value: 'false'
+        enum: ['false', 'true']
+      - name: analyze_site
+        description: Let the model answer the objective from the pages' text, also in a schedule or if prices are found.
         value: 'false'
         enum: ['false', 'true']
       - name: max_captures
@@ -845,6 +849,8 @@ spec:
             value: '{{workflow.parameters.job_id}}'
           - name: PROPOSE_CLEANUP
             value: '{{workflow.parameters.propose_cleanup}}'
+          - name: ANALYZE_SITE
+            value: '{{workflow.parameters.analyze_site}}'
           - name: MAX_CAPTURES
             value: '{{workflow.parameters.max_captures}}'
           - name: NOTIFY_THRESHOLD
@@ -1005,6 +1011,8 @@ spec:
             value: '{{workflow.parameters.job_id}}'
           - name: PROPOSE_CLEANUP
             value: '{{workflow.parameters.propose_cleanup}}'
+          - name: ANALYZE_SITE
+            value: '{{workflow.parameters.analyze_site}}'
           - name: MAX_CAPTURES
             value: '{{workflow.parameters.max_captures}}'
           - name: NOTIFY_THRESHOLD

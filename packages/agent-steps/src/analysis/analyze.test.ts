@@ -107,7 +107,10 @@ describe('a tent that costs 50.00 EUR in one shop', () => {
       'not found (shop not fully read) | not compared: only one price found',
     ],
   ])('is compared with %s in another', (_, html, expected) => {
-    const [, row] = tableOf({ [A]: product('Tent', '50.00 EUR'), [B]: html });
+    const row = tableOf({
+      [A]: product('Tent', '50.00 EUR'),
+      [B]: html,
+    }).findLast(text => text.startsWith('Tent |'));
     expect(row).toBe(`Tent | 50.00 EUR | ${expected}`);
   });
 });
@@ -290,7 +293,7 @@ describe('a run with 50 good pages', () => {
         ...good,
         [extra]: product('Stove', '30.00 EUR', { shown: '20.00 EUR' }),
       }),
-      '### Prices to check',
+      '## Prices to check',
     ],
     [
       'a link beyond the limit',

@@ -1,11 +1,13 @@
-import { diffBaseline, doubtJumps } from '../baseline/diffBaseline';
+import { diffBaseline, carryDoubts } from '../baseline/diffBaseline';
 import { count } from '../count';
 import type { Baseline } from '../model/baseline';
 import type { FactsFile, FactsPage } from '../model/facts';
 import type { PagesFile } from '../model/pages';
 import { measureCompleteness } from './completeness';
-import { collectListings, findDoubt } from './listings';
+import { findDoubt } from './doubts';
+import { collectListings } from './listings';
 import { findPagesWithoutRow } from './pagesWithoutRow';
+import { listReadablePages, measureShareRead } from './readablePages';
 import { assignShops } from './shops';
 
 /** Bounds the size of the facts and of a baseline. */
@@ -17,6 +19,8 @@ export interface AnalysisInput {
   baseline?: Baseline;
   /** Problems that the caller met, as sentences. */
   warnings?: string[];
+  /** Whether to answer the objective from the pages' text. Default: never. */
+  analyzeSite?: 'always' | 'withoutPrices';
 }
 
 /** Turns the pages of a run into its table, its gaps, and what changed since the baseline. */
@@ -25,7 +29,7 @@ export function analyze(input: AnalysisInput): FactsFile {
   const { pagesTotal, pagesFailed, notFollowed, targetUrls } = crawl;
   const found = collectListings(pages);
   const shopOf = assignShops(targetUrls, found);
-  const listings = doubtJumps(
+  const listings = carryDoubts(
     found
       .slice(0, MAX_LISTINGS)
       .map(listing => ({ ...listing, shop: shopOf.get(listing.site) })),
@@ -81,7 +85,16 @@ export function analyze(input: AnalysisInput): FactsFile {
   };
   const changes =
     baseline && diffBaseline(baseline, { listings, crawl, incomplete });
-  return { ...facts, changes };
+  const isWanted =
+    input.analyzeSite === 'always' ||
+    (input.analyzeSite && listings.length === 0);
+  if (!isWanted || listReadablePages(facts).length === 0)
+    return { ...facts, changes };
+  // A watch whose prices have vanished must stay incomplete.
+  const expectsPrices =
+    listings.length > 0 || baseline || input.warnings?.length;
+  const confidence = expectsPrices ? facts.confidence : measureShareRead(facts);
+  return { ...facts, changes, confidence, analyzesSite: true };
 }
 
 export function lastFetch(

@@ -2,11 +2,17 @@ import { count } from '../count';
 import type { Change, Changes, FactsFile } from '../model/facts';
 import { buildRows, comparePrices } from './compare';
 import { formatTime } from './format';
-import { findDoubt } from './listings';
+import { findDoubt } from './doubts';
+import {
+  isSiteReport,
+  listReadablePages,
+  listUnreadPages,
+} from './readablePages';
 
 // These texts reach the gate's summary and notifications, so they contain no words of the pages.
 
 export function describeFindings(facts: FactsFile): string {
+  if (isSiteReport(facts)) return describePages(facts);
   const { listings, pages, shops = [] } = facts;
   const rows = buildRows(listings);
   const verdicts = rows.map(row => comparePrices(row).kind);
@@ -34,6 +40,13 @@ export function describeFindings(facts: FactsFile): string {
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+function describePages(facts: FactsFile): string {
+  const unread = listUnreadPages(facts).length;
+  const rest = unread > 0 ? ` ${count(unread, 'page')} could not be read.` : '';
+  const read = count(listReadablePages(facts).length, 'page');
+  return `Read ${read}, and found no prices.${rest}`;
 }
 
 const KINDS: Record<Change['kind'], string> = {

@@ -1,3 +1,4 @@
+import { currenciesOf } from '../extract/currencies';
 import type { FactsPage, Listing } from '../model/facts';
 import { groupBy } from './groupBy';
 import { gtinKey, nameKey } from './identity';
@@ -15,7 +16,9 @@ export function collectListings(pages: readonly FactsPage[]): Listing[] {
     .filter(page => !isProductPage(page))
     .flatMap(toListings)
     .filter(({ url }) => !covered.has(url));
-  const all = [...productPages.flatMap(toListings), ...tiles];
+  const all = [...productPages.flatMap(toListings), ...tiles].map(
+    borrowCurrency(pages),
+  );
   // Sites reach one product by several URLs, e.g. with a sort order or a tracking parameter.
   return uniqueBy(
     uniqueBy(all, listing => `${listing.url} ${nameKey(listing)}`),
@@ -24,6 +27,33 @@ export function collectListings(pages: readonly FactsPage[]): Listing[] {
         listing,
       )}`,
   );
+}
+
+/** A sign such as `$` means the one currency that the other pages under the same target URL have. */
+function borrowCurrency(
+  pages: readonly FactsPage[],
+): (listing: Listing) => Listing {
+  const known = new Map(
+    [...groupBy(pages, ({ site }) => site)].map(([site, same]) => [
+      site,
+      [
+        ...new Set(
+          same
+            .flatMap(({ facts }) => facts?.offers ?? [])
+            .flatMap(({ currency }) => currency ?? []),
+        ),
+      ],
+    ]),
+  );
+  return listing => {
+    const { currencySign = '', ...rest } = listing;
+    const [currency = '', other] = known.get(listing.site) ?? [];
+    return !listing.currency &&
+      !other &&
+      currenciesOf(currencySign).includes(currency)
+      ? { ...rest, currency }
+      : listing;
+  };
 }
 
 function toListings(page: FactsPage): Listing[] {
@@ -53,15 +83,4 @@ function uniqueBy(
       return index === 0 || isOther;
     });
   });
-}
-
-/** Why a person should check this price, if there is a reason. */
-export function findDoubt(listing: Listing): string | undefined {
-  if (listing.doubt) return listing.doubt;
-  if (listing.textPrice !== undefined)
-    return `The page shows ${listing.textPrice}, unlike its structured data.`;
-  if (listing.currency) return undefined;
-  return listing.currencySign
-    ? `The page doesn't say which currency ${listing.currencySign} stands for.`
-    : 'The page names no currency.';
 }

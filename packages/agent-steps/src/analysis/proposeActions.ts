@@ -5,11 +5,13 @@ import { count } from '../count';
 import type { Baseline } from '../model/baseline';
 import type { FactsFile, Listing } from '../model/facts';
 import { countChanges } from './describeFindings';
+import { isSiteReport, listReadablePages } from './readablePages';
 import { shopUrl } from './shops';
 
 /** The kinds of actions. A proposal has at most one of each, so they are also the ids. */
 export const ACTIONS = {
   publish: 'publish-comparison',
+  report: 'publish-report',
   notify: 'notify-price-changes',
   remove: 'remove-stale-listings',
 } as const;
@@ -32,11 +34,13 @@ export function proposeActions(
   options: ProposalOptions,
 ): ProposedAction[] {
   const confidence = Number(facts.confidence.value);
-  return [proposePublish, proposeNotify, proposeRemove].flatMap(propose => {
-    const action = propose(facts, options);
-    if (!action) return [];
-    return { destructive: false, ...action, kind: action.id, confidence };
-  });
+  return [proposePublish, proposeReport, proposeNotify, proposeRemove].flatMap(
+    propose => {
+      const action = propose(facts, options);
+      if (!action) return [];
+      return { destructive: false, ...action, kind: action.id, confidence };
+    },
+  );
 }
 
 function proposePublish(facts: FactsFile): ProposedAction | undefined {
@@ -51,6 +55,20 @@ function proposePublish(facts: FactsFile): ProposedAction | undefined {
     )} in ${count(new Set(listings.map(shopUrl)).size, 'shop')}`,
     description: 'The next run reports what changed since these prices.',
     parameters: { sites, observedAt },
+  };
+}
+
+function proposeReport(facts: FactsFile): ProposedAction | undefined {
+  if (!isSiteReport(facts)) return undefined;
+  const pages = listReadablePages(facts);
+  return {
+    id: ACTIONS.report,
+    title: 'Publish the report',
+    description: `The model gets the text and screenshots of the pages, and answers the objective.`,
+    parameters: {
+      sites: [...new Set(pages.map(({ site }) => site))],
+      observedAt: facts.observedAt ?? '',
+    },
   };
 }
 

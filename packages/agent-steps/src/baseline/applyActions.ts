@@ -38,6 +38,8 @@ export function applyActions(
         : 'These prices are the baseline for the next run.',
     );
   }
+  if (approved.has(ACTIONS.report))
+    messages.set(ACTIONS.report, 'The report is among the files of this run.');
   const removal = approved.get(ACTIONS.remove);
   const current = baseline ?? previous;
   if (removal && current && !isSuperseded) {

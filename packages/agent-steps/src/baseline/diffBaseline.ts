@@ -1,3 +1,4 @@
+import { currenciesOf } from '../extract/currencies';
 import type { Baseline, PublishedListing } from '../model/baseline';
 import type { Change, Changes, Listing } from '../model/facts';
 import type { PagesFile } from '../model/pages';
@@ -5,6 +6,8 @@ import { pairListings } from './pairListings';
 
 /** Half-price sales stay below it. */
 const MAX_PLAUSIBLE_FACTOR = 2.5;
+
+const JUMP = 'The price is very different from the last published one.';
 
 const ORDER: Array<Change['kind']> = [
   'cheaper',
@@ -58,28 +61,25 @@ export function diffBaseline(
   };
 }
 
-/** A jump is often another amount on the page, such as an accessory's price, so a person looks at it. */
-export function doubtJumps(
+/**
+ * A doubt that a person has settled stays settled while the price moves plausibly. A jump is often another amount on
+ * the page, such as an accessory's price, so a person looks at it.
+ */
+export function carryDoubts(
   listings: readonly Listing[],
   baseline: Baseline | undefined,
 ): Listing[] {
-  const jumped = new Set(
-    pairListings(baseline?.listings ?? [], listings)
-      .pairs.filter(([before, after]) => {
-        const ratio = (after.price ?? 0) / (before.price ?? 0);
-        return (
-          haveSameCurrency(before, after) &&
-          Math.max(ratio, 1 / ratio) > MAX_PLAUSIBLE_FACTOR
-        );
-      })
-      .map(([, after]) => after),
-  );
-  const doubt = 'The price is very different from the last published one.';
-  return listings.map(listing =>
-    jumped.has(listing)
-      ? { ...listing, doubt: listing.doubt ?? doubt }
-      : listing,
-  );
+  const { pairs } = pairListings(baseline?.listings ?? [], listings);
+  const earlier = new Map(pairs.map(([before, after]) => [after, before]));
+  return listings.map(listing => {
+    const before = earlier.get(listing);
+    if (!before || !haveSameCurrency(before, listing)) return listing;
+    const ratio = (listing.price ?? 0) / (before.price ?? 0);
+    if (Math.max(ratio, 1 / ratio) > MAX_PLAUSIBLE_FACTOR)
+      return { ...listing, doubt: listing.doubt ?? JUMP };
+    const { settledDoubt } = before;
+    return settledDoubt ? { ...listing, settledDoubt } : listing;
+  });
 }
 
 export function toChange(
@@ -94,9 +94,17 @@ export function toChange(
   return { kind: difference < 0 ? 'cheaper' : 'dearer', before, after };
 }
 
-/** Unlike across shops, an unresolved sign is comparable here: it is the same sign on the same page. */
+/** Unlike across shops, an unresolved sign is comparable here: on the same page, it means what it meant before. */
 export function haveSameCurrency(a: Listing, b: Listing): boolean {
-  return (a.currency ?? a.currencySign) === (b.currency ?? b.currencySign);
+  const mayMean = (
+    { currencySign = '' }: Listing,
+    { currency = '' }: Listing,
+  ) => currenciesOf(currencySign).includes(currency);
+  return (
+    (a.currency ?? a.currencySign) === (b.currency ?? b.currencySign) ||
+    mayMean(a, b) ||
+    mayMean(b, a)
+  );
 }
 
 /** Undefined unless a price moved from an amount above 0. */

@@ -1,4 +1,5 @@
 import { MAX_LISTINGS } from '../analysis/analyze';
+import { settleDoubt } from '../analysis/doubts';
 import { nameKey } from '../analysis/identity';
 import type { Baseline } from '../model/baseline';
 import type { Changes, Listing } from '../model/facts';
@@ -11,6 +12,8 @@ export interface ApprovedRun {
   listings: readonly Listing[];
   changes?: Changes;
   thresholdPercent: number;
+  /** Entity refs, or the policy. */
+  approvers?: readonly string[];
 }
 
 const keyOf = (listing: Listing) => `${listing.url} ${nameKey(listing)}`;
@@ -29,9 +32,10 @@ export function publish(
   run: ApprovedRun,
 ): Baseline {
   const gone = goneKeys(run);
+  const isByPerson = run.approvers?.some(ref => ref.startsWith('user:'));
   const { pairs, onlyBefore, onlyAfter } = pairListings(
     previous?.listings ?? [],
-    run.listings,
+    isByPerson ? run.listings.map(settleDoubt) : run.listings,
   );
   const seenAgain = pairs.map(([before, after]) => {
     const change = toChange(before, after);

@@ -1,7 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { A, aRun, page, product, rowsOf } from '../../test/support/aRun';
 import { ACTIONS, proposeActions } from '../analysis/proposeActions';
-import { renderChanges } from '../synthesis/renderFindings';
+import { findDoubt } from '../analysis/doubts';
+import { renderChanges, renderEvidence } from '../synthesis/renderFindings';
 import { applyActions } from './applyActions';
 import { BaselineStore } from './BaselineStore';
 import { buildPriceHistory } from './priceHistory';
@@ -37,11 +38,20 @@ async function reachGate(
   const facts = aRun(found, { day, baseline, notFollowed });
   const options = { thresholdPercent, proposeCleanup: true, baseline };
   const actions = proposeActions(facts, options);
-  const approve = async (ids: string[] = [ACTIONS.publish, ACTIONS.notify]) => {
+  const approve = async (
+    ids: string[] = [ACTIONS.publish, ACTIONS.notify],
+    by = 'policy',
+  ) => {
     const observedAt = timeOf(day);
     const applied = applyActions(
       actions.filter(({ id }) => ids.includes(id)),
-      { ...facts, observedAt, targetUrls: [A], thresholdPercent },
+      {
+        ...facts,
+        observedAt,
+        targetUrls: [A],
+        thresholdPercent,
+        approvers: [by],
+      },
       await store.readBefore(observedAt, 1),
     );
     if (applied.baseline) await store.write(observedAt, applied.baseline);
@@ -282,5 +292,72 @@ it('charts the prices that moved, without a point for a run that missed them', a
         ],
       },
     ],
+  });
+});
+
+describe('a doubt', () => {
+  const priced = (name: string, ...amounts: string[]) =>
+    page(
+      name,
+      `${amounts
+        .map(amount => `<p class="price">${amount}</p>`)
+        .join('')}<button>Add to cart</button>`,
+    );
+  const mug = (price: number) => ({
+    Mug: priced('Mug', `${price} EUR`, `${price + 2} EUR`),
+  });
+  const isDoubtful = async (day: number, price: number) =>
+    (await reachGate(day, mug(price))).facts.listings.some(findDoubt);
+
+  it('is settled by a person, until the price jumps', async () => {
+    await (await reachGate(2, mug(10))).approve();
+    expect(await isDoubtful(3, 10)).toBe(true);
+    await (await reachGate(3, mug(10))).approve(undefined, 'user:default/ada');
+    const later = await reachGate(4, mug(12));
+    expect(later.facts.confidence.value).toBe('0.99');
+    await later.approve();
+    expect([await isDoubtful(5, 29), await isDoubtful(5, 31)]).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  it('about a sign goes if the other pages of the target agree, and is no change of currency', async () => {
+    const mugs = { Mug: priced('Mug', '$10') };
+    await (await reachGate(2, mugs)).approve();
+    const agreeing = await reachGate(3, {
+      ...mugs,
+      Pan: product('Pan', '5.00 CAD'),
+    });
+    expect(agreeing.facts.listings[0]).toMatchObject({
+      name: 'Mug',
+      currency: 'CAD',
+    });
+    expect(agreeing.facts.changes?.entries.map(({ kind }) => kind)).toEqual([
+      'new',
+    ]);
+    const mixed = await reachGate(3, {
+      ...mugs,
+      Pan: product('Pan', '5.00 CAD'),
+      Pot: product('Pot', '5.00 USD'),
+    });
+    expect(mixed.facts.listings.filter(findDoubt)).toMatchObject([
+      { name: 'Mug' },
+    ]);
+  });
+
+  it('is shown once for all its listings, after the changes and before the table', async () => {
+    const shop = Object.fromEntries(
+      [...'ABCDE'].map(name => [name, priced(`Mug ${name}`, '$10')]),
+    );
+    const evidence = renderEvidence((await reachGate(2, shop)).facts);
+    expect(evidence.match(/^## .*/gm)).toEqual([
+      '## What changed',
+      '## Prices to check',
+      '## Products and prices',
+    ]);
+    expect(rowsOf(evidence).filter(row => row.includes('stands for'))).toEqual([
+      "Mug A, Mug B, Mug C and 2 more | a.example | The page doesn't say which currency $ stands for.",
+    ]);
   });
 });

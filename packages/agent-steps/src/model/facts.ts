@@ -29,6 +29,8 @@ export const listingSchema = offerSchema.omit({ link: true }).extend({
   seenAt: z.string().optional(),
   /** In a baseline: the price before a series of changes that all stayed below the threshold. */
   referencePrice: z.number().optional(),
+  /** The doubt with which a person has approved the listing, without its amounts. */
+  settledDoubt: z.string().optional(),
   /** The model considers listings with the same number to be the same product. */
   modelMatch: z.number().optional(),
   /** Only in facts of earlier versions: the price in the text, if it differed from `price`. */
@@ -118,6 +120,8 @@ export const factsFileSchema = z.object({
   modelReading: modelReadingSchema.optional(),
   pages: z.array(factsPageSchema),
   nothingFound: nothingFoundSchema.optional(),
+  /** The model answers the objective from the pages' text too. */
+  analyzesSite: z.boolean().optional(),
 });
 export type FactsFile = z.infer<typeof factsFileSchema>;
 export type Shop = NonNullable<FactsFile['shops']>[number];

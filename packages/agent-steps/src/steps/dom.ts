@@ -47,16 +47,18 @@ export async function extractFacts(
       `No facts could be extracted from any of the ${pages.length} pages. ${pages[0]?.url}: ${pages[0]?.message}`,
     );
   }
-  const analysis = await analyzeRun(
-    { crawl, pages: options.USE_MODEL ? pages : pages.map(withoutExcerpt) },
-    options,
-    log,
-  );
+  const analysis = await analyzeRun({ crawl, pages }, options, log);
+  const { facts } = analysis;
   // A gate takes only one proposal.
   if (!options.USE_MODEL) await writeProposal(analysis, folder);
   await folder.writeParameter('pages_total', String(crawl.pagesTotal));
   await folder.writeParameter('pages_failed', String(crawl.pagesFailed));
-  await writeFacts(analysis.facts, folder, log);
+  const needsText = options.USE_MODEL || facts.analyzesSite;
+  await writeFacts(
+    needsText ? facts : { ...facts, pages: pages.map(withoutExcerpt) },
+    folder,
+    log,
+  );
 }
 
 function assertOurs(page: Page, prefix: string): void {

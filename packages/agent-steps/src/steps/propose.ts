@@ -1,4 +1,5 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readSeries } from '../adapters/agentInputs';
 import { openBaselines } from '../adapters/openBaselines';
 import { type AnalysisInput, analyze, lastFetch } from '../analysis/analyze';
 import {
@@ -10,6 +11,7 @@ import {
   explainNothingFound,
 } from '../analysis/nothingFound';
 import { proposeActions } from '../analysis/proposeActions';
+import { isSiteReport } from '../analysis/readablePages';
 import type { FactsFile } from '../model/facts';
 import type { ProposalOptions, RunOptions } from '../options';
 import type { Log } from '../ports';
@@ -40,7 +42,13 @@ export async function analyzeRun(
       key =>
         `The published prices in ${key} can't be read, so changes since that run are not shown. Publishing this run repairs it.`,
     );
-  const facts = analyze({ ...input, baseline, warnings });
+  // A pipeline that doesn't mount the request can't tell whether it has a schedule.
+  const series = await readSeries(options.AGENT_DIR);
+  const isOneOff =
+    series?.startsWith('workload-') && !baseline && unreadable.length === 0;
+  const byDefault = isOneOff ? 'withoutPrices' : undefined;
+  const analyzeSite = options.ANALYZE_SITE ? 'always' : byDefault;
+  const facts = analyze({ ...input, baseline, warnings, analyzeSite });
   const actions = proposeActions(facts, {
     thresholdPercent: options.NOTIFY_THRESHOLD,
     proposeCleanup: options.PROPOSE_CLEANUP,
@@ -75,7 +83,7 @@ export async function writeProposal(
     {
       artifact: 'evidence',
       contentType: 'text/markdown',
-      title: 'Products and prices',
+      title: isSiteReport(facts) ? 'Pages' : 'Products and prices',
     },
     'comparison.md',
     renderEvidence(facts),

@@ -22,7 +22,7 @@ import {
   type ReportInput,
 } from '../synthesis/ReportInput';
 import { reportJson } from '../synthesis/reportJson';
-import { readSummary } from '../synthesis/summary';
+import { findReasonNotToAsk, readSummary } from '../synthesis/summary';
 import type { WorkFolder } from '../WorkFolder';
 
 /** Ends well before the step's deadline, so a slow model costs no report. */
@@ -85,6 +85,7 @@ async function runActions(
     actions,
     {
       ...facts,
+      approvers: approval?.by,
       observedAt,
       targetUrls: crawl.targetUrls,
       thresholdPercent: options.NOTIFY_THRESHOLD,
@@ -103,9 +104,8 @@ async function summarize(
 ): Promise<
   Pick<ReportInput, 'summary' | 'usage' | 'imagesShown' | 'imagesRefused'>
 > {
-  if (inputs.facts.listings.length === 0) {
-    // A summary of nothing is not worth its price.
-    const reason = 'nothing was found, so no model was asked';
+  const reason = findReasonNotToAsk(inputs);
+  if (reason) {
     return {
       summary: { kind: 'none', reason },
       imagesShown: [],

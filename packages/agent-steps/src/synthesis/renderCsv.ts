@@ -1,6 +1,6 @@
 import { stringify } from 'csv-stringify/sync';
 import { buildRows } from '../analysis/compare';
-import { findDoubt } from '../analysis/listings';
+import { findDoubt } from '../analysis/doubts';
 import { shopName, shopUrl } from '../analysis/shops';
 import type { FactsFile } from '../model/facts';
 

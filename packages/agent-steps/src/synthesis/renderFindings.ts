@@ -1,5 +1,6 @@
 import { describeChanges } from '../analysis/describeFindings';
 import { formatPercent, formatTime } from '../analysis/format';
+import { isSiteReport } from '../analysis/readablePages';
 import { shopName, shopUrl } from '../analysis/shops';
 import { percentChange } from '../baseline/diffBaseline';
 import { count } from '../count';
@@ -10,18 +11,22 @@ import type {
   PageWithoutRow,
 } from '../model/facts';
 import { escapeMarkdown, limitedTable, link, pageName } from './markdown';
-import { renderPrice, renderTable } from './renderTable';
+import { renderPageList } from './renderSite';
+import { renderDoubts, renderPrice, renderTable } from './renderTable';
 
 // The sections that the gate's evidence and the report have in common.
 
 export function renderEvidence(facts: FactsFile): string {
-  return `${[
-    ...renderChanges(facts),
-    // The gate shows the title of the file above the first section.
-    ...(facts.changes ? ['## Products and prices'] : []),
-    ...renderPrices(facts),
-    ...renderPagesWithoutRow(facts.pagesWithoutRow ?? []),
-  ].join('\n\n')}\n`;
+  const first = [...renderChanges(facts), ...renderDoubts(facts)];
+  const rest = isSiteReport(facts)
+    ? renderPageList(facts)
+    : [
+        // The gate shows the title of the file above the first section.
+        ...(first.length > 0 ? ['## Products and prices'] : []),
+        ...renderPrices(facts),
+        ...renderPagesWithoutRow(facts.pagesWithoutRow ?? []),
+      ];
+  return `${[...first, ...rest].join('\n\n')}\n`;
 }
 
 export function renderChanges({ changes }: FactsFile): string[] {

@@ -1,9 +1,12 @@
 import { describeFindings } from '../analysis/describeFindings';
 import { formatPrice } from '../analysis/format';
+import { isSiteReport, listReadablePages } from '../analysis/readablePages';
 import { shopName, shopUrl } from '../analysis/shops';
 import { count } from '../count';
+import type { CapturesFile } from '../model/captures';
 import type { NothingFound, PageWithoutRow } from '../model/facts';
 import type { ModelUsage } from '../ports';
+import { countUncited, listPageTexts, quoteAnswer } from './citations';
 import { escapeMarkdown, link, pageName, quote, table } from './markdown';
 import {
   renderChanges,
@@ -11,7 +14,12 @@ import {
   renderPrices,
 } from './renderFindings';
 import { CHART_FILE, CSV_FILE, type ReportInput } from './ReportInput';
-import { markUnverified } from './verifySummary';
+import { renderPageOutlines, renderUnreadPages } from './renderSite';
+import { renderDoubts } from './renderTable';
+import { findReasonNotToAsk } from './summary';
+
+const ADD_A_MODEL =
+  'To add a model, open the environment in the catalog and select **Change this environment**, or start a local portal with `npm start -- --model NAME`.';
 
 /** The report for people. Whatever comes from a model is marked as such. */
 export function renderReport(input: ReportInput): string {
@@ -40,10 +48,13 @@ export function titleOf({
 
 function renderResults(input: ReportInput): string[] {
   const { facts, hasAttachments } = input;
+  if (isSiteReport(facts)) return renderSite(input);
+  const summary = ['## Summary', ...renderSummary(input)];
   return [
-    ...renderChanges(facts),
-    '## Summary',
-    ...renderSummary(input),
+    // The first paragraph must be the changes or the answer.
+    ...(facts.changes
+      ? [...renderChanges(facts), ...renderDoubts(facts), ...summary]
+      : [...summary, ...renderDoubts(facts)]),
     '## Products and prices',
     ...renderPrices(facts),
     ...(hasAttachments ? [`[The table as CSV](attachments/${CSV_FILE})`] : []),
@@ -51,6 +62,24 @@ function renderResults(input: ReportInput): string[] {
     ...renderPagesWithoutRow(facts.pagesWithoutRow ?? failedPages(input)),
     '## Screenshots',
     ...renderScreenshots(input),
+    '## Approved actions',
+    renderActions(input),
+  ];
+}
+
+function renderSite(input: ReportInput): string[] {
+  const { facts, captures } = input;
+  return [
+    ...renderChanges(facts),
+    '## Summary',
+    ...renderSummary(input),
+    '## Pages',
+    ...renderPageOutlines(facts, page =>
+      captures.captures
+        .filter(({ url }) => url === page.url || url === page.finalUrl)
+        .map(renderScreenshot),
+    ),
+    ...renderUnreadPages(facts),
     '## Approved actions',
     renderActions(input),
   ];
@@ -81,18 +110,30 @@ function renderNothingFound(
   ];
 }
 
-function renderSummary({ summary, facts }: ReportInput): string[] {
+function renderSummary(input: ReportInput): string[] {
+  const { summary, facts } = input;
   const findings = describeFindings(facts);
   if (summary.kind === 'none') {
+    const lacksModel = isSiteReport(facts) && !findReasonNotToAsk(input);
     return [
       `${findings} **Without a summary:** ${escapeMarkdown(
         summary.reason.replace(/\.$/, ''),
-      )}. The report comes from the data alone.`,
+      )}. The report comes from the data alone.${
+        lacksModel ? ` ${ADD_A_MODEL}` : ''
+      }`,
     ];
   }
   const { text, cut, unverified, citesFacts } = summary;
+  const pages = listPageTexts(facts);
+  const uncited = isSiteReport(facts) ? countUncited(text, pages) : 0;
   const cautions = [
-    !citesFacts && '**It names no product, shop or price of this run.**',
+    pages.length > 0 &&
+      pages.length < listReadablePages(facts).length &&
+      `It got the text of the first ${pages.length} pages.`,
+    uncited > 0 && `**No page is cited in ${count(uncited, 'paragraph')}.**`,
+    !citesFacts &&
+      pages.length === 0 &&
+      '**It names no product, shop or price of this run.**',
     unverified.length > 0 &&
       '**Names and numbers marked with [?] are not in the facts.**',
     cut && 'Its end is missing.',
@@ -101,7 +142,7 @@ function renderSummary({ summary, facts }: ReportInput): string[] {
     [findings, 'A model wrote the following answer.', ...cautions]
       .join(' ')
       .replace(/\.(\*\*)?$/, '$1:'),
-    quote(markUnverified(text, unverified)),
+    quoteAnswer(text, unverified, pages),
   ];
 }
 
@@ -141,26 +182,33 @@ function renderScreenshots({ captures }: ReportInput): string[] {
   if (captures.captures.length === 0) {
     return ['None were taken.'];
   }
-  return captures.captures.map(({ url, viewport, fullPage, message }) => {
-    const picture = viewport ?? fullPage;
-    if (!picture) {
-      return `- ${link(pageName(url), url)}: not captured. ${escapeMarkdown(
-        message ?? 'No reason is known',
-      )}`;
-    }
-    const more =
-      viewport && fullPage
-        ? ` [whole page](../screenshot/screenshots/${fullPage.file})${
-            fullPage.cut ? ' (its upper part)' : ''
-          }`
-        : '';
-    return `**${link(
-      pageName(url),
-      url,
-    )}**${more}\n\n![Screenshot of ${escapeMarkdown(
-      url,
-    )}](../screenshot/screenshots/${picture.file})`;
-  });
+  return captures.captures.map(renderScreenshot);
+}
+
+function renderScreenshot({
+  url,
+  viewport,
+  fullPage,
+  message,
+}: CapturesFile['captures'][number]): string {
+  const picture = viewport ?? fullPage;
+  if (!picture) {
+    return `- ${link(pageName(url), url)}: not captured. ${escapeMarkdown(
+      message ?? 'No reason is known',
+    )}`;
+  }
+  const more =
+    viewport && fullPage
+      ? ` [whole page](../screenshot/screenshots/${fullPage.file})${
+          fullPage.cut ? ' (its upper part)' : ''
+        }`
+      : '';
+  return `**${link(
+    pageName(url),
+    url,
+  )}**${more}\n\n![Screenshot of ${escapeMarkdown(
+    url,
+  )}](../screenshot/screenshots/${picture.file})`;
 }
 
 function renderActions({ approval, result }: ReportInput): string {
@@ -215,8 +263,8 @@ function renderProvenance(input: ReportInput): string {
 }
 
 function describeSummaryModel(input: ReportInput): string {
-  const { facts, summary, usage = {}, imagesShown, imagesRefused } = input;
-  if (facts.listings.length === 0) return 'No model was asked for a summary';
+  const { summary, usage = {}, imagesShown, imagesRefused } = input;
+  if (findReasonNotToAsk(input)) return 'No model was asked for a summary';
   const model = `Model for the summary: ${describeUsage(usage, input.model)}`;
   if (summary.kind === 'none') return `${model}, no usable answer`;
   const refused = imagesRefused > 0 ? ' (it refused to take more)' : '';

@@ -10,13 +10,16 @@ import {
   formatPrice,
   isSoldOut,
 } from '../analysis/format';
-import { findDoubt } from '../analysis/listings';
+import { findDoubt } from '../analysis/doubts';
+import { groupBy } from '../analysis/groupBy';
 import { shopName, shopUrl } from '../analysis/shops';
 import type { FactsFile, Listing, Shop } from '../model/facts';
 import { escapeMarkdown, limitedTable, link } from './markdown';
 
 /** With more shops, a column for each is too wide to read. */
 const MAX_SHOP_COLUMNS = 4;
+/** In a row of doubts. The table of prices marks all of them. */
+const MAX_NAMES = 3;
 
 /** The table of products and prices. People see the same one at the gate and in the report. */
 export function renderTable(facts: FactsFile): string[] {
@@ -42,7 +45,6 @@ export function renderTable(facts: FactsFile): string[] {
             .join(', ')}, so prices there are unknown.`,
         ]
       : []),
-    ...renderDoubts(facts.listings),
   ];
 }
 
@@ -67,17 +69,20 @@ function renderByShop(rows: readonly Row[], shops: readonly Shop[]): string[] {
 }
 
 function renderByListing(rows: readonly Row[]): string[] {
+  const columns = rows.some(row => row.listings.length > 1) ? 4 : 3;
   return limitedTable(
-    ['Product', 'Shop', 'Price', 'Difference'],
+    ['Product', 'Shop', 'Price', 'Difference'].slice(0, columns),
     rows.flatMap(row =>
-      row.listings.map((listing, index) => [
-        renderName(row),
-        escapeMarkdown(shopName(shopUrl(listing))),
-        renderPrice(listing, row),
-        index === 0 && row.listings.length > 1
-          ? renderVerdict(comparePrices(row))
-          : '',
-      ]),
+      row.listings.map((listing, index) =>
+        [
+          renderName(row),
+          escapeMarkdown(shopName(shopUrl(listing))),
+          renderPrice(listing, row),
+          index === 0 && row.listings.length > 1
+            ? renderVerdict(comparePrices(row))
+            : '',
+        ].slice(0, columns),
+      ),
     ),
   );
 }
@@ -130,19 +135,28 @@ export function describeVerdict(verdict: Verdict): string {
   return `${claim} at ${names(cheapest)}${soldOut}${rest}`;
 }
 
-function renderDoubts(listings: readonly Listing[]): string[] {
-  const rows = listings.flatMap(listing => {
-    const doubt = findDoubt(listing);
-    if (!doubt) return [];
+/** One row for each reason and shop. */
+export function renderDoubts({ listings }: FactsFile): string[] {
+  const groups = groupBy(
+    listings.filter(findDoubt),
+    listing => `${shopUrl(listing)} ${findDoubt(listing)}`,
+  );
+  const rows = [...groups.values()].flatMap(same => {
+    const [first] = same;
+    if (!first) return [];
+    const names = same
+      .slice(0, MAX_NAMES)
+      .map(({ name, url }) => link(name, url));
+    const rest = same.length - names.length;
     return [
       [
-        link(listing.name, listing.url),
-        escapeMarkdown(shopName(shopUrl(listing))),
-        escapeMarkdown(doubt),
+        names.join(', ') + (rest > 0 ? ` and ${rest} more` : ''),
+        escapeMarkdown(shopName(shopUrl(first))),
+        escapeMarkdown(findDoubt(first) ?? ''),
       ],
     ];
   });
   return rows.length > 0
-    ? ['### Prices to check', ...limitedTable(['Product', 'Shop', 'Why'], rows)]
+    ? ['## Prices to check', ...limitedTable(['Product', 'Shop', 'Why'], rows)]
     : [];
 }

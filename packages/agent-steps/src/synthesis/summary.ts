@@ -1,7 +1,11 @@
 import { normalizeName } from '../analysis/identity';
+import { ACTIONS } from '../analysis/proposeActions';
+import { isSiteReport } from '../analysis/readablePages';
 import { shopName, shopUrl } from '../analysis/shops';
+import type { Approval } from '../model/approval';
 import type { FactsFile } from '../model/facts';
 import type { ModelAnswer } from '../ports';
+import { listPageTexts, withoutCitations } from './citations';
 import { digestFacts } from './prompt';
 import { findUnverified } from './verifySummary';
 
@@ -19,6 +23,21 @@ export type Summary =
       citesFacts: boolean;
     }
   | { kind: 'none'; reason: string };
+
+/** An answer that has nothing to go on, or that nobody approved, is not worth its price. */
+export function findReasonNotToAsk({
+  facts,
+  approval,
+}: {
+  facts: FactsFile;
+  approval: Approval | undefined;
+}): string | undefined {
+  if (facts.listings.length > 0) return undefined;
+  if (!isSiteReport(facts)) return 'nothing was found, so no model was asked';
+  return approval?.actions.some(({ id }) => id === ACTIONS.report)
+    ? undefined
+    : 'publishing the report was not approved, so no model was asked';
+}
 
 /** Reads the model's summary. It is untrusted text: its length is limited, and it must be prose. */
 export function readSummary(
@@ -48,12 +67,26 @@ export function readSummary(
   }
   const { objective, feedback, facts } = task;
   const shown = text.slice(0, MAX_CHARACTERS);
-  const sources = [objective, feedback, JSON.stringify(digestFacts(facts))];
+  const pages = listPageTexts(facts);
+  const sources = [
+    objective,
+    feedback,
+    isSiteReport(facts) ? '' : JSON.stringify(digestFacts(facts)),
+    ...pages.flatMap(page => [
+      page.url,
+      page.title,
+      page.description,
+      page.text,
+    ]),
+  ];
   return {
     kind: 'model',
     text: shown,
     cut: answer.cut === true || text.length > MAX_CHARACTERS,
-    unverified: findUnverified(shown, sources),
+    unverified: findUnverified(
+      pages.length > 0 ? withoutCitations(shown) : shown,
+      sources,
+    ),
     citesFacts: citesFacts(shown, facts),
   };
 }

@@ -19,6 +19,8 @@ const MAX_BODY_BYTES = 32 * 1024 * 1024; // a handful of screenshots as data URL
 const STAND_IN = 'embedded-stand-in';
 /** The steps ask so for pages to be read and names to be matched. The stand-in can do neither. */
 const JSON_REQUEST = 'Answer with JSON only';
+/** The steps send this to analyze a site. */
+const PAGE_TEXTS = '{"page_texts":';
 
 export interface ModelOptions {
   port: number;
@@ -78,6 +80,9 @@ function complete(body: string) {
   const content = getTexts('system').some(text => text.includes(JSON_REQUEST))
     ? '{}'
     : describeFacts(texts);
+  const refusal = texts.some(text => text.includes(PAGE_TEXTS))
+    ? "it is a stand-in, which can't read pages"
+    : null;
   const digest = createHash('sha256').update(body).digest('hex');
   // Words are counted as tokens, as nobody pays for them.
   const tokens = (text: string) => text.split(/\s+/).filter(Boolean).length;
@@ -91,7 +96,11 @@ function complete(body: string) {
     choices: [
       {
         index: 0,
-        message: { role: 'assistant', content, refusal: null },
+        message: {
+          role: 'assistant',
+          content: refusal ? null : content,
+          refusal,
+        },
         logprobs: null,
         finish_reason: 'stop',
       },
