@@ -128,8 +128,9 @@ const getKey = (entry: UsageEntry): string =>
     isMeasured(entry),
   ]);
 
-const addCall = (entries: UsageEntry[], call: ModelCall): UsageEntry[] =>
-  call.toEntries().reduce(addEntry, entries);
+function addCall(entries: UsageEntry[], call: ModelCall): UsageEntry[] {
+  return call.toEntries().reduce(addEntry, entries);
+}
 
 function addEntry(entries: UsageEntry[], added: UsageEntry): UsageEntry[] {
   const same = entries.find(entry => getKey(entry) === getKey(added));
