@@ -16,8 +16,8 @@ export const stopMessages = {
   reason: 'Reason',
   reasonHelp: 'Shown to everyone who is affected.',
   effect:
-    'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected. Approvals that clients haven’t used yet are held.',
-  argo: 'Workflows started directly in Argo are not stopped.',
+    'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected. Clients are told to wait, even if their request is approved.',
+  argo: 'Actions and template tasks that have already started are not stopped, nor are Workflows started directly in Argo.',
   scope: {
     everything: 'all workloads',
     environment: 'environment {{namespace}} ({{cluster}})',
