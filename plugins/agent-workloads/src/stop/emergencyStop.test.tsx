@@ -55,7 +55,9 @@ it('stops everything only with a reason, and says what it leaves running', async
   await press('Emergency stop');
   expect(await findButton('Stop everything')).toBeDisabled();
   const dialog = screen.getByRole('dialog');
-  expect(dialog).toHaveTextContent('started directly in Argo are not stopped');
+  expect(dialog).toHaveTextContent(
+    'nor are Workflows started directly in Argo',
+  );
   await expectNoA11yProblems(dialog);
   await userEvent.click(screen.getByLabelText(/Reason/));
   await userEvent.paste(' It refunds twice ');

@@ -15,6 +15,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
 import type { KubeEvent } from '../domain/pods/KubeEvent';
+import { shareReads } from '../runtime/shareReads';
 import { isSameFile } from '../domain/contract/isSameFile';
 import type { RunFile } from '../domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
@@ -94,6 +95,9 @@ export class KubeClusterStore {
   readonly #options: ClusterStoreOptions;
   readonly #http: KubeHttp;
   readonly #api: KubeApi;
+  // Every evaluation of a gate reads both.
+  readonly #sharedPolicies = shareReads(key => this.#fetchPolicies(key));
+  readonly #sharedCopies = shareReads(key => this.#fetchPolicyCopies(key));
   readonly #events: EventRecorder;
   readonly #watches: ClusterWatches;
   #hydrated: HydratedWorkflows | undefined;
@@ -304,7 +308,11 @@ export class KubeClusterStore {
   }
 
   /** A live read of the policies of an environment's pipelines. */
-  async readPolicies(namespace: string): Promise<PolicyFiles> {
+  readPolicies(namespace: string): Promise<PolicyFiles> {
+    return this.#sharedPolicies(namespace);
+  }
+
+  async #fetchPolicies(namespace: string): Promise<PolicyFiles> {
     const configMap = await this.#api.read<ConfigMap>(KINDS.configMaps, {
       namespace,
       name: POLICIES_CONFIGMAP,
@@ -319,7 +327,11 @@ export class KubeClusterStore {
    * Policies in ConfigMaps with a name suffix, as Kustomize generates them. They are never
    * evaluated.
    */
-  async findPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
+  findPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
+    return this.#sharedCopies(namespace);
+  }
+
+  async #fetchPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
     const names = await this.#api.listNames(KINDS.configMaps, namespace, {
       // Excludes the ConfigMaps that hold run files.
       labelSelector: `!${LABELS.workload}`,
