@@ -64,6 +64,9 @@ const updated = (answer: unknown, isPolicyNew: boolean) =>
         policy: { ...value.policy, verdict: 'review', reasons },
       };
     }
+    // Released versions took the cost of requests, which run no pod, for unknown.
+    if (value?.isCostLowerBound)
+      return { ...value, isCostLowerBound: undefined };
     if (value?.mayDecide === false) {
       const [before, now] =
         REWORDED_REASONS.find(([old]) => value.reason?.includes(old)) ?? [];

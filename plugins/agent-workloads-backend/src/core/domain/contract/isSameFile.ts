@@ -1,5 +1,5 @@
-import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { canonicalJson } from '../digest';
 import { parseJson } from '../parseJson';
 import type { RunFile } from './runFiles';
 
@@ -26,5 +26,5 @@ export function isSameFile(
       ? earlier
       : result;
   });
-  return isDeepStrictEqual({ ...ours, portal }, theirs);
+  return canonicalJson({ ...ours, portal }) === canonicalJson(theirs);
 }
