@@ -337,7 +337,8 @@ asyncio.run(approved_call.run_if_approved("${freshName(
       run =>
         hasEnded(run) ||
         run.gateHistory.some(
-          ({ state, policy }) => state === 'Waiting' && policy,
+          ({ state, policy }) =>
+            state === 'Waiting' && policy?.verdict === 'review',
         ),
     );
     const [gate] = gateHistory;
