@@ -18,6 +18,13 @@ const MADE_ANEW = new Set([
 ]);
 const SAMPLE_CHANGES = 'agent-workloads-sample-changes';
 
+/** The pipelines and teams in Insights that have only requests. These run no pod, but 4aff8503 took their cost for unknown. */
+const ONLY_REQUESTS = [
+  ...['approvals', 'spot-checked', 'type-error', 'leading-zero'],
+  ...['negation-saved', 'negation-from-git'],
+  'resource:default/embedded.agent-workloads-demo.metered',
+];
+
 /** A recording has no catalog, so a batch's gate can be without approvers for a moment after the start. */
 const isLasting = ({ payload }: Notification) =>
   !payload.title.startsWith('No approver available');
@@ -64,8 +71,7 @@ const updated = (answer: unknown, isPolicyNew: boolean) =>
         policy: { ...value.policy, verdict: 'review', reasons },
       };
     }
-    // Released versions took the cost of requests, which run no pod, for unknown.
-    if (value?.isCostLowerBound)
+    if (value?.runs && ONLY_REQUESTS.includes(value.pipeline ?? value.owner))
       return { ...value, isCostLowerBound: undefined };
     if (value?.mayDecide === false) {
       const [before, now] =
