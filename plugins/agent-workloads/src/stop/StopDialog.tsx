@@ -114,6 +114,7 @@ function ScopePicker({
     <>
       <ValuePicker
         {...picker}
+        required
         label={t(`stop.pick.${kind}`)}
         options={options ?? []}
       />

@@ -10,6 +10,7 @@ export const ValuePicker = (props: {
   label: string;
   value?: string;
   options: readonly PickerOption[];
+  required?: boolean;
   className?: string;
   onOpen?(): void;
   onChange(value: string | undefined): void;
@@ -34,7 +35,9 @@ export const ValuePicker = (props: {
           {option.label}
         </span>
       )}
-      renderInput={params => <TextField {...params} label={label} />}
+      renderInput={params => (
+        <TextField {...params} label={label} required={props.required} />
+      )}
     />
   );
 };
