@@ -69,6 +69,7 @@ export class Replica implements Host {
         lease: this.#remote('leader', connection.lease),
         marker: this.#remote('marker', connection.marker),
         stopNote: this.#remote('stops', connection.stopNote),
+        revocationNote: this.#remote('revocations', connection.revocationNote),
         apiFetch: this.#remote('cluster', connection).apiFetch,
       },
       backstage: {

@@ -8,6 +8,11 @@ export const REQUEST_PARAMETERS = {
   task: 'portal_task',
 } as const;
 
+/** True for the ids that `POST /approvals` gives to requests and their workloads. @public */
+export function isRequestId(name: string): boolean {
+  return /^approval-[0-9a-f]{16}$/.test(name);
+}
+
 /** The request that a program has cut into the parameters `request_01` to `request_12`. Undefined if it has not. @public */
 export function requestInParts(
   parameters: Readonly<Record<string, string>> = {},

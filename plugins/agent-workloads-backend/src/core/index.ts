@@ -62,6 +62,7 @@ export {
 export {
   runWorkloadAgain,
   stopWorkload,
+  revokeApproval,
   withdrawWorkload,
 } from './api/workloads/controlWorkload';
 export {
@@ -194,7 +195,6 @@ export {
 export {
   getArchivedRequestKey,
   getRequestKey,
-  isRequestId,
 } from './domain/request/requestKey';
 export { REQUEST_LOST_MESSAGE } from './domain/restore/lostActions';
 export type { PipelineId } from './domain/rules/autoApprovalUsage';

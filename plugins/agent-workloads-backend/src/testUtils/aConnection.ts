@@ -31,6 +31,7 @@ export function aConnection(store: ClusterStore): Cluster {
     lease: aLeaseLock(),
     marker: aMarker().marker,
     stopNote: new InMemoryLeaseNote(),
+    revocationNote: new InMemoryLeaseNote(),
     apiFetch: async () => ({ status: 200, body: { items: [] } }),
     provisioner: undefined,
   };

@@ -123,7 +123,13 @@ it('lists the ended runs after a release, and runs them again', async () => {
     { items: [aStop()] },
     {
       'POST /emergency-stops/s1/release': released,
-      '/emergency-stops/s1/workloads': { items: [RUN], total: 1 },
+      '/emergency-stops/s1/workloads': {
+        items: [
+          RUN,
+          { ...RUN, uid: 'request', name: 'approval-0123456789abcdef' },
+        ],
+        total: 2,
+      },
     },
   );
   await press('Release');

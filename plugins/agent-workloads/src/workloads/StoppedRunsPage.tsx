@@ -2,9 +2,10 @@ import { useState } from 'react';
 import { Link } from '@backstage/core-components';
 import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
-import type {
-  EmergencyStop,
-  WorkloadSummary,
+import {
+  isRequestId,
+  type EmergencyStop,
+  type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { WorkloadTable } from '../list/WorkloadTable';
 import { ControlDialog } from '../run/ControlDialog';
@@ -82,7 +83,10 @@ function EndedRuns({ stop }: { stop: EmergencyStop }) {
   const shown = query.data?.items ?? [];
   const selected = shown.filter(({ uid }) => chosen.has(uid));
   // Without a selection it is the whole page, because phones have no checkboxes.
-  const runs = selected.length > 0 ? selected : shown;
+  const runs = (selected.length > 0 ? selected : shown).filter(
+    // Only its client can send a request again.
+    ({ name }) => !isRequestId(name),
+  );
   const button = stop.state === 'Released' && runs.length > 0 && (
     <Button
       variant="outlined"

@@ -2,6 +2,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import { canonicalJson } from '../domain/digest';
 import type { Sealer } from '../domain/seals/Sealer';
 import { getErrorMessage } from '../domain/text';
+import { shareReads } from '../runtime/shareReads';
 import type { ClusterStore } from './ClusterStore';
 import type { LeaseNote } from './KubeLeaseNote';
 import type { StoredStop } from '../domain/workload/storedStops';
@@ -23,8 +24,7 @@ export class StopLease {
   error: string | undefined;
   readonly #note: LeaseNote;
   readonly #sealer: Sealer;
-  #reading: Promise<unknown> = Promise.resolve();
-  #next: Promise<Copy> | undefined;
+  readonly #read = shareReads(() => this.#fetch());
 
   constructor(readonly store: ClusterStore, note: LeaseNote, sealer: Sealer) {
     this.#note = note;
@@ -33,13 +33,7 @@ export class StopLease {
 
   /** Callers share the next request. One that is in flight may have missed a stop. */
   read(): Promise<Copy> {
-    this.#next ??= this.#reading.then(() => {
-      this.#next = undefined;
-      const request = this.#fetch();
-      this.#reading = request.catch(() => {});
-      return request;
-    });
-    return this.#next;
+    return this.#read('');
   }
 
   async update(

@@ -20,6 +20,7 @@ export interface ClusterConnection {
   lease: KubeLease;
   marker: KubeRestoreMarker;
   stopNote: KubeLeaseNote;
+  revocationNote: KubeLeaseNote;
   /** Queries the API server. Changes nothing, so it needs no lease. */
   apiFetch: ReturnType<typeof createApiServerFetch>;
 }
@@ -81,6 +82,12 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
       at: options.lease,
       suffix: 'emergency-stops',
       annotation: 'agent-workloads.io/emergency-stops',
+    }),
+    revocationNote: new KubeLeaseNote({
+      http,
+      at: options.lease,
+      suffix: 'revocations',
+      annotation: 'agent-workloads.io/revocations',
     }),
     apiFetch: createApiServerFetch(new KubeHttp(load)),
   };

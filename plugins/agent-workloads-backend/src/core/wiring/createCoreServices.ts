@@ -34,6 +34,7 @@ import { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import { DatabaseHistory } from '../storage/history/DatabaseHistory';
 import { ObjectionStore } from '../storage/ObjectionStore';
 import { PolicyChangeStore } from '../policy/PolicyChangeStore';
+import { RevocationLog } from '../kube/RevocationLog';
 import { StopRegistry } from '../kube/StopRegistry';
 import { UsageCollector } from '../reconciler/usage/UsageCollector';
 import { OrphanedPolicies } from '../policy/OrphanedPolicies';
@@ -154,6 +155,7 @@ function withStores(base: ReturnType<typeof withSettings>) {
     history: new DatabaseHistory(db),
     objections: new ObjectionStore(db),
     policyChanges: new PolicyChangeStore(db),
+    revocations: new RevocationLog(base.connections),
     stops: new StopRegistry(base),
     usage: new UsageCollector({ ...base, store: usageStore }),
   };

@@ -26,6 +26,8 @@ export interface Cluster {
   marker: RestoreMarkerStore;
   /** Stores the emergency stops. */
   stopNote: LeaseNote;
+  /** Stores the latest revocations of approvals. */
+  revocationNote: LeaseNote;
   /** Asks the API server about permissions, schemas and pods. */
   apiFetch: ApiServerFetch;
   /** Undefined if the config has no provisioner service account for the cluster. */

@@ -1,5 +1,6 @@
 import {
   isFinalPhase,
+  isRequestId,
   type AgentWorkloadSpec,
   type Approval,
   type WorkloadDetail,
@@ -7,12 +8,13 @@ import {
 import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
   getWorkload,
+  getErrorMessage,
   readRunFiles,
+  revokeApproval,
   withdrawWorkload,
   getRequestKey,
   haveSameProposal,
   ignoreNotFound,
-  isRequestId,
   listGateNodes,
   toStopTarget,
   describeStop,
@@ -107,7 +109,7 @@ export async function withdrawRequest(
       throw new NotAllowedError(
         `The workload of ${id} is no longer in the cluster, so only the requester can withdraw it`,
       );
-    await execution.requests.recordDeletion(id, workload.uid, by);
+    await revokeApproval(services, workload, by);
   }
   await execution.requests.close(id);
   const current = await execution.requests.get(id);
@@ -172,6 +174,15 @@ async function readAnswer(
     isCarriedOut(approval)
   )
     await execution.requests.recordCarriedOut(request.id);
+  const { deletedBy, problem } = await findLostRevocation(
+    services,
+    approval,
+    request,
+  );
+  if (request && deletedBy) {
+    await execution.requests.recordDeletion(request.id, uid, deletedBy);
+    return readAnswer(services, ref, { ...request, deletedBy }, caller);
+  }
   const { metadata, delivery } = request ?? {};
   // Last, so that the answer knows of every stop from before it was read.
   const admitted = await admitAnswer(
@@ -180,10 +191,31 @@ async function readAnswer(
     toStopTarget(ref.cluster, { metadata: ref, spec }),
   );
   return {
-    ...admitted,
+    ...(problem && !admitted.isHeld
+      ? toHeldApproval(approval, problem)
+      : admitted),
     ...(metadata && { metadata }),
     ...(delivery?.problem && { webhookProblem: delivery.problem }),
   };
+}
+
+/** A database that was restored from a backup lacks the revocations since then. */
+async function findLostRevocation(
+  { revocations }: CoreServices,
+  approval: Approval,
+  request: StoredRequest | undefined,
+): Promise<{ deletedBy?: string; problem?: string }> {
+  const isRevocable = approval.state === 'Approved' && !isCarriedOut(approval);
+  if (!request || request.deletedBy || !isRevocable) return {};
+  const { cluster, uid } = approval.workload;
+  return revocations.find(cluster, uid).then(
+    deletedBy => ({ deletedBy }),
+    error => ({
+      problem: `Can't check whether the approval was revoked: ${getErrorMessage(
+        error,
+      )}`,
+    }),
+  );
 }
 
 /** An approval can be used at any time, also after its run has ended or was archived. */

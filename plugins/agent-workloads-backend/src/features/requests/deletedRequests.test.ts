@@ -1,5 +1,7 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { TestDatabases } from '@backstage/backend-test-utils';
+import type { Knex } from 'knex';
+import { backUp } from '../../core/storage/restore/__testUtils__/restorableDatabase';
 import { buildRequestContent } from '../../core/domain/request/requestContent';
 import { startPipeline } from '../../core/wiring/__testUtils__/startPipeline';
 import { RequestStore } from '../../core/storage/RequestStore';
@@ -17,8 +19,9 @@ const REVOKED = { state: 'Failed', isStopped: true, mayProceed: false };
 
 let portal: Awaited<ReturnType<typeof startPipeline>>;
 let requests: RequestStore;
+let knex: Knex;
 beforeEach(async () => {
-  const knex = await databases.init('SQLITE_3');
+  knex = await databases.init('SQLITE_3');
   portal = await startPipeline(knex);
   requests = new RequestStore(knex);
 });
@@ -88,4 +91,30 @@ it('stays revoked when the action that was running at the deletion is done', asy
   expect(await run.answer()).toMatchObject(expected);
   await portal.settle();
   expect(await run.answer()).toMatchObject(expected);
+});
+
+it('stays revoked after a restore of the database', async () => {
+  const run = await approved([MAIL]);
+  await portal.settle();
+  const restore = await backUp(knex);
+  await run.delete();
+  await portal.settle();
+  await restore();
+  expect(await run.answer()).toMatchObject({
+    ...REVOKED,
+    message: expect.stringContaining('Deleted by user:'),
+  });
+});
+
+it("holds an approval while the revocations can't be read", async () => {
+  const run = await approved([MAIL]);
+  await portal.settle();
+  for (const { revocationNote } of portal.api.services.connections)
+    await revocationNote.write('edited', undefined);
+  expect(await run.answer()).toMatchObject({
+    state: 'Approved',
+    isHeld: true,
+    mayProceed: false,
+    message: expect.stringContaining('no valid list of revoked approvals'),
+  });
 });

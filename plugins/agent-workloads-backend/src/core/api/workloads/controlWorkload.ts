@@ -1,6 +1,7 @@
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import {
   agentWorkloadReadPermission,
+  isRequestId,
   type AgentWorkloadStatus,
   type RequestResult,
   type RunAgainRequest,
@@ -15,7 +16,6 @@ import {
   evaluateStopRequest,
   type AttemptRequestOutcome,
 } from '../../domain/workload/runAgain';
-import { isRequestId } from '../../domain/request/requestKey';
 import { getTargetRef } from '../../domain/target/target';
 import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
@@ -184,10 +184,20 @@ export async function deleteWorkload(
   await store.deleteWorkload(ref, uid);
   // Distinguishes this from a cleanup, which leaves the answer of a finished request unchanged.
   if (isRequestId(ref.name))
-    await context.execution.requests.recordDeletion(ref.name, uid, caller.by);
+    await revokeApproval(context, { ...ref, uid }, caller.by);
   const message =
     'The workload is being deleted. Its attempts and artifacts stay in the archive';
   return { changed: true, message };
+}
+
+/** From now on, the request answers as if somebody had deleted its workload. */
+export async function revokeApproval(
+  { execution, revocations }: CoreServices,
+  { cluster, name, uid }: WorkloadRef & { uid: string },
+  by: string,
+): Promise<void> {
+  await execution.requests.recordDeletion(name, uid, by);
+  await revocations.add(cluster, uid, by);
 }
 
 /** Resolves the user and their permissions. */

@@ -13,11 +13,6 @@ export type RequestKey =
 /** The step name under which the UI shows the files of a request. */
 export const REQUEST_STEP_NAME = 'ask';
 
-/** True for the ids that `POST /approvals` gives to requests and their workloads. */
-export function isRequestId(name: string): boolean {
-  return /^approval-[0-9a-f]{16}$/.test(name);
-}
-
 /** Undefined if the workload is not a request. */
 export function getRequestKey({
   name,
