@@ -295,7 +295,10 @@ describe('the meter', () => {
     expect(meter.readUsage()).toEqual(unknown);
     client.abort();
     await Promise.all(ended);
-    expect(await meter.finish()).toEqual(unknown);
+    expect(await meter.finish()).toMatchObject({
+      complete: false,
+      models: [...unknown.models, { 'gen_ai.usage.input_tokens': 5, calls: 0 }],
+    });
   });
 
   it('counts nothing for a call that is refused or reaches nobody', async () => {

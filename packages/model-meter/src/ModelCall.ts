@@ -116,7 +116,7 @@ export class ModelCall {
     const answering = rest ?? gateway.model ?? this.model;
     const model = answering ?? this.requestedModel;
     const usage = readUsage(report, { model, serviceTier, output });
-    if (!this.hasEnded || !usage.amounts.input_tokens) return [entry];
+    if (!usage.amounts.input_tokens) return [entry];
     const toEntry = (amounts: Usage, other = answering): UsageEntry => ({
       ...entry,
       'gen_ai.response.model': other,
@@ -127,6 +127,12 @@ export class ModelCall {
       'gen_ai.usage.cache_creation.input_tokens':
         amounts.cache_write_tokens ?? 0,
     });
+    // Anthropic reports the input at the start of a stream, and bills it even if the stream is cut.
+    if (!this.hasEnded)
+      return [
+        entry,
+        { ...this.withListPrice(toEntry(usage.amounts), usage), calls: 0 },
+      ];
     // A gateway in front of OpenRouter may repeat only its fee.
     const cost = report.is_byok ? this.cost : gateway.cost ?? this.cost;
     return [

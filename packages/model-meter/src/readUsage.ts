@@ -78,7 +78,8 @@ export function readUsage(
       web_searches:
         amounts.web_searches ??
         tools?.web_search_requests ??
-        countItems('web_search_call'),
+        // OpenAI's search models search once for each call, and don't report it.
+        (/^gpt-.*-search-/.test(model) ? 1 : countItems('web_search_call')),
       storage_searches: countItems('file_search_call'),
     },
     context: Object.fromEntries(

@@ -28,11 +28,19 @@ const PROVIDERS: Readonly<Record<string, string>> = {
   azure_ai: 'azure',
 };
 
-/** Fees by the key of their price. The library counts a fee without a price as free. */
+/** By the key of their price. Without one, the library counts a fee as free, and audio as text. */
 const FEES: Readonly<Record<string, string>> = {
   web_searches: 'web_searches_kcount',
   storage_searches: 'storage_searches_kcount',
+  input_audio_tokens: 'input_audio_mtok',
+  output_audio_tokens: 'output_audio_mtok',
 };
+
+/** A tag of Ollama, such as `:8b`, or a variant of OpenRouter. Not Bedrock's `:0`, or the name of a fine-tuned model. */
+const VARIANT = /(?<=^[^:]+):(?!\d+$)[^:]+$/;
+
+const getModel = (entry: UsageEntry): string =>
+  entry['gen_ai.response.model'] || entry['gen_ai.request.model'] || '';
 
 /**
  * Prices an entry with the bundled list prices. Undefined if the model has none, or if the counts contradict each other.
@@ -43,11 +51,12 @@ export function getListPrice(
   options: ListPriceOptions = {},
 ): ListPrice | undefined {
   const { details = {}, context = {} } = options;
+  const [variant = ''] = VARIANT.exec(getModel(entry)) ?? [];
+  if (variant === ':free') return { usd: 0, unpriced: [] };
   const price = calculateAverageCall(entry, options);
-  if (!price) return undefined;
-  const isFree = price.model.id.endsWith(':free');
-  // The data has models without prices, for which the library returns 0.
-  if (!price.total_price && !isFree) return undefined;
+  // The data has models without prices, for which the library returns 0. It also takes a variant for its namesake.
+  if (!price?.total_price || !price.model.id.endsWith(variant))
+    return undefined;
   const fees = Object.entries(FEES).flatMap(([name, key]) =>
     details[name] && !price.model_price[key] ? [name] : [],
   );
@@ -82,8 +91,7 @@ function calculateAverageCall(
       sum / (entry.calls || 1),
     ]),
   );
-  const model =
-    entry['gen_ai.response.model'] || entry['gen_ai.request.model'] || '';
+  const model = getModel(entry);
   try {
     for (const provider of listProviders(entry, url)) {
       const price = calcPrice(usage, model, {
