@@ -5,8 +5,12 @@ import { count } from '../count';
 import type { Baseline } from '../model/baseline';
 import type { FactsFile, Listing } from '../model/facts';
 import { countChanges } from './describeFindings';
+import { findDoubt } from './doubts';
 import { isSiteReport, listReadablePages } from './readablePages';
 import { shopUrl } from './shops';
+
+const SETTLES_DOUBTS =
+  " Your approval also settles the doubts: later runs don't raise them again, unless a price moves by more than a factor of 2.5.";
 
 /** The kinds of actions. A proposal has at most one of each, so they are also the ids. */
 export const ACTIONS = {
@@ -53,7 +57,9 @@ function proposePublish(facts: FactsFile): ProposedAction | undefined {
       listings.length,
       'listing',
     )} in ${count(new Set(listings.map(shopUrl)).size, 'shop')}`,
-    description: 'The next run reports what changed since these prices.',
+    description: `The next run reports what changed since these prices.${
+      listings.some(findDoubt) ? SETTLES_DOUBTS : ''
+    }`,
     parameters: { sites, observedAt },
   };
 }
@@ -64,7 +70,7 @@ function proposeReport(facts: FactsFile): ProposedAction | undefined {
   return {
     id: ACTIONS.report,
     title: 'Publish the report',
-    description: `The model gets the text and screenshots of the pages, and answers the objective.`,
+    description: `The model gets the text and screenshots of the pages, and answers the objective, if the run's budget allows.`,
     parameters: {
       sites: [...new Set(pages.map(({ site }) => site))],
       observedAt: facts.observedAt ?? '',

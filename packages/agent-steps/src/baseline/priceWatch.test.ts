@@ -357,7 +357,7 @@ describe('a doubt', () => {
       '## Products and prices',
     ]);
     expect(rowsOf(evidence).filter(row => row.includes('stands for'))).toEqual([
-      "Mug A, Mug B, Mug C and 2 more | a.example | The page doesn't say which currency $ stands for.",
+      "Mug A (10.00 $), Mug B (10.00 $), Mug C (10.00 $) and 2 more at a.example | The page doesn't say which currency $ stands for.",
     ]);
   });
 });

@@ -584,3 +584,24 @@ describe('a price that only the text shows', () => {
     },
   );
 });
+
+it.each<[string, string, number, boolean]>([
+  ['en-GB', '£3.355', 3.355, true],
+  ['en-US', '$3.499', 3.499, true],
+  ['de', '1,799 €', 1799, true],
+  ['en-GB', '£3,355', 3355, false],
+  ['de', '1.015 €', 1015, false],
+  ['en', 'Rp 150.000', 150_000, false],
+])(
+  'reads three digits after a mark on a page in %s: %s',
+  (language, text, price, hasDoubt) => {
+    const [found] =
+      extract(
+        `<html lang="${language}">${HEAD}<p class="price">${text}</p><button>Add to cart</button>`,
+      ).offers ?? [];
+    expect([found?.price, found?.doubt !== undefined]).toEqual([
+      price,
+      hasDoubt,
+    ]);
+  },
+);

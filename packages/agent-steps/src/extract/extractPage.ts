@@ -9,6 +9,7 @@ import { findPrices } from './prices';
 import { readOffers } from './readOffers';
 import { resolveCurrencies } from './resolveCurrency';
 import type { MarkedProduct } from './schemaProducts';
+import { doubtThreeDecimals } from './threeDecimals';
 import { LOAD_MORE } from './vocabulary';
 
 export interface PageInput {
@@ -20,6 +21,8 @@ export interface PageInput {
 /** Only this much of a page is read. Large shops put their JSON-LD after megabytes of inline scripts. */
 export const MAX_HTML_BYTES = 5 * 1024 * 1024;
 const MAX_PRODUCTS = 200;
+const MAX_VISIBLE_PRICES = 1500;
+const MAX_STORED_PRICES = 100;
 
 /** Reads a page without running its scripts or loading anything. Throws if the page is nested too deeply. */
 export function extractPage({
@@ -36,9 +39,10 @@ export function extractPage({
     ...markup.products.flatMap(product => product.offers),
     ...markup.pageOffers,
   ].flatMap(({ currency }) => currency ?? []);
+  const prices = findPrices(page.text, MAX_VISIBLE_PRICES);
   return {
     ...readOutline(page, url),
-    prices: findPrices(page.text),
+    prices: prices.slice(0, MAX_STORED_PRICES),
     jsonLdTypes: markup.jsonLdTypes,
     jsonLdErrors: markup.jsonLdErrors,
     products: markup.products
@@ -46,7 +50,9 @@ export function extractPage({
       .slice(0, MAX_PRODUCTS)
       .map(toProduct),
     kind,
-    offers: resolveCurrencies(offers, { page, html, url, marked }),
+    offers: resolveCurrencies(offers, { page, html, url, marked }).map(offer =>
+      doubtThreeDecimals(offer, prices, page.language),
+    ),
     nextPage: kind === 'category' ? findNextPage(page, url) : undefined,
     loadsMore:
       kind === 'category' && LOAD_MORE.test(page.text) ? true : undefined,

@@ -19,8 +19,6 @@ export interface PriceEvidence {
 
 /** Overruling the markup takes more evidence than standing in for it. */
 const OVERRULING_SCORE = TRUSTED_SCORE + 2;
-const CONTRADICTION =
-  'The price in the markup differs from the visible price, which was used.';
 const NOT_SHOWN =
   'The price comes from the markup, but the page shows another one.';
 
@@ -95,7 +93,12 @@ export function chooseProductOffer(evidence: PriceEvidence): Offer | undefined {
     gtin: first.gtin,
     sku: first.sku,
     availability: first.availability,
-    doubt: sale || isInRange ? undefined : CONTRADICTION,
+    doubt:
+      sale || isInRange
+        ? undefined
+        : `The price in the markup differs from the visible price, which was used. The markup has ${formatAmount(
+            first.price,
+          )}.`,
   };
 }
 

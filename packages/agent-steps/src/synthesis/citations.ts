@@ -1,6 +1,6 @@
 import { listReadablePages } from '../analysis/readablePages';
 import type { FactsFile } from '../model/facts';
-import { link, quote } from './markdown';
+import { link, quoteModel } from './markdown';
 import { markUnverified } from './verifySummary';
 
 /** Together they fit the context of a small model. */
@@ -8,8 +8,8 @@ const MAX_PAGES = 12;
 const MAX_CHARACTERS = 24_000;
 const MAX_HEADINGS = 15;
 
-/** "[2]", "[1, 3]" or "[page 2]". */
-const CITATION = /(\[(?:pages? )?\d+(?:, ?\d+)*\])/gi;
+/** "[2]", "[1, 3]", "[1-3]" or "[page 2]". */
+const CITATION = /(\[(?:pages? )?\d+(?:(?:, ?|[-–])\d+)*\])/gi;
 
 /** A page as the model gets it. */
 export interface PageText {
@@ -44,7 +44,14 @@ export function withoutCitations(text: string): string {
 }
 
 const readNumbers = (citation: string): number[] =>
-  (citation.match(/\d+/g) ?? []).map(Number);
+  [...citation.matchAll(/(\d+)(?:[-–](\d+))?/g)].flatMap(
+    ([, from, to = from]) => {
+      const length = Number(to) - Number(from) + 1;
+      return length > 0 && length <= MAX_PAGES
+        ? Array.from({ length }, (_, index) => Number(from) + index)
+        : [Number(from), Number(to)];
+    },
+  );
 
 /** Counts the paragraphs that cite none of the pages. */
 export function countUncited(text: string, pages: readonly PageText[]): number {
@@ -61,7 +68,7 @@ export function quoteAnswer(
   unverified: readonly string[],
   pages: readonly PageText[],
 ): string {
-  if (pages.length === 0) return quote(markUnverified(text, unverified));
+  if (pages.length === 0) return quoteModel(markUnverified(text, unverified));
   const marked = text.split(CITATION).map((part, index) =>
     index % 2 === 0
       ? markUnverified(part, unverified)
@@ -70,7 +77,7 @@ export function quoteAnswer(
           .join(' '),
   );
   // The model's "!" must not turn the link into an image.
-  return quote(marked.join('')).replace(
+  return quoteModel(marked.join('')).replace(
     /(\\?!)?\\\[(\d+)\]/g,
     (citation, mark: string | undefined, number: string) => {
       const page = pages[Number(number) - 1];

@@ -4,6 +4,7 @@ import { count } from '../count';
 import { parseWebUrl } from '../parseWebUrl';
 
 const MAX_ROWS = 300;
+const ADDRESS = /((?:https?:\/\/|www\.)[^\s()<>[\]]*[^\s()<>[\].,;:!?])/i;
 
 const EXTENSIONS = [
   gfmToMarkdown(),
@@ -37,6 +38,29 @@ export function quote(text: string): string {
     .filter(Boolean);
   return paragraphs
     .map(paragraph => `> ${escapeMarkdown(paragraph)}`)
+    .join('\n>\n');
+}
+
+/** Like `quote`, with a paragraph for each list item. Addresses become code, because viewers would link even an escaped one. */
+export function quoteModel(text: string): string {
+  return text
+    .split(/\n\s*\n|\n(?=\s*(?:[-*•]|\d+\.) )/)
+    .map(oneLine)
+    .filter(Boolean)
+    .map(paragraph => {
+      const children = paragraph
+        .split(ADDRESS)
+        .map((value, index) => ({
+          type: index % 2 ? ('inlineCode' as const) : ('text' as const),
+          value,
+        }))
+        .filter(({ value }) => value);
+      const line = toMarkdown(
+        { type: 'paragraph', children },
+        { extensions: EXTENSIONS },
+      );
+      return `> ${line.trimEnd()}`;
+    })
     .join('\n>\n');
 }
 

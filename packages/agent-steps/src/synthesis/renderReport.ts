@@ -114,7 +114,10 @@ function renderSummary(input: ReportInput): string[] {
   const { summary, facts } = input;
   const findings = describeFindings(facts);
   if (summary.kind === 'none') {
-    const lacksModel = isSiteReport(facts) && !findReasonNotToAsk(input);
+    const lacksModel =
+      isSiteReport(facts) &&
+      !findReasonNotToAsk(input) &&
+      !summary.reason.includes('budget');
     return [
       `${findings} **Without a summary:** ${escapeMarkdown(
         summary.reason.replace(/\.$/, ''),

@@ -146,17 +146,21 @@ export function renderDoubts({ listings }: FactsFile): string[] {
     if (!first) return [];
     const names = same
       .slice(0, MAX_NAMES)
-      .map(({ name, url }) => link(name, url));
+      .map(
+        one =>
+          `${link(one.name, one.url)} (${escapeMarkdown(formatPrice(one))})`,
+      );
     const rest = same.length - names.length;
     return [
       [
-        names.join(', ') + (rest > 0 ? ` and ${rest} more` : ''),
-        escapeMarkdown(shopName(shopUrl(first))),
+        `${names.join(', ')}${
+          rest > 0 ? ` and ${rest} more` : ''
+        } at ${escapeMarkdown(shopName(shopUrl(first)))}`,
         escapeMarkdown(findDoubt(first) ?? ''),
       ],
     ];
   });
   return rows.length > 0
-    ? ['## Prices to check', ...limitedTable(['Product', 'Shop', 'Why'], rows)]
+    ? ['## Prices to check', ...limitedTable(['Product', 'Why'], rows)]
     : [];
 }

@@ -1,6 +1,6 @@
 import { normalizeName } from '../analysis/identity';
 import { ACTIONS } from '../analysis/proposeActions';
-import { isSiteReport } from '../analysis/readablePages';
+import { isSiteReport, listReadablePages } from '../analysis/readablePages';
 import { shopName, shopUrl } from '../analysis/shops';
 import type { Approval } from '../model/approval';
 import type { FactsFile } from '../model/facts';
@@ -78,6 +78,10 @@ export function readSummary(
       page.description,
       page.text,
     ]),
+    // The screenshots show them.
+    ...(pages.length > 0 ? listReadablePages(facts) : []).flatMap(page =>
+      page.facts.headings.map(heading => heading.text),
+    ),
   ];
   return {
     kind: 'model',

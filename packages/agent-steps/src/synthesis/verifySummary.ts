@@ -7,7 +7,7 @@ const NUMBER_WORDS =
     ' ',
   );
 const LARGE_NUMBER =
-  /^(?:\w+teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|million)$/;
+  /^(?:\w+teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|[mb]illion|trillion)$/;
 /** Capitalized at the start of a sentence without being a name. Any other unknown word is flagged there too. */
 const SENTENCE_STARTERS = new Set(
   `a about according across additionally after all also although among an and any apart as at based because before
@@ -34,7 +34,7 @@ export function findUnverified(
     // Models say 0.9 as 90 %.
     known
       .filter(isNumber)
-      .map(Number)
+      .flatMap(readNumber)
       .flatMap(number => (number < 1 ? [number, round(number * 100)] : number)),
   );
   const tokens: string[] = text.match(TOKEN) ?? [];
@@ -42,9 +42,7 @@ export function findUnverified(
     const lower = token.toLowerCase();
     if (words.has(lower)) return true;
     if (isNumber(token))
-      return [Number(token), parseAmount(token)].some(
-        number => number !== undefined && numbers.has(number),
-      );
+      return readNumber(token).some(number => numbers.has(number));
     // "One" is mostly a pronoun.
     if (NUMBER_WORDS.indexOf(lower) > 1)
       return numbers.has(NUMBER_WORDS.indexOf(lower));
@@ -67,6 +65,11 @@ export function markUnverified(
 
 function isNumber(token: string): boolean {
   return /^\p{N}/u.test(token);
+}
+
+/** `1.200` can mean two numbers. */
+function readNumber(token: string): number[] {
+  return [Number(token), parseAmount(token) ?? NaN].filter(Number.isFinite);
 }
 
 function round(number: number): number {

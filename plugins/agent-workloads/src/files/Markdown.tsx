@@ -100,12 +100,14 @@ const COMPONENTS: Components = {
   ),
   ul: ({ children }) => <ul dir="auto">{children}</ul>,
   table: ({ children }) => <table dir="auto">{children}</table>,
-  // Beside columns that can't shrink, a sentence would get one line for each word.
+  // Beside columns that can't shrink, a sentence would get one line for each word. A long address would push the next column out of sight.
   td: ({ node, isHeader: _, style, ...cell }) => (
     <td
       {...cell}
       style={
-        textOf(node).length > LONG_CELL ? { ...style, minWidth: 130 } : style
+        textOf(node).length > LONG_CELL
+          ? { ...style, minWidth: 130, overflowWrap: 'anywhere' }
+          : style
       }
     />
   ),

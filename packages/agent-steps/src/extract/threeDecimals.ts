@@ -1,0 +1,48 @@
+import type { Offer, Price } from '../model/pageFacts';
+
+const ONE_GROUP = /(?<![\d.,])\d{1,3}([.,])\d{3}(?![.,]?\d)/;
+/** Nobody groups thousands with a point in these. */
+const WITH_DECIMAL_POINT = ['GBP', 'USD'];
+
+/**
+ * Three digits after a mark are read as thousands, but parts and fuel have prices such as £3.355. If the mark is the
+ * decimal mark of the page's language, a person has to check.
+ */
+export function doubtThreeDecimals(
+  offer: Offer,
+  prices: readonly Price[],
+  language: string,
+): Offer {
+  const { price = 0 } = offer;
+  const shown = prices.find(({ amount }) => amount === price);
+  const [digits, mark] = ONE_GROUP.exec(shown?.text ?? '') ?? [];
+  if (!digits || price < 1000) return offer;
+  const isPointOnly =
+    mark === '.' && WITH_DECIMAL_POINT.includes(offer.currency ?? '');
+  const isDecimalMark = mark === findDecimalMark(language);
+  // Many shops keep the language of their template, and round prices end with a zero.
+  if (!isPointOnly && !(isDecimalMark && price % 10 !== 0)) return offer;
+  const doubt = `The page shows ${digits}, which can mean ${
+    price / 1000
+  } or ${price}.`;
+  return isPointOnly && isDecimalMark
+    ? {
+        ...offer,
+        price: price / 1000,
+        listPrice: undefined,
+        maxPrice: undefined,
+        doubt,
+      }
+    : { ...offer, doubt };
+}
+
+function findDecimalMark(language: string): string | undefined {
+  try {
+    return new Intl.NumberFormat(language.replace('_', '-'))
+      .formatToParts(1.5)
+      .find(({ type }) => type === 'decimal')?.value;
+  } catch {
+    // The page names no language, or an invalid one.
+    return undefined;
+  }
+}
