@@ -128,6 +128,19 @@ describe('the meter', () => {
       0.309,
     ],
     [
+      'cached tokens that only the field of Anthropic has',
+      'claude-sonnet-4-5',
+      {
+        usage: {
+          prompt_tokens: 2000,
+          completion_tokens: 0,
+          prompt_tokens_details: { cached_tokens: 0 },
+          cache_read_input_tokens: 1000,
+        },
+      },
+      0.0033,
+    ],
+    [
       'an embedding',
       'text-embedding-3-small',
       { usage: { prompt_tokens: 1e6, total_tokens: 1e6 } },

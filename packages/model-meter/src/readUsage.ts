@@ -135,12 +135,12 @@ function extractAmounts(report: Report, model: string): Usage {
     ? { ...extract({}, 'default'), ...extract({}, 'chat') }
     : {};
   const amounts: Usage = {
-    // LiteLLM repeats Anthropic's fields.
-    cache_read_tokens: fields.cache_read_input_tokens,
-    cache_write_tokens: fields.cache_creation_input_tokens,
     ...own,
     ...extract({ providerId: 'openai' }, isChat ? 'chat' : 'responses'),
   };
+  // LiteLLM repeats Anthropic's fields, and in a stream may leave OpenAI's at 0.
+  amounts.cache_read_tokens ||= fields.cache_read_input_tokens;
+  amounts.cache_write_tokens ||= fields.cache_creation_input_tokens;
   const { input_tokens: input = 0, output_tokens: output = 0 } = amounts;
   // Gemini and xAI report reasoning beside the completion. Gateways may move it inside, and only the total tells.
   const withReasoning = fields.total_tokens

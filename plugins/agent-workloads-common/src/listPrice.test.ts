@@ -4,6 +4,7 @@ const price = (model: string, details = {}) =>
   getListPrice(
     {
       'gen_ai.request.model': model,
+      'gen_ai.response.model': model.replace(/:.*/, ''),
       'gen_ai.usage.input_tokens': 1000,
       'gen_ai.usage.output_tokens': 100,
     },

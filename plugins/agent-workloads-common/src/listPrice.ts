@@ -39,8 +39,14 @@ const FEES: Readonly<Record<string, string>> = {
 /** A tag of Ollama, such as `:8b`, or a variant of OpenRouter. Not Bedrock's `:0`, or the name of a fine-tuned model. */
 const VARIANT = /(?<=^[^:]+):(?!\d+$)[^:]+$/;
 
-const getModel = (entry: UsageEntry): string =>
-  entry['gen_ai.response.model'] || entry['gen_ai.request.model'] || '';
+/** A response may name the model without the variant that was asked for. */
+function getModel(entry: UsageEntry): string {
+  const requested = entry['gen_ai.request.model'] ?? '';
+  const answered = entry['gen_ai.response.model'];
+  return !answered || requested.startsWith(`${answered}:`)
+    ? requested
+    : answered;
+}
 
 /**
  * Prices an entry with the bundled list prices. Undefined if the model has none, or if the counts contradict each other.

@@ -15,7 +15,7 @@ interface Sign {
 }
 
 const NUMBER =
-  /(?<!\d|[\d\s$][.,]|^[.,])(?:[1-9]\d{0,2}(?:(?:[.,'’ \u00a0\u202f]\d{3}){1,3}|(?:,\d\d){1,3},\d{3})|\d{1,9})(?:\t?[.,]\t?\d\d|[.,]\d|[.,] \d\d(?= ?(?:€|\p{L}{1,3})?(?:[\t\n]|$))|[.,][-–]{1,2})?(?![.,]?\d)/gu;
+  /(?<!\d|[\d\s$][.,]|^[.,])(?:0[.,]\d{3,4}|[1-9]\d{0,2}(?:(?:[.,'’ \u00a0\u202f]\d{3}){1,3}|(?:,\d\d){1,3},\d{3})|\d{1,9})(?:\t?[.,]\t?\d\d|[.,]\d|[.,] \d\d(?= ?(?:€|\p{L}{1,3})?(?:[\t\n]|$))|[.,][-–]{1,2})?(?![.,]?\d)/gu;
 const SIGN = String.raw`(?:[A-Z]{1,3} ?)?\p{Sc}[A-Z]?(?![A-Z])|\p{Sc}|S\/\.?|[元円원]|[\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Arabic}\p{sc=Thai}]{1,7}(?:\.\p{Ll}{1,3}(?!\p{L}))?\.?`;
 const SIGN_BEFORE = new RegExp(
   String.raw`(?<![a-zà-žа-я])(${SIGN})(\s?)$|(\p{Sc})(\s?)$`,
@@ -106,7 +106,7 @@ function readAmount(digits: string, currency = ''): number | undefined {
   const hasMils = /^(TND[.,]|(BHD|JOD|KWD|OMR)\.)\d{3}$/.test(
     currency + digits.slice(-4),
   );
-  return amount && hasMils ? amount / 1000 : amount;
+  return amount && amount >= 1 && hasMils ? amount / 1000 : amount;
 }
 
 function findSignBefore(
@@ -163,10 +163,10 @@ function gapOf(space: string): number {
   return { '': 0, '\t': 2, '\n': 3 }[space] ?? 1;
 }
 
-/** Reads `1,234.50`, `1.234,50`, `1 234,50` and `1234.5`. Three digits after a mark are thousands. */
+/** Reads `1,234.50`, `1.234,50`, `1 234,50` and `1234.5`. Three digits after a mark are thousands, except after a zero. */
 export function parseAmount(text: string): number | undefined {
   const digits = text.replace(/['’\s]/g, '');
-  const decimals = /[.,](\d{1,2})$/.exec(digits)?.[1];
+  const decimals = /(?<=[.,])\d{1,2}$|(?<=^0[.,])\d{3,4}$/.exec(digits)?.[0];
   const whole = (
     decimals === undefined ? digits : digits.slice(0, -decimals.length - 1)
   ).replace(/[.,]/g, '');

@@ -1,6 +1,6 @@
 import type { Offer, Price } from '../model/pageFacts';
 
-const ONE_GROUP = /(?<![\d.,])\d{1,3}([.,])\d{3}(?![.,]?\d)/;
+const ONE_GROUP = /(?<![\d.,]|\d\s)\d{1,3}([.,])\d{3}(?![.,]?\d)/;
 /** Nobody groups thousands with a point in these. */
 const WITH_DECIMAL_POINT = ['GBP', 'USD'];
 
@@ -19,12 +19,12 @@ export function doubtThreeDecimals(
   if (!digits || price < 1000) return offer;
   const isPointOnly =
     mark === '.' && WITH_DECIMAL_POINT.includes(offer.currency ?? '');
-  const isDecimalMark = mark === findDecimalMark(language);
-  // Many shops keep the language of their template, and round prices end with a zero.
-  if (!isPointOnly && !(isDecimalMark && price % 10 !== 0)) return offer;
-  const doubt = `The page shows ${digits}, which can mean ${
-    price / 1000
-  } or ${price}.`;
+  const decimalMark = findDecimalMark(language);
+  const isDecimalMark = mark === decimalMark;
+  // Many shops keep the language of their template, so a round amount such as Rp 150.000 is no reason to ask.
+  const isRound = price % (price < 10_000 ? 1000 : 10) === 0;
+  if (!isPointOnly && (isRound || mark !== (decimalMark ?? '.'))) return offer;
+  const doubt = `The page shows ${digits}. Its last three digits can be decimals, or part of ${price}.`;
   return isPointOnly && isDecimalMark
     ? {
         ...offer,

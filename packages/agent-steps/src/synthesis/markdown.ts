@@ -4,7 +4,8 @@ import { count } from '../count';
 import { parseWebUrl } from '../parseWebUrl';
 
 const MAX_ROWS = 300;
-const ADDRESS = /((?:https?:\/\/|www\.)[^\s()<>[\]]*[^\s()<>[\].,;:!?])/i;
+const ADDRESS =
+  /((?:https?:\/\/|www\.)[^\s()<>[\]]*[^\s()<>[\].,;:!?]|[\w.+-]+@[\w-]+(?:\.[\w-]+)+)/i;
 
 const EXTENSIONS = [
   gfmToMarkdown(),

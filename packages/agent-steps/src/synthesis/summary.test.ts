@@ -64,8 +64,12 @@ it('links only the pages that an answer cites', () => {
     text: '',
   }));
   expect(
-    quoteAnswer('Both [1-2]:\n- see https://made-up.example/x.', [], pages),
+    quoteAnswer(
+      'Both [1-2]:\n- see https://made-up.example/x, a@b.example.',
+      [],
+      pages,
+    ),
   ).toBe(
-    '> Both \\[[1](<https://a.example/1>)\\] \\[[2](<https://a.example/2>)\\]:\n>\n> \\- see `https://made-up.example/x`.',
+    '> Both \\[[1](<https://a.example/1>)\\] \\[[2](<https://a.example/2>)\\]:\n>\n> \\- see `https://made-up.example/x`, `a@b.example`.',
   );
 });

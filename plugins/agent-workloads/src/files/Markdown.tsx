@@ -75,7 +75,8 @@ const REHYPE: Options['rehypePlugins'] = [
   ],
 ];
 
-const LONG_CELL = 30;
+/** A sentence, or an address. */
+const LONG_CELL = /[^]{31}|\S{20}/;
 
 const COMPONENTS: Components = {
   a: ReportLink,
@@ -105,7 +106,7 @@ const COMPONENTS: Components = {
     <td
       {...cell}
       style={
-        textOf(node).length > LONG_CELL
+        LONG_CELL.test(textOf(node))
           ? { ...style, minWidth: 130, overflowWrap: 'anywhere' }
           : style
       }
