@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { gatePipeline, gateWorkload } from './support/gatePipeline';
 import { KubeApi } from './support/KubeApi';
@@ -108,7 +109,7 @@ describe('on a real cluster', () => {
 
   it('the Lease names the replica that reconciles, and is renewed', async () => {
     const { body: before } = await admin.get(portal.leasePath);
-    expect(before.spec.holderIdentity).toMatch(/^test-\d+-\d+$/);
+    expect(before.spec.holderIdentity).toContain(`${hostname()}-`);
     await until('the Lease is renewed', async () => {
       const { body } = await admin.get(portal.leasePath);
       return body.spec.renewTime > before.spec.renewTime;
