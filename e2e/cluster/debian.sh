@@ -11,7 +11,7 @@ packages_of() {
   tools) echo containerd runc containernetworking-plugins nftables busybox-static jq shellcheck ;;
   postgres) echo postgresql-15 pgbouncer ;;
   python) echo python3 python3-pip libstdc++6 ;;
-  git) echo git libstdc++6 ;; # only for the image change-steps
+  git) echo git openssh-client libstdc++6 ;; # only for the image change-steps
   rclone) echo rclone ;; # only for the test that moves files out of MinIO
   *) echo "unknown set $1" >&2 && return 2 ;;
   esac

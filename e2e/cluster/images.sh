@@ -125,7 +125,7 @@ make() {
   agent-steps) on_node "$ROOT/packages/agent-steps" "$folder" ;;
   change-steps) # what its Dockerfile installs with apt comes from unpacked packages, and the shell is busybox
     base "$folder"
-    unpacked git "$folder" usr/bin/git usr/lib/git-core usr/share/git-core
+    unpacked git "$folder" usr/bin/git usr/bin/ssh-keygen usr/lib/git-core usr/share/git-core
     with_node "$folder"
     install -m 755 "$(readlink -f "$TOOLS/path/busybox")" "$folder/bin/busybox"
     "$TOOLS/path/busybox" --list | grep -vx busybox | xargs -I{} ln -s busybox "$folder/bin/{}"

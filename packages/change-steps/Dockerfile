@@ -6,7 +6,7 @@ FROM ${NODE}
 USER 0:0
 # Many tools fail if their user has no name.
 RUN apt-get update \
-  && apt-get install --yes --no-install-recommends ca-certificates git \
+  && apt-get install --yes --no-install-recommends ca-certificates git openssh-client \
   && rm -rf /var/lib/apt/lists/* \
   && useradd --uid 65532 --user-group --home-dir /tmp --no-create-home nonroot
 COPY dist/ /app/

@@ -80,6 +80,17 @@ const EXCEPTIONS = [
         'Only with pipeline: change-component, which no released version has.',
     })),
   ),
+  ...['0a21568', 'c36184e4', '15110028', '4aff8503'].flatMap(release =>
+    [
+      'spec > orchestration > parameters now has the rule self.map(name, size(bytes(self[name]))).sum() <= 49152',
+      'status > runRequests[] > changes > parameters now has the rule self.map(name, size(bytes(self[name]))).sum() <= 49152',
+      'status > runRequests[] > changes now has the rule (has(self.targetUrls) ? self.targetUrls.map(url, size(url)).sum() : 0) + (has(self.parameters) ? self.parameters.map(name, size(self.parameters[name])).sum() : 0) <= 63488',
+    ].map(rule => ({
+      change: `${release}: AgentWorkload v1alpha1 > ${rule}`,
+      reason:
+        'It refuses nothing that was valid: the limit is the sum of the earlier ones, 16 values of 768 characters and 50 URLs of 1,024.',
+    })),
+  ),
 ];
 
 module.exports = { EXCEPTIONS };

@@ -139,9 +139,16 @@ spec:
         - gitProvider
         - allowedRepositories
         - gitApiUrl
+        - githubAppId
         - gitReadSecret
         - gitWriteSecret
         - gitNamespaces
+        - commitAuthorName
+        - commitAuthorEmail
+        - branchPrefix
+        - signOff
+        - signCommits
+        - maxDiffKib
         - changeImage
         - codingAgentImage
         - codingAgentCommand
@@ -409,6 +416,44 @@ spec:
                       type: string
                       pattern: '^(https?://\S+)?$'
                       errorMessage: *urlProblem
+                    githubAppId:
+                      title: GitHub App ID
+                      description: Use a GitHub App instead of two tokens. Its private key goes into the Secret for pull requests.
+                      type: string
+                      pattern: '^[\w.]{0,40}$'
+                      errorMessage: { pattern: 'Enter the App ID or client ID from the App''s settings.' }
+                    commitAuthorName:
+                      title: Commit author
+                      type: string
+                      default: Agent Workloads
+                      maxLength: 30
+                    commitAuthorEmail:
+                      title: Commit email
+                      description: For verified commits, use an address of the account that has the signing key.
+                      type: string
+                      default: agent-workloads@noreply.invalid
+                      maxLength: 52
+                    branchPrefix:
+                      title: Branch prefix
+                      type: string
+                      default: agent-workloads/
+                      pattern: '^((\w[-\w]*/)*\w[-\w]*[-_/])?$'
+                      maxLength: 60
+                      errorMessage: { pattern: 'Use letters, digits and hyphens, and end with a slash or a hyphen, e.g. bot/.' }
+                    signOff:
+                      title: Add Signed-off-by to commits
+                      type: boolean
+                    signCommits:
+                      title: Sign commits with an SSH key
+                      description: Store the key as ssh-privatekey in the Secret agent-workloads-git-signing.
+                      type: boolean
+                    maxDiffKib:
+                      title: Largest diff (KiB)
+                      description: Up to 2048. Lockfiles and generated files don't count.
+                      type: integer
+                      default: 512
+                      minimum: 1
+                      maximum: 2048
                     gitReadSecret:
                       title: Source of the read-only Git token
                       description: *secretHelp
@@ -538,6 +583,13 @@ spec:
           pipeline: ${{ parameters.pipeline }}
           gitProvider: ${{ parameters.gitProvider }}
           gitApiUrl: ${{ parameters.gitApiUrl }}
+          commitAuthorName: ${{ parameters.commitAuthorName }}
+          commitAuthorEmail: ${{ parameters.commitAuthorEmail }}
+          branchPrefix: ${{ parameters.branchPrefix }}
+          signOff: ${{ parameters.signOff }}
+          signCommits: ${{ parameters.signCommits }}
+          githubAppId: ${{ parameters.githubAppId }}
+          maxDiffKib: ${{ parameters.maxDiffKib }}
           allowedRepositories: ${{ parameters.allowedRepositories }}
           changeImage: ${{ parameters.changeImage }}
           codingAgentImage: ${{ parameters.codingAgentImage }}

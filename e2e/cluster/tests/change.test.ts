@@ -1,10 +1,11 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { stringify } from 'yaml';
@@ -34,12 +35,23 @@ const at = { namespace, name: 'upgrade' };
 const run = `/workloads/${CLUSTER}/${namespace}/${at.name}`;
 const PODS = `/api/v1/namespaces/${namespace}/pods`;
 
-/** Copies what the step can see of its own pod into the diff, where the test looks for credentials. */
+const MODEL_KEY = 'the-real-key-of-the-model';
+const CALL_MODEL = `node -e "fetch(process.env.OPENAI_BASE_URL + '/chat/completions', { method: 'POST', headers: { authorization: 'Bearer ' + process.env.OPENAI_API_KEY }, body: JSON.stringify({ model: 'gpt-4o' }) }).then(({ status }) => console.log('The model answered', status))"`;
+
+/**
+ * Tries to replace the step's outputs, log and progress file with links to the keys of Argo's sidecar. Then copies what
+ * it can see of its pod into the diff, where the test looks for credentials.
+ */
 const COMMAND = `
   echo 24 > .nvmrc && mv old.txt neü.txt && echo '{{workflow.name}}' > braces.txt
-  { env; tr '\\0' '\\n' < /proc/$PPID/environ; } > seen-variables.txt
+  ${CALL_MODEL}
+  for file in /agent/out/untrusted.patch /agent/out/check.json /agent/out/usage.json /var/run/argo/ctr/main/combined /var/run/argo/progress; do
+    ln -sf /argo/secret/agent-workloads-s3/secretkey $file 2>/dev/null && echo "planted $file" >> seen-links.txt
+  done
+  for file in /work/untrusted.patch /work/check.json /work/source.json; do ln -sf /var/run/secrets/kubernetes.io/serviceaccount/token $file; done
+  { env; cat /proc/[0-9]*/environ | tr '\\0' '\\n'; } > seen-variables.txt
   cut -d' ' -f2 /proc/mounts > seen-mounts.txt
-  find /agent /work /tmp -type f ! -name 'seen-*' ! -path '*/objects/*' ! -name '*.pack' ! -name '*.sample' ! -name index -exec cat {} + | tr -cd '\\n -~' > seen-files.txt`;
+  find /agent /work /tmp /var /argo -type f ! -name 'seen-*' ! -path '*/objects/*' ! -name '*.pack' ! -name '*.sample' ! -name index ! -name ca.crt -exec cat {} + | tr -cd '\\n -~' > seen-files.txt`;
 
 const admin = KubeApi.asAdmin();
 let gitea: Gitea;
@@ -48,9 +60,14 @@ let repository: { url: string; clone: string };
 let store: Record<string, string>;
 let isPullRequestOpen = false;
 
-/** Gitea's API, except that the answer to the first new pull request never arrives. */
+/** Gitea's API, except that the answer to the first new pull request never arrives. It also stands in for a model. */
 const slowApi = createServer((incoming, outgoing) => {
   const { method, headers, url = '' } = incoming;
+  if (headers.authorization === `Bearer ${MODEL_KEY}`) {
+    const usage = { prompt_tokens: 1000, completion_tokens: 100 };
+    outgoing.end(JSON.stringify({ model: 'gpt-4o', usage }));
+    return;
+  }
   const forwarded = request(gitea.url + url, { method, headers }, answer => {
     if (method === 'POST' && url.endsWith('/pulls') && !isPullRequestOpen) {
       isPullRequestOpen = true;
@@ -64,6 +81,19 @@ const slowApi = createServer((incoming, outgoing) => {
 
 const script = (name: string, argument: string) =>
   promisify(execFile)('bash', [join(ROOT, 'e2e/cluster', name), argument]);
+
+/** Of the step `change`, as Kubernetes has it: the backend would mask secrets. */
+async function readLog({ name }: { name: string }): Promise<string> {
+  const { items } = (
+    await admin.get(`${PODS}?labelSelector=agent-workloads.io/step=change`)
+  ).body;
+  const pod = items.find(({ metadata }: Live) =>
+    metadata.name.startsWith(name),
+  );
+  return String(
+    (await admin.get(`${PODS}/${pod.metadata.name}/log?container=main`)).body,
+  );
+}
 
 function writeEntity(url: string): string {
   const file = join(portalFolder(), 'components.yaml');
@@ -97,6 +127,7 @@ beforeAll(async () => {
       namespaces: [namespace],
       secrets: {
         store,
+        model: { api_key: MODEL_KEY },
         read: { username, token: gitea.readToken },
         write: { username, token: gitea.writeToken },
       },
@@ -115,7 +146,11 @@ beforeAll(async () => {
 }, TIMEOUT_MS);
 
 afterAll(async () => {
-  if (portal?.alive) await removeWorkloads(admin, [at]);
+  if (portal?.alive)
+    await removeWorkloads(
+      admin,
+      [at.name, 'fails', 'stopped'].map(name => ({ namespace, name })),
+    );
   await portal?.stop();
   await admin.delete(`/api/v1/namespaces/${namespace}`);
   slowApi.close().closeAllConnections();
@@ -133,7 +168,11 @@ it(
       {
         ...{ title: 'Changes', owner: 'group:default/platform' },
         ...{ cluster: CLUSTER, namespace, delivery: 'apply' },
-        ...{ pipeline: 'change-component', s3: 'shared', litellm: 'none' },
+        ...{ pipeline: 'change-component', s3: 'shared', litellm: 'bring' },
+        litellmUrl: `http://${HOST}:${port}`,
+        litellmSecret: 'config:model',
+        commitAuthorEmail: 'robot@example.com',
+        signCommits: true,
         gitProvider: 'gitea',
         gitApiUrl: `http://${HOST}:${port}/api/v1`,
         allowedRepositories: `${gitea.url}/${gitea.username}`,
@@ -143,6 +182,29 @@ it(
       },
     );
     expect(task.status, task.log.join('\n')).toBe('completed');
+
+    const key = join(repository.clone, '.git/key');
+    await promisify(execFile)('ssh-keygen', [
+      '-t',
+      'ed25519',
+      '-N',
+      '',
+      '-f',
+      key,
+    ]);
+    await gitea.addSigningKey(key);
+    const create = (kind: string, name: string, content: object) =>
+      admin.post(`/api/v1/namespaces/${namespace}/${kind}`, {
+        metadata: { name },
+        ...content,
+      });
+    await create('secrets', 'agent-workloads-git-signing', {
+      stringData: { 'ssh-privatekey': readFileSync(key, 'utf8') },
+    });
+    // More than a variable can hold.
+    await create('configmaps', 'agent-workloads-ca', {
+      data: { 'ca.crt': rootCertificates.join('\n') },
+    });
 
     const rita = await PortalApi.signIn(portal.url, USERS.rita);
     await until(
@@ -188,12 +250,22 @@ it(
     expect(seen).toContain('+AGENT_DIR=/agent');
     expect(seen).toMatch(/^\+\/agent\/in$/m);
     expect(seen).toContain('"entityRef"');
-    expect(seen).not.toMatch(/^\+\/\S*(secret|serviceaccount)/m);
+    expect(seen).not.toMatch(
+      /^\+(planted |\/\S*(secret|serviceaccount|argo))/m,
+    );
+    const log = await readLog(at);
+    expect(log).toContain('The model answered 200');
     for (const token of [gitea.readToken, gitea.writeToken]) {
       expect(seen).not.toContain(token);
       expect(seen).not.toContain(btoa(`${gitea.username}:${token}`));
     }
-    expect(seen).not.toContain(store.secretkey);
+    for (const secret of [
+      store.secretkey,
+      MODEL_KEY,
+      'eyJhbGci',
+      'PRIVATE KEY',
+    ])
+      expect(seen + log).not.toContain(secret);
     expect((await petra.decide(at, 'approve', 'Yes')).status).toBe(201);
 
     await until('Gitea has it', async () => isPullRequestOpen, TIMEOUT_MS);
@@ -227,6 +299,54 @@ it(
     expect(await git('rev-parse', 'FETCH_HEAD^{tree}')).toBe(
       await git('write-tree'),
     );
+    expect(
+      await gitea.api(
+        'GET',
+        `/repos/robot/shop/git/commits/${pullRequests[0]?.head.sha}`,
+      ),
+    ).toMatchObject({ commit: { verification: { verified: true } } });
+  },
+  TIMEOUT_MS,
+);
+
+it.each([
+  ['fails', 'exit 3'],
+  ['stopped', 'sleep 600'],
+])(
+  'reports the cost and the log of a command that ends early: %s',
+  async (name, end) => {
+    const ref = { namespace, name };
+    const path = `/workloads/${CLUSTER}/${namespace}/${name}`;
+    const rita = await PortalApi.signIn(portal.url, USERS.rita);
+    await rita.post('/workloads', {
+      ...{ cluster: CLUSTER, ...ref, objective: name },
+      pipeline: { name: 'change-component' },
+      parameters: {
+        component: 'component:default/shop',
+        command: `${CALL_MODEL}\n${end}`,
+      },
+    });
+    if (name === 'stopped') {
+      await until(
+        'the command has called the model',
+        async () => /answered/.test(await readLog(ref).catch(() => '')),
+        TIMEOUT_MS,
+      );
+      await rita.post(`${path}/stop`, { attempt: 1, strategy: 'Stop' });
+    }
+    const { status } = await untilPhase(admin, ref, 'Failed', TIMEOUT_MS);
+    expect(status.message).toMatch(/failed with exit code 3|Stopped by/);
+    await until(
+      'the run shows its cost',
+      async () => (await rita.get(path)).body.usage?.costUsd > 0,
+    );
+    const { outputs } = (await nodesOf(admin, ref)).find(
+      ({ displayName }) => displayName === 'change',
+    ) as Live;
+    expect(
+      outputs.artifacts.map(({ name: artifact }: Live) => artifact),
+    ).toContain('main-logs');
+    expect(await readLog(ref)).toContain('The model answered 200');
   },
   TIMEOUT_MS,
 );

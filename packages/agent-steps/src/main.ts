@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { createLog } from './log';
@@ -85,8 +86,10 @@ async function main(): Promise<void> {
       )}> --work <folder>; got ${JSON.stringify(name)}`,
     );
   }
+  // The pipelines of older environments pass them in a variable.
+  const { CA_FILE = '', CA_CERTIFICATES } = process.env;
   trustCertificates(
-    process.env.CA_CERTIFICATES,
+    existsSync(CA_FILE) ? readFileSync(CA_FILE, 'utf8') : CA_CERTIFICATES,
     'ca.crt of the ConfigMap agent-workloads-ca',
   );
   trustCertificates(

@@ -4,7 +4,7 @@ import { StepError } from './StepError';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-function getVariable(environment: Environment, name: string): string {
+export function getVariable(environment: Environment, name: string): string {
   const value = environment[name];
   if (!value) throw new StepError(`Set ${name} in the step's template.`);
   return value;

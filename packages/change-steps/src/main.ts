@@ -5,8 +5,11 @@ import { openPullRequest } from './pullRequest/openPullRequest';
 import { StepError } from './StepError';
 import { change } from './steps/change';
 import { checkout } from './steps/checkout';
+import { inspect } from './steps/inspect';
 import { meter } from './steps/meter';
 import { propose } from './steps/propose';
+import { readToken } from './steps/readToken';
+import { sandbox } from './steps/sandbox';
 import { trustCertificates } from './trustCertificates';
 
 /** It can return an exit code. */
@@ -16,8 +19,11 @@ type Step = (
 ) => Promise<number | void>;
 
 const STEPS = new Map<string, Step>([
+  ['inspect', inspect],
+  ['read-token', readToken],
   ['checkout', checkout],
   ['change', change],
+  ['sandbox', sandbox],
   ['propose', propose],
   ['pull-request', openPullRequest],
   ['meter', meter],

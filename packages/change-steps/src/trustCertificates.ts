@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { createFolder, type Environment } from './environment';
@@ -7,7 +7,11 @@ import { StepError } from './StepError';
 
 /** Trusts a company's certificate authorities in this process. Returns the variables that do so for Git and agents. */
 export function trustCertificates(environment: Environment): Environment {
-  const pem = environment.CA_CERTIFICATES?.trim();
+  const { CA_FILE: mounted = '', CA_CERTIFICATES } = environment;
+  // The pipelines of older environments pass them in a variable.
+  const pem = (
+    existsSync(mounted) ? readFileSync(mounted, 'utf8') : CA_CERTIFICATES
+  )?.trim();
   if (!pem) return {};
   const own = pem.match(/-----BEGIN CERT[^]*?END CERTIFICATE-----/g) ?? [pem];
   try {

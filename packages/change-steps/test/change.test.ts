@@ -86,6 +86,82 @@ describe('the change of a command', () => {
     await expect(new Scenario().run(command)).rejects.toThrow(message);
   });
 
+  it('runs without a sandbox in an older environment', async () => {
+    const s = new Scenario();
+    await s.run('echo two >> a.txt', { SANDBOX_SOCKET: '' });
+    expect(s.applyPatch()).toEqual(['M\ta.txt']);
+  });
+
+  it('says that the sandbox was lost', async () => {
+    await expect(new Scenario().run('kill -9 $PPID')).rejects.toThrow(
+      /stopped answering/,
+    );
+  });
+
+  it.each([
+    ['false\necho 1 > x', 'true', /exit code 1/],
+    ['#!/usr/bin/env bash\r\nfalse\r\necho 1 > x', 'true', /exit code 1/],
+    ['#!/no/python\nprint(1)', 'false', /Can't start \/no\/python/],
+  ])('fails for %j with the option %s', async (script, option, message) => {
+    const s = new Scenario();
+    s.parameters.stop_at_the_first_failing_line = option;
+    await expect(s.run(script)).rejects.toThrow(message);
+  });
+
+  it('goes on after a failing line without the option, and runs a script with its interpreter', async () => {
+    const s = new Scenario();
+    await s.run('false\necho 1 > x');
+    expect(s.diff).toContain('+1');
+    s.parameters.stop_at_the_first_failing_line = 'true';
+    await s.run(
+      `#!${process.execPath}\n//${'x'.repeat(
+        32_000,
+      )}\nrequire('fs').writeFileSync('x', '2')`,
+    );
+    expect(s.diff).toContain('+2');
+  });
+
+  it("can change its workspace's lockfile and a nested component, which are flagged", async () => {
+    const s = new Scenario({
+      'package-lock.json': '1\n',
+      'web/yarn.lock': '1\n',
+      'api/catalog-info.yaml': '',
+      'api/pay/catalog-info.yaml': '',
+    });
+    s.target.treePath = 'trunk/api';
+    await s.run('echo 2 | tee ../package-lock.json pay/x y');
+    expect(s.proposal.actions[0].evidence.paths).toEqual({
+      generated: ['package-lock.json'],
+      outsideFolder: ['package-lock.json'],
+      otherComponent: ['api/pay/x'],
+    });
+    for (const command of [
+      'echo 2 > ../web/yarn.lock',
+      'rm ../package-lock.json',
+    ])
+      await expect(s.run(command)).rejects.toThrow(
+        /outside the component's folder/,
+      );
+  });
+
+  it('has more room for generated files, and with a higher limit', async () => {
+    const s = new Scenario({
+      '.gitattributes': 'dist/** linguist-generated\n',
+    });
+    await s.run('mkdir dist; seq 400000 | tee dist/a.js > yarn.lock');
+    expect(s.proposal.actions[0].evidence.paths.generated).toEqual([
+      'dist/a.js',
+      'yarn.lock',
+    ]);
+    const hidden =
+      'seq 100000 > big; echo big linguist-generated >> .gitattributes';
+    await expect(s.run(hidden)).rejects.toThrow(/raise maxDiffKib/);
+    await s.step('propose', { MAX_DIFF_KIB: '1024' });
+    await expect(s.run('seq 2000000 > yarn.lock')).rejects.toThrow(
+      /limit is 8192 KiB/,
+    );
+  });
+
   it('accepts a submodule only while it is untouched', async () => {
     const s = new Scenario();
     const entry = `160000,${'1'.repeat(40)},lib`;

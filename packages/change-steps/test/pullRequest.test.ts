@@ -219,6 +219,7 @@ describe('the pull request step', () => {
 
     for (const how of ['--message=Fix a typo', '--amend']) {
       await git('checkout', head.sha);
+      await git('rm', 'a.txt');
       await git('commit', '--allow-empty', '--no-edit', how);
       await git('push', '--force', 'origin', `HEAD:refs/heads/${head.ref}`);
       expect(await run({ ...second, request: RUN_AGAIN })).toMatchObject(

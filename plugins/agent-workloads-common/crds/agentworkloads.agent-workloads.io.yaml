@@ -117,7 +117,10 @@ spec:
                       type: object
                       description: Values of the pipeline's user parameters. Platform parameters are refused.
                       maxProperties: 16
-                      additionalProperties: { type: string, maxLength: 768, pattern: '^[^\x00-\x08\x0b\x0c\x0e-\x1f\x7f]*$' }
+                      x-kubernetes-validations:
+                        - rule: "self.map(name, size(bytes(self[name]))).sum() <= 49152"
+                          message: all parameters together can have at most 48 KiB
+                      additionalProperties: { type: string, maxLength: 32768, pattern: '^[^\x00-\x08\x0b\x0c\x0e-\x1f\x7f]*$' }
                 autoApproveThreshold:
                   type: string
                   description: Confidence at or above which the policy may approve alone. A decimal string, since custom resources carry no floats.
@@ -227,6 +230,9 @@ spec:
                       changes:
                         type: object
                         description: Values that replace those of spec in this attempt.
+                        x-kubernetes-validations:
+                          - rule: "(has(self.targetUrls) ? self.targetUrls.map(url, size(url)).sum() : 0) + (has(self.parameters) ? self.parameters.map(name, size(self.parameters[name])).sum() : 0) <= 63488"
+                            message: the changed target URLs and parameters together can have at most 63,488 characters
                         properties:
                           objective: *objective
                           targetUrls: { type: array, description: 'The portal checks them like those of spec.', maxItems: 50, items: { type: string, maxLength: 1024 } }

@@ -40,6 +40,10 @@ export const ANNOTATIONS = {
   budget: `${GROUP}/budget`,
   /** On a WorkflowTemplate: how long people have at each gate, in seconds, if a launch in the portal names no other time. */
   gateSeconds: `${GROUP}/gate-seconds`,
+  /** On a WorkflowTemplate: how long the steps of a run may take, in seconds, if a launch in the portal names no other time. */
+  runSeconds: `${GROUP}/run-seconds`,
+  /** On a WorkflowTemplate, JSON: values of parameters that the launch form starts with. Other launches get the defaults. */
+  preselected: `${GROUP}/preselected`,
   /** On a WorkflowTemplate: `programs` if people don't start it themselves, so the launch page leaves it out. */
   launchedBy: `${GROUP}/launched-by`,
   /** On a WorkflowTemplate: `"true"` if the portal or the program that asks does what is approved, so no step must wait for the gate. */
@@ -98,6 +102,8 @@ export const LABELS = {
   schedule: `${GROUP}/schedule`,
   /** On an AgentWorkload: ID of the batch that launched it. */
   batch: `${GROUP}/batch`,
+  /** On a workload of a copied batch: ID of the first batch that it goes back to. */
+  firstBatch: `${GROUP}/first-batch`,
   /** On a Workflow: uid of its AgentWorkload. */
   workloadUid: `${GROUP}/workload-uid`,
   /** On a Workflow: name of its AgentWorkload. */
@@ -170,3 +176,6 @@ export const BUILT_IN_USER_PARAMETERS = [
 
 /** The reason code of an action that a team rule would approve, but that people decide as a spot check. @public */
 export const SPOT_CHECK_REASON_CODE = 'spot-check';
+
+/** The largest diff that an agent gets back as `previous.diff`. @public */
+export const MAX_PREVIOUS_DIFF_BYTES = 512 * 1024;

@@ -30,7 +30,9 @@ const LONGEST_KEY = 63;
 const DATE_TIME = '2026-11-23T12:00:00.000000Z'.length;
 /** Most decisions over all gates. A CEL rule on the list of gates sets this limit. */
 const DECISIONS_IN_ALL = Number(
-  /sum\(\) <= (\d+)/.exec(readFileSync(CRD_FILE, 'utf8'))?.[1],
+  /decisions\) : 0\)\.sum\(\) <= (\d+)/.exec(
+    readFileSync(CRD_FILE, 'utf8'),
+  )?.[1],
 );
 
 /**
@@ -66,7 +68,13 @@ function worst(schema: Schema, bytesPerChar: number, path = ''): number {
         if (schema.maxProperties === undefined)
           throw new Error(`${path}: no bound`);
         const value = worst(schema.additionalProperties, bytesPerChar, path);
-        bytes += schema.maxProperties * (LONGEST_KEY + 4 + value);
+        const [, total = Infinity] =
+          /size\(bytes\(self\[name\]\)\)\)\.sum\(\) <= (\d+)/.exec(
+            JSON.stringify(schema),
+          ) ?? [];
+        bytes +=
+          schema.maxProperties * (LONGEST_KEY + 6) +
+          Math.min(schema.maxProperties * (value - 2), Number(total));
       }
       return bytes;
     }
@@ -87,8 +95,18 @@ describe('the custom resource', () => {
     // An escalation is larger than an extension, and replaces it.
     const extensions =
       gates.maxItems * worst(gates.items?.properties?.extension ?? {}, 1);
+    // A rule limits the URLs and parameters of a run request together.
+    const [, shared] =
+      /parameters\[name\]\)\)\.sum\(\) : 0\) <= (\d+)/.exec(
+        readFileSync(CRD_FILE, 'utf8'),
+      ) ?? [];
+    const overlap = 2 * (50 * 1024 + 48 * 1024 - Number(shared));
     const bytes =
-      worst(spec, 4) + worst(status, 1) - impossible * oneDecision - extensions;
+      worst(spec, 4) +
+      worst(status, 1) -
+      impossible * oneDecision -
+      extensions -
+      overlap;
     expect(bytes).toBeGreaterThan(100 * 1024);
     // The list of managed fields needs the rest.
     expect(bytes).toBeLessThan(1.12 * 1024 * 1024);

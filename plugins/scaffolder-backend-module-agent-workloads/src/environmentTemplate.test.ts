@@ -385,6 +385,7 @@ describe('templates/pipeline-environment', () => {
     ]);
     expect(Object.fromEntries(secrets)).toEqual({
       main: [],
+      inspect: ['agent-workloads-git-write'],
       checkout: ['agent-workloads-git-read'],
       change: ['agent-workloads-litellm'],
       propose: [],
@@ -394,10 +395,32 @@ describe('templates/pipeline-environment', () => {
     expect(read('configmap.yaml').metadata.annotations).toMatchObject({
       'agent-workloads.io/restrict-pipelines': 'true',
       'agent-workloads.io/secrets-before-gate':
-        'agent-workloads-git-read,agent-workloads-litellm',
+        'agent-workloads-git-read,agent-workloads-litellm,agent-workloads-git-write,agent-workloads-git-signing',
     });
     expect(read('proxy.yaml').data.NO_PROXY).toMatch(/,gitea\.git\b/);
     expect(Object.values(files).join()).not.toMatch(/postgres|browserless/i);
+  });
+
+  it("keeps an App's key from the checkout's container, and every key from the sandbox", async () => {
+    const values = {
+      ...CHANGE_WITH_AGENT,
+      gitProvider: 'github',
+      githubAppId: '7',
+      signCommits: true,
+    };
+    const files = filesOf((await rendered('app', values)).folder);
+    const pipeline = parse(files['workflowtemplate.yaml'] ?? '');
+    const [checkout, change] = ['checkout', 'change'].map(name =>
+      pipeline.spec.templates.find((step: JsonObject) => step.name === name),
+    );
+    expect(JSON.stringify(checkout.container)).not.toContain('secretKeyRef');
+    expect(checkout.podSpecPatch).toContain('key: private-key');
+    expect(change.podSpecPatch).not.toMatch(/secretKeyRef|\/agent\/out/);
+    const findings = lintTemplate(pipeline, { safeSecrets: [] });
+    expect(
+      findings.filter(({ rule }) => rule !== 'secret-before-gate'),
+    ).toEqual([]);
+    expect(findings.map(({ path }) => path).join()).toContain('podSpecPatch');
   });
 
   it('asks for what a choice needs right below that choice, in words of its own', () => {

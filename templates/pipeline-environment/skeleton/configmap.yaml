@@ -46,6 +46,13 @@ data:
   allowed_repositories: ${{ values.allowedRepositories | dump }}
   git_provider: ${{ values.gitProvider | dump }}
   git_api_url: ${{ values.gitApiUrl | dump }}
+  commit_author_name: ${{ values.commitAuthorName | dump }}
+  commit_author_email: ${{ values.commitAuthorEmail | dump }}
+  branch_prefix: ${{ values.branchPrefix | dump }}
+  sign_off: '${{ "true" if values.signOff else "false" }}'
+  sign_commits: '${{ "true" if values.signCommits else "false" }}'
+  github_app_id: ${{ values.githubAppId | dump }}
+  max_diff_kib: ${{ values.maxDiffKib | dump }}
 {%- else %}
   # CDP endpoint of the browser: ws(s)://… of Browserless, or http(s)://… of a Chrome.
   browserless_url: ${{ values.browserlessUrl | dump }}

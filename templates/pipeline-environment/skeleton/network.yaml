@@ -167,7 +167,7 @@ spec:
     matchExpressions:
       - key: agent-workloads.io/step
         operator: In
-        values: [checkout, pull-request]
+        values: [inspect, checkout, pull-request]
   policyTypes: [Egress]
 {%- if values.serviceCidrs.length or values.serviceNamespaces.length %}
   egress:

@@ -36,12 +36,8 @@ spec:
           env:
             - name: TERMINATION_LOG
               value: /dev/termination-log
-            - name: CA_CERTIFICATES
-              valueFrom:
-                configMapKeyRef:
-                  name: agent-workloads-ca
-                  key: ca.crt
-                  optional: true
+            - name: CA_FILE
+              value: /etc/agent-workloads-ca/ca.crt
             - name: BUCKET
               valueFrom:
                 configMapKeyRef:
@@ -118,6 +114,8 @@ spec:
               mountPath: /work
             - name: tmp
               mountPath: /tmp
+            - name: ca
+              mountPath: /etc/agent-workloads-ca
       volumes:
         - name: work
           emptyDir:
@@ -125,3 +123,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
+        - name: ca
+          configMap:
+            name: agent-workloads-ca
+            optional: true

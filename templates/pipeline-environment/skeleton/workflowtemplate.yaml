@@ -20,26 +20,29 @@
             archive:
               none: {}
 {%- endmacro %}
-{%- macro retry(policy, limit) %}
+{%- macro retry(policy, limit, maxDuration) %}
       retryStrategy:
         limit: '${{ limit }}'
         retryPolicy: ${{ policy }}
         backoff:
           duration: 3s
           factor: '3'
+{%- if maxDuration %}
+          maxDuration: ${{ maxDuration }}
+{%- endif %}
 {%- endmacro %}
 {#- It ends with the list of variables, so that each step can add its own. #}
-{%- macro container(step, image, cpu, memory, disk) %}
-      container:
+{%- macro fields(step, image, cpu, memory, disk, mounts, work) %}
         image: ${{ ("{{workflow.parameters." + image + "}" + "}") | dump }}
         imagePullPolicy: IfNotPresent
         command: [node]
         args: [/app/main.js, ${{ step }}]
+        workingDir: ${{ work }}
         terminationMessagePolicy: FallbackToLogsOnError
         resources:
           requests:
             cpu: 250m
-            memory: 512Mi
+            memory: ${{ "256Mi" if memory == "512Mi" else "512Mi" }}
             ephemeral-storage: 1Gi
           limits:
             cpu: ${{ cpu }}
@@ -56,17 +59,19 @@
         volumeMounts:
           - name: in
             mountPath: /agent/in
-          - name: out
-            mountPath: /agent/out
           - name: work
             mountPath: /work
-          - name: tmp
-            mountPath: /tmp
+          - name: ca
+            mountPath: /etc/agent-workloads-ca
+{%- for name, path in mounts %}
+          - name: ${{ name }}
+            mountPath: ${{ path }}
+{%- endfor %}
         env:
           - name: AGENT_DIR
             value: /agent
           - name: WORK_DIR
-            value: /work
+            value: ${{ work }}
           # The root file system is read-only, and package managers write their caches here.
           - name: HOME
             value: /tmp
@@ -75,14 +80,44 @@
             value: '1'
           - name: TERMINATION_LOG
             value: /dev/termination-log
-          - name: CA_CERTIFICATES
-            valueFrom:
-              configMapKeyRef:
-                name: agent-workloads-ca
-                key: ca.crt
-                optional: true
+          - name: CA_FILE
+            value: /etc/agent-workloads-ca/ca.crt
+{%- endmacro %}
+{%- macro container(step, cpu, memory, work) %}
+      container:
+${{- fields(step, "change_image", cpu, memory, "4Gi", { "out": "/agent/out", "tmp": "/tmp" }, work) }}
+{%- endmacro %}
+{%- macro proxy() %}
+        envFrom:
+          - configMapRef:
+              name: agent-workloads-proxy
+              optional: true
+          - secretRef:
+              name: agent-workloads-proxy
+              optional: true
+{%- endmacro %}
+{%- macro writeCredential() %}
+${{- setting("ALLOWED_REPOSITORIES", "allowed_repositories") }}
+${{- setting("GIT_PROVIDER", "git_provider") }}
+${{- setting("GIT_API_URL", "git_api_url") }}
+{%- if values.githubAppId %}
+${{- setting("GITHUB_APP_ID", "github_app_id") }}
+${{- secret("GITHUB_APP_PRIVATE_KEY", "agent-workloads-git-write", "private-key", false) }}
+{%- else %}
+${{- secret("GIT_TOKEN", "agent-workloads-git-write", "token", values.gitProvider == "git") }}
+${{- secret("GIT_USERNAME", "agent-workloads-git-write", "username", true) }}
+{%- endif %}
+{%- endmacro %}
+{%- macro commitSettings() %}
+${{- setting("BRANCH_PREFIX", "branch_prefix") }}
+${{- setting("COMMIT_AUTHOR_NAME", "commit_author_name") }}
+${{- setting("COMMIT_AUTHOR_EMAIL", "commit_author_email") }}
+${{- setting("COMMIT_SIGN_OFF", "sign_off") }}
+{%- if values.signCommits %}
+${{- secret("COMMIT_SIGNING_KEY", "agent-workloads-git-signing", "ssh-privatekey", false) }}
+{%- endif %}
 {%- endmacro -%}
-# The change-component pipeline: check out, change, compute the diff, wait for the owner, then open a pull request.
+# The change-component pipeline: look at the server, check out, change, compute the diff, wait for the owner, then open a pull request.
 # Steps read what users enter from request.json, never through Argo, so a command or prompt can contain anything.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
@@ -106,8 +141,11 @@ metadata:
     agent-workloads.io/title: Change a component
     agent-workloads.io/description: ${{ values.pipelineDescription | dump }}
     agent-workloads.io/target-parameter: component
-    agent-workloads.io/user-parameters: component,command,check
-    agent-workloads.io/parameter-types: '{"command":"text"}'
+    agent-workloads.io/user-parameters: component,command,check,stop_at_the_first_failing_line
+    agent-workloads.io/parameter-types: '{"command":"text","check":"text","stop_at_the_first_failing_line":"boolean"}'
+    agent-workloads.io/preselected: '{"stop_at_the_first_failing_line":"true"}'
+    # The command has half an hour, and the last step keeps trying for an hour.
+    agent-workloads.io/run-seconds: '7200'
     # It names no approvers, because the component's owner approves.
     agent-workloads.io/approval-floor: '{"mode":"Manual","allowSelfApproval":false}'
 spec:
@@ -144,18 +182,26 @@ spec:
     - name: tmp
       emptyDir:
         sizeLimit: 4Gi
+    - name: ca
+      configMap:
+        name: agent-workloads-ca
+        optional: true
   arguments:
     parameters:
       - name: component
         description: The component to change.
       - name: command
-        description: ${{ "A shell command that makes the change, such as a codemod. It runs in the component's folder." + (" Leave it empty to let the coding agent make the change." if values.codingAgentCommand else "") }}
+        description: ${{ "A shell command or script that makes the change, such as a codemod. It runs in the component's folder." + (" Leave it empty to let the coding agent make the change." if values.codingAgentCommand else "") }}
 {%- if values.defaultCommand or values.codingAgentCommand %}
         value: ${{ values.defaultCommand | dump }}
 {%- endif %}
       - name: check
         description: A shell command that checks the change, such as npm test. The owner sees its result.
         value: ''
+      - name: stop_at_the_first_failing_line
+        description: Run the command and the check with the shell's option -e, as CI does.
+        value: 'false'
+        enum: ['true', 'false']
 {%- for name in ["change_image", "coding_agent_image"] %}
       - name: ${{ name }}
         valueFrom:
@@ -177,11 +223,13 @@ spec:
     - name: main
       dag:
         tasks:
+          - name: inspect
+            template: inspect
           - name: checkout
             template: checkout
           - name: change
             template: change
-            depends: checkout.Succeeded
+            depends: inspect.Succeeded && checkout.Succeeded
             arguments:
               artifacts:
                 - name: source
@@ -201,6 +249,8 @@ spec:
                   from: '{{tasks.change.outputs.artifacts.untrusted-patch}}'
                 - name: check
                   from: '{{tasks.change.outputs.artifacts.check}}'
+                - name: server
+                  from: '{{tasks.inspect.outputs.artifacts.server}}'
           - name: review
             template: review
             depends: propose.Succeeded
@@ -209,9 +259,24 @@ spec:
             depends: review.Succeeded
             arguments:
               artifacts:
-                - name: patch
-                  from: '{{tasks.propose.outputs.artifacts.patch}}'
-    # Fetches the base commit with the read-only credential.
+                - name: evidence
+                  from: '{{tasks.propose.outputs.artifacts.evidence}}'
+                  optional: true
+    # Reads the component's branches and pull requests, and checks the credential that can write. It takes nothing from other steps.
+    - name: inspect
+      metadata:
+        labels:
+          agent-workloads.io/step: inspect
+          agent-workloads.io/reaches-internet: 'true'
+      outputs:
+        artifacts:
+${{- output("server", "server.json") }}
+      activeDeadlineSeconds: 600
+${{- retry("OnError", 2) }}
+${{- container("inspect", "500m", "512Mi", "/work") }}
+${{- writeCredential() }}
+${{- commitSettings() }}
+    # Fetches the base commit with a read-only credential.
     - name: checkout
       metadata:
         labels:
@@ -223,12 +288,24 @@ ${{- output("source", "source.pack") }}
 ${{- output("source-info", "source.json") }}
       activeDeadlineSeconds: 600
 ${{- retry("Always", 2) }}
-${{- container("checkout", "change_image", "1000m", "1Gi", "4Gi") }}
+${{- container("checkout", "1000m", "1Gi", "/work") }}
 ${{- setting("ALLOWED_REPOSITORIES", "allowed_repositories") }}
+{%- if values.githubAppId %}
+          - name: GIT_TOKEN_FILE
+            value: /tmp/token
+      # Only this container has the App's key. It ends before Git runs.
+      podSpecPatch: |
+        initContainers:
+          - name: read-token
+${{- (proxy() + fields("read-token", "change_image", "500m", "512Mi", "1Gi", { "tmp": "/tmp" }, "/work") + writeCredential()) | replace("\n", "\n    ") }}
+              - name: GIT_TOKEN_FILE
+                value: /tmp/token
+{%- else %}
 ${{- secret("GIT_TOKEN", "agent-workloads-git-read", "token", true) }}
 ${{- secret("GIT_USERNAME", "agent-workloads-git-read", "username", true) }}
-    # Runs the command or the coding agent, and then the check. Nothing that it writes is trusted, and it gets no Git
-    # credential. It is not retried: a command can have side effects, and a model costs money.
+{%- endif %}
+    # Has the command or the coding agent run, and then the check. Later steps trust neither its diff nor the check's result.
+    # It is not retried: a command can have side effects, and a model costs money.
     - name: change
       metadata:
         labels:
@@ -252,15 +329,28 @@ ${{- output("usage", "usage.json") }}
             optional: true
 {%- endif %}
       activeDeadlineSeconds: 1800
-${{- container("change", "coding_agent_image", "2000m", "4Gi", "12Gi") }}
-${{- setting("CODING_AGENT_COMMAND", "coding_agent_command") }}
+${{- container("change", "500m", "512Mi", "/tmp") }}
+          - name: SANDBOX_SOCKET
+            value: /work/sandbox.sock
 {%- if values.litellmUrl %}
 ${{- setting("LITELLM_URL", "litellm_url") }}
           - name: OPENAI_BASE_URL
             value: $(LITELLM_URL)/v1
-${{- setting("MODEL_NAME", "model_name") }}
 ${{- secret("OPENAI_API_KEY", "agent-workloads-litellm", "api_key", false) }}
 {%- endif %}
+      # Untrusted code runs in this sidecar. Argo mounts /var/run/argo in every other kind of container, and its own sidecar
+      # follows links there with the bucket's key. This one shares only /work, where no other container opens a file after the start.
+      podSpecPatch: |
+        volumes:
+          - name: sandbox-tmp
+            emptyDir:
+              sizeLimit: 4Gi
+        initContainers:
+          - name: sandbox
+            restartPolicy: Always
+${{- (proxy() + fields("sandbox", "coding_agent_image", "2000m", "4Gi", "12Gi", { "sandbox-tmp": "/tmp" }, "/work") + setting("CODING_AGENT_COMMAND", "coding_agent_command") + setting("MODEL_NAME", "model_name")) | replace("\n", "\n    ") }}
+              - name: SANDBOX_SOCKET
+                value: /work/sandbox.sock
     # Computes the diff against a clean checkout. It has no credential, and runs nothing from the repository.
     - name: propose
       metadata:
@@ -276,19 +366,22 @@ ${{- secret("OPENAI_API_KEY", "agent-workloads-litellm", "api_key", false) }}
             path: /work/untrusted.patch
           - name: check
             path: /work/check.json
+          - name: server
+            path: /work/server.json
       outputs:
         artifacts:
 ${{- output("proposal", "proposal.json") }}
 ${{- output("evidence", "evidence") }}
             optional: true
-${{- output("patch", "change.patch") }}
       activeDeadlineSeconds: 600
 ${{- retry("OnError", 2) }}
-${{- container("propose", "change_image", "1000m", "1Gi", "4Gi") }}
+${{- container("propose", "1000m", "1Gi", "/work") }}
+${{- setting("BRANCH_PREFIX", "branch_prefix") }}
+${{- setting("MAX_DIFF_KIB", "max_diff_kib") }}
     # Waits for a decision. No duration: it would approve when it ends.
     - name: review
       suspend: {}
-    # The only step with a credential that can write. Retries are safe: it finds the branch and the pull request again.
+    # The only step that writes to the Git server. It applies the file that approvers saw. Retries are safe: it finds the branch and the pull request again.
     - name: pull-request
       metadata:
         labels:
@@ -296,19 +389,21 @@ ${{- container("propose", "change_image", "1000m", "1Gi", "4Gi") }}
           agent-workloads.io/reaches-internet: 'true'
       inputs:
         artifacts:
-          - name: patch
-            path: /work/change.patch
+          - name: evidence
+            path: /work/evidence
+            optional: true
       outputs:
         artifacts:
 ${{- output("result", "result.json") }}
-      activeDeadlineSeconds: 600
-${{- retry("Always", 3) }}
-${{- container("pull-request", "change_image", "1000m", "1Gi", "4Gi") }}
-${{- setting("ALLOWED_REPOSITORIES", "allowed_repositories") }}
-${{- setting("GIT_PROVIDER", "git_provider") }}
-${{- setting("GIT_API_URL", "git_api_url") }}
-${{- secret("GIT_TOKEN", "agent-workloads-git-write", "token", values.gitProvider == "git") }}
-${{- secret("GIT_USERNAME", "agent-workloads-git-write", "username", true) }}
+      activeDeadlineSeconds: 4200
+${{- retry("Always", 3, "1h") }}
+${{- container("pull-request", "1000m", "1Gi", "/work") }}
+          - name: DIFF_FILE
+            value: /work/evidence/change.diff
+          - name: RETRY_MINUTES
+            value: '60'
+${{- writeCredential() }}
+${{- commitSettings() }}
 {% else -%}
 # The visual-analysis pipeline: scrape, capture and extract in parallel, let a model help if asked, wait at the gate,
 # then publish and write the report.
@@ -366,6 +461,10 @@ spec:
     - name: tmp
       emptyDir:
         sizeLimit: 512Mi
+    - name: ca
+      configMap:
+        name: agent-workloads-ca
+        optional: true
     # The portal writes the request, which names the series of runs that share a baseline, and what is approved at the gate.
     - name: request
       configMap:
@@ -578,12 +677,8 @@ spec:
         env:
           - name: TERMINATION_LOG
             value: /dev/termination-log
-          - name: CA_CERTIFICATES
-            valueFrom:
-              configMapKeyRef:
-                name: agent-workloads-ca
-                key: ca.crt
-                optional: true
+          - name: CA_FILE
+            value: /etc/agent-workloads-ca/ca.crt
           - name: NAMESPACE
             value: '{{workflow.namespace}}'
           - name: WORKLOAD_UID
@@ -674,6 +769,8 @@ spec:
             mountPath: /work
           - name: tmp
             mountPath: /tmp
+          - name: ca
+            mountPath: /etc/agent-workloads-ca
     # Captures the pages in a real browser, through the egress proxy of this pod (hence POD_IP).
     - name: screenshot
       metadata:
@@ -714,12 +811,8 @@ spec:
         env:
           - name: TERMINATION_LOG
             value: /dev/termination-log
-          - name: CA_CERTIFICATES
-            valueFrom:
-              configMapKeyRef:
-                name: agent-workloads-ca
-                key: ca.crt
-                optional: true
+          - name: CA_FILE
+            value: /etc/agent-workloads-ca/ca.crt
           - name: NAMESPACE
             value: '{{workflow.namespace}}'
           - name: WORKLOAD_UID
@@ -768,6 +861,8 @@ spec:
             mountPath: /work
           - name: tmp
             mountPath: /tmp
+          - name: ca
+            mountPath: /etc/agent-workloads-ca
     # Reads the prices of the stored pages. The browser renders those that have none, as for the screenshots.
     - name: dom
       metadata:
@@ -831,12 +926,8 @@ spec:
         env:
           - name: TERMINATION_LOG
             value: /dev/termination-log
-          - name: CA_CERTIFICATES
-            valueFrom:
-              configMapKeyRef:
-                name: agent-workloads-ca
-                key: ca.crt
-                optional: true
+          - name: CA_FILE
+            value: /etc/agent-workloads-ca/ca.crt
           - name: NAMESPACE
             value: '{{workflow.namespace}}'
           - name: WORKLOAD_UID
@@ -927,6 +1018,8 @@ spec:
             mountPath: /work
           - name: tmp
             mountPath: /tmp
+          - name: ca
+            mountPath: /etc/agent-workloads-ca
           - name: request
             mountPath: /agent/in
     # Lets the model read the pages that gave no row, and match product names across shops.
@@ -993,12 +1086,8 @@ spec:
         env:
           - name: TERMINATION_LOG
             value: /dev/termination-log
-          - name: CA_CERTIFICATES
-            valueFrom:
-              configMapKeyRef:
-                name: agent-workloads-ca
-                key: ca.crt
-                optional: true
+          - name: CA_FILE
+            value: /etc/agent-workloads-ca/ca.crt
           - name: NAMESPACE
             value: '{{workflow.namespace}}'
           - name: WORKLOAD_UID
@@ -1082,6 +1171,8 @@ spec:
             mountPath: /work
           - name: tmp
             mountPath: /tmp
+          - name: ca
+            mountPath: /etc/agent-workloads-ca
           - name: request
             mountPath: /agent/in
     # Runs the approved actions, and writes the report from the facts and the screenshots.
@@ -1159,12 +1250,8 @@ spec:
         env:
           - name: TERMINATION_LOG
             value: /dev/termination-log
-          - name: CA_CERTIFICATES
-            valueFrom:
-              configMapKeyRef:
-                name: agent-workloads-ca
-                key: ca.crt
-                optional: true
+          - name: CA_FILE
+            value: /etc/agent-workloads-ca/ca.crt
           - name: NAMESPACE
             value: '{{workflow.namespace}}'
           - name: WORKLOAD_UID
@@ -1250,6 +1337,8 @@ spec:
             mountPath: /work
           - name: tmp
             mountPath: /tmp
+          - name: ca
+            mountPath: /etc/agent-workloads-ca
           - name: approved
             mountPath: /agent/in
 {% endif -%}

@@ -48,7 +48,7 @@ export class WorkTree {
   }
 
   /** Adds only the files whose bytes changed. Git would also fix the line endings of untouched ones. */
-  async diff(): Promise<Buffer> {
+  async diff(print: (text: string) => void): Promise<Buffer> {
     const { before, root, source } = this;
     const git = await openSource(this.environment, source);
     await refuseNestedRepositories(git, root, before);
@@ -64,7 +64,9 @@ export class WorkTree {
       '--add',
       [...after.keys()].filter(path => after.get(path) !== before.get(path)),
     );
-    await logIgnoredFiles(git, root);
+    const ignored = await listIgnoredFiles(git, root);
+    if (ignored)
+      print(`Left out because .gitignore matches them: ${ignored}\n`);
     return (await diffIndex(git, source.baseCommit)).patch;
   }
 }
@@ -87,13 +89,12 @@ async function takeFingerprints(
 }
 
 /** `git add --force` has no effect, because the agent's index is never read. */
-async function logIgnoredFiles(git: Git, root: string): Promise<void> {
+async function listIgnoredFiles(git: Git, root: string): Promise<string> {
   const ignored = await git.run(
     ['ls-files', '-oiz', '--directory', '--exclude-standard'],
     { env: { GIT_WORK_TREE: root } },
   );
-  const paths = formatPaths(splitPaths(ignored));
-  if (paths) console.log(`Left out because .gitignore matches them: ${paths}`);
+  return formatPaths(splitPaths(ignored));
 }
 
 /** Git would drop the files in these folders silently, or run itself there with the agent's config. */

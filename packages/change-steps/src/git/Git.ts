@@ -20,8 +20,6 @@ const CONFIG = {
   'http.followRedirects': 'false',
   'http.lowSpeedLimit': '1',
   'http.lowSpeedTime': '120',
-  'user.name': 'Agent Workloads',
-  'user.email': 'agent-workloads@noreply.invalid',
 };
 
 export interface GitOptions {
@@ -33,9 +31,25 @@ export interface GitOptions {
 
 /** `stderr` is what Git printed, without the token. */
 export class GitError extends StepError {
+  /** True if the server may answer later. */
+  readonly isTemporary: boolean;
+
   constructor(readonly stderr: string, repository?: string) {
-    super(explainFailure(stderr, repository));
+    const { message, isTemporary } = explainFailure(stderr, repository);
+    super(message);
+    this.isTemporary = isTemporary;
   }
+}
+
+export function assertAllowed(
+  environment: Environment,
+  repository: string,
+): void {
+  if (isRepositoryAllowed(repository, environment.ALLOWED_REPOSITORIES ?? ''))
+    return;
+  throw new StepError(
+    `This environment doesn't allow ${repository}. Ask its owner to add the repository to allowed_repositories.`,
+  );
 }
 
 /** The only way in which the steps run Git. It reads no config of the machine, runs no hooks and never prompts. */
@@ -45,12 +59,7 @@ export class Git {
     environment: Environment,
     repository?: string,
   ): Promise<Git> {
-    const allowed = environment.ALLOWED_REPOSITORIES ?? '';
-    if (repository !== undefined && !isRepositoryAllowed(repository, allowed)) {
-      throw new StepError(
-        `This environment doesn't allow ${repository}. Ask its owner to add the repository to allowed_repositories.`,
-      );
-    }
+    if (repository !== undefined) assertAllowed(environment, repository);
     const folder = createFolder(environment, 'git');
     const git = new Git(environment, folder, repository);
     await git.run(['init', '--quiet', '--bare', '--template=']);
@@ -90,6 +99,32 @@ export class Git {
   /** Like `run`, for output such as an object ID. */
   async text(args: string[], options?: GitOptions): Promise<string> {
     return (await this.run(args, options)).toString().trimEnd();
+  }
+
+  /** The server's branches, and its default branch. */
+  async listBranches(): Promise<string> {
+    const refs = await this.text([
+      'ls-remote',
+      '--symref',
+      'origin',
+      'HEAD',
+      'refs/heads/*',
+    ]);
+    if (!/^[0-9a-f]{64}\t/m.test(refs)) return refs;
+    throw new StepError(
+      `${this.repository} uses SHA-256 object names. Only repositories with SHA-1 can be changed.`,
+    );
+  }
+
+  async fetch(
+    depth: number,
+    refspecs: string[],
+    options: string[] = [],
+  ): Promise<void> {
+    await this.run([
+      ...['fetch', '--quiet', '--no-tags', `--depth=${depth}`, ...options],
+      ...['origin', ...refspecs.map(refspec => `+${refspec}`)],
+    ]);
   }
 
   private getVariables(basic: string | undefined): NodeJS.ProcessEnv {

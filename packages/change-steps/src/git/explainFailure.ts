@@ -1,7 +1,8 @@
-const CAUSES: [RegExp, string][] = [
+const CAUSES: Array<[sign: RegExp, cause: string, isTemporary?: true]> = [
   [
     /error: 429|HTTP 429|rate limit|too many requests/i,
     'its rate limit was reached. Run the workload again later',
+    true,
   ],
   [
     /Authentication failed|could not read (Username|Password)|error: 401/i,
@@ -24,18 +25,24 @@ const CAUSES: [RegExp, string][] = [
     "the server's certificate is not trusted. Put its certificate authority into ca.crt of the ConfigMap agent-workloads-ca",
   ],
   [
-    /Could not resolve|Failed to connect|timed out|too slow|error: 5\d\d/i,
+    /Could not resolve|Failed to connect|timed out|too slow|(error:|HTTP) 5\d\d|Connection reset|Empty reply|early EOF|unexpected disconnect/i,
     "the server is unavailable. Check the environment's proxy and network policy, or run the workload again later",
+    true,
   ],
 ];
 
 /** Turns what Git printed into a message that names the cause. */
-export function explainFailure(stderr: string, repository?: string): string {
+export function explainFailure(
+  stderr: string,
+  repository?: string,
+): { message: string; isTemporary: boolean } {
   const output = stderr.trim().slice(-500);
   // A repository may be named "certificates" or "rate limit".
   const text = stderr.replace(/'\w+:\/\/[^']*'/g, '');
-  const cause = repository && CAUSES.find(([sign]) => sign.test(text))?.[1];
-  return cause
+  const [, cause, isTemporary = false] =
+    CAUSES.find(([sign]) => repository && sign.test(text)) ?? [];
+  const message = cause
     ? `Can't access ${repository}: ${cause}. Git reported: ${output}`
     : `Git failed: ${output}`;
+  return { message, isTemporary };
 }

@@ -4,7 +4,23 @@ import type { Request } from '../files';
 import type { Diff } from '../git/diffIndex';
 import type { Previous } from '../previous';
 import { ACTION_ID, ACTION_KIND } from '../pullRequest/ApprovedChange';
+import { identifyChange } from '../pullRequest/identity';
+import {
+  describePlan,
+  planChange,
+  type ServerState,
+  toAnnouncement,
+} from '../pullRequest/planChange';
 import type { Source } from '../source/source';
+import type { FlaggedPaths } from './describeFiles';
+
+export const DIFF_FILE = 'change.diff';
+
+export interface CheckReport {
+  sentence: string;
+  /** Unless it passed, such as "failed with exit code 1". */
+  problem?: string;
+}
 
 /** GitLab's limit, the lowest of the providers. */
 const MAX_TITLE = 255;
@@ -28,11 +44,21 @@ export function buildProposal(input: {
   previous: Previous | undefined;
   source: Source;
   diff: Diff;
-  checkResult: string;
+  paths: FlaggedPaths;
+  check: CheckReport;
+  /** The pipelines of older environments don't look at the server. */
+  server: ServerState | undefined;
+  branchPrefix: string | undefined;
 }): Proposal {
-  const { request, previous, source, diff, checkResult } = input;
+  const { request, previous, source, diff, paths, check, server } = input;
   const { repository, baseBranch, baseCommit } = source;
   const patchSha256 = createHash('sha256').update(diff.patch).digest('hex');
+  const identity = identifyChange(request, {
+    ...input,
+    baseBranch,
+    patchSha256,
+  });
+  const plan = server && planChange({ ...identity, baseBranch }, server);
   // The last proposal holds the edits of the rounds before it.
   const last = {
     ...previous?.proposal?.actions[0]?.parameters,
@@ -45,12 +71,12 @@ export function buildProposal(input: {
   const repeated =
     last.patchSha256 === patchSha256 ? ' This is the same diff as before.' : '';
   return {
-    summary: `${diff.counts}. ${checkResult}${repeated}`,
+    summary: `${diff.counts}. ${check.sentence}${repeated}`,
     actions: [
       {
         id: ACTION_ID,
         kind: ACTION_KIND,
-        title: 'Open a pull request',
+        title: plan ? describePlan(plan, server) : 'Open a pull request',
         destructive: false,
         parameters: {
           title: String(last.title ?? texts.title),
@@ -59,7 +85,12 @@ export function buildProposal(input: {
           baseBranch,
           baseCommit,
           patchSha256,
+          ...(plan && toAnnouncement(plan)),
+          ...(check.problem && { check: check.problem }),
+          // The branch may have changed since an attempt with the same diff, so the action never counts as done before.
+          ...(request.attempt > 1 && { attempt: request.attempt }),
         },
+        evidence: { file: DIFF_FILE, sha256: patchSha256, paths },
         schema: SCHEMA,
       },
     ],

@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { agentPath, type Environment, workPath } from '../environment';
-import { readJson, readOptionalJson, readRequest } from '../files';
+import { readOptionalJson, readRequest } from '../files';
+import { findFolder } from '../source/splitTreePath';
 import { StepError } from '../StepError';
-import { identifyChange, type Identity } from './identity';
+import { identifyChange, type Identity, listBranchPrefixes } from './identity';
 
 export const ACTION_ID = 'pull-request';
 export const ACTION_KIND = 'open-pull-request';
@@ -19,6 +20,13 @@ const parametersSchema = z.object({
   baseBranch: z.string(),
   baseCommit: z.string().regex(/^[0-9a-f]{40,64}$/),
   patchSha256: z.string(),
+  branch: z.string().optional(),
+  pullRequest: z.string().optional(),
+  replacesCommit: z.string().optional(),
+  check: z
+    .string()
+    .regex(/^[\w -]+$/)
+    .optional(),
 });
 
 const actionSchema = z.object({
@@ -26,6 +34,7 @@ const actionSchema = z.object({
   // Earlier versions proposed no kind.
   kind: z.literal(ACTION_KIND).optional(),
   parameters: parametersSchema,
+  evidence: z.object({ sha256: z.string() }).optional(),
 });
 
 const approvedSchema = z.object({
@@ -39,6 +48,11 @@ export interface ApprovedChange
   patch: Buffer;
   /** The sentence that names the approvers. */
   approval: string;
+  /** The sentences about the requester, the run and the check. */
+  context: string;
+  folder: string;
+  /** How the component's branches start. */
+  prefixes: string[];
 }
 
 /** Undefined if nothing was approved. Throws if the patch or the repository is not the approved one. */
@@ -47,31 +61,39 @@ export async function readApprovedChange(
 ): Promise<ApprovedChange | undefined> {
   const input = (name: string) => agentPath(environment, `in/${name}.json`);
   const approved = await readOptionalJson(input('approved'), approvedSchema);
-  const parameters = approved?.actions[0]?.parameters;
-  if (!parameters) return undefined;
+  const { parameters, evidence } = approved?.actions[0] ?? {};
+  if (!approved || !parameters) return undefined;
   const request = await readRequest(environment);
   if (parameters.repository !== request.target.repository) {
     throw new StepError(
       `The approval is for ${parameters.repository}, but the component is in ${request.target.repository}. Nothing was pushed. Run the workload again.`,
     );
   }
-  const patch = await readFile(workPath(environment, 'change.patch'));
-  if (
-    createHash('sha256').update(patch).digest('hex') !== parameters.patchSha256
-  ) {
+  // The pipelines of older environments pass a copy of the diff, and their gates may be older than `evidence`.
+  const { DIFF_FILE: file, BRANCH_PREFIX: branchPrefix } = environment;
+  const patch = await readFile(file ?? workPath(environment, 'change.patch'));
+  const sha256 = createHash('sha256').update(patch).digest('hex');
+  const isShown = evidence ? evidence.sha256 === sha256 : !file;
+  if (!isShown || sha256 !== parameters.patchSha256) {
     throw new StepError(
       "The patch is not the one that was approved: its SHA-256 differs. Nothing was pushed. Find out who changed the run's files in the S3 bucket, then run the workload again.",
     );
   }
-  const { series = request.jobId } = await readJson(
-    input('request'),
-    z.object({ series: z.string().optional() }),
-  );
+  const { baseBranch, check } = parameters;
   const approvers = approved.by.map(name => `\`${name}\``).join(', ');
   return {
     ...parameters,
-    ...identifyChange({ ...request, series }, parameters),
+    ...identifyChange(request, { ...parameters, branchPrefix }),
+    folder: findFolder(request.target, baseBranch),
+    prefixes: listBranchPrefixes(request, baseBranch, branchPrefix),
     patch,
     approval: `Approved in Backstage by ${approvers} (workload \`${request.jobId}\`).`,
+    context: [
+      request.requester && `Requested by \`${request.requester}\`.`,
+      request.url && `[View the run](${request.url}).`,
+      check && `**The check ${check}.**`,
+    ]
+      .filter(Boolean)
+      .join(' '),
   };
 }

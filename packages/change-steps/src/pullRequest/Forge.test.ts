@@ -1,8 +1,8 @@
 import { rest } from 'msw';
 import { setupServer } from 'msw/node';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { Conflict } from '../StepError';
 import { Forge } from './Forge';
-import { Conflict } from './ForgeApi';
 import { PROVIDERS } from './providers';
 
 const HOST = 'https://git.example.test';
@@ -62,12 +62,18 @@ const gitlabRequest = (iid: number, more = {}) => ({
   title: 'Title',
   description: null,
   source_branch: 'change',
+  target_branch: 'main',
   source_project_id: 1,
   target_project_id: 1,
   ...more,
 });
 
 const NEXT = { link: '<https://other.example.test/?page=2>; rel="next"' };
+const KEYS = 'Agent-Workloads-Keys: 0123456789ab';
+const OURS = [
+  { baseBranch: 'main', prefixes: ['cha'] as string[] },
+  [{ branch: 'change' }],
+] as const;
 
 describe('Forge', () => {
   it.each([
@@ -102,22 +108,23 @@ describe('Forge', () => {
     const { forge, calls, bodies } = connect(
       'github',
       {
-        json: [githubPull(1, { head: { ref: 'change', repo: null } })],
+        json: [
+          githubPull(1, { head: { ref: 'change', repo: null } }),
+          githubPull(3, {
+            state: 'closed',
+            merged_at: '2026-01-01T00:00:00Z',
+            body: KEYS,
+          }),
+        ],
         headers: NEXT,
       },
       { json: [githubPull(2)] },
-      {
-        json: [
-          githubPull(2),
-          githubPull(3, { state: 'closed', merged_at: '2026-01-01T00:00:00Z' }),
-        ],
-      },
       { json: githubPull(4), status: 201 },
       { json: githubPull(4) },
     );
-    expect(await forge.list()).toMatchObject([
-      { number: 2, state: 'open' },
+    expect(await forge.list(...OURS)).toMatchObject([
       { number: 3, state: 'merged' },
+      { number: 2, state: 'open' },
     ]);
     const pull = await forge.open('change', 'main', 'Title', 'Text');
     await forge.update(pull, 'New', 'More');
@@ -125,9 +132,8 @@ describe('Forge', () => {
     const path = '/api/v3/repos/acme/shop/pulls';
     expect(pull.url).toBe(`${HOST}/acme/shop/pull/4`);
     expect(calls).toEqual([
-      `GET ${path}?state=open&per_page=100&page=1`,
-      `GET ${path}?state=open&per_page=100&page=2`,
       `GET ${path}?state=all&sort=updated&direction=desc&per_page=100`,
+      `GET ${path}?state=open&head=acme%3Achange`,
       `POST ${path}`,
       `PATCH ${path}/4`,
     ]);
@@ -140,14 +146,17 @@ describe('Forge', () => {
   it('lists, opens and updates merge requests on GitLab, without quick actions', async () => {
     const { forge, calls, bodies } = connect(
       'gitlab',
+      {
+        json: [gitlabRequest(3, { state: 'merged', description: KEYS })],
+        headers: NEXT,
+      },
       { json: [gitlabRequest(1, { source_project_id: 2 }), gitlabRequest(2)] },
-      { json: [gitlabRequest(3, { state: 'merged' })] },
       { json: gitlabRequest(4), status: 201 },
       { json: gitlabRequest(4) },
     );
-    expect(await forge.list()).toMatchObject([
-      { number: 2, state: 'open' },
+    expect(await forge.list(...OURS)).toMatchObject([
       { number: 3, state: 'merged' },
+      { number: 2, state: 'open' },
     ]);
     const request = await forge.open(
       'change',
@@ -160,8 +169,8 @@ describe('Forge', () => {
     const path = '/api/v4/projects/acme%2Fshop/merge_requests';
     expect(request.url).toBe(`${HOST}/acme/shop/-/merge_requests/4`);
     expect(calls).toEqual([
-      `GET ${path}?state=opened&per_page=100&page=1`,
       `GET ${path}?state=all&order_by=updated_at&sort=desc&per_page=100`,
+      `GET ${path}?state=opened&source_branch=change`,
       `POST ${path}`,
       `PUT ${path}/4`,
     ]);
@@ -179,7 +188,7 @@ describe('Forge', () => {
   it('closes its own pull request if Gitea has just accepted another one from the branch', async () => {
     const both = { json: [githubPull(2), githubPull(1)] };
     const own = { json: githubPull(2) };
-    const { forge, calls, bodies } = connect('gitea', own, both, both, own);
+    const { forge, calls, bodies } = connect('gitea', own, both, own);
     await expect(forge.open('change', 'main', 'Title', '')).rejects.toThrow(
       Conflict,
     );
@@ -187,16 +196,21 @@ describe('Forge', () => {
     expect(bodies.at(-1)).toEqual({ state: 'closed' });
   });
 
-  it('waits for a short rate limit, but not forever', async () => {
-    const limited = { status: 429, headers: { 'retry-after': '0' } };
-    const { forge } = connect(
-      'gitlab',
-      limited,
-      { json: { archived: true } },
-      ...Array(4).fill(limited),
+  it('finds a pull request on Gitea by its branches, or else in the list', async () => {
+    const recent = { json: [], headers: NEXT };
+    const moved = githubPull(2, { base: { ref: 'release', repo: { id: 1 } } });
+    const { forge, calls } = connect(
+      'gitea',
+      ...[recent, { json: githubPull(1) }],
+      ...[recent, { status: 404 }, { json: [moved] }],
+      { json: [null] },
     );
-    expect(await forge.isArchived()).toBe(true);
-    await expect(forge.isArchived()).rejects.toThrow(/rate limit/);
+    expect(await forge.list(...OURS)).toMatchObject([{ number: 1 }]);
+    expect(calls[1]).toBe('GET /api/v1/repos/acme/shop/pulls/main/change');
+    expect(await forge.list(...OURS)).toMatchObject([
+      { baseBranch: 'release' },
+    ]);
+    await expect(forge.list(...OURS)).rejects.toThrow(/couldn't read/);
   });
 
   it.each<[Reply, RegExp]>([

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import type { Environment } from '../environment';
-import { StepError } from '../StepError';
-import { Conflict, ForgeApi } from './ForgeApi';
+import { Conflict, StepError, Unavailable } from '../StepError';
+import { ForgeApi } from './ForgeApi';
+import type { BranchQuery } from './readBranches';
 import { type Provider, PROVIDERS, type PullRequest } from './providers';
 
 /** The pull requests of one repository on GitHub, GitLab or Gitea. */
@@ -26,12 +27,14 @@ export class Forge {
     }
     const apiUrl = environment.GIT_API_URL?.replace(/\/+$/, '') || undefined;
     const url = provider.locate(new URL(repository), apiUrl);
-    return new Forge(provider, new ForgeApi(url, environment));
+    const owner = repository.split('/').at(-2) ?? '';
+    return new Forge(provider, new ForgeApi(url, environment), owner);
   }
 
   private constructor(
     private readonly provider: Provider,
     private readonly api: ForgeApi,
+    private readonly owner: string,
   ) {}
 
   async isArchived(): Promise<boolean> {
@@ -39,20 +42,83 @@ export class Forge {
     return (await this.api.call('GET', '', schema)).value.archived;
   }
 
-  /** All open pull requests, and the recently closed ones. Anybody can open one from a fork, so those don't count. */
-  async list(): Promise<PullRequest[]> {
-    const { path, openQuery, recentQuery, schema } = this.provider;
-    const read = (query: string) =>
-      this.api.call('GET', `${path}?${query}`, z.array(schema));
+  /** False if the provider doesn't say. */
+  async requiresSignatures(branch: string): Promise<boolean> {
+    const { rulesPath } = this.provider;
+    const schema = z.array(z.object({ type: z.string() }));
+    const rules =
+      rulesPath &&
+      (await this.api
+        .find(`${rulesPath}/${encodeURIComponent(branch)}?per_page=100`, schema)
+        // GitHub refuses the call for private repositories on its free plan.
+        .catch(error =>
+          error instanceof Unavailable ? Promise.reject(error) : [],
+        ));
+    return (rules || []).some(({ type }) => type === 'required_signatures');
+  }
+
+  /**
+   * The open pull requests of the branches, and the recently closed ones, whose branches may be gone. Anybody can open
+   * one from a fork, so those don't count.
+   */
+  async list(
+    { baseBranch, prefixes }: BranchQuery,
+    branches: ReadonlyArray<{ branch: string }>,
+  ): Promise<PullRequest[]> {
+    const recent = await this.readPage(this.provider.recentQuery);
+    const found = [...recent.value];
+    // In most repositories, one page has them all.
+    for (const { branch } of recent.hasNextPage ? branches : [])
+      if (!found.some(pull => pull.branch === branch && pull.state === 'open'))
+        found.push(...(await this.listOpen(branch, baseBranch)));
+    const latest = new Map(found.map(pull => [pull.number, pull]));
+    // Gitea renames the head of a closed pull request when its branch is deleted.
+    return [...latest.values()].filter(({ state, branch, keys }) =>
+      state === 'open'
+        ? prefixes.some(prefix => branch.startsWith(prefix))
+        : keys.length > 0,
+    );
+  }
+
+  private async listOpen(
+    branch: string,
+    baseBranch: string,
+  ): Promise<PullRequest[]> {
+    const { path, schema, branchQuery } = this.provider;
+    if (branchQuery)
+      return (await this.readPage(branchQuery(branch, this.owner))).value;
+    // This returns one in any state, and none that somebody has pointed at another branch.
+    const pull = await this.api.find(
+      `${path}/${encodeURIComponent(baseBranch)}/${branch}`,
+      schema,
+    );
+    if (pull && pull.state !== 'closed' && !pull.fromFork) return [pull];
     const found: PullRequest[] = [];
     for (let page = 1, more = true; more; page++) {
-      const { value, hasNextPage } = await read(`${openQuery}&page=${page}`);
+      const { value, hasNextPage } = await this.readPage(
+        `state=open&limit=50&page=${page}`,
+      );
       found.push(...value);
       more = hasNextPage;
     }
-    found.push(...(await read(recentQuery)).value);
-    const latest = new Map(found.map(pull => [pull.number, pull]));
-    return [...latest.values()].filter(pull => !pull.fromFork);
+    return found;
+  }
+
+  private async readPage(
+    query: string,
+  ): Promise<{ value: PullRequest[]; hasNextPage: boolean }> {
+    const { path, schema } = this.provider;
+    const page = await this.api.call(
+      'GET',
+      `${path}?${query}`,
+      z.array(schema.nullable()),
+    );
+    const pulls = page.value.filter(pull => pull !== null);
+    if (pulls.length < page.value.length)
+      throw new Unavailable(
+        "The Git server listed a pull request that it couldn't read. Check its log, and run the workload again later.",
+      );
+    return { ...page, value: pulls.filter(pull => !pull.fromFork) };
   }
 
   async open(
@@ -67,7 +133,10 @@ export class Forge {
       ...formatText(title, description),
     };
     const { value: pull } = await this.api.call('POST', path, schema, body);
-    const others = this.provider.allowsDuplicates ? await this.list() : [];
+    const { allowsDuplicates, recentQuery } = this.provider;
+    const others = allowsDuplicates
+      ? (await this.readPage(recentQuery)).value
+      : [];
     const first = others.find(
       one =>
         one.state === 'open' &&

@@ -2,17 +2,13 @@ import { once } from 'node:events';
 import http from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
-import { type Environment, reportProgress } from '../environment';
-import { StepError } from '../StepError';
+import type { Environment } from '../environment';
+import { Conflict, StepError, Unavailable } from '../StepError';
 
 const TIMEOUT_MS = 60_000;
-const MAX_WAIT_SECONDS = 60;
-const MAX_WAITS = 3;
 
-/** Somebody else did the same at the same moment, so another look may find the work done. */
-export class Conflict extends StepError {}
+class NotFound extends StepError {}
 
 interface Reply {
   status: number;
@@ -20,16 +16,16 @@ interface Reply {
   body: string;
 }
 
-/** Undefined if the reply is not about a rate limit. GitHub uses 403 for it too. */
+/** Undefined if the reply doesn't ask to wait. GitHub uses 403 for a rate limit too. */
 function getSecondsToWait({
   status,
   headers,
   body,
 }: Reply): number | undefined {
-  if (status !== 429 && !(status === 403 && /rate limit/i.test(body))) {
-    return undefined;
-  }
   const after = headers['retry-after'] ?? '';
+  const isLimited =
+    status === 429 || (status === 403 && /rate limit/i.test(body));
+  if (!isLimited && !(status >= 500 && after)) return undefined;
   if (/^\d+$/.test(after)) return Number(after);
   const reset =
     headers['x-ratelimit-remaining'] === '0'
@@ -44,7 +40,7 @@ function explainStatus(status: number): string {
     return "the server redirects to another URL. If the repository was renamed or moved, update the component's source location in the catalog";
   }
   const causes: Record<number, string> = {
-    401: 'the token is wrong or expired. Update the Secret agent-workloads-git-write',
+    401: "the token or the App's key is wrong or expired. Update the Secret agent-workloads-git-write",
     403: 'the token lacks permission. Let it write to the repository and its pull requests',
     404: "the repository doesn't exist, has pull requests turned off, or is hidden from the token. Also check the environment's Git provider and API URL",
   };
@@ -66,12 +62,39 @@ export class ForgeApi {
     schema: z.ZodType<T>,
     body?: object,
   ): Promise<{ value: T; hasNextPage: boolean }> {
-    const reply = await this.sendPatiently(method, path, body);
+    const reply = await this.send(method, path, body).catch(error => {
+      const cause = error.message || error.code;
+      throw /certificate/i.test(cause)
+        ? new StepError(
+            this.describe(
+              `${cause}. Put its certificate authority into ca.crt of the ConfigMap agent-workloads-ca.`,
+            ),
+          )
+        : new Unavailable(
+            this.describe(
+              `${cause}. Check the environment's proxy and network policy, or run the workload again later.`,
+            ),
+          );
+    });
     const { status, headers } = reply;
+    const seconds = getSecondsToWait(reply);
+    if (seconds !== undefined) {
+      const time = new Date(Date.now() + seconds * 1000).toUTCString();
+      const cause =
+        status >= 500
+          ? 'the server is unavailable'
+          : 'its rate limit was reached';
+      throw new Unavailable(
+        this.describe(`${cause}. Run the workload again after ${time}.`),
+        seconds,
+      );
+    }
     if (status >= 300) {
       const exists = status === 409 || /already exists/.test(reply.body);
       const details = `It answered ${status}: ${reply.body}`;
       const message = this.describe(`${explainStatus(status)}. ${details}`);
+      if (status >= 500) throw new Unavailable(message);
+      if (status === 404) throw new NotFound(message);
       throw exists ? new Conflict(message) : new StepError(message);
     }
     try {
@@ -85,32 +108,12 @@ export class ForgeApi {
     }
   }
 
-  private async sendPatiently(
-    method: string,
-    path: string,
-    body?: object,
-  ): Promise<Reply> {
-    for (let waits = 0; ; waits++) {
-      const reply = await this.send(method, path, body).catch(error => {
-        const advice = /certificate/i.test(error.message)
-          ? 'Put its certificate authority into ca.crt of the ConfigMap agent-workloads-ca.'
-          : "Check the environment's proxy and network policy, or run the workload again later.";
-        throw new StepError(
-          this.describe(`${error.message || error.code}. ${advice}`),
-        );
-      });
-      const seconds = getSecondsToWait(reply);
-      if (seconds === undefined) return reply;
-      if (seconds > MAX_WAIT_SECONDS || waits === MAX_WAITS) {
-        const time = new Date(Date.now() + seconds * 1000).toUTCString();
-        const advice = `Run the workload again after ${time}.`;
-        throw new StepError(
-          this.describe(`its rate limit was reached. ${advice}`),
-        );
-      }
-      reportProgress(`Waiting ${seconds} s for the rate limit`);
-      await sleep(seconds * 1000);
-    }
+  /** Undefined if the server answers 404. */
+  find<T>(path: string, schema: z.ZodType<T>): Promise<T | undefined> {
+    return this.call('GET', path, schema).then(
+      ({ value }) => value,
+      error => (error instanceof NotFound ? undefined : Promise.reject(error)),
+    );
   }
 
   private async send(

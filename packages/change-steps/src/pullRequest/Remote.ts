@@ -1,8 +1,12 @@
+import type { Environment } from '../environment';
+import { diffIndex } from '../git/diffIndex';
 import { type Git, GitError } from '../git/Git';
-import { StepError } from '../StepError';
+import { refuseUnsupported } from '../propose/refuseUnsupported';
+import { Conflict, StepError } from '../StepError';
 import type { ApprovedChange } from './ApprovedChange';
-import { Conflict } from './ForgeApi';
-import { formatKeys, hash } from './identity';
+import { createCommit, formatMessage, hashDiff, toChecksum } from './commit';
+import { mergeKeys } from './identity';
+import type { Plan } from './planChange';
 
 const DEPTHS = [1, 50, 2000];
 const BASE = 'refs/base';
@@ -11,41 +15,24 @@ const APPLY = ['apply', '--cached', '--whitespace=nowarn'];
 const PUSH_REFUSALS: [RegExp, string][] = [
   [
     /refusing to allow .* workflow/,
-    'the change touches a GitHub Actions workflow. Give the token the workflow scope, or the Workflows permission',
+    'the change touches a GitHub Actions workflow, or one has changed on the base branch since. Give the token the workflow scope, or the Workflows permission',
+  ],
+  [
+    /signature|signed|unverified commit/i,
+    "the server accepts only commits with a signature that it can verify. Select “Sign commits with an SSH key” in the environment, and add the public key to the account that has the author's email address",
   ],
   [
     /protected branch|GH006|creations being restricted|branch name/i,
-    "a rule protects this branch name. Allow the token's user to push and force-push to agent-workloads/*",
+    "a rule protects this branch name. Allow the token's user to push and force-push to it, or change the environment's branchPrefix",
   ],
   [/\[remote rejected\]/, 'the server refused the commit'],
 ];
-
-export interface Branch {
-  branch: string;
-  commit: string;
-  /** The raw commit, with its message. */
-  description: string;
-}
-
-/** Covers the tree and the parents, so it no longer fits after an amend or a rebase. */
-const formatChecksum = (tree: string, parents: string[]): string =>
-  `Agent-Workloads-Checksum: ${hash(tree, parents)}`;
-
-function isOurCommit(raw: string): boolean {
-  const headers = raw.slice(0, raw.indexOf('\n\n'));
-  const [tree, ...parents] = headers.match(/(?<=^(tree|parent) )\w+$/gm) ?? [
-    '',
-  ];
-  return (
-    /^committer Agent Workloads </m.test(headers) &&
-    raw.endsWith(formatChecksum(tree, parents))
-  );
-}
 
 /** Builds and pushes the commit of a change. It has no work tree, so nothing from the repository can run. */
 export class Remote {
   constructor(
     private readonly git: Git,
+    private readonly environment: Environment,
     private readonly change: ApprovedChange,
   ) {}
 
@@ -53,14 +40,14 @@ export class Remote {
   async fetchBase(): Promise<void> {
     const { baseBranch, baseCommit } = this.change;
     for (const depth of DEPTHS) {
-      await this.fetch(depth, `refs/heads/${baseBranch}:${BASE}`).catch(
-        error => {
+      await this.git
+        .fetch(depth, [`refs/heads/${baseBranch}:${BASE}`])
+        .catch(error => {
           if (!/couldn't find remote ref/.test(error.stderr)) throw error;
           throw new StepError(
             `The branch ${baseBranch} no longer exists. Run the workload again to get a new diff.`,
           );
-        },
-      );
+        });
       if ((await this.git.text(['rev-list', BASE])).includes(baseCommit))
         return;
     }
@@ -80,81 +67,66 @@ export class Remote {
     );
   }
 
-  async fetchBranches(): Promise<Branch[]> {
-    const pattern = `refs/heads/${this.change.branchPrefix}*`;
-    const lines = await this.git.text([
-      'ls-remote',
-      '--heads',
-      'origin',
-      pattern,
-    ]);
-    const branches: Branch[] = [];
-    for (const [, branch = ''] of lines.matchAll(/\trefs\/heads\/(.+)/g)) {
-      await this.fetch(1, `refs/heads/${branch}`);
-      const commit = await this.git.text(['rev-parse', 'FETCH_HEAD']);
-      const description = await this.git.text(['cat-file', 'commit', commit]);
-      branches.push({ branch, commit, description });
-    }
-    return branches;
-  }
-
-  /** Makes `branch` the base commit plus the patch. `present` is what it holds now. */
-  async push(branch: string, present?: Branch): Promise<void> {
-    const { baseCommit, patch, title, approval } = this.change;
-    if (present && !isOurCommit(present.description)) {
-      throw new StepError(
-        `Somebody else has committed to the branch ${branch}, so it was left as it is. Merge or close its pull request and delete the branch, then launch the change again.`,
-      );
-    }
+  /** Applies the patch to the base commit. It repeats the checks of `propose`, whose files anybody with the bucket's key can replace. */
+  async buildTree(): Promise<string> {
+    const { baseCommit, patch } = this.change;
     await this.git.run(['read-tree', baseCommit]);
     await this.git.run(APPLY, { input: patch });
-    const tree = await this.git.text(['write-tree']);
-    const checksum = formatChecksum(tree, [baseCommit]);
-    // Another push would run CI again, and dismiss reviews.
-    if (present?.description.endsWith(checksum)) return;
-    const keys = formatKeys(this.change, present?.description);
-    const commit = await this.git.text(
-      ['commit-tree', tree, '-p', baseCommit],
-      {
-        input: `${title}\n\n${approval}\n\n${keys}\n${checksum}\n`,
-      },
-    );
-    const ref = `refs/heads/${branch}`;
-    const lease = `--force-with-lease=${ref}:${present?.commit ?? ''}`;
-    try {
-      await this.git.run(['push', lease, 'origin', `${commit}:${ref}`]);
-    } catch (error) {
-      if (!(error instanceof GitError)) throw error;
-      const output = `Git reported: ${error.stderr.trim().slice(0, 600)}`;
-      if (/'refs\/heads\/agent-workloads' exists/.test(error.stderr)) {
-        throw new StepError(
-          `Can't push ${branch}, because the repository has a branch named agent-workloads. Rename that branch, then run the workload again.`,
-        );
-      }
-      if (
-        /stale info|cannot lock ref|failed to update ref|already exists/.test(
-          error.stderr,
-        )
-      ) {
-        throw new Conflict(
-          `The branch ${branch} changed during the push. Run the workload again. ${output}`,
-        );
-      }
-      const cause = PUSH_REFUSALS.find(([sign]) => sign.test(error.stderr));
-      throw cause
-        ? new StepError(`Can't push ${branch}: ${cause[1]}. ${output}`)
-        : error;
-    }
+    const diff = await diffIndex(this.git, baseCommit);
+    await refuseUnsupported(this.git, diff, this.change);
+    return diff.tree;
   }
 
-  private async fetch(depth: number, refspec: string): Promise<void> {
-    await this.git.run([
-      'fetch',
-      '--quiet',
-      '--no-tags',
-      `--depth=${depth}`,
-      'origin',
-      `+${refspec}`,
-    ]);
+  /** Makes the branch the base commit plus one commit with `tree`, unless the branch has changed since it was read. */
+  async push(tree: string, { branch, present }: Plan): Promise<void> {
+    const { baseCommit, title, approval } = this.change;
+    const parents = [baseCommit];
+    const message = formatMessage({
+      title,
+      approval,
+      keys: mergeKeys(this.change, present?.keys),
+      diffHash: await hashDiff(this.git, baseCommit, tree),
+      checksum: toChecksum(tree, parents),
+    });
+    const commit = await createCommit(this.git, this.environment, {
+      tree,
+      parents,
+      message,
+    });
+    const ref = `refs/heads/${branch}`;
+    const lease = `--force-with-lease=${ref}:${present?.tip ?? ''}`;
+    await this.git
+      .run(['push', lease, 'origin', `${commit}:${ref}`])
+      .catch(error => {
+        throw error instanceof GitError ? explainRefusal(error, branch) : error;
+      });
   }
+}
+
+function explainRefusal(error: GitError, branch: string): Error {
+  const { stderr } = error;
+  const output = `Git reported: ${stderr.trim().slice(0, 600)}`;
+  const [, blocker] = /'refs\/heads\/([^']+)' exists;/.exec(stderr) ?? [];
+  if (blocker) {
+    return new StepError(
+      `Can't push ${branch}, because the repository has a branch named ${blocker}. Rename that branch, then run the workload again.`,
+    );
+  }
+  if (
+    /stale info|cannot lock ref|failed to update ref|already exists/.test(
+      stderr,
+    )
+  ) {
+    return new Conflict(
+      `The branch ${branch} changed during the push. Run the workload again. ${output}`,
+    );
+  }
+  // The component's name is part of the branch's.
+  const text = stderr
+    .replaceAll(branch, '')
+    .replace(/^(To|error: failed) .*/gm, '');
+  const cause = PUSH_REFUSALS.find(([sign]) => sign.test(text));
+  return cause && !error.isTemporary
+    ? new StepError(`Can't push ${branch}: ${cause[1]}. ${output}`)
+    : error;
 }

@@ -1,5 +1,5 @@
 import type { ApprovedChange } from './ApprovedChange';
-import { formatKeys, hash } from './identity';
+import { formatKeys, hash, mergeKeys } from './identity';
 import type { PullRequest } from './providers';
 
 const APPROVAL = /^Approved in Backstage by .*/m;
@@ -23,8 +23,10 @@ export function buildText(
   change: ApprovedChange,
   earlier?: PullRequest,
 ): PullRequestText {
-  const keys = formatKeys(change, earlier?.description);
-  const { title, approval } = change;
+  const all = mergeKeys(change, earlier?.keys);
+  const keys = formatKeys(all, all.length);
+  const { title } = change;
+  const approval = `${change.approval} ${change.context}`.trim();
   if (
     earlier &&
     !earlier.description.includes(

@@ -1,81 +1,70 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type Environment, reportProgress } from '../environment';
 import { writeOutput } from '../files';
-import { Git } from '../git/Git';
-import { StepError } from '../StepError';
 import {
   ACTION_ID,
   type ApprovedChange,
   readApprovedChange,
 } from './ApprovedChange';
+import { toChecksum } from './commit';
+import { connect } from './connect';
 import { buildText } from './description';
-import { Forge } from './Forge';
-import { Conflict } from './ForgeApi';
-import { findEarlier, parseKeys } from './identity';
-import type { PullRequest } from './providers';
+import { keepTrying } from './keepTrying';
+import {
+  assertAnnounced,
+  planChange,
+  type PullRequestState,
+} from './planChange';
+import { readBranches } from './readBranches';
 import { Remote } from './Remote';
 
-const MAX_TRIES = 3;
+/** The pipelines of older environments give the step ten minutes. */
+const DEFAULT_MINUTES = 5;
 
 interface Outcome {
   message: string;
   url?: string;
 }
 
-async function pushBranch(
-  change: ApprovedChange,
-  remote: Remote,
-): Promise<Outcome> {
-  await remote.fetchBase();
-  const present = findEarlier(change, await remote.fetchBranches());
-  const branch = present?.branch ?? change.newBranch;
-  await remote.push(branch, present);
-  return { message: `Pushed the branch ${branch} to ${change.repository}` };
-}
+const report = ({ number, url }: PullRequestState, state: string): Outcome => ({
+  message: `Pull request ${number} ${state}`,
+  url,
+});
 
 async function publish(
+  environment: Environment,
   change: ApprovedChange,
-  remote: Remote,
-  forge: Forge,
 ): Promise<Outcome> {
-  const { keys, baseBranch } = change;
-  const pulls = await forge.list();
+  const { repository, baseBranch, baseCommit, keys } = change;
+  const { git, forge } = await connect(environment, repository);
+  reportProgress(forge ? 'Opening the pull request' : 'Pushing the branch');
+  const remote = new Remote(git, environment, change);
+  await remote.fetchBase();
+  const branches = await readBranches(git, change);
+  const pulls = await forge?.list(change, branches);
   const withKey = (key: string) =>
-    pulls.filter(pull => parseKeys(pull.description).includes(key));
-  const report = ({ number, url }: PullRequest, state: string): Outcome => ({
-    message: `Pull request ${number} ${state}`,
-    url,
-  });
+    pulls?.filter(pull => pull.keys.includes(key)) ?? [];
 
   // The description is written last, so with this run's key in it, an earlier try has done everything.
-  const [done] = withKey(keys.run).filter(pull => pull.state !== 'closed');
+  const done = withKey(keys.run).find(pull => pull.state !== 'closed');
   if (done) return report(done, `is already ${done.state}`);
-
-  const open = findEarlier(
-    change,
-    pulls.filter(pull => pull.state === 'open'),
-  );
-  await remote.fetchBase();
   const merged = withKey(keys.patch).find(pull => pull.state === 'merged');
   if (merged && (await remote.isInBaseBranch()))
     return report(merged, 'is already merged');
-  const [ended] = withKey(keys.workload);
-  if (ended && !open) {
-    throw new StepError(
-      `This workload's pull request was ${ended.state}: ${ended.url}. To open another one, launch a new workload.`,
-    );
-  }
 
-  const branch = open?.branch ?? change.newBranch;
-  const branches = await remote.fetchBranches();
-  await remote.push(
-    branch,
-    branches.find(one => one.branch === branch),
-  );
+  const plan = planChange(change, { branches, pulls });
+  const tree = await remote.buildTree();
+  const isPushed = plan.present?.checksum === toChecksum(tree, [baseCommit]);
+  assertAnnounced(change, plan, isPushed);
+  // Another push would run CI again, and dismiss reviews.
+  if (!isPushed) await remote.push(tree, plan);
+  if (!forge)
+    return { message: `Pushed the branch ${plan.branch} to ${repository}` };
+
+  const open = pulls?.find(pull => pull === plan.pull);
   const { title, description, isKept } = buildText(change, open);
   if (!open)
     return report(
-      await forge.open(branch, baseBranch, title, description),
+      await forge.open(plan.branch, baseBranch, title, description),
       'was opened',
     );
   await forge.update(open, title, description);
@@ -87,33 +76,7 @@ async function publish(
   );
 }
 
-async function carryOut(
-  environment: Environment,
-  change: ApprovedChange,
-): Promise<Outcome> {
-  const { repository } = change;
-  // First, because it checks the list of allowed repositories.
-  const remote = new Remote(await Git.init(environment, repository), change);
-  const forge = Forge.create(environment, repository);
-  reportProgress(forge ? 'Opening the pull request' : 'Pushing the branch');
-  if (await forge?.isArchived()) {
-    throw new StepError(
-      `${repository} is archived. Unarchive it, then run the workload again.`,
-    );
-  }
-  for (let tries = 1; ; tries++) {
-    try {
-      return await (forge
-        ? publish(change, remote, forge)
-        : pushBranch(change, remote));
-    } catch (error) {
-      if (!(error instanceof Conflict) || tries === MAX_TRIES) throw error;
-      await sleep(tries * 2000);
-    }
-  }
-}
-
-/** The step after the gate, and the only one whose token can write. It is safe to kill and repeat. */
+/** The step after the gate, and the only one that writes to the Git server. It is safe to kill and repeat. */
 export async function openPullRequest(environment: Environment): Promise<void> {
   const writeResult = (ok: boolean, outcome: Outcome) =>
     writeOutput(environment, 'result.json', {
@@ -125,7 +88,14 @@ export async function openPullRequest(environment: Environment): Promise<void> {
       await writeOutput(environment, 'result.json', { done: [] });
       return;
     }
-    const outcome = await carryOut(environment, change);
+    // This stays if the step is stopped.
+    await writeResult(false, {
+      message: `The step was stopped after the approval, so a pull request may exist. Check ${change.repository}`,
+    });
+    const minutes = Number(environment.RETRY_MINUTES ?? DEFAULT_MINUTES);
+    const outcome = await keepTrying(minutes, () =>
+      publish(environment, change),
+    );
     await writeResult(true, outcome);
     reportProgress(outcome.message);
   } catch (error) {

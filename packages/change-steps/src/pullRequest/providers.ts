@@ -1,10 +1,8 @@
 import { z } from 'zod';
+import { parseKeys } from './identity';
+import type { PullRequestState } from './planChange';
 
-export interface PullRequest {
-  number: number;
-  url: string;
-  state: 'open' | 'closed' | 'merged';
-  branch: string;
+export interface PullRequest extends PullRequestState {
   title: string;
   description: string;
   fromFork: boolean;
@@ -15,7 +13,10 @@ export interface Provider {
   /** The repository's URL in the API. */
   locate(repository: URL, apiUrl?: string): string;
   path: string;
-  openQuery: string;
+  /** Finds the open pull requests of a branch. Gitea has no such query. */
+  branchQuery?(branch: string, owner: string): string;
+  /** The rules that apply to a branch. Only GitHub shows them to a token without administrative rights. */
+  rulesPath?: string;
   /** Pull requests in any state, the last updated first. */
   recentQuery: string;
   updateMethod: string;
@@ -32,14 +33,16 @@ const side = z.object({
   repo: z.object({ id: z.number() }).nullish(),
 });
 
-const github: Provider = {
+export const github: Provider = {
   locate: ({ host, origin, pathname }, apiUrl) => {
     const isCloud = /^github\.com$|\.ghe\.com$/.test(host);
     const root = isCloud ? `https://api.${host}` : `${origin}/api/v3`;
     return `${apiUrl ?? root}/repos${pathname}`;
   },
   path: '/pulls',
-  openQuery: 'state=open&per_page=100',
+  branchQuery: (branch, owner) =>
+    `state=open&head=${encodeURIComponent(`${owner}:${branch}`)}`,
+  rulesPath: '/rules/branches',
   recentQuery: 'state=all&sort=updated&direction=desc&per_page=100',
   updateMethod: 'PATCH',
   schema: z
@@ -58,6 +61,8 @@ const github: Provider = {
       url: pull.html_url,
       state: pull.merged_at ? 'merged' : pull.state,
       branch: pull.head.ref,
+      baseBranch: pull.base.ref,
+      keys: parseKeys(pull.body ?? ''),
       title: pull.title,
       description: pull.body ?? '',
       fromFork: pull.head.repo?.id !== pull.base.repo?.id,
@@ -74,7 +79,8 @@ const gitea: Provider = {
     return `${apiUrl ?? root}/repos/${name}`;
   },
   allowsDuplicates: true,
-  openQuery: 'state=open&limit=50',
+  branchQuery: undefined,
+  rulesPath: undefined,
   recentQuery: 'state=all&sort=recentupdate&limit=50',
 };
 
@@ -86,7 +92,8 @@ const gitlab: Provider = {
     return `${apiUrl}/projects/${project.replaceAll('/', '%2F')}`;
   },
   path: '/merge_requests',
-  openQuery: 'state=opened&per_page=100',
+  branchQuery: branch =>
+    `state=opened&source_branch=${encodeURIComponent(branch)}`,
   recentQuery: 'state=all&order_by=updated_at&sort=desc&per_page=100',
   updateMethod: 'PUT',
   schema: z
@@ -97,6 +104,7 @@ const gitlab: Provider = {
       title: z.string(),
       description: z.string().nullish(),
       source_branch: z.string(),
+      target_branch: z.string(),
       source_project_id: z.number().nullish(),
       target_project_id: z.number(),
     })
@@ -105,6 +113,8 @@ const gitlab: Provider = {
       url: request.web_url,
       state: state === 'closed' || state === 'merged' ? state : 'open',
       branch: request.source_branch,
+      baseBranch: request.target_branch,
+      keys: parseKeys(request.description ?? ''),
       title: request.title,
       description: request.description ?? '',
       fromFork: request.source_project_id !== request.target_project_id,

@@ -22,3 +22,12 @@ export function splitTreePath(
   }
   return { baseBranch, folder: path.slice(name.length + 1, -1) };
 }
+
+/** The component's folder, if its location is on `baseBranch` or on the default branch. */
+export function findFolder(
+  target: { repository: string; treePath: string },
+  baseBranch: string,
+): string {
+  const refs = `ref: refs/heads/${baseBranch}\tHEAD\n\trefs/heads/${baseBranch}`;
+  return splitTreePath(target, refs).folder;
+}

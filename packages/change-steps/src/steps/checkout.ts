@@ -1,4 +1,4 @@
-import { copyFile } from 'node:fs/promises';
+import { copyFile, readFile } from 'node:fs/promises';
 import { agentPath, type Environment, reportProgress } from '../environment';
 import { readRequest, writeOutput } from '../files';
 import { Git } from '../git/Git';
@@ -11,10 +11,14 @@ import { StepError } from '../StepError';
 export async function checkout(environment: Environment): Promise<void> {
   const { target } = await readRequest(environment);
   const { repository } = target;
-  const git = await Git.init(environment, repository);
+  const { GIT_TOKEN_FILE: file, GIT_TOKEN } = environment;
+  const token = file ? await readFile(file, 'utf8') : GIT_TOKEN;
+  const git = await Git.init({ ...environment, GIT_TOKEN: token }, repository);
   reportProgress(`Checking out ${repository}`);
-  const list = ['ls-remote', '--symref', 'origin', 'HEAD', 'refs/heads/*'];
-  const { baseBranch, folder } = splitTreePath(target, await git.text(list));
+  const { baseBranch, folder } = splitTreePath(
+    target,
+    await git.listBranches(),
+  );
   const { baseCommit, pack } = await fetchBranch(git, baseBranch);
   const type = await git.text(['cat-file', '--batch-check=%(objecttype)'], {
     input: `${baseCommit}:${folder}`,

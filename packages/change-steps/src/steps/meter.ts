@@ -6,7 +6,7 @@ import { budgetSchema } from '@agent-workloads/model-meter';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { z } from 'zod';
-import { getExitCode } from '../change/runShell';
+import { getExitCode } from '../change/runScript';
 import { agentPath, type Environment } from '../environment';
 import { readOptionalJson } from '../files';
 import { withMeter } from '../meter/withMeter';

@@ -1,12 +1,24 @@
 import { describeLimit, limitSchema } from '@agent-workloads/model-meter';
 import { z } from 'zod';
 import { type Environment, workPath } from '../environment';
-import { readJson, readRequest, type Request, writeOutput } from '../files';
+import {
+  readJson,
+  readOptionalJson,
+  readRequest,
+  type Request,
+  writeOutput,
+} from '../files';
 import { diffIndex, readPatch } from '../git/diffIndex';
 import type { GitError } from '../git/Git';
 import { readPrevious } from '../previous';
-import { buildProposal } from '../propose/buildProposal';
+import {
+  buildProposal,
+  type CheckReport,
+  DIFF_FILE,
+} from '../propose/buildProposal';
+import { describeFiles, refuseLargeDiff } from '../propose/describeFiles';
 import { refuseUnsupported } from '../propose/refuseUnsupported';
+import { serverStateSchema } from '../pullRequest/planChange';
 import { openSource, readSource } from '../source/source';
 import { StepError } from '../StepError';
 
@@ -31,7 +43,11 @@ export async function propose(environment: Environment): Promise<void> {
       });
   }
   const diff = await diffIndex(git, source.baseCommit);
-  await refuseUnsupported(git, diff.versions, source);
+  await refuseUnsupported(git, diff, source);
+  const paths = await describeFiles(git, diff, source);
+  const maxKib = environment.MAX_DIFF_KIB;
+  await refuseLargeDiff(git, diff, { ...source, ...paths, maxKib });
+  // The pipelines of older environments hand this copy to the last step.
   await writeOutput(environment, 'change.patch', diff.patch);
   const incomplete = await explainIncomplete(environment, request);
   if (diff.patch.length === 0) {
@@ -42,16 +58,22 @@ export async function propose(environment: Environment): Promise<void> {
     await writeOutput(environment, 'proposal.json', proposal);
     return;
   }
-  const checkResult = await reportCheck(environment, request.parameters.check);
+  const check = await reportCheck(environment, request.parameters.check);
   const previous = await readPrevious(environment);
   const proposal = buildProposal({
     request,
     previous,
     source,
     diff,
-    checkResult,
+    paths,
+    check,
+    server: await readOptionalJson(
+      workPath(environment, 'server.json'),
+      serverStateSchema,
+    ),
+    branchPrefix: environment.BRANCH_PREFIX,
   });
-  await writeOutput(environment, 'evidence/change.diff', diff.patch);
+  await writeOutput(environment, `evidence/${DIFF_FILE}`, diff.patch);
   await writeOutput(environment, 'proposal.json', { ...proposal, incomplete });
 }
 
@@ -68,19 +90,22 @@ async function explainIncomplete(
   );
 }
 
-/** Writes the check's output as evidence, and returns a sentence for the summary. */
+/** Writes the check's output as evidence. */
 async function reportCheck(
   environment: Environment,
   command: string | undefined,
-): Promise<string> {
-  if (!command?.trim()) return 'No check was run.';
+): Promise<CheckReport> {
+  if (!command?.trim()) return { sentence: 'No check was run.' };
   const file = workPath(environment, 'check.json');
   const check = await readJson(file, checkSchema).catch(() => undefined);
-  if (!check) return "The agent's step reported no readable check result.";
+  if (!check) {
+    const sentence = "The agent's step reported no readable check result.";
+    return { sentence, problem: 'has no readable result' };
+  }
   const { exitCode, output } = check;
   const outcome = exitCode ? `failed with exit code ${exitCode}` : 'passed';
   const result = `The check ${outcome}, as reported by the agent's step.`;
   const evidence = `${result}\n\n$ ${command}\n${output}\n`;
   await writeOutput(environment, 'evidence/check.txt', evidence);
-  return result;
+  return { sentence: result, ...(exitCode !== 0 && { problem: outcome }) };
 }

@@ -4,6 +4,7 @@ import * as fs from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { findGitea } from './findGitea';
@@ -172,6 +173,16 @@ export class Gitea {
     ].flatMap(setting => ['-c', setting]);
     const env = { PATH: process.env.PATH, GIT_CONFIG_NOSYSTEM: '1' };
     return (await run('git', [...config, ...args], { cwd, env })).stdout.trim();
+  }
+
+  /** Gitea counts signatures only if the user has proved to have the key, which only its pages offer. */
+  async addSigningKey(file: string): Promise<void> {
+    const key = await fs.readFile(`${file}.pub`, 'utf8');
+    await this.api('POST', '/user/keys', { title: 'Signing', key });
+    const path = join(this.folder, 'server/data/gitea.db');
+    const database = new DatabaseSync(path, { timeout: 20_000 });
+    database.exec('UPDATE public_key SET verified = 1');
+    database.close();
   }
 
   /** Open and closed ones, the newest first. */

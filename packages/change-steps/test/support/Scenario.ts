@@ -1,4 +1,4 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -21,6 +21,8 @@ export class Scenario {
   };
   objective = 'Upgrade the shop\n\nThe old version is unsupported.';
   parameters: Variables = {};
+  /** More fields of request.json. */
+  request: object = {};
   budget: { usd?: number; tokens?: number } | undefined;
 
   /** Commits the files byte for byte, whatever their attributes say. */
@@ -65,12 +67,23 @@ export class Scenario {
   /** Rejects with the step's termination message. */
   async step(name: string, variables: Variables = {}): Promise<void> {
     const { objective, parameters, target, budget } = this;
-    const request = { jobId: 'w-1', objective, parameters, target, budget };
+    const request = {
+      jobId: 'w-1',
+      objective,
+      parameters,
+      target,
+      budget,
+      ...this.request,
+    };
     this.write({ [`${name}/in/request.json`]: JSON.stringify(request) });
-    const earlier = { change: ['checkout'], propose: ['checkout', 'change'] };
+    const earlier = {
+      change: ['checkout'],
+      propose: ['inspect', 'checkout', 'change'],
+    };
     for (const step of new Map(Object.entries(earlier)).get(name) ?? []) {
       const out = join(this.root, step, 'out');
-      fs.cpSync(out, join(this.root, name, 'work'), { recursive: true });
+      if (fs.existsSync(out))
+        fs.cpSync(out, join(this.root, name, 'work'), { recursive: true });
     }
     const env = {
       PATH: process.env.PATH,
@@ -80,9 +93,19 @@ export class Scenario {
       ALLOWED_REPOSITORIES: target.repository,
       ...variables,
     };
-    await promisify(execFile)(process.execPath, [MAIN, name], { env }).catch(
-      () => Promise.reject(new Error(this.read('message'))),
-    );
+    const SANDBOX_SOCKET = join(env.WORK_DIR, 'sandbox.sock');
+    // With an empty SANDBOX_SOCKET, the step runs as in an older environment.
+    const hasSandbox = name === 'change' && variables.SANDBOX_SOCKET !== '';
+    const shared = { ...env, ...(hasSandbox && { SANDBOX_SOCKET }) };
+    const sandbox =
+      hasSandbox &&
+      spawn(process.execPath, [MAIN, 'sandbox'], {
+        env: { ...shared, OPENAI_API_KEY: undefined },
+        stdio: 'ignore',
+      });
+    await promisify(execFile)(process.execPath, [MAIN, name], { env: shared })
+      .catch(() => Promise.reject(new Error(this.read('message'))))
+      .finally(() => sandbox && sandbox.kill());
   }
 
   /** Runs all three steps. Without a command, `variables` name the coding agent. */

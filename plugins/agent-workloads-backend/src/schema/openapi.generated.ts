@@ -4517,6 +4517,10 @@ export const spec = {
           "default": {
             "type": "string"
           },
+          "preselected": {
+            "type": "string",
+            "description": "What the form for a new launch starts with and sends. A launch without the parameter gets `default`."
+          },
           "enum": {
             "type": "array",
             "items": {
@@ -4643,6 +4647,10 @@ export const spec = {
               }
             ],
             "description": "What holds at its gates when a launch asks for nothing else."
+          },
+          "runSeconds": {
+            "type": "integer",
+            "description": "The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default."
           },
           "gateSeconds": {
             "type": "integer",
@@ -5188,7 +5196,7 @@ export const spec = {
                 "maxProperties": 16,
                 "additionalProperties": {
                   "type": "string",
-                  "maxLength": 768
+                  "maxLength": 32768
                 }
               }
             }
@@ -5766,6 +5774,46 @@ export const spec = {
             "type": "object",
             "additionalProperties": true,
             "description": "A JSON Schema of the parameters. Approvers can edit those that it describes with simple keywords."
+          },
+          "evidence": {
+            "type": "object",
+            "description": "An evidence file that the acting step uses. Nobody can approve unless the file has this SHA-256.",
+            "required": [
+              "file",
+              "sha256"
+            ],
+            "properties": {
+              "file": {
+                "type": "string"
+              },
+              "sha256": {
+                "type": "string"
+              },
+              "paths": {
+                "type": "object",
+                "description": "If the file is a diff: paths in it that the gate collapses or flags.",
+                "properties": {
+                  "generated": {
+                    "type": "array",
+                    "items": {
+                      "type": "string"
+                    }
+                  },
+                  "outsideFolder": {
+                    "type": "array",
+                    "items": {
+                      "type": "string"
+                    }
+                  },
+                  "otherComponent": {
+                    "type": "array",
+                    "items": {
+                      "type": "string"
+                    }
+                  }
+                }
+              }
+            }
           },
           "confidence": {
             "type": "number",
@@ -8187,7 +8235,7 @@ export const spec = {
             "maxProperties": 16,
             "additionalProperties": {
               "type": "string",
-              "maxLength": 768
+              "maxLength": 32768
             }
           },
           "autoApproveThreshold": {
@@ -8246,6 +8294,11 @@ export const spec = {
               "type": "string",
               "maxLength": 253
             }
+          },
+          "copiedFrom": {
+            "type": "string",
+            "maxLength": 64,
+            "description": "ID of a batch of the caller that this one corrects. The steps of both get the same `batch` in request.json."
           },
           "tryFirst": {
             "type": "boolean",

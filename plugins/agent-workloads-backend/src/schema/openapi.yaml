@@ -996,6 +996,7 @@ components:
         name: { type: string }
         description: { type: string }
         default: { type: string }
+        preselected: { type: string, description: 'What the form for a new launch starts with and sends. A launch without the parameter gets `default`.' }
         enum: { type: array, items: { type: string } }
         type: { type: string, enum: [string, text, integer, number, boolean], description: 'How people enter it; text has several lines. Argo passes strings. Default: string.' }
         required: { type: boolean, description: True when it has no default and the portal does not fill it from the workload's own fields. }
@@ -1023,6 +1024,7 @@ components:
         terms:
           allOf: [{ $ref: '#/components/schemas/ApprovalRules' }]
           description: What holds at its gates when a launch asks for nothing else.
+        runSeconds: { type: integer, description: 'The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default.' }
         gateSeconds: { type: integer, description: 'How long people have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes.' }
         problems: { type: array, items: { type: string }, description: Why the caller can't launch it; empty when they can. }
     ApprovalRules:
@@ -1157,7 +1159,7 @@ components:
           properties:
             objective: { type: string, minLength: 1, maxLength: 32768 }
             targetUrls: { type: array, maxItems: 50, items: { type: string, maxLength: 1024 } }
-            parameters: { type: object, maxProperties: 16, additionalProperties: { type: string, maxLength: 768 } }
+            parameters: { type: object, maxProperties: 16, additionalProperties: { type: string, maxLength: 32768 } }
     StopRequest:
       type: object
       additionalProperties: false
@@ -1308,6 +1310,20 @@ components:
         independent: { type: boolean, description: 'True if it needs no other action. If the rules allow it, the portal then runs it before people decide about the others.' }
         parameters: { type: object, additionalProperties: true, description: 'What the acting step gets, unchanged.' }
         schema: { type: object, additionalProperties: true, description: A JSON Schema of the parameters. Approvers can edit those that it describes with simple keywords. }
+        evidence:
+          type: object
+          description: An evidence file that the acting step uses. Nobody can approve unless the file has this SHA-256.
+          required: [file, sha256]
+          properties:
+            file: { type: string }
+            sha256: { type: string }
+            paths:
+              type: object
+              description: 'If the file is a diff: paths in it that the gate collapses or flags.'
+              properties:
+                generated: { type: array, items: { type: string } }
+                outsideFolder: { type: array, items: { type: string } }
+                otherComponent: { type: array, items: { type: string } }
         confidence: { type: number, minimum: 0, maximum: 1 }
         destructive: { type: boolean }
         group: { type: string }
@@ -1809,7 +1825,7 @@ components:
           additionalProperties: false
           required: [name]
           properties: { name: { type: string, maxLength: 253 }, kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate] } }
-        parameters: { type: object, maxProperties: 16, additionalProperties: { type: string, maxLength: 768 } }
+        parameters: { type: object, maxProperties: 16, additionalProperties: { type: string, maxLength: 32768 } }
         autoApproveThreshold: { type: string }
         opaPolicy: { type: string, enum: [strict, permissive] }
         approval: { $ref: '#/components/schemas/ApprovalRules' }
@@ -1826,6 +1842,7 @@ components:
           allOf: [{ $ref: '#/components/schemas/LaunchRequest' }]
           description: 'What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline.'
         targets: { type: array, minItems: 1, maxItems: 200, description: Entity refs., items: { type: string, maxLength: 253 } }
+        copiedFrom: { type: string, maxLength: 64, description: 'ID of a batch of the caller that this one corrects. The steps of both get the same `batch` in request.json.' }
         tryFirst: { type: boolean, description: 'Launches only the first target. The action `launch` launches the rest.' }
     BatchSummary:
       type: object

@@ -15,6 +15,8 @@ export interface Task {
   isSlow?: boolean;
   /** The step writes a proposal. */
   proposes?: boolean;
+  /** It also declares the folder `evidence` beside it. */
+  hasEvidence?: boolean;
 }
 
 export function aDagSpec(tasks: readonly Task[]): Partial<ArgoWorkflowSpec> {
@@ -74,7 +76,19 @@ export function advanceWorkflow(
       ...{ startedAt: now, ...state },
       ...(task.proposes &&
         state.phase === 'Succeeded' && {
-          outputs: { artifacts: [{ name: 'proposal', s3: { key } }] },
+          outputs: {
+            artifacts: [
+              { name: 'proposal', s3: { key } },
+              ...(task.hasEvidence
+                ? [
+                    {
+                      name: 'evidence',
+                      s3: { key: key.replace('proposal.json', 'evidence') },
+                    },
+                  ]
+                : []),
+            ],
+          },
         }),
     };
     for (const parent of parents)

@@ -1345,6 +1345,8 @@ export interface components {
             name: string;
             description?: string;
             default?: string;
+            /** @description What the form for a new launch starts with and sends. A launch without the parameter gets `default`. */
+            preselected?: string;
             enum?: string[];
             /**
              * @description How people enter it; text has several lines. Argo passes strings. Default: string.
@@ -1388,6 +1390,8 @@ export interface components {
             external?: boolean;
             /** @description What holds at its gates when a launch asks for nothing else. */
             terms?: components["schemas"]["ApprovalRules"];
+            /** @description The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default. */
+            runSeconds?: number;
             /** @description How long people have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes. */
             gateSeconds?: number;
             /** @description Why the caller can't launch it; empty when they can. */
@@ -1745,6 +1749,17 @@ export interface components {
             /** @description A JSON Schema of the parameters. Approvers can edit those that it describes with simple keywords. */
             schema?: {
                 [key: string]: unknown;
+            };
+            /** @description An evidence file that the acting step uses. Nobody can approve unless the file has this SHA-256. */
+            evidence?: {
+                file: string;
+                sha256: string;
+                /** @description If the file is a diff: paths in it that the gate collapses or flags. */
+                paths?: {
+                    generated?: string[];
+                    outsideFolder?: string[];
+                    otherComponent?: string[];
+                };
             };
             confidence?: number;
             destructive?: boolean;
@@ -2493,6 +2508,8 @@ export interface components {
             launch: components["schemas"]["LaunchRequest"];
             /** @description Entity refs. */
             targets: string[];
+            /** @description ID of a batch of the caller that this one corrects. The steps of both get the same `batch` in request.json. */
+            copiedFrom?: string;
             /** @description Launches only the first target. The action `launch` launches the rest. */
             tryFirst?: boolean;
         };

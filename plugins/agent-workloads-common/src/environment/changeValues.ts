@@ -14,6 +14,16 @@ export interface ChangeEnvironmentValues {
   codingAgentCommand: string;
   defaultCommand: string;
   pipelineDescription: string;
+  commitAuthorName: string;
+  commitAuthorEmail: string;
+  branchPrefix: string;
+  signOff: boolean;
+  /** With the SSH key in the Secret `agent-workloads-git-signing`. */
+  signCommits: boolean;
+  /** Empty for static tokens. */
+  githubAppId: string;
+  /** Without lockfiles and generated files. */
+  maxDiffKib: string;
 }
 
 export const IMAGE =
@@ -24,6 +34,8 @@ export const splitUrls = (urls: string): string[] =>
 
 /** Commands can have several lines, because the skeleton writes them as JSON strings. */
 const SCRIPT = /^([^\p{Cc}\p{Zl}\p{Zp}]|[\n\t])*$/u;
+
+const MAX_DIFF_KIB = 2048;
 
 const repositoryUrl = url(['https:', 'http:', 'file:']);
 
@@ -58,6 +70,26 @@ export const CHANGE_FIELDS = {
   pipelineDescription: text(
     /^/,
     "Changes a component's repository with a command or a coding agent, and opens a pull request after its owner approves the diff.",
+  ),
+  // Together they fit into a Signed-off-by line of 100 characters.
+  commitAuthorName: text(/^[^<>]{1,30}$/, 'Agent Workloads'),
+  commitAuthorEmail: text(
+    /^(?=.{3,52}$)[^\s<>@]+@[^\s<>@]+$/,
+    'agent-workloads@noreply.invalid',
+  ),
+  branchPrefix: text(
+    /^(?=.{2,60}$)(\w[-\w]*\/)*\w[-\w]*[-_/]$/,
+    'agent-workloads/',
+  ),
+  signOff: flag,
+  signCommits: flag,
+  githubAppId: text(/^[\w.]{1,40}$/, ''),
+  maxDiffKib: checkedText(
+    value =>
+      /^[1-9]\d*$/.test(value) && Number(value) <= MAX_DIFF_KIB
+        ? undefined
+        : `must be a whole number up to ${MAX_DIFF_KIB}`,
+    '512',
   ),
   // Commands need no model.
   litellmUrl: url(['https:', 'http:'], ''),

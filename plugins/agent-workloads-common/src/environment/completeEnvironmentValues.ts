@@ -5,6 +5,7 @@ import {
   CHANGE_FIELDS,
   CHANGE_PIPELINE,
   IMAGE,
+  splitUrls,
   WITHOUT_WEB_SERVICES,
   type ChangeEnvironmentValues,
 } from './changeValues';
@@ -255,8 +256,18 @@ const CHANGE_SCHEMA = object({
   secretsBeforeGate: text(
     /^[-a-z0-9., ]+$/,
     'agent-workloads-git-read,agent-workloads-litellm',
-  ),
-});
+  ).transform(given => {
+    // The step `inspect` needs these, also in an environment that lists others.
+    const needed = ['agent-workloads-git-write', 'agent-workloads-git-signing'];
+    return [...new Set([...splitUrls(given), ...needed])].join(',');
+  }),
+}).refine(
+  ({ githubAppId, gitProvider }) => !githubAppId || gitProvider === 'github',
+  {
+    path: ['githubAppId'],
+    error: 'needs the provider github',
+  },
+);
 
 /** Replaces the addresses of installed services. They also work from other namespaces. */
 function withOwnAddresses(given: unknown): unknown {

@@ -26,19 +26,34 @@ const moreKeys = (name: string, answers: Readonly<Record<string, unknown>>) => [
 export function neededSecrets(
   answers: Readonly<Record<string, unknown>>,
 ): NeededSecret[] {
-  return SECRETS.flatMap(([service, choice, source, name, ...keys]) =>
-    answers[service] === choice &&
-    (answers[source] || 'existing') === 'existing'
-      ? [
-          {
-            name: `agent-workloads-${name}`,
-            keys: [...keys, ...moreKeys(name, answers)],
-          },
-        ]
-      : [],
+  const isChange = answers.pipeline === 'change-component';
+  const signing = {
+    name: 'agent-workloads-git-signing',
+    keys: ['ssh-privatekey'],
+  };
+  const all: NeededSecret[] = SECRETS.flatMap(
+    ([service, choice, source, name, ...keys]) =>
+      answers[service] === choice &&
+      (answers[source] || 'existing') === 'existing'
+        ? [
+            {
+              name: `agent-workloads-${name}`,
+              keys: [...keys, ...moreKeys(name, answers)],
+            },
+          ]
+        : [],
   );
+  return all
+    .flatMap(secret => {
+      if (!answers.githubAppId || !secret.name.includes('-git-')) return secret;
+      return secret.name.endsWith('-write')
+        ? { ...secret, keys: ['private-key'] }
+        : [];
+    })
+    .concat(isChange && answers.signCommits ? signing : []);
 }
 
+const FILE_KEYS = ['cacert', 'private-key', 'ssh-privatekey'];
 const NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
 const KEY = /^[-._a-zA-Z0-9]+$/;
 
@@ -60,7 +75,7 @@ export function secretCommand(
   if (!keys.every(key => KEY.test(key))) return undefined;
   // If nobody names the keys, the program knows them.
   const values = (keys.length > 0 ? keys : ['KEY']).map(
-    key => `--from-${key === 'cacert' ? 'file' : 'literal'}=${key}=…`,
+    key => `--from-${FILE_KEYS.includes(key) ? 'file' : 'literal'}=${key}=…`,
   );
   const secret = `secret generic ${name} ${values.join(' ')}`;
   // `kubectl apply` would remove the keys of the last apply.

@@ -86,7 +86,7 @@ it('has a field for each parameter that people set, to match its type', () => {
         title: 'Notes',
         type: 'string',
         description: 'Why',
-        maxLength: 768,
+        maxLength: 32_768,
         'ui:widget': 'textarea',
       },
       size: { title: 'Size', type: 'string', enum: ['s', 'm'] },

@@ -85,7 +85,8 @@ const STORAGE: LaunchFormPage = {
 /** Portals without `gateSeconds` let a gate wait for 30 minutes. */
 const approvalPage = ({
   gateSeconds = 1800,
-}: Pick<PipelineView, 'gateSeconds'>): LaunchFormPage => ({
+  runSeconds = 1800,
+}: Pick<PipelineView, 'gateSeconds' | 'runSeconds'>): LaunchFormPage => ({
   ...textsOf('approval'),
   properties: {
     mode: choice('mode', ['PolicyThenManual', 'Manual', 'Policy']),
@@ -96,7 +97,10 @@ const approvalPage = ({
     }),
     requiredApprovals: field('requiredApprovals', upTo(10)),
     mustInclude: people('mustInclude', ['Group'], { maxItems: 4 }),
-    runMinutes: field('runMinutes', minutesUpTo(MAX_RUN_MINUTES)),
+    runMinutes: {
+      ...field('runMinutes', minutesUpTo(MAX_RUN_MINUTES)),
+      description: `Default: ${Math.ceil(runSeconds / 60)}.`,
+    },
     gateMinutes: {
       ...field('gateMinutes', minutesUpTo(MAX_GATE_MINUTES)),
       description: `${
@@ -127,7 +131,7 @@ const approvalPage = ({
  * @public
  */
 export function launchForm(
-  pipeline: Pick<PipelineView, 'parameters' | 'gateSeconds'>,
+  pipeline: Pick<PipelineView, 'parameters' | 'gateSeconds' | 'runSeconds'>,
 ): {
   task: LaunchFormPage;
   parameters?: LaunchFormPage;

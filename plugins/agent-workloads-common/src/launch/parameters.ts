@@ -5,6 +5,8 @@ import type { LaunchField } from './LaunchField';
 import { matching, named } from './rules';
 
 const MAX_VALUE = 768;
+/** For scripts and other texts with several lines. */
+const MAX_TEXT = 32_768;
 /** Argo's rule for names. `__proto__` would mean something to a form, and so would all names that Argo refuses. */
 const NAME = /^(?!__proto__$)[-A-Za-z0-9_]+$/;
 const BUILT_IN: readonly string[] = BUILT_IN_USER_PARAMETERS;
@@ -15,7 +17,11 @@ const BY_TYPE: Partial<Record<string, Partial<LaunchField>>> = {
   number: matching('point', '^-?[0-9]+([.][0-9]+)?$'),
   // A field with a single line would replace the line ends of a pasted text.
   string: { 'ui:widget': 'textarea', 'ui:options': { rows: 1 } },
-  text: { 'ui:widget': 'textarea', 'ui:options': { rows: 3 } },
+  text: {
+    'ui:widget': 'textarea',
+    'ui:options': { rows: 3 },
+    maxLength: MAX_TEXT,
+  },
 };
 
 /** Parameters that people set. The others come from the form's own fields or from the portal. @public */

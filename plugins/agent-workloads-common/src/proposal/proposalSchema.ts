@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Proposal, ProposedAction } from '../api';
 import { isRecord } from '../isRecord';
+import { isSafeKey } from '../validation';
 import { exactNumber } from './exactNumbers';
 import { sealedSchema } from './sealedSchema';
 
@@ -11,6 +12,38 @@ const anySchema = z.preprocess(
   given => (isRecord(given) ? given : {}),
   z.union([sealedSchema, z.record(z.string(), z.json())]),
 );
+
+/** The largest evidence file that an action can name. @public */
+export const MAX_BOUND_FILE_BYTES = 8 * 1024 * 1024;
+/** The backend reads each of them whenever it checks the gate. */
+const MAX_BOUND_FILES = 20;
+
+const paths = (description: string) =>
+  z.array(z.string().max(4096)).max(1000).optional().describe(description);
+
+const evidenceSchema = z
+  .strictObject({
+    file: z
+      .string()
+      .max(512)
+      .refine(
+        file => isSafeKey(`evidence/${file}`, 'evidence/'),
+        'it is no path below out/evidence',
+      )
+      .describe('Its path below out/evidence of the same step.'),
+    sha256: z.string().regex(/^[0-9a-f]{64}$/),
+    paths: z
+      .strictObject({
+        generated: paths('The gate collapses them.'),
+        outsideFolder: paths("They are outside the component's folder."),
+        otherComponent: paths('They are in the folder of another component.'),
+      })
+      .optional()
+      .describe('If the file is a diff: paths in it that the gate marks.'),
+  })
+  .describe(
+    'An evidence file that the acting step uses. Nobody can approve unless the file has this SHA-256.',
+  );
 
 /** An action that an agent proposes. @public */
 export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
@@ -44,6 +77,7 @@ export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
     .describe(
       'A JSON Schema of the parameters. Approvers can edit those that it describes with simple keywords.',
     ),
+  evidence: evidenceSchema.optional(),
   confidence: confidence
     .optional()
     .describe('The confidence in this action, from 0 to 1.'),
@@ -135,6 +169,15 @@ export const proposalSchema: z.ZodType<Proposal> = z
     questions: z.array(questionSchema).max(20).optional(),
   })
   .superRefine(({ actions, questions = [] }, context) => {
+    const files = actions.flatMap(({ evidence: one }) =>
+      one ? one.sha256 + one.file : [],
+    );
+    if (new Set(files).size > MAX_BOUND_FILES)
+      context.addIssue({
+        code: 'custom',
+        path: ['actions'],
+        message: `they name more than ${MAX_BOUND_FILES} evidence files`,
+      });
     for (const [key, what, items] of [
       ['actions', 'action', actions],
       ['questions', 'question', questions],

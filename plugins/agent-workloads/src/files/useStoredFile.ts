@@ -1,4 +1,5 @@
 import {
+  MAX_BOUND_FILE_BYTES,
   readText,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -34,14 +35,15 @@ export function usePicture(artifact: Artifact) {
 
 /** Loads the text of a stored file. Null if it is too large for a page. */
 export function useArtifactText(artifact: Artifact) {
-  const { workload, attempt, bytes = 0 } = artifact;
+  const { workload, attempt, bytes = 0, sha256 } = artifact;
+  const max = artifact.view === 'diff' ? MAX_BOUND_FILE_BYTES : MAX_TEXT_BYTES;
   return useServerQuery(
-    ['text', workload, attempt, artifactKey(artifact)],
+    ['text', workload, attempt, artifactKey(artifact), sha256],
     async (api, options) => {
-      if (bytes > MAX_TEXT_BYTES) return null;
+      if (bytes > max) return null;
       const file = await api.readArtifact(artifact, options);
       // The step states the size, so it may be wrong.
-      if (file.size > MAX_TEXT_BYTES) return null;
+      if (file.size > max) return null;
       const content = new Uint8Array(await file.arrayBuffer());
       const reading = readText(content);
       return reading.guessed && artifact.view === 'diff'

@@ -192,6 +192,7 @@ export const GatePanel = (props: {
                 completeness={facts?.confidenceBasis && facts.confidence}
                 attempt={attempt}
                 artifacts={files}
+                actions={actions}
                 isRequest={isRequest(workload)}
                 allLink={artifactsLink}
                 onMissing={onMissing}
@@ -218,6 +219,7 @@ export const GatePanel = (props: {
           decision={decision}
           unseen={isLoading ? undefined : [...unseen]}
           diffProblems={isLoading ? [] : diffs.problems}
+          isDiffLarge={diffs.isLarge}
           headingRef={heading}
           offer={<OfferedRule workload={workload} {...offer} />}
           onChanged={onChanged}

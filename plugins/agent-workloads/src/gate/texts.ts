@@ -312,7 +312,9 @@ export const gateMessages = {
     diff: {
       title: 'You can’t approve without seeing the whole diff',
       tooLarge:
-        '{{name}} is larger than 2 MiB. Send it back and ask for a smaller change.',
+        '{{name}} is larger than 8 MiB. Send it back and ask for a smaller change.',
+      notHandedBack:
+        'After Send back, the agent starts over: this diff is too large to hand back to it.',
       failed: '{{name}} didn’t load. See the error under Evidence.',
       unlisted: 'Some files couldn’t be listed. See the error under Evidence.',
     },

@@ -39,6 +39,7 @@ import {
   startOf,
   startOfBatch,
   startOfSchedule,
+  withPreselected,
   withHidden,
 } from './launchStart';
 import { PipelineSelect } from './PipelineSelect';
@@ -116,8 +117,11 @@ export const LaunchPanel = (props: {
   const isBatch = targets.length > 1;
   const repeat = isBatch ? undefined : draft.repeat;
   const owner = owners.includes(typed.owner) ? typed.owner : owners[0] ?? me;
+  // A copy behaves as its original did.
+  const filled =
+    schedule ?? batch ?? earlier ? typed : withPreselected(typed, pipeline);
   const form = {
-    ...(pipeline && hasTarget ? toTargetForm(pipeline, typed) : typed),
+    ...(pipeline && hasTarget ? toTargetForm(pipeline, filled) : filled),
     owner,
   };
   const origin = schedule ?? earlier;
@@ -144,6 +148,7 @@ export const LaunchPanel = (props: {
     request,
     repeat,
     schedule,
+    copiedFrom: batch?.canControl ? batch.id : undefined,
     pipeline,
     onPipelineChanged: setChanged,
     onHeld: tries.refuse,

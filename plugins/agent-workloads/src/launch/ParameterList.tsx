@@ -17,6 +17,8 @@ const useStyles = makeStyles(theme => ({
       textOverflow: 'ellipsis',
     },
   },
+  narrow: { display: 'contents' },
+  wide: { display: 'grid', gridColumn: '1 / -1' },
 }));
 
 /** The parameters of a pipeline that people set. */
@@ -40,24 +42,32 @@ export const ParameterList = (props: {
           const isFilledIn = Boolean(
             pipeline.targetParameter && field['ui:widget'],
           );
+          const hidesDefault =
+            isFilledIn || parameter.preselected !== undefined;
           return (
-            <SchemaField
+            <div
               key={parameter.name}
-              schema={isFilledIn ? { ...field, default: undefined } : field}
-              required={parameter.required}
-              value={parameterValue(values, parameter.name)}
-              staysEmpty={values[parameter.name] === ''}
-              problem={say(parameter.name)}
-              onChange={value => {
-                const { [parameter.name]: _, ...others } = values;
-                // Who clears a field wants the default.
-                onChange(
-                  value || isFilledIn
-                    ? { ...others, [parameter.name]: value }
-                    : others,
-                );
-              }}
-            />
+              className={
+                parameter.type === 'text' ? classes.wide : classes.narrow
+              }
+            >
+              <SchemaField
+                schema={hidesDefault ? { ...field, default: undefined } : field}
+                required={parameter.required}
+                value={parameterValue(values, parameter.name)}
+                staysEmpty={values[parameter.name] === ''}
+                problem={say(parameter.name)}
+                onChange={value => {
+                  const { [parameter.name]: _, ...others } = values;
+                  // Who clears a field wants the default.
+                  onChange(
+                    value || isFilledIn
+                      ? { ...others, [parameter.name]: value }
+                      : others,
+                  );
+                }}
+              />
+            </div>
           );
         })}
     </div>

@@ -150,6 +150,20 @@ export function startOfBatch(
   return withTargets(pipeline, formOf({ ...pipeline, spec }), refs);
 }
 
+export function withPreselected(
+  form: LaunchForm,
+  pipeline?: PipelineView,
+): LaunchForm {
+  const preselected = (pipeline?.parameters ?? []).flatMap(
+    ({ name, preselected: value }) =>
+      value === undefined ? [] : [[name, value]],
+  );
+  return {
+    ...form,
+    parameters: { ...Object.fromEntries(preselected), ...form.parameters },
+  };
+}
+
 /** An earlier run, or a schedule. */
 type Source = Pick<ScheduleView, 'cluster' | 'namespace' | 'spec'>;
 

@@ -39,6 +39,8 @@ export function useLaunch(options: {
   repeat?: TimingForm;
   /** The schedule whose workload is edited. */
   schedule?: ScheduleView;
+  /** The batch that the form started from. */
+  copiedFrom?: string;
   /** Changes with every input. */
   idempotencyKey: string;
   onHeld(): void;
@@ -86,10 +88,16 @@ export function useLaunch(options: {
   const create = async (api: AgentWorkloadsApi, input: Launch) => {
     const { request: launch, targets, tryFirst } = input;
     const once = { idempotencyKey };
-    if (targets.length > 1) {
+    const { copiedFrom } = options;
+    if (targets.length > 1 || (copiedFrom && targets.length > 0 && !repeat)) {
       const { [pipeline?.targetParameter ?? '']: _, ...parameters } =
         launch.parameters ?? {};
-      const batch = { launch: { ...launch, parameters }, targets, tryFirst };
+      const batch = {
+        launch: { ...launch, parameters },
+        targets,
+        tryFirst,
+        copiedFrom,
+      };
       return links.batch((await api.createBatch(batch, once)).id);
     }
     if (schedule) {

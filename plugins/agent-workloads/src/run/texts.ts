@@ -206,7 +206,10 @@ export const workloadMessages = {
       executable: 'Executable bit',
       invisible: 'Hidden characters',
       lineEndings: 'Line endings',
+      outsideFolder: 'Outside the component',
+      otherComponent: 'Another component',
     },
+    generated: 'Generated',
   },
   artifacts: {
     failed: 'Couldn’t load the artifacts',

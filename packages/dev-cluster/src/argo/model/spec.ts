@@ -143,6 +143,7 @@ export interface Template {
   activeDeadlineSeconds?: number | string;
   parallelism?: number;
   volumes?: Volume[];
+  podSpecPatch?: string;
   annotations?: Record<string, string>;
   metadata?: {
     labels?: Record<string, string>;

@@ -10,6 +10,7 @@ import { collectOutputs, openArtifacts } from './collectOutputs';
 import type { PodArtifacts } from './collectOutputs';
 import { ContainerConfigError } from './containerEnv';
 import { fillVolumes } from './fillVolumes';
+import { listInitContainers } from './initContainers';
 import { createPathMap } from './pathMap';
 import type { Images, PathMap } from './pathMap';
 import { podFolder } from './podFolder';
@@ -57,6 +58,7 @@ export class PodRun {
   private readonly startTime: string;
   private readonly startedMs: number;
   private started: StartedContainer | undefined;
+  private readonly initProcesses: StartedContainer[] = [];
   private stopped: 'deadline' | 'stop' | undefined;
   private abandoned = false;
   private timers: NodeJS.Timeout[] = [];
@@ -101,6 +103,7 @@ export class PodRun {
       return 'retry';
     } finally {
       this.timers.forEach(clearTimeout);
+      this.endInitProcesses();
     }
   }
 
@@ -120,7 +123,10 @@ export class PodRun {
 
   private endProcess(): void {
     const record = this.started?.record;
-    if (!record) return;
+    if (!record) {
+      this.endInitProcesses();
+      return;
+    }
     signalGroup(record, 'SIGTERM');
     const kill = () => signalGroup(record, 'SIGKILL');
     this.timers.push(setTimeout(kill, this.options.graceMs));
@@ -130,6 +136,7 @@ export class PodRun {
   async abandon(): Promise<void> {
     this.abandoned = true;
     this.timers.forEach(clearTimeout);
+    this.endInitProcesses();
     const { started } = this;
     if (!started?.record) return;
     signalGroup(started.record, 'SIGKILL');
@@ -164,7 +171,8 @@ export class PodRun {
     if (!isOfJob(this.pod)) this.artifacts();
     this.armDeadline();
     const startedAt = timestamp();
-    const problem = await this.loadInputs();
+    const problem =
+      (await this.loadInputs()) ?? (await this.runInitContainers());
     if (this.abandoned) return;
     if (problem !== undefined || this.stopped) {
       await this.endInInit(startedAt, problem ?? 'stopped before it started');
@@ -214,6 +222,42 @@ export class PodRun {
     };
     await folder.noteResult(result);
     await this.report(result);
+  }
+
+  /** Returns why one has failed. Sidecars keep running. */
+  private async runInitContainers(): Promise<string | undefined> {
+    const { folder, template, options } = this;
+    for (const container of listInitContainers(template)) {
+      if (this.stopped || this.abandoned) return undefined;
+      const image = options.images[container.image] ?? { paths: {} };
+      const paths = createPathMap(container, template, image, folder.dir);
+      const env = processEnv(this.pod, container, options.store, {
+        paths,
+        folder,
+      });
+      await folder.prepare(paths);
+      const started = await startContainer({ name: '' }, container, env, {
+        paths,
+        folder,
+        captureResult: false,
+      });
+      this.initProcesses.push(started);
+      if (container.restartPolicy === 'Always') continue;
+      const { code, problem } = await started.exit;
+      if (code !== 0)
+        return (
+          problem ??
+          (await terminationMessage(container, paths, folder.log, code)) ??
+          `exit code ${code}`
+        );
+    }
+    return undefined;
+  }
+
+  /** A sidecar gets SIGTERM, so that it can end the commands that it started. */
+  private endInitProcesses(): void {
+    for (const { record } of this.initProcesses.splice(0))
+      if (record) signalGroup(record, 'SIGTERM');
   }
 
   private async loadInputs(): Promise<string | undefined> {

@@ -1,4 +1,5 @@
 import type { Template, WorkflowSpec } from '../model';
+import { isSupportedPatch } from '../pods/initContainers';
 
 /** The supported fields, with the fields below them. `true` supports everything below a field. */
 interface Shape {
@@ -105,7 +106,12 @@ export function findRefusal(spec: WorkflowSpec): string | undefined {
 export function templateRefusal(
   templates: readonly Template[] = [],
 ): string | undefined {
-  return refusal(templates, TEMPLATE, 'templates');
+  const checked = templates.map(template =>
+    isSupportedPatch(template.podSpecPatch)
+      ? { ...template, podSpecPatch: undefined }
+      : template,
+  );
+  return refusal(checked, TEMPLATE, 'templates');
 }
 
 function refusal(

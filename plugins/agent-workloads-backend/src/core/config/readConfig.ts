@@ -242,6 +242,7 @@ export function readConfig(root: Config) {
   const { days } = history.retention;
   const settings: DomainSettings = {
     instance,
+    portalUrl: root.getOptionalString('app.baseUrl')?.replace(/\/$/, ''),
     approvalFloor,
     defaultApprovers: defaults.approvers,
     unknownRequester,

@@ -35,7 +35,12 @@ it('passes the basis of the confidence to the policy', async () => {
 it('starts a run whose request was written before an upgrade', async () => {
   const { store } = await proposing(JSON.stringify(PROPOSAL));
   const name = 'competitors-1-request';
-  const { series: _, ...legacy } = JSON.parse(store.files.get(name) ?? '');
+  const {
+    series: _,
+    requester: __,
+    url: ___,
+    ...legacy
+  } = JSON.parse(store.files.get(name) ?? '');
   const cluster = aCluster();
   cluster.store.files.set(name, JSON.stringify(legacy));
   const volumes = [

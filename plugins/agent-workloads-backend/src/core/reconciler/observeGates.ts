@@ -23,6 +23,7 @@ import { computeDigest } from '../domain/digest';
 import { MAX_ATTEMPTS_AGO, encodeDoneBefore } from '../domain/gate/doneBefore';
 import { readPriorActions } from './earlierAttempts';
 import { REQUEST_LOST_MESSAGE } from '../domain/restore/lostActions';
+import { findBoundFileProblem } from '../storage/runFiles/boundFiles';
 import { getErrorMessage } from '../domain/text';
 
 /** Reads the evidence of the gates that may open or end in this reconcile. */
@@ -109,6 +110,15 @@ async function compareEvidence(
       const { proposal } = verified.evidence;
       if (proposal && 'problem' in proposal)
         return { kind: 'invalid', problem: proposal.problem };
+      const problem =
+        proposal &&
+        (await findBoundFileProblem(
+          files,
+          record.nodeId,
+          proposal.proposal,
+          context.signal,
+        ));
+      if (problem) return { kind: 'invalid', problem };
       const requestOutputs = await files.getRequestOutputs();
       return {
         kind: 'same',

@@ -19,6 +19,8 @@ export interface BatchRecord {
   id: string;
   createdBy: string;
   createdAt: string;
+  /** Of a copy: the batch that it goes back to. */
+  firstBatch?: string;
   launch: LaunchRequest;
   targetParameter: string;
   /** Tells a repeated request from another one with the same key. */

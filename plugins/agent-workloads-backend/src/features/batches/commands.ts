@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ConflictError, NotFoundError } from '@backstage/errors';
+import { ConflictError, InputError, NotFoundError } from '@backstage/errors';
 import {
   agentWorkloadCreatePermission,
   agentWorkloadReadPermission,
@@ -60,6 +60,7 @@ export async function createBatch(
     (await reader.store.add({
       ...{ id, createdBy, requestDigest },
       createdAt: clock.now().toISOString(),
+      firstBatch: await findFirstBatch(context, request.copiedFrom),
       ...defineBatch(id, request, template, context.gateSeconds),
     }));
   if (batch.requestDigest !== requestDigest)
@@ -69,6 +70,20 @@ export async function createBatch(
   const all = await reader.readTargets(batch);
   await launchTargets(context, batch, request.tryFirst ? all.slice(0, 1) : all);
   return id;
+}
+
+/** Only its creator can copy a batch, because the copy replaces the commits of its pull requests. */
+async function findFirstBatch(
+  { reader, credentials }: UserContext,
+  id: string | undefined,
+): Promise<string | undefined> {
+  if (id === undefined) return undefined;
+  const source = await reader.store.get(id);
+  if (source?.createdBy !== credentials.principal.userEntityRef)
+    throw new InputError(
+      `There is no batch ${id}, or somebody else created it. Remove copiedFrom`,
+    );
+  return source.firstBatch ?? id;
 }
 
 export async function controlBatch(
@@ -101,7 +116,7 @@ function launchTargets(
 
 async function launchTarget(
   context: UserContext,
-  { id, launch, targetParameter }: BatchRecord,
+  { id, firstBatch, launch, targetParameter }: BatchRecord,
   { entityRef, name }: TargetRecord,
 ): Promise<TargetChange> {
   const parameters = { ...launch.parameters, [targetParameter]: entityRef };
@@ -110,7 +125,10 @@ async function launchTarget(
     { ...launch, name, parameters },
 
     `${id} ${entityRef}`,
-    { [LABELS.batch]: id },
+    {
+      [LABELS.batch]: id,
+      ...(firstBatch && { [LABELS.firstBatch]: firstBatch }),
+    },
   );
   return { uid: workload.metadata.uid, ...markRequested(context, 1) };
 }

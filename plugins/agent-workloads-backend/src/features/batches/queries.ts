@@ -1,6 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
 import {
   agentWorkloadArtifactReadPermission,
+  isFinalPhase,
   type Batch,
   type BatchPage,
   type BatchSummary,
@@ -18,7 +19,7 @@ import {
 } from '../../core';
 import type { BatchReader, TargetStatus } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
-import type { TargetResults } from './TargetResults';
+import type { TargetResult, TargetResults } from './TargetResults';
 
 export type BatchContext = CallContext & {
   reader: BatchReader;
@@ -31,6 +32,7 @@ const PERMISSIONS = {
   ...VIEW_PERMISSIONS,
   results: agentWorkloadArtifactReadPermission,
 };
+const NO_RESULT: TargetResult = {};
 const READ_CONCURRENCY = 8;
 /** For all results together, so that the page still loads while S3 is unavailable. */
 const RESULTS_TIMEOUT_MS = 5_000;
@@ -97,9 +99,23 @@ async function toTarget(
       canDecide: gates.some(({ waitingForMe }) => waitingForMe),
     };
   }
+  const mayReadResults = caller.results.includes(run.resource);
+  if (
+    state === 'Stopped' &&
+    run.status.gates?.some(gate => gate.state === 'Approved')
+  ) {
+    const { url, message: done } =
+      mayReadResults && isFinalPhase(run.status.phase)
+        ? await context.results.get(run, signal)
+        : NO_RESULT;
+    const outcome = url
+      ? done
+      : 'It had been approved, so a pull request may exist';
+    return { ...target, message: `${message}. ${outcome}`, url };
+  }
   const hasResult =
     (state === 'Done' || state === 'Failed') && run.status.argoWorkflow;
-  if (!hasResult || !caller.results.includes(run.resource)) return target;
+  if (!hasResult || !mayReadResults) return target;
   const result = await context.results.get(run, signal);
   const reported = { ...target, message: result.message ?? message };
   if (result.hasFailed) return { ...reported, state: 'Failed' };

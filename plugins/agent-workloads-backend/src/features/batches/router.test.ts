@@ -98,6 +98,27 @@ describe('create', () => {
     ]);
   });
 
+  it("marks the workloads of a copy with the first batch, which must be the caller's", async () => {
+    const first = await portal.create({ targets: ['c0'] }, 'first-batch');
+    const second = await portal.create(
+      { targets: ['c1'], copiedFrom: first.id },
+      'second-batch',
+    );
+    await portal.create(
+      { targets: ['c2'], copiedFrom: second.id },
+      'third-batch',
+    );
+    expect(
+      portal.findWorkload('component:default/c2').metadata.labels,
+    ).toMatchObject({ [LABELS.firstBatch]: first.id });
+    const copy = {
+      launch: portal.launch,
+      targets: ['c3'],
+      copiedFrom: first.id,
+    };
+    await portal.call('post', '/batches', 'grace').send(copy).expect(400);
+  });
+
   it('tries the first target, and launches the rest on request', async () => {
     const { id } = await portal.create({
       targets: listRefs(2),
@@ -257,6 +278,20 @@ describe('results', () => {
 });
 
 describe('stop', () => {
+  it('says that a target that was stopped after its approval may have a pull request', async () => {
+    const [ref = ''] = listRefs(1);
+    const { id } = await portal.create({ targets: [ref] });
+    await portal.finish([ref], 'slow-action');
+    await portal.decide(ref);
+    await portal.act(id, 'stop');
+    expect((await portal.get(id)).targets).toMatchObject([
+      {
+        state: 'Stopped',
+        message: expect.stringContaining('a pull request may exist'),
+      },
+    ]);
+  });
+
   it('starts no queued target, even if the cluster refuses to stop it', async () => {
     const targets = listRefs(12);
     portal.outcomes.set(targets[0] ?? '', 'change');

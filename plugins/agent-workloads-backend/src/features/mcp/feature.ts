@@ -130,7 +130,7 @@ function registerLaunchWorkload(services: CoreServices): void {
             .string()
             .optional()
             .describe('Entity ref: you or a group of yours'),
-          parameters: z.record(z.string(), z.string().max(768)).optional(),
+          parameters: z.record(z.string(), z.string().max(32_768)).optional(),
         }),
       output: z => z.object({ name: z.string(), uid: z.string() }),
     },

@@ -141,7 +141,11 @@ function describeImageReplacement(
 
 /** Edits that the form does not show. */
 function describeManualEdits(objects: readonly KubeObject[]): string[] {
+  // The template doesn't render the Secrets that people create themselves.
+  const isRendered = ({ kind, metadata }: KubeObject) =>
+    kind !== 'Secret' || metadata.labels?.['app.kubernetes.io/part-of'];
   return objects
+    .filter(isRendered)
     .map(object => ({
       name: formatKindAndName(toObjectKey(object)),
       by: listManualEditManagers(object),
@@ -232,6 +236,13 @@ function buildFormAnswers(
     Object.assign(answers, {
       gitProvider: values.gitProvider,
       gitApiUrl: values.gitApiUrl,
+      commitAuthorName: values.commitAuthorName,
+      commitAuthorEmail: values.commitAuthorEmail,
+      branchPrefix: values.branchPrefix,
+      signOff: values.signOff,
+      signCommits: values.signCommits,
+      githubAppId: values.githubAppId,
+      maxDiffKib: values.maxDiffKib && Number(values.maxDiffKib),
       allowedRepositories: values.allowedRepositories,
       gitReadSecret: secrets?.gitRead,
       gitWriteSecret: secrets?.gitWrite,

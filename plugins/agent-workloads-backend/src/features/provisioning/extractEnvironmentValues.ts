@@ -109,6 +109,13 @@ export function extractEnvironmentValues(
     ...(isChange && {
       gitProvider: data.git_provider,
       gitApiUrl: data.git_api_url,
+      commitAuthorName: data.commit_author_name,
+      commitAuthorEmail: data.commit_author_email,
+      branchPrefix: data.branch_prefix,
+      signOff: data.sign_off === 'true',
+      signCommits: data.sign_commits === 'true',
+      githubAppId: data.github_app_id,
+      maxDiffKib: data.max_diff_kib,
       allowedRepositories: data.allowed_repositories,
       changeImage: data.change_image,
       codingAgentImage:

@@ -21,6 +21,7 @@ import {
   skippedCheck,
   toCheckResults,
 } from '../provisioning';
+import { checkChangePipeline } from './checkChangePipeline';
 import { checkCluster } from './checkCluster';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
 import { checkActionSources, checkOAuthClaim } from './checkConfig';
@@ -238,8 +239,19 @@ async function checkEnvironments(
         .filter(({ healthy }) => !healthy)
         .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
     });
+  const outdated = targetNamespaces.flatMap(namespace =>
+    checkChangePipeline(environments.get({ namespace, name })?.data).map(
+      line => ({ ...line, what: `${namespace}: ${line.what}` }),
+    ),
+  );
   return (
-    await Promise.all([...lines, vulnerable, unchecked, more > 0 ? rest : []])
+    await Promise.all([
+      ...lines,
+      vulnerable,
+      outdated,
+      unchecked,
+      more > 0 ? rest : [],
+    ])
   ).flat();
 }
 

@@ -6,7 +6,7 @@ import { StatusLabel } from '../../shared/components/StatusLabel';
 import { useText } from '../../shared/hooks/useText';
 import { toneColor } from '../../shared/theme/toneColors';
 import { DiffLines, VisibleText } from './DiffLines';
-import { findFlags, FLAGS, getLines } from './findFlags';
+import { findFlags, FLAGS, getLines, type MarkedPaths } from './findFlags';
 import { type DiffFile, parseDiff } from './parseDiff';
 
 const useStyles = makeStyles(theme => ({
@@ -41,95 +41,108 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** A unified diff, file by file. `memo`, because the gate renders again with each letter of a comment. */
-export const DiffView = memo(({ text }: { text: string }) => {
-  const t = useText();
-  const classes = useStyles();
-  const id = useId();
-  const [isOpen, setOpen] = useState(true);
-  const files = useMemo(
-    () =>
-      parseDiff(text).map((file, index) => ({
-        ...file,
-        id: `${id}${index}`,
-        flags: findFlags(file),
-      })),
-    [text, id],
-  );
-  // A file that becomes a symlink appears twice.
-  const count = new Set(files.flatMap(file => file.newPath ?? [])).size;
-  return (
-    <div className={classes.root}>
-      {count > 1 && (
-        <div className={classes.row}>
-          <strong>{t('workload.diff.files', { number: String(count) })}</strong>
-          <Counts files={files} />
-          <Button size="small" color="primary" onClick={() => setOpen(!isOpen)}>
-            {t(isOpen ? 'workload.diff.collapse' : 'workload.diff.expand')}
-          </Button>
-        </div>
-      )}
-      {FLAGS.map(flag => {
-        const flagged = files.filter(({ flags }) => flags.includes(flag));
-        return (
-          count > 1 &&
-          flagged.length > 0 && (
-            <div key={flag} className={`${classes.row} ${classes.flagged}`}>
-              <StatusLabel tone="blocked">
-                {t(`workload.diff.flag.${flag}`)}
-                {flagged.length > 1 && ` (${flagged.length})`}
-              </StatusLabel>
-              {flagged.map(file => (
-                <Link
-                  key={file.id}
-                  component="button"
-                  align="left"
-                  onClick={() => showFile(file.id)}
-                >
-                  <Path file={file} />
-                </Link>
-              ))}
-            </div>
-          )
-        );
-      })}
-      {files.map(({ id: key, flags, ...file }) =>
-        file.newPath === undefined ? (
-          <DiffLines key={key} lines={file.lines} />
-        ) : (
-          <details
-            key={key}
-            id={key}
-            className={classes.file}
-            // The encoded content of a binary file tells people nothing.
-            open={isOpen && !file.isBinary}
-          >
-            <summary className={classes.header}>
-              <Path file={file} />
-              {file.status && (
-                <span>{t(`workload.diff.status.${file.status}`)}</span>
-              )}
-              {file.oldMode &&
-                file.newMode &&
-                file.oldMode !== file.newMode && (
-                  <span>{`${file.oldMode} → ${file.newMode}`}</span>
-                )}
-              {!file.isBinary && <Counts files={[file]} />}
-              {flags.map(flag => (
-                <StatusLabel key={flag} tone="blocked">
+export const DiffView = memo(
+  (props: { text: string; marked?: MarkedPaths }) => {
+    const { text, marked } = props;
+    const t = useText();
+    const classes = useStyles();
+    const id = useId();
+    const [isOpen, setOpen] = useState(true);
+    const files = useMemo(
+      () =>
+        parseDiff(text).map((file, index) => ({
+          ...file,
+          id: `${id}${index}`,
+          flags: findFlags(file, marked),
+          isGenerated: marked?.generated?.includes(file.newPath ?? ''),
+        })),
+      [text, marked, id],
+    );
+    // A file that becomes a symlink appears twice.
+    const count = new Set(files.flatMap(file => file.newPath ?? [])).size;
+    return (
+      <div className={classes.root}>
+        {count > 1 && (
+          <div className={classes.row}>
+            <strong>
+              {t('workload.diff.files', { number: String(count) })}
+            </strong>
+            <Counts files={files} />
+            <Button
+              size="small"
+              color="primary"
+              onClick={() => setOpen(!isOpen)}
+            >
+              {t(isOpen ? 'workload.diff.collapse' : 'workload.diff.expand')}
+            </Button>
+          </div>
+        )}
+        {FLAGS.map(flag => {
+          const flagged = files.filter(({ flags }) => flags.includes(flag));
+          return (
+            count > 1 &&
+            flagged.length > 0 && (
+              <div key={flag} className={`${classes.row} ${classes.flagged}`}>
+                <StatusLabel tone="blocked">
                   {t(`workload.diff.flag.${flag}`)}
+                  {flagged.length > 1 && ` (${flagged.length})`}
                 </StatusLabel>
-              ))}
-            </summary>
-            <DiffLines lines={file.lines} />
-            {file.lines.length === 0 && (
-              <p className={classes.empty}>{t('workload.diff.noLines')}</p>
-            )}
-          </details>
-        ),
-      )}
-    </div>
-  );
-});
+                {flagged.map(file => (
+                  <Link
+                    key={file.id}
+                    component="button"
+                    align="left"
+                    onClick={() => showFile(file.id)}
+                  >
+                    <Path file={file} />
+                  </Link>
+                ))}
+              </div>
+            )
+          );
+        })}
+        {files.map(({ id: key, flags, ...file }) =>
+          file.newPath === undefined ? (
+            <DiffLines key={key} lines={file.lines} />
+          ) : (
+            <details
+              key={key}
+              id={key}
+              className={classes.file}
+              // The encoded content of a binary file tells people nothing.
+              open={isOpen && !file.isBinary && !file.isGenerated}
+            >
+              <summary className={classes.header}>
+                <Path file={file} />
+                {file.status && (
+                  <span>{t(`workload.diff.status.${file.status}`)}</span>
+                )}
+                {file.oldMode &&
+                  file.newMode &&
+                  file.oldMode !== file.newMode && (
+                    <span>{`${file.oldMode} → ${file.newMode}`}</span>
+                  )}
+                {file.isGenerated && (
+                  <span>{t('workload.diff.generated')}</span>
+                )}
+                {!file.isBinary && <Counts files={[file]} />}
+                {flags.map(flag => (
+                  <StatusLabel key={flag} tone="blocked">
+                    {t(`workload.diff.flag.${flag}`)}
+                  </StatusLabel>
+                ))}
+              </summary>
+              <DiffLines lines={file.lines} />
+              {file.lines.length === 0 && (
+                <p className={classes.empty}>{t('workload.diff.noLines')}</p>
+              )}
+            </details>
+          ),
+        )}
+      </div>
+    );
+  },
+);
 
 function showFile(id: string): void {
   const details = document.getElementById(id);

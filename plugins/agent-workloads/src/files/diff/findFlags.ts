@@ -1,3 +1,4 @@
+import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { INVISIBLE } from './characters';
 import type { DiffFile, DiffLine } from './parseDiff';
 
@@ -41,9 +42,17 @@ const CHECKS = {
   },
 } satisfies Record<string, (file: DiffFile) => boolean>;
 
-export type Flag = keyof typeof CHECKS;
-export const FLAGS = Object.keys(CHECKS) as Flag[];
+const MARKS = ['outsideFolder', 'otherComponent'] as const;
+const CHECKED = Object.keys(CHECKS) as Array<keyof typeof CHECKS>;
+
+export type Flag = keyof typeof CHECKS | (typeof MARKS)[number];
+export const FLAGS: Flag[] = [...MARKS, ...CHECKED];
+
+/** What an action says about the paths in its diff. */
+export type MarkedPaths = NonNullable<ProposedAction['evidence']>['paths'];
 
 /** What a reviewer could overlook about a file, although it matters. */
-export const findFlags = (file: DiffFile): Flag[] =>
-  FLAGS.filter(flag => CHECKS[flag](file));
+export const findFlags = (file: DiffFile, marked?: MarkedPaths): Flag[] => [
+  ...MARKS.filter(mark => marked?.[mark]?.includes(file.newPath ?? '')),
+  ...CHECKED.filter(flag => CHECKS[flag](file)),
+];

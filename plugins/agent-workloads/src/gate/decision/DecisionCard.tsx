@@ -44,6 +44,7 @@ export const DecisionCard = (props: {
   /** Names of evidence that the page could not show. Undefined while the evidence loads. */
   unseen?: readonly string[];
   diffProblems: readonly string[];
+  isDiffLarge: boolean;
   headingRef: Ref<HTMLHeadingElement>;
   offer: ReactNode;
   onChanged(): void;
@@ -93,6 +94,7 @@ export const DecisionCard = (props: {
             decision={decision}
             unseen={props.unseen}
             diffProblems={props.diffProblems}
+            isDiffLarge={props.isDiffLarge}
             isRequest={isRequest(workload)}
             isStopped={isStopped}
           />

@@ -61,6 +61,7 @@ export const DecisionForm = (props: {
   unseen?: readonly string[];
   /** Why a diff isn't shown whole. No confirmation makes up for that. */
   diffProblems: readonly string[];
+  isDiffLarge: boolean;
   /** True if a client has asked, so no agent tries again. */
   isRequest: boolean;
   /** True during an emergency stop. */
@@ -200,6 +201,7 @@ export const DecisionForm = (props: {
           {t('gate.decide.sendBack')}
         </Button>
       </div>
+      {props.isDiffLarge && <p>{t('gate.decide.diff.notHandedBack')}</p>}
       {changes && <p>{t(`gate.decide.changesTo.${recipient}`)}</p>}
       {early && (
         <p>

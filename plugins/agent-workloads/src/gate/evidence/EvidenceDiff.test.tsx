@@ -58,7 +58,7 @@ it('shows a diff without a click, even after many other files, and hides nothing
 });
 
 it.each([
-  [{ bytes: 3_000_000 }, /change.diff is larger than 2 MiB/],
+  [{ bytes: 9_000_000 }, /change.diff is larger than 8 MiB/],
   [
     { view: 'download', problem: 'Bad name' } as const,
     /change.diff didn’t load/,
@@ -69,6 +69,14 @@ it.each([
   expect(await screen.findByText(reason)).toBeVisible();
   expect(await approve()).toBeDisabled();
   expect(screen.getByRole('button', { name: 'Send back' })).toBeEnabled();
+});
+
+it('says that a large diff is not handed back to the agent', async () => {
+  mockFile();
+  await renderPages(GATE, {
+    artifacts: [aFile('change.diff', { bytes: 600_000 })],
+  });
+  expect(await screen.findByText(/the agent starts over/)).toBeVisible();
 });
 
 it('allows an approval only after the diff has loaded', async () => {

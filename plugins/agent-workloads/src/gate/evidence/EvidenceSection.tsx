@@ -2,7 +2,10 @@ import { type Ref, useId, useState } from 'react';
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  AttemptView,
+  ProposedAction,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type Artifact,
   artifactKey,
@@ -57,6 +60,7 @@ export const EvidenceSection = (props: {
   /** The URL of the Artifacts tab. */
   allLink: string;
   isRequest: boolean;
+  actions: ReadonlyArray<Pick<ProposedAction, 'evidence'>>;
   onMissing: OnMissing;
   onDiffState: OnDiffState;
 }) => {
@@ -142,6 +146,10 @@ export const EvidenceSection = (props: {
         <EvidenceDiff
           key={artifactKey(diff)}
           diff={diff}
+          marked={
+            props.actions.find(action => action.evidence?.file === diff.file)
+              ?.evidence?.paths
+          }
           onState={props.onDiffState}
         />
       ))}

@@ -1,4 +1,5 @@
 import { useCallback, useState } from 'react';
+import { MAX_PREVIOUS_DIFF_BYTES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type Artifact,
   artifactKey,
@@ -18,7 +19,13 @@ export function useDiffCheck(
   artifacts: readonly Artifact[] | undefined,
   /** A run with a target is likely to have a diff, so an incomplete list of files isn't enough. */
   hasTarget: boolean,
-): { isLoading: boolean; problems: string[]; onState: OnDiffState } {
+): {
+  isLoading: boolean;
+  /** Too large for the agent to get it after Send back. */
+  isLarge: boolean;
+  problems: string[];
+  onState: OnDiffState;
+} {
   const t = useText();
   const [states, setStates] = useState<Record<string, DiffState>>({});
   const onState: OnDiffState = useCallback(
@@ -35,5 +42,8 @@ export function useDiffCheck(
   const isListed = artifacts?.every(({ file, problem }) => file || !problem);
   if (hasTarget && !isListed) problems.push(t('gate.decide.diff.unlisted'));
   const isLoading = diffs.some(diff => !states[artifactKey(diff)]);
-  return { isLoading, problems, onState };
+  const isLarge = diffs.some(
+    ({ bytes = 0 }) => bytes > MAX_PREVIOUS_DIFF_BYTES,
+  );
+  return { isLoading, isLarge, problems, onState };
 }

@@ -24,6 +24,7 @@ import { getServeOptions, type ServeOptions } from './contentTypes';
 import { readAll } from '../../storage/artifacts/readAll';
 import { listBrowsableFiles, type BrowsableFile } from './listBrowsableFiles';
 import type { ArtifactReadCache } from './ArtifactReadCache';
+import { withBoundDigests } from './withBoundDigests';
 import { assertDigest, VerifyingStream } from './VerifyingStream';
 import type {
   CallContext,
@@ -130,8 +131,8 @@ export async function openArtifact(
   };
 }
 
-function listStep(
-  services: CoreServices,
+async function listStep(
+  context: ReadContext,
   store: ArtifactStore,
   attempt: AttemptSnapshot,
   nodeId: string,
@@ -141,8 +142,14 @@ function listStep(
     .filter(artifact => artifact.nodeId === nodeId)
     .map(artifact => artifact.key);
   const key = `list ${attempt.view.workflowUid}/${nodeId} ${locations}`;
-  return services.artifactCache.get(key, toCacheOptions(attempt), () =>
+  const { artifactCache } = context;
+  const listed = await artifactCache.get(key, toCacheOptions(attempt), () =>
     listBrowsableFiles(store, attempt, nodeId, AbortSignal.timeout(TIMEOUT_MS)),
+  );
+  return withBoundDigests(
+    listed,
+    attempt,
+    getRunFiles(context, attempt, artifactCache),
   );
 }
 

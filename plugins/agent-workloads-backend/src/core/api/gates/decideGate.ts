@@ -3,6 +3,7 @@ import {
   InputError,
   NotAllowedError,
   NotFoundError,
+  ServiceUnavailableError,
 } from '@backstage/errors';
 import {
   agentWorkloadArtifactReadPermission,
@@ -28,7 +29,8 @@ import {
   type ActionRecord,
 } from '../../domain/actions/actionRecords';
 import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
-import { truncate } from '../../domain/text';
+import { findBoundFileProblem } from '../../storage/runFiles/boundFiles';
+import { getErrorMessage, truncate } from '../../domain/text';
 import type { ApproverCredentials } from '../../execution/ApproverCredentials';
 import { toGateKey } from '../../storage/ActionStore';
 import {
@@ -220,10 +222,25 @@ async function checkProposal(
     (await files?.loadDossier(gate)) ?? {};
   if (!proposal && (await files?.isRequestLost()))
     throw new NotFoundError(REQUEST_LOST_MESSAGE);
-  if (!proposal)
+  if (!files || !proposal)
     throw new NotFoundError(
       `The proposal of attempt ${gate.attempt} is no longer available. Its file in the S3 bucket was changed or deleted`,
     );
+  const unseen =
+    decision === 'approve' &&
+    (await findBoundFileProblem(
+      files,
+      gate.nodeId,
+      proposal,
+      context.signal,
+    ).catch(error => {
+      throw new ServiceUnavailableError(
+        `Nobody can approve while an evidence file can't be read: ${getErrorMessage(
+          error,
+        )}`,
+      );
+    }));
+  if (unseen) throw new ConflictError(unseen);
   assertEarlyActionsUnchanged(actionRecords, selection);
   // Whoever sends a proposal back need not answer its questions.
   const questions = proposal.questions?.filter(

@@ -8,7 +8,10 @@ import {
 import { stringifyError } from '@backstage/errors';
 import type { ArgoParameter, WorkflowTemplate } from '../../domain/run/argo';
 import { readPipelineApproval } from '../../domain/gate/floor';
-import { readGateSeconds } from '../../domain/pipeline/gateSeconds';
+import {
+  readGateSeconds,
+  readRunSeconds,
+} from '../../domain/pipeline/gateSeconds';
 import {
   isBuiltInParameter,
   isPlatformParameter,
@@ -32,7 +35,7 @@ import type { ClusterStore } from '../../kube/ClusterStore';
 import type { NamespaceAccess } from '../permissions';
 import { readCatalogMetadata } from './readCatalogMetadata';
 import type { Clusters } from '../../kube/Clusters';
-import { readParameterTypes } from './readParameterTypes';
+import { readParameterTypes, readPreselected } from './readParameterTypes';
 import { createTemplateLookup } from '../../kube/templates';
 
 const SPEC_FIELD_BY_PARAMETER = new Map<
@@ -154,6 +157,7 @@ function toPipelineView(
     ...(fixed.length > 0 && { fixedParameters: fixed }),
     gates: listPipelineGates(template, lookup),
     terms: computeDefaultTerms(template, defaults.settings),
+    runSeconds: readRunSeconds(template),
     gateSeconds: readGateSeconds(template) ?? defaults.gateSeconds,
     problems: checkPipeline(template, lookup).map(({ message }) => message),
   };
@@ -183,12 +187,16 @@ function computeDefaultTerms(
 function listParameterViews(template: WorkflowTemplate): PipelineParameter[] {
   const userParameters = listUserParameters(template);
   const types = readParameterTypes(template);
+  const preselected = readPreselected(template);
   return (template.spec.arguments?.parameters ?? [])
     .filter(
       ({ name }) =>
         userParameters.includes(name) || SPEC_FIELD_BY_PARAMETER.has(name),
     )
-    .map(parameter => toParameterView(parameter, types.get(parameter.name)));
+    .map(parameter => ({
+      ...toParameterView(parameter, types.get(parameter.name)),
+      preselected: preselected.get(parameter.name),
+    }));
 }
 
 /** Parameters that nobody can set, because the pipeline does not say which ones people may set. */

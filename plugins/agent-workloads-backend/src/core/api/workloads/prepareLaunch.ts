@@ -13,6 +13,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readPipelineApproval } from '../../domain/gate/floor';
 import type { TermsSettings } from '../../domain/gate/terms';
+import { readRunSeconds } from '../../domain/pipeline/gateSeconds';
 import type { Problem } from '../../domain/pipeline/problem';
 import { withPipelineDefaults } from '../../domain/workload/spec';
 import {
@@ -78,7 +79,11 @@ export async function prepareLaunch(
   };
   const template = findWorkloadTemplate(store, requested);
   const { defaults } = readPipelineApproval(template);
-  const spec = withPipelineDefaults(requested.spec, defaults);
+  const execution = template && readRunSeconds(template);
+  const spec = {
+    ...withPipelineDefaults(requested.spec, defaults),
+    ...(execution && { timeouts: { execution, ...requested.spec.timeouts } }),
+  };
   const parts = { store, by, workload: { ...requested, spec }, template };
   const check = await validateRunStart({ ...parts, credentials }, options);
   return {

@@ -14,6 +14,17 @@ const requestSchema = z
       .describe(
         'The same for all runs of one schedule, or else for all attempts of one workload. A key for what an agent keeps between runs.',
       ),
+    requester: z
+      .string()
+      .optional()
+      .describe('Entity ref of the user who asked for this attempt.'),
+    url: z.string().optional().describe("The run's page in Backstage."),
+    batch: z
+      .string()
+      .optional()
+      .describe(
+        'The same for all runs of a batch, and of the batches that were copied from it.',
+      ),
     parameters: z.record(z.string(), z.string()),
     targetUrls: z.array(z.string()).optional(),
     feedback: z.string().optional(),

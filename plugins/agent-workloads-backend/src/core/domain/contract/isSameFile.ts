@@ -12,10 +12,10 @@ const fileWithResults = z
  * with the outcome of an action that is unknown now. Nothing else may differ.
  */
 export function isSameFile(
-  { text, legacyText = text }: RunFile,
+  { text, legacyTexts = [] }: RunFile,
   found: string | undefined,
 ): boolean {
-  if (found === text || found === legacyText) return true;
+  if ([text, ...legacyTexts].some(known => known === found)) return true;
   const [ours, theirs] = [text, found].map(
     content => fileWithResults.safeParse(parseJson(content)).data,
   );

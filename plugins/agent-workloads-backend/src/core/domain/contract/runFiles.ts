@@ -25,8 +25,8 @@ export interface RunFile {
   configMap: string;
   name: string;
   text: string;
-  /** What an earlier release wrote. It may have created the ConfigMap just before an upgrade. */
-  legacyText?: string;
+  /** What earlier releases wrote. One may have created the ConfigMap just before an upgrade. */
+  legacyTexts?: string[];
   /** A second file in the same ConfigMap. */
   attachment?: { name: string; bytes: Buffer };
 }
@@ -38,7 +38,6 @@ export const PREVIOUS_MOUNT = 'previous';
 export const RESULTS_MOUNT = 'results';
 /** A ConfigMap has at most 1 MiB. */
 const MAX_FILE_BYTES = 900 * 1024;
-export const MAX_PREVIOUS_DIFF_BYTES = 512 * 1024;
 const MAX_PREVIOUS_RESULTS = 1000;
 const MAX_RESULT_MESSAGE_LENGTH = 256;
 const MOUNT_PATTERN = /"\{\{ *workflow\.name *\}\}-([-a-z0-9]+)"/g;
@@ -87,6 +86,7 @@ export function buildRequestFile(options: {
   mounted: ReadonlySet<string>;
   attempt: number;
   series: string;
+  origin?: Pick<AgentRequest, 'requester' | 'url' | 'batch'>;
   feedback?: string;
   target?: AgentRequest['target'];
   budget?: Budget;
@@ -117,12 +117,13 @@ export function buildRequestFile(options: {
     ...(options.target && { target: options.target }),
     ...((usd ?? tokens) && { budget: { usd, tokens } }),
   };
+  const withSeries = { ...request, series: options.series };
   return [
     {
       configMap: `${workflowName}-${REQUEST_MOUNT}`,
       name: 'request.json',
-      text: JSON.stringify({ ...request, series: options.series }),
-      legacyText: JSON.stringify(request),
+      text: JSON.stringify({ ...withSeries, ...options.origin }),
+      legacyTexts: [JSON.stringify(request), JSON.stringify(withSeries)],
     },
   ];
 }
@@ -168,7 +169,7 @@ export function buildPreviousFile(options: {
       configMap,
       name: 'previous.json',
       text,
-      legacyText,
+      legacyTexts: [legacyText],
       ...(attachment && { attachment }),
     },
   ];

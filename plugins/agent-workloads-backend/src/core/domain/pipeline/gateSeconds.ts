@@ -4,15 +4,27 @@ import type { WorkflowTemplate } from '../run/argo';
 /** Limits of the CRD's schema. */
 export const MIN_GATE_SECONDS = 30;
 export const MAX_GATE_SECONDS = 604_800;
+const MAX_RUN_SECONDS = 86_400;
+
+type Pipeline = Pick<WorkflowTemplate, 'metadata'>;
 
 /** How long people have at each gate of a pipeline by default. Undefined if its annotation has no valid number. */
-export function readGateSeconds({
-  metadata,
-}: Pick<WorkflowTemplate, 'metadata'>): number | undefined {
-  const seconds = Number(metadata.annotations?.[ANNOTATIONS.gateSeconds]);
+export const readGateSeconds = (pipeline: Pipeline): number | undefined =>
+  readSeconds(pipeline, ANNOTATIONS.gateSeconds, MAX_GATE_SECONDS);
+
+/** How long the steps of a run may take by default. */
+export const readRunSeconds = (pipeline: Pipeline): number | undefined =>
+  readSeconds(pipeline, ANNOTATIONS.runSeconds, MAX_RUN_SECONDS);
+
+function readSeconds(
+  { metadata }: Pipeline,
+  annotation: string,
+  max: number,
+): number | undefined {
+  const seconds = Number(metadata.annotations?.[annotation]);
   return Number.isInteger(seconds) &&
     seconds >= MIN_GATE_SECONDS &&
-    seconds <= MAX_GATE_SECONDS
+    seconds <= max
     ? seconds
     : undefined;
 }

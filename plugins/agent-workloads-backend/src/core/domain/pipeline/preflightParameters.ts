@@ -16,6 +16,8 @@ type ParameterOptions = Pick<PreflightOptions, 'workload' | 'environment'> & {
   template: WorkflowTemplate;
 };
 
+const MAX_PARAMETERS_KIB = 48;
+
 /** Where people set the value of a built-in parameter. */
 const BUILT_IN_FIELDS: Record<
   (typeof BUILT_IN_USER_PARAMETERS)[number],
@@ -55,10 +57,27 @@ export function checkParameters(options: ParameterOptions): Problem[] {
     ...Object.entries(given).flatMap(([name, value]) =>
       checkSuppliedParameter({ name, value }, template),
     ),
+    ...checkTotalSize(given),
     ...checkBuiltIns(workload, declared),
     ...checkResources(workload, declared),
     ...checkRequired(declared, given),
     ...checkEnvironment(options, declared),
+  ];
+}
+
+/** The CRD has the same rule, but there a new attempt would get an error about its status. */
+function checkTotalSize(given: Readonly<Record<string, string>>): Problem[] {
+  const kib = Math.ceil(
+    Buffer.byteLength(Object.values(given).join('')) / 1024,
+  );
+  if (kib <= MAX_PARAMETERS_KIB) return [];
+  const message = `The parameters have ${kib} KiB together, and the limit is ${MAX_PARAMETERS_KIB} KiB. Shorten them`;
+  return [
+    {
+      code: 'ParameterIllegal',
+      field: 'spec.orchestration.parameters',
+      message,
+    },
   ];
 }
 

@@ -1,3 +1,5 @@
+import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AgentRequest } from '../contract/agentFiles';
 import {
   ARCHIVE_FINALIZER,
   type AgentWorkload,
@@ -177,12 +179,29 @@ function planStart(observed: ObservedWorkload): Effect[] {
         workflowName: getWorkflowName(workload, observed.attempt),
         workload: effectiveWorkload,
         series: observed.seals.getSeriesId(workload),
+        origin: describeOrigin(observed),
         pipeline: template.spec,
         budget: readBudget(template).budget,
         mounted,
       }),
     },
   ];
+}
+
+function describeOrigin({
+  workload: { metadata },
+  requester,
+  cluster,
+  attempt,
+  settings: { portalUrl },
+}: ObservedWorkload): Pick<AgentRequest, 'requester' | 'url' | 'batch'> {
+  const { namespace, name, uid, labels = {} } = metadata;
+  const page = `agent-workloads/${cluster}/${namespace}/${name}/overview`;
+  return {
+    requester: requester.kind === 'known' ? requester.by : undefined,
+    url: portalUrl && `${portalUrl}/${page}?attempt=${attempt}&uid=${uid}`,
+    batch: labels[LABELS.firstBatch] ?? labels[LABELS.batch],
+  };
 }
 
 function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {

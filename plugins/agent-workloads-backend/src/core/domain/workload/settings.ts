@@ -5,6 +5,8 @@ import type { WithoutPeople } from '../actions/actionRecords';
 export interface DomainSettings {
   /** Name of the Backstage instance that reconciles. Every Workflow has it as a label. */
   instance: string;
+  /** `app.baseUrl`, without a slash at the end. */
+  portalUrl?: string;
   /** If unset, the action runner runs nothing with the backend's service credentials. */
   withoutPeople?: WithoutPeople;
   /** The least strict terms that a workload can have. */

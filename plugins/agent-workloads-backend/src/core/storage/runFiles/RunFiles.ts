@@ -1,6 +1,7 @@
-import type {
-  NodeView,
-  WorkloadGate,
+import {
+  MAX_PREVIOUS_DIFF_BYTES,
+  type NodeView,
+  type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
@@ -10,7 +11,6 @@ import {
   type ProposalReading,
 } from '../../domain/contract/proposal';
 import { parseResult, RESULT_ARTIFACT } from '../../domain/contract/result';
-import { MAX_PREVIOUS_DIFF_BYTES } from '../../domain/contract/runFiles';
 import { computeDigest } from '../../domain/digest';
 import { buildDossier, type Dossier } from '../../domain/gate/dossier';
 import {

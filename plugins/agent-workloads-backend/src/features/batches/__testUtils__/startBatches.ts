@@ -27,7 +27,7 @@ const ACTION = { id: 'pull-request', title: 'Open a pull request' };
 export const PULL_REQUEST = 'https://git.example.com/acme/shop/pulls/1';
 
 /** How the steps of a target end. Without an outcome, the first step keeps running. */
-type Outcome = 'change' | 'nothing' | 'crash' | 'failed-action';
+type Outcome = 'change' | 'nothing' | 'crash' | 'failed-action' | 'slow-action';
 
 export const listRefs = (count: number): string[] =>
   Array.from({ length: count }, (_, index) => `component:default/c${index}`);
@@ -110,7 +110,12 @@ export async function startBatches(db: Knex) {
       };
       const actions = outcome === 'nothing' ? [] : [ACTION];
       const next = advanceWorkflow(workflow, {
-        ...{ tasks: TASKS, spec, now: toKubeTimestamp(clock.now()) },
+        ...{ spec, now: toKubeTimestamp(clock.now()) },
+        tasks: TASKS.map(task =>
+          task.name === 'publish'
+            ? { ...task, isSlow: outcome === 'slow-action' }
+            : task,
+        ),
         proposalKey: step => putFile(`${step}/proposal.json`, { actions }),
         ends: outcome
           ? { change: outcome === 'crash' ? 'Failed' : 'Succeeded' }

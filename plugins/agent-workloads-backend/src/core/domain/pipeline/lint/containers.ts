@@ -5,7 +5,12 @@ import {
   listIndexedTemplates,
   type IndexedTemplate,
 } from './parts';
-import type { Pipeline, PipelineContainer, PipelineTemplate } from './shape';
+import {
+  type Pipeline,
+  type PipelineContainer,
+  type PipelineTemplate,
+  readAddedContainers,
+} from './shape';
 
 type Fields = Record<string, unknown>;
 
@@ -53,7 +58,12 @@ function checkTemplate(
   const pod = template.securityContext ?? spec.securityContext ?? {};
   const problems = [
     ...checkVolumes(template.volumes, `${path}.volumes`),
-    ...checkPod(template, path),
+    ...checkPod(
+      readAddedContainers(template.podSpecPatch)
+        ? { ...template, podSpecPatch: undefined }
+        : template,
+      path,
+    ),
     ...containers.flatMap(entry => [
       ...checkImage(entry.container, entry.path),
       ...checkResources(entry.container, entry.path),

@@ -1,3 +1,4 @@
+import { readAddedContainers } from './shape';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findReachable } from '../../findReachable';
 import { listTaskDependencies } from '../depends';
@@ -43,6 +44,10 @@ export function listContainers({
     ...list(template.containerSet?.containers, 'containerSet.containers'),
     ...list(template.initContainers, 'initContainers'),
     ...list(template.sidecars, 'sidecars'),
+    ...list(
+      readAddedContainers(template.podSpecPatch),
+      'podSpecPatch.initContainers',
+    ),
   ];
 }
 

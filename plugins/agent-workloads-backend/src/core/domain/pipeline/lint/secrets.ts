@@ -14,11 +14,12 @@ import {
   type IndexedTemplate,
 } from './parts';
 import type { TemplateResolver } from './references';
-import type {
-  TemplateCall,
-  Pipeline,
-  PipelineTask,
-  PipelineTemplate,
+import {
+  readAddedContainers,
+  type TemplateCall,
+  type Pipeline,
+  type PipelineTask,
+  type PipelineTemplate,
 } from './shape';
 
 /** Keys whose value names a Secret, e.g. `secretKeyRef`, `secretRef`, `secret` and `passwordSecret`. */
@@ -149,7 +150,11 @@ export function listStepSecrets(
   { spec }: Pipeline,
 ): SecretReference[] {
   if (template.dag || template.steps) return [];
-  const own = findSecretReferences(template, path);
+  const initContainers = readAddedContainers(template.podSpecPatch);
+  const own = findSecretReferences(
+    { ...template, podSpecPatch: { initContainers } },
+    path,
+  );
   const containers = listContainers({ template, path });
   if (containers.length === 0) return own;
   const defaults = { name: '', ...spec.templateDefaults };

@@ -1,4 +1,5 @@
 import { ARGO_API_VERSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parse } from 'yaml';
 import { z } from 'zod';
 import type { WorkflowTemplate } from '../../run/argo';
 import { MAX_TASK_NAME_LENGTH } from '../plannedSteps';
@@ -119,6 +120,29 @@ const template = z.looseObject({
   activeDeadlineSeconds: text.optional(),
   podSpecPatch: z.string().optional(),
 });
+
+/** Argo gives its own files to every container of a template, except to the init containers that a patch adds. */
+const addedContainers = z.strictObject({
+  initContainers: z.array(
+    container.extend({ name: label.refine(name => name !== 'init') }),
+  ),
+  volumes: z
+    .array(z.strictObject({ name: z.string(), emptyDir: record }))
+    .optional(),
+});
+
+/** The init containers of a `podSpecPatch` that does nothing but add them, with `emptyDir` volumes. */
+export function readAddedContainers(
+  podSpecPatch: string | undefined,
+): PipelineContainer[] | undefined {
+  try {
+    return podSpecPatch
+      ? addedContainers.parse(parse(podSpecPatch)).initContainers
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 const pipeline = z.looseObject({
   apiVersion: z.literal(ARGO_API_VERSION, {

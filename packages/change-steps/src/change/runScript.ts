@@ -1,11 +1,15 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
 import { constants } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import type { Environment } from '../environment';
+import { StepError } from '../StepError';
 
 const KEPT_CHARACTERS = 32_000;
+const SHELL = /(^|[/ ])(ba|da|z|k|a)?sh( |$)/;
 
 export interface Outcome {
   exitCode: number;
@@ -17,20 +21,47 @@ export interface Outcome {
 export const getExitCode = ({ exitCode, signalCode }: ChildProcess): number =>
   exitCode ?? 128 + constants.signals[signalCode ?? 'SIGKILL'];
 
-/** Runs a command, and ends what it left running, so that nothing edits files afterwards. */
-export async function runShell(
-  command: string,
-  options: { cwd: string; env: Environment },
-  stop?: AbortSignal,
+interface ScriptOptions {
+  cwd: string;
+  env: Environment;
+  /** For the file of a script with a `#!` line. */
+  folder: string;
+  stopsOnError: boolean;
+  print(text: string): void;
+  stop?: AbortSignal;
+}
+
+async function toCommandLine(
+  script: string,
+  { folder, stopsOnError }: ScriptOptions,
+): Promise<string[]> {
+  const interpreter = /^#!(.*)/.exec(script)?.[1]?.trim();
+  const flags = stopsOnError && SHELL.test(interpreter ?? 'sh') ? ['-e'] : [];
+  if (!interpreter) return ['sh', ...flags, '-c', script];
+  const file = join(folder, 'script');
+  await writeFile(file, `${script}\n`);
+  return [...interpreter.split(/\s+/), ...flags, file];
+}
+
+/** Runs a script, and ends what it left running, so that nothing edits files afterwards. */
+export async function runScript(
+  script: string,
+  options: ScriptOptions,
 ): Promise<Outcome> {
-  const child = spawn('sh', ['-c', command.replaceAll('\r\n', '\n')], {
-    ...options,
+  const { cwd, env, print, stop } = options;
+  const [program = '', ...args] = await toCommandLine(
+    script.replaceAll('\r\n', '\n'),
+    options,
+  );
+  const child = spawn(program, args, {
+    cwd,
+    env,
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
   const record = (text: string) => {
-    process.stdout.write(text);
+    print(text);
     output = (output + text).slice(-KEPT_CHARACTERS);
   };
   child.stdout.setEncoding('utf8').on('data', record);
@@ -45,7 +76,11 @@ export async function runShell(
   process.once('exit', killGroup);
   stop?.addEventListener('abort', killGroup);
   const closed = new Promise(resolve => child.once('close', resolve));
-  await once(child, 'exit');
+  await once(child, 'exit').catch((error: Error) => {
+    throw new StepError(
+      `Can't start ${program}: ${error.message}. Use an interpreter that the environment's image has.`,
+    );
+  });
   process.off('exit', killGroup);
   killGroup();
   // A daemon that left the group can keep the pipes open.

@@ -1,0 +1,113 @@
+import { existsSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { agentPath, createFolder, type Environment } from '../environment';
+import { readRequest } from '../files';
+import { readPrevious } from '../previous';
+import { readSource } from '../source/source';
+import { StepError } from '../StepError';
+import { type Outcome, runScript } from './runScript';
+import { WorkTree } from './WorkTree';
+
+/** The step's own variables, and those that lead to a user's credentials on the embedded cluster. */
+const WITHHELD =
+  /^(GIT_(?!SSL_CAINFO)|SSH_|XDG_|ARGO_|(AGENT|WORK)_DIR$|TERMINATION_LOG$|SANDBOX_SOCKET$)/;
+
+const GIT_CONFIG =
+  '[user]\nname = Coding agent\nemail = agent@noreply.invalid\n';
+
+/** Where untrusted code runs. Nothing that it returns is trusted. */
+export interface Workspace {
+  /** Runs the command, or else the coding agent. */
+  change(variables: Environment, stop?: AbortSignal): Promise<Outcome>;
+  diff(): Promise<Buffer>;
+  check(): Promise<Outcome>;
+}
+
+/** Checks out the source in this container. `print` writes to the step's log. */
+export async function openWorkspace(
+  environment: Environment,
+  print: (text: string) => void,
+): Promise<Workspace> {
+  const { objective, parameters } = await readRequest(environment);
+  const command = parameters.command?.trim();
+  const program = command || environment.CODING_AGENT_COMMAND?.trim();
+  if (!program) {
+    throw new StepError(
+      "This environment has no coding agent. Launch the change with a command, or ask the environment's owner to set codingAgentImage and codingAgentCommand.",
+    );
+  }
+  const source = await readSource(environment);
+  const tree = await WorkTree.create(environment, source);
+  const prompt = [
+    objective,
+    ...(await resume(environment, command ? undefined : tree)),
+  ].join('\n\n');
+  const cwd = join(tree.root, source.folder);
+  const home = createFolder(environment, 'home');
+  const env = await prepareHome(environment, home, prompt);
+  const stopsOnError = parameters.stop_at_the_first_failing_line === 'true';
+  const options = { cwd, folder: home, print };
+  return {
+    change: (variables, stop) =>
+      runScript(program, {
+        ...options,
+        env: { ...env, ...variables },
+        stopsOnError: stopsOnError && Boolean(command),
+        stop,
+      }),
+    diff: () => tree.diff(print),
+    async check() {
+      // The change may have deleted the folder.
+      await mkdir(cwd, { recursive: true });
+      return runScript(parameters.check?.trim() ?? '', {
+        ...options,
+        env: { ...env, OPENAI_API_KEY: undefined },
+        stopsOnError,
+      });
+    },
+  };
+}
+
+/**
+ * After Send back, returns what to add to the prompt, and applies the last diff to `tree`. A command starts afresh,
+ * because it would otherwise make its change twice.
+ */
+async function resume(
+  environment: Environment,
+  tree: WorkTree | undefined,
+): Promise<string[]> {
+  const previous = await readPrevious(environment);
+  if (!previous) return [];
+  const comments = previous.comments?.map(({ text }) => text) ?? [];
+  const paragraphs = [
+    'A reviewer sent your last change back:',
+    ...new Set([...comments, previous.comment ?? ''].filter(Boolean)),
+  ];
+  const diff = agentPath(environment, 'in/previous.diff');
+  if (!tree || !existsSync(diff)) return paragraphs;
+  return paragraphs.concat(
+    (await tree.tryApply(diff))
+      ? 'That change is already applied: `git diff HEAD` shows it. Revise it.'
+      : `That change no longer applies, so make it again. Its diff is in ${diff}.`,
+  );
+}
+
+async function prepareHome(
+  environment: Environment,
+  home: string,
+  prompt: string,
+): Promise<Environment> {
+  await writeFile(join(home, '.gitconfig'), GIT_CONFIG);
+  await writeFile(join(home, 'prompt.md'), prompt);
+  return {
+    ...Object.fromEntries(
+      Object.entries(environment).filter(([name]) => !WITHHELD.test(name)),
+    ),
+    CI: 'true',
+    GIT_CONFIG_NOSYSTEM: '1',
+    HOME: home,
+    PROMPT: prompt,
+    PROMPT_FILE: join(home, 'prompt.md'),
+  };
+}
