@@ -90,9 +90,8 @@ async function readLog({ name }: { name: string }): Promise<string> {
   const pod = items.find(({ metadata }: Live) =>
     metadata.name.startsWith(name),
   );
-  return String(
-    (await admin.get(`${PODS}/${pod.metadata.name}/log?container=main`)).body,
-  );
+  const path = `${PODS}/${pod.metadata.name}/log?container=main`;
+  return (await admin.get(path)).body.message;
 }
 
 function writeEntity(url: string): string {
