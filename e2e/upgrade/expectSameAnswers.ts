@@ -21,7 +21,8 @@ const SAMPLE_CHANGES = 'agent-workloads-sample-changes';
 /** The pipelines and teams in Insights that have only requests. These run no pod, but 4aff8503 took their cost for unknown. */
 const ONLY_REQUESTS = [
   ...['approvals', 'spot-checked', 'type-error', 'leading-zero'],
-  ...['negation-saved', 'negation-from-git'],
+  ...['negation-saved', 'negation-from-git', 'small-refunds'],
+  'user:default/rita',
   'resource:default/embedded.agent-workloads-demo.metered',
 ];
 
