@@ -1,10 +1,11 @@
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { createHash, generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -31,6 +32,7 @@ const TIMEOUT_MS = 600_000;
 /** Pods reach this machine at the address of their node. */
 const HOST = process.env.NODE_IP ?? '10.245.0.1';
 const namespace = `scaffolded-changes-${Date.now().toString(36)}`;
+const appNamespace = `${namespace}-app`;
 const at = { namespace, name: 'upgrade' };
 const run = `/workloads/${CLUSTER}/${namespace}/${at.name}`;
 const PODS = `/api/v1/namespaces/${namespace}/pods`;
@@ -59,13 +61,27 @@ let portal: PortalProcess;
 let repository: { url: string; clone: string };
 let store: Record<string, string>;
 let isPullRequestOpen = false;
+const appTokens: string[] = [];
 
-/** Gitea's API, except that the answer to the first new pull request never arrives. It also stands in for a model. */
+/** Gitea's API, except that the answer to the first new pull request never arrives. It also stands in for a model, and issues the tokens of a GitHub App. */
 const slowApi = createServer((incoming, outgoing) => {
   const { method, headers, url = '' } = incoming;
   if (headers.authorization === `Bearer ${MODEL_KEY}`) {
     const usage = { prompt_tokens: 1000, completion_tokens: 100 };
     outgoing.end(JSON.stringify({ model: 'gpt-4o', usage }));
+    return;
+  }
+  if (url.endsWith('/installation')) {
+    outgoing.end('{"id":1}');
+    return;
+  }
+  if (url.endsWith('/access_tokens')) {
+    void json(incoming).then((body: Live) => {
+      const isReadOnly = body.permissions?.contents === 'read';
+      const token = isReadOnly ? gitea.readToken : gitea.writeToken;
+      appTokens.push(isReadOnly ? 'read' : 'write');
+      outgoing.end(JSON.stringify({ token }));
+    });
     return;
   }
   const forwarded = request(gitea.url + url, { method, headers }, answer => {
@@ -123,9 +139,14 @@ beforeAll(async () => {
   portal = await PortalProcess.start(admin, PORT, {
     entities: writeEntity(repository.url),
     provisioning: {
-      namespaces: [namespace],
+      namespaces: [namespace, appNamespace],
       secrets: {
         store,
+        app: {
+          'private-key': generateKeyPairSync('rsa', { modulusLength: 2048 })
+            .privateKey.export({ type: 'pkcs1', format: 'pem' })
+            .toString(),
+        },
         model: { api_key: MODEL_KEY },
         read: { username, token: gitea.readToken },
         write: { username, token: gitea.writeToken },
@@ -146,12 +167,13 @@ beforeAll(async () => {
 
 afterAll(async () => {
   if (portal?.alive)
-    await removeWorkloads(
-      admin,
-      [at.name, 'fails', 'stopped'].map(name => ({ namespace, name })),
-    );
+    await removeWorkloads(admin, [
+      ...[at.name, 'fails', 'stopped'].map(name => ({ namespace, name })),
+      { namespace: appNamespace, name: 'nothing' },
+    ]);
   await portal?.stop();
-  await admin.delete(`/api/v1/namespaces/${namespace}`);
+  for (const name of [namespace, appNamespace])
+    await admin.delete(`/api/v1/namespaces/${name}`);
   slowApi.close().closeAllConnections();
   await gitea?.stop();
 }, 120_000);
@@ -346,6 +368,45 @@ it.each([
       outputs.artifacts.map(({ name: artifact }: Live) => artifact),
     ).toContain('main-logs');
     expect(await readLog(ref)).toContain('The model answered 200');
+  },
+  TIMEOUT_MS,
+);
+
+it(
+  "checks out with a GitHub App's read-only token, and completes without a diff",
+  async () => {
+    const { port } = slowApi.address() as AddressInfo;
+    const task = await runTemplate(
+      portal.url,
+      USERS.petra,
+      'pipeline-environment',
+      {
+        ...{ title: 'App', owner: 'group:default/platform', delivery: 'apply' },
+        ...{ cluster: CLUSTER, namespace: appNamespace },
+        ...{ pipeline: 'change-component', s3: 'shared', litellm: 'none' },
+        ...{
+          gitProvider: 'github',
+          githubAppId: '7',
+          gitWriteSecret: 'config:app',
+        },
+        gitApiUrl: `http://${HOST}:${port}/api/v1`,
+        allowedRepositories: `${gitea.url}/${gitea.username}`,
+        serviceCidrs: [`${HOST}/32`],
+      },
+    );
+    expect(task.status, task.log.join('\n')).toBe('completed');
+    const ref = { namespace: appNamespace, name: 'nothing' };
+    const rita = await PortalApi.signIn(portal.url, USERS.rita);
+    await until('the backend knows the pipeline', async () => {
+      const { status } = await rita.post('/workloads', {
+        ...{ cluster: CLUSTER, ...ref, objective: 'Nothing' },
+        pipeline: { name: 'change-component' },
+        parameters: { component: 'component:default/shop', command: 'true' },
+      });
+      return status === 201;
+    });
+    await untilPhase(admin, ref, 'Completed', 180_000);
+    expect(appTokens.sort()).toEqual(['read', 'write']);
   },
   TIMEOUT_MS,
 );
