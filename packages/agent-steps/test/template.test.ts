@@ -250,6 +250,7 @@ describe('the visual-analysis template', () => {
       ).toEqual([
         '/work',
         '/tmp',
+        '/etc/agent-workloads-ca',
         ...(['scraper', 'screenshot'].includes(name) ? [] : ['/agent/in']),
       ]);
       expect(step.activeDeadlineSeconds).toBeGreaterThan(0);
@@ -311,7 +312,7 @@ describe('the visual-analysis template', () => {
         key => !optional.includes(key) && !ofProxy.includes(key),
       );
       // The entry point reads it, before and whatever the step.
-      variables.push('TERMINATION_LOG', 'CA_CERTIFICATES');
+      variables.push('TERMINATION_LOG', 'CA_FILE');
       if (variables.includes('S3_ENDPOINT'))
         variables.push('S3_CA_CERTIFICATES');
       expect(env.map(one => one.name).sort()).toEqual(variables.sort());
