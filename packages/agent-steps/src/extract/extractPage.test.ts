@@ -588,6 +588,7 @@ describe('a price that only the text shows', () => {
 it.each<[string, string, number, boolean]>([
   ['en-GB', '£3.355', 3.355, true],
   ['en-US', '$3.499', 3.499, true],
+  ['en-US', '$25.000', 25_000, true],
   ['de', '1,799 €', 1799, true],
   ['de-CH', 'CHF 1.250', 1250, true],
   ['', '€4.125', 4125, true],

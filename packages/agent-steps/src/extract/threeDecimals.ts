@@ -25,7 +25,8 @@ export function doubtThreeDecimals(
   const isRound = price % (price < 10_000 ? 1000 : 10) === 0;
   if (!isPointOnly && (isRound || mark !== (decimalMark ?? '.'))) return offer;
   const doubt = `The page shows ${digits}. Its last three digits can be decimals, or part of ${price}.`;
-  return isPointOnly && isDecimalMark
+  // Three zeros are more likely thousands, as in $25.000.
+  return isPointOnly && isDecimalMark && price % 1000 !== 0
     ? {
         ...offer,
         price: price / 1000,

@@ -35,7 +35,8 @@ import type { ClusterStore } from '../../kube/ClusterStore';
 import type { NamespaceAccess } from '../permissions';
 import { readCatalogMetadata } from './readCatalogMetadata';
 import type { Clusters } from '../../kube/Clusters';
-import { readParameterTypes, readPreselected } from './readParameterTypes';
+import { readPreselected } from '../../domain/pipeline/preselected';
+import { readParameterTypes } from './readParameterTypes';
 import { createTemplateLookup } from '../../kube/templates';
 
 const SPEC_FIELD_BY_PARAMETER = new Map<
@@ -195,7 +196,7 @@ function listParameterViews(template: WorkflowTemplate): PipelineParameter[] {
     )
     .map(parameter => ({
       ...toParameterView(parameter, types.get(parameter.name)),
-      preselected: preselected.get(parameter.name),
+      preselected: preselected?.get(parameter.name),
     }));
 }
 

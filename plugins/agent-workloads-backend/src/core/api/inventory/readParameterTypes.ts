@@ -25,13 +25,3 @@ export function readParameterTypes({
   }
   return validTypes;
 }
-
-/** The values that the launch form starts with. */
-export function readPreselected({
-  metadata,
-}: WorkflowTemplate): Map<string, string> {
-  const { data = {} } = z
-    .record(z.string(), z.string())
-    .safeParse(parseJson(metadata.annotations?.[ANNOTATIONS.preselected]));
-  return new Map(Object.entries(data));
-}

@@ -4,7 +4,7 @@ import type { WorkflowTemplate } from '../run/argo';
 /** Limits of the CRD's schema. */
 export const MIN_GATE_SECONDS = 30;
 export const MAX_GATE_SECONDS = 604_800;
-const MAX_RUN_SECONDS = 86_400;
+export const MAX_RUN_SECONDS = 86_400;
 
 type Pipeline = Pick<WorkflowTemplate, 'metadata'>;
 

@@ -1,10 +1,10 @@
-import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AgentRequest } from '../contract/agentFiles';
 import {
   ARCHIVE_FINALIZER,
+  LABELS,
   type AgentWorkload,
   type AgentWorkloadStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AgentRequest } from '../contract/agentFiles';
 import {
   listMountedFiles,
   buildRequestFile,

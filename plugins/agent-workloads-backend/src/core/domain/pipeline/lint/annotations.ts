@@ -5,10 +5,18 @@ import { isRecord } from '../../run/nodeShape';
 import { getTargetParameter } from '../../target/target';
 import { splitCommaList } from '../../text';
 import {
+  MAX_GATE_SECONDS,
+  MAX_RUN_SECONDS,
+  MIN_GATE_SECONDS,
+  readGateSeconds,
+  readRunSeconds,
+} from '../gateSeconds';
+import {
   isBuiltInParameter,
   isPlatformParameter,
   listUserParameters,
 } from '../preflightParameters';
+import { readPreselected } from '../preselected';
 import { error, warning, type LintFinding } from './finding';
 import { asWorkflowTemplate, type Pipeline } from './shape';
 
@@ -34,7 +42,33 @@ export function checkAnnotations(pipeline: Pipeline): LintFinding[] {
     ...checkTargetParameter(pipeline),
     ...checkTypes(pipeline, annotations[ANNOTATIONS.parameterTypes]),
     ...checkRefs(annotations),
+    ...checkDefaults(pipeline),
   ];
+}
+
+function checkDefaults(pipeline: Pipeline): LintFinding[] {
+  const template = asWorkflowTemplate(pipeline);
+  const { annotations = {} } = pipeline.metadata;
+  const seconds = (max: number) =>
+    `a whole number from ${MIN_GATE_SECONDS} to ${max}`;
+  const checks = [
+    [ANNOTATIONS.gateSeconds, readGateSeconds, seconds(MAX_GATE_SECONDS)],
+    [ANNOTATIONS.runSeconds, readRunSeconds, seconds(MAX_RUN_SECONDS)],
+    [
+      ANNOTATIONS.preselected,
+      readPreselected,
+      'a JSON object of strings, such as {"max_pages":"5"}',
+    ],
+  ] as const;
+  return checks.flatMap(([annotation, read, format]) =>
+    annotation in annotations && read(template) === undefined
+      ? warning(
+          'ignored-annotation',
+          toAnnotationPath(annotation),
+          `The annotation has no effect. Write ${format}`,
+        )
+      : [],
+  );
 }
 
 function checkFloor(pipeline: Pipeline): LintFinding[] {

@@ -801,6 +801,44 @@ describe('pods', () => {
     expect(told(manifest)).toContain(want);
   });
 
+  it('only warns of the containers in a patch', () => {
+    const secret = { secretKeyRef: { name: 'token', key: 'token' } };
+    const initContainers = [
+      {
+        name: 'prepare',
+        env: [{ name: 'TOKEN', valueFrom: secret }],
+        volumeMounts: [{ name: 'key', mountPath: '/key' }],
+      },
+    ];
+    const look = step('look', {
+      podSpecPatch: JSON.stringify({ initContainers }),
+    });
+    const manifest = aPipeline({
+      volumes: [{ name: 'key', secret: { secretName: 'key' } }],
+      templates: [dag(TASKS), look, gate(), step('act')],
+    });
+    const added = `${LOOK}.podSpecPatch.initContainers[0]`;
+    const problems = told(manifest, { safeSecrets: [] });
+    expect(problems.filter(line => line.startsWith('error'))).toEqual([]);
+    expect(problems).toEqual(
+      expect.arrayContaining([
+        `warning no-image ${added}`,
+        `warning secret-before-gate ${added}.env[0].valueFrom.secretKeyRef`,
+        `warning secret-before-gate ${added}.volumeMounts`,
+      ]),
+    );
+  });
+
+  it.each([
+    ['gate-seconds', '1h'],
+    ['run-seconds', '90000'],
+    ['preselected', '{"failing_line":true}'],
+  ])('warns that the annotation %s: %s has no effect', (name, text) => {
+    expect(told(annotated(name, text))).toEqual([
+      `warning ignored-annotation metadata.annotations["agent-workloads.io/${name}"]`,
+    ]);
+  });
+
   it('counts what the pod and the defaults of all templates say', () => {
     expect(
       told(

@@ -15,6 +15,7 @@ import { checkDuplicates } from './duplicates';
 import { error, warning, type LintFinding } from './finding';
 import { checkGates } from './gateRules';
 import { checkInputs } from './inputs';
+import { isInPatch } from './parts';
 import { checkReferences, type TemplateResolver } from './references';
 import { checkSecrets } from './secrets';
 import { asWorkflowTemplate, readPipeline, type Pipeline } from './shape';
@@ -54,7 +55,14 @@ export function lintTemplate(
     return [buildTooLargeFinding(`has more than ${MAX_TEMPLATES} templates`)];
   if (tasks.length > MAX_TASKS)
     return [buildTooLargeFinding(`has more than ${MAX_TASKS} tasks`)];
-  return normalizeFindings(lintPipeline(pipeline, options));
+  return normalizeFindings(lintPipeline(pipeline, options).map(warnInPatch));
+}
+
+/** Argo merges a patch with the rest of the pod, so what it lacks may stand elsewhere. Pipelines with any patch stay valid. */
+function warnInPatch(finding: LintFinding): LintFinding {
+  return isInPatch(finding.path)
+    ? { ...finding, severity: 'warning' }
+    : finding;
 }
 
 function buildTooLargeFinding(reason: string): LintFinding {

@@ -1,14 +1,14 @@
-import { readAddedContainers } from './shape';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findReachable } from '../../findReachable';
 import { listTaskDependencies } from '../depends';
 import { listTemplateTasks } from '../walkPipeline';
-import type {
-  TemplateCall,
-  Pipeline,
-  PipelineContainer,
-  PipelineTask,
-  PipelineTemplate,
+import {
+  readAddedContainers,
+  type TemplateCall,
+  type Pipeline,
+  type PipelineContainer,
+  type PipelineTask,
+  type PipelineTemplate,
 } from './shape';
 
 /** A template and its field path. */
@@ -108,3 +108,7 @@ export function mapUpstreamTasks(
 export function endsAtGate({ metadata }: Pipeline): boolean {
   return metadata.annotations?.[ANNOTATIONS.endsAtGate] === 'true';
 }
+
+/** True for the path of a field inside a `podSpecPatch`. */
+export const isInPatch = (path: string): boolean =>
+  path.includes('.podSpecPatch.');

@@ -8,6 +8,7 @@ import {
   type GatePredicate,
 } from './gateRules';
 import {
+  isInPatch,
   listContainers,
   listHooks,
   listStepsAfterGate,
@@ -158,22 +159,30 @@ export function listStepSecrets(
   const containers = listContainers({ template, path });
   if (containers.length === 0) return own;
   const defaults = { name: '', ...spec.templateDefaults };
-  const mounted = new Set(
-    [
-      ...containers,
-      ...listContainers({ template: defaults, path: '' }),
-    ].flatMap(({ container }) =>
-      (container.volumeMounts ?? []).map(({ name }) => name),
-    ),
+  const mounts = [
+    ...containers,
+    ...listContainers({ template: defaults, path: '' }),
+  ].flatMap(({ container, path: at }) =>
+    (container.volumeMounts ?? []).map(({ name }) => ({ name, at })),
   );
   return [
     ...own,
     ...findSecretReferences(defaults, 'spec.templateDefaults'),
-    ...(spec.volumes ?? []).flatMap((volume, index) =>
-      mounted.has(volume.name)
-        ? findSecretReferences(volume, `spec.volumes[${index}]`)
-        : [],
-    ),
+    ...(spec.volumes ?? []).flatMap((volume, index) => {
+      const places = mounts.flatMap(({ name, at }) =>
+        name === volume.name ? at : [],
+      );
+      const references =
+        places.length > 0
+          ? findSecretReferences(volume, `spec.volumes[${index}]`)
+          : [];
+      return places.every(isInPatch)
+        ? references.map(secret => ({
+            ...secret,
+            path: `${places[0]}.volumeMounts`,
+          }))
+        : references;
+    }),
   ];
 }
 
