@@ -76,8 +76,8 @@ const slowApi = createServer((incoming, outgoing) => {
     return;
   }
   if (url.endsWith('/access_tokens')) {
-    void json(incoming).then((body: Live) => {
-      const isReadOnly = body.permissions?.contents === 'read';
+    void json(incoming).then(body => {
+      const isReadOnly = (body as Live).permissions?.contents === 'read';
       const token = isReadOnly ? gitea.readToken : gitea.writeToken;
       appTokens.push(isReadOnly ? 'read' : 'write');
       outgoing.end(JSON.stringify({ token }));
