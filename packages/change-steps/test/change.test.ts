@@ -101,6 +101,7 @@ describe('the change of a command', () => {
   it.each([
     ['false\necho 1 > x', 'true', /exit code 1/],
     ['#!/usr/bin/env bash\r\nfalse\r\necho 1 > x', 'true', /exit code 1/],
+    ['#!/bin/sh -\n(exit 7)\necho 1 > x', 'true', /exit code 7/],
     ['#!/no/python\nprint(1)', 'false', /Can't start \/no\/python/],
   ])('fails for %j with the option %s', async (script, option, message) => {
     const s = new Scenario();

@@ -197,6 +197,39 @@ it.each(['merge', 'rebase'])(
   },
 );
 
+it.each(['amended', 'rebased'])(
+  'keeps a commit that a person has %s to move a line',
+  async name => {
+    const { propose, change, git, commit, pulls, show } =
+      await createRepository(name);
+    await change("sed -i '1a new' a.txt");
+    const branch = (await pulls())[0]?.head.ref ?? '';
+    const ours = await show(1, '--no-patch', '--format=%H', 'FETCH_HEAD');
+    if (name === 'rebased') await commit('web/b.txt', 'later\n');
+    await git('push', '--force', 'origin', 'HEAD:refs/heads/draft');
+    await commit('api/a.txt', LINES.replace('5\n', '5\nnew\n'), 'draft');
+    await git('commit', '--amend', `--reuse-message=${ours}`);
+    await git('push', '--force', 'origin', `HEAD:refs/heads/${branch}`);
+    await expect(propose("sed -i '1a new' a.txt")).rejects.toThrow(
+      /Somebody else has committed/,
+    );
+  },
+);
+
+it('replaces a commit with the same diff only to correct it', async () => {
+  const { change, show } = await createRepository('corrected');
+  const read = (format: string) =>
+    show(1, '--no-patch', `--format=${format}`, 'FETCH_HEAD');
+  await change('echo 1 > x');
+  const first = await read('%H');
+  await change('echo 1 > x');
+  expect(await read('%H')).toBe(first);
+  await change('echo 1 > x', {}, { COMMIT_SIGN_OFF: 'true' });
+  expect(await read('%B')).toContain('Signed-off-by');
+  await change('echo 1 > x', { objective: 'fix: the title' });
+  expect(await read('%s')).toContain('fix: the title');
+});
+
 it('applies only the diff that the gate showed, and only in the folder', async () => {
   const { propose, pulls } = await createRepository('bound');
   const { s, action, approve } = await propose('echo 1 > x');

@@ -40,7 +40,10 @@ async function toCommandLine(
   if (!interpreter) return ['sh', ...flags, '-c', script];
   const file = join(folder, 'script');
   await writeFile(file, `${script}\n`);
-  return [...interpreter.split(/\s+/), ...flags, file];
+  // After "-" or "--", a shell would take a flag for its script.
+  const words = interpreter.split(/\s+/);
+  const end = /^--?$/.test(words.at(-1) ?? '') ? words.splice(-1) : [];
+  return [...words, ...flags, ...end, file];
 }
 
 /** Runs a script, and ends what it left running, so that nothing edits files afterwards. */

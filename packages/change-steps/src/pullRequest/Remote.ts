@@ -4,7 +4,13 @@ import { type Git, GitError } from '../git/Git';
 import { refuseUnsupported } from '../propose/refuseUnsupported';
 import { Conflict, StepError } from '../StepError';
 import type { ApprovedChange } from './ApprovedChange';
-import { createCommit, formatMessage, hashDiff, toChecksum } from './commit';
+import {
+  createCommit,
+  formatMessage,
+  hashDiff,
+  hashMetadata,
+  toChecksum,
+} from './commit';
 import { mergeKeys } from './identity';
 import type { Plan } from './planChange';
 
@@ -16,6 +22,10 @@ const PUSH_REFUSALS: [RegExp, string][] = [
   [
     /refusing to allow .* workflow/,
     'the change touches a GitHub Actions workflow, or one has changed on the base branch since. Give the token the workflow scope, or the Workflows permission',
+  ],
+  [
+    /sign(ed)?-?off|\bDCO\b/i,
+    "the server accepts only commits with a Signed-off-by line. Switch on the sign-off in the environment's form",
   ],
   [
     /signature|signed|unverified commit/i,
@@ -77,22 +87,29 @@ export class Remote {
     return diff.tree;
   }
 
-  /** Makes the branch the base commit plus one commit with `tree`, unless the branch has changed since it was read. */
-  async push(tree: string, { branch, present }: Plan): Promise<void> {
+  /** Creates one commit with `tree` on the base commit. */
+  async commit(tree: string, { present }: Plan): Promise<string> {
     const { baseCommit, title, approval } = this.change;
     const parents = [baseCommit];
     const message = formatMessage({
       title,
       approval,
       keys: mergeKeys(this.change, present?.keys),
+      baseCommit,
       diffHash: await hashDiff(this.git, baseCommit, tree),
       checksum: toChecksum(tree, parents),
     });
-    const commit = await createCommit(this.git, this.environment, {
-      tree,
-      parents,
-      message,
-    });
+    return createCommit(this.git, this.environment, { tree, parents, message });
+  }
+
+  async haveSameMetadata(one: string, other: string): Promise<boolean> {
+    const read = async (id: string) =>
+      hashMetadata(await this.git.text(['cat-file', 'commit', id]));
+    return (await read(one)) === (await read(other));
+  }
+
+  /** Points the branch at the commit, unless the branch has changed since it was read. */
+  async push(commit: string, { branch, present }: Plan): Promise<void> {
     const ref = `refs/heads/${branch}`;
     const lease = `--force-with-lease=${ref}:${present?.tip ?? ''}`;
     await this.git

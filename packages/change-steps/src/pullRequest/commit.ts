@@ -13,22 +13,32 @@ export const toChecksum = (tree: string, parents: string[]): string =>
 
 export const readTrailer = (
   commit: string,
-  name: 'Checksum' | 'Diff',
+  name: 'Checksum' | 'Diff' | 'Base',
 ): string | undefined =>
   commit
     .match(new RegExp(`(?<=^Agent-Workloads-${name}: )\\w+$`, 'gm'))
     ?.at(-1);
 
-/** Covers the changed lines, but not where they are, so it stays the same after a clean merge or rebase. */
+/** Covers the changed lines and their neighbors, but no line numbers, so it stays the same after a clean merge or rebase. */
 export async function hashDiff(
   git: Git,
   from: string,
   to: string,
 ): Promise<string> {
-  const args = ['diff-tree', '-r', '--find-renames', '--binary', '--unified=0'];
+  const args = ['diff-tree', '-r', '--find-renames', '--binary', '--unified=1'];
   const diff = (await git.run([...args, from, to])).toString('latin1');
   return hash(
     diff.split('\n').filter(line => !/^(index|@@|similarity) /.test(line)),
+  );
+}
+
+/** What a company's rules check in a commit: its subject, author and sign-off, and whether it is signed. */
+export function hashMetadata(commit: string): string {
+  const [headers = '', subject] = commit.split('\n\n');
+  return hash(
+    subject,
+    headers.match(/^(author .*>|gpgsig)/gm),
+    commit.match(/^Signed-off-by: .*/gm),
   );
 }
 
@@ -36,6 +46,7 @@ export function formatMessage(parts: {
   title: string;
   approval: string;
   keys: string[];
+  baseCommit: string;
   diffHash: string;
   checksum: string;
 }): string {
@@ -45,6 +56,7 @@ export function formatMessage(parts: {
     ...(parts.approval.match(LINE) ?? []),
     '',
     formatKeys(parts.keys),
+    `Agent-Workloads-Base: ${parts.baseCommit}`,
     `Agent-Workloads-Diff: ${parts.diffHash}`,
     `Agent-Workloads-Checksum: ${parts.checksum}`,
   ].join('\n');

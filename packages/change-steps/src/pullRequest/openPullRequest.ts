@@ -55,8 +55,14 @@ async function publish(
   const tree = await remote.buildTree();
   const isPushed = plan.present?.checksum === toChecksum(tree, [baseCommit]);
   assertAnnounced(change, plan, isPushed);
-  // Another push would run CI again, and dismiss reviews.
-  if (!isPushed) await remote.push(tree, plan);
+  const commit = await remote.commit(tree, plan);
+  const { replacesCommit } = change;
+  const correctsMetadata =
+    replacesCommit !== undefined &&
+    replacesCommit === plan.present?.ownCommit &&
+    !(await remote.haveSameMetadata(commit, replacesCommit));
+  // A needless push would run CI again, and dismiss reviews.
+  if (!isPushed || correctsMetadata) await remote.push(commit, plan);
   if (!forge)
     return { message: `Pushed the branch ${plan.branch} to ${repository}` };
 

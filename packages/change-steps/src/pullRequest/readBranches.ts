@@ -91,6 +91,9 @@ async function findUpdatedCommit(
   }
   const [parent = ''] = commit.parents;
   if (!base.has(parent)) return undefined;
+  // With the same parent, it was amended and not rebased.
+  if (!isUntouched(commit) && readTrailer(commit.text, 'Base') === parent)
+    return undefined;
   const expected = isUntouched(commit)
     ? await hashDiff(git, parent, commit.id)
     : readTrailer(commit.text, 'Diff');
