@@ -242,7 +242,7 @@ describe('the whole pipeline on the sample shops', () => {
       /^The page shows no price: 1 page of .*, 1 page of .*\n.* Max pages \(2\).*\n.* because max_captures is 0\.$/,
     );
     const report = await read('few-synthesis', 'report.md');
-    expect(report).toMatch(/^# Nothing found: few\n/);
+    expect(report).toMatch(/^# Nothing found\n/);
     const { pages } = JSON.parse(await read('few-scraper', 'pages.json'));
     expect(pages).toHaveLength(2);
     for (const { url } of pages)

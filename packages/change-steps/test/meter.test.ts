@@ -228,6 +228,13 @@ describe('the meter', () => {
       'code_interpreter_call',
     ],
     [
+      "a gateway's fee without the provider's price",
+      'claude-sonnet-4-5',
+      { usage: { ...sonnet, cost: 0.01, is_byok: true } },
+      0.0045,
+      "the gateway's fee",
+    ],
+    [
       'a surcharge without a price',
       'claude-sonnet-4-5',
       { usage: { ...sonnet, speed: 'fast' } },

@@ -97,6 +97,7 @@ export function readUsage(
         uses && !COUNTED_OR_FREE_TOOLS.includes(key) ? [key] : [],
       ),
       ...UNPRICED_ITEMS.filter(countItems),
+      ...(report.is_byok && report.cost ? ["the gateway's fee"] : []),
     ],
     iterations: (fields.iterations ?? [])
       .filter(({ type }) => type !== 'message')

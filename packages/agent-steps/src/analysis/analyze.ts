@@ -87,7 +87,8 @@ export function analyze(input: AnalysisInput): FactsFile {
     baseline && diffBaseline(baseline, { listings, crawl, incomplete });
   const isWanted =
     input.analyzeSite === 'always' ||
-    (input.analyzeSite && listings.length === 0);
+    // A salary or a statistic must not turn a company's site into a shop.
+    (input.analyzeSite && listings.every(({ doubt }) => doubt));
   if (!isWanted || listReadablePages(facts).length === 0)
     return { ...facts, changes };
   // A watch whose prices have vanished must stay incomplete.

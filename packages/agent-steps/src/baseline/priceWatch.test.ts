@@ -322,6 +322,14 @@ describe('a doubt', () => {
     ]);
   });
 
+  it('returns when the other amount is taken for the price', async () => {
+    await (await reachGate(2, mug(10))).approve(undefined, 'user:default/ada');
+    const { facts } = await reachGate(3, {
+      Mug: priced('Mug', '12 EUR', '10 EUR'),
+    });
+    expect(facts.listings.filter(findDoubt)).toMatchObject([{ price: 12 }]);
+  });
+
   it('about a sign goes if the other pages of the target agree, and is no change of currency', async () => {
     const mugs = { Mug: priced('Mug', '$10') };
     await (await reachGate(2, mugs)).approve();

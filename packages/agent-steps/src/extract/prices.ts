@@ -22,6 +22,9 @@ const SIGN_BEFORE = new RegExp(
   'iu',
 );
 const SIGN_AFTER = new RegExp(String.raw`^(\s?)(${SIGN})`, 'u');
+/** "€2B" and "$3 million" are not the amounts 2 and 3. */
+const MAGNITUDE =
+  /^(?:[kKmMBT]|MM|[ \u00a0]?(?:[bm]n|Mio|Mrd|(?:[mMbB]|[tT]r)illi(?:on|ard)\p{L}*))(?![\p{L}\p{N}])/u;
 const MAX_TEXT = 500_000;
 
 /** Amounts with a currency sign or code, in the order of the text. */
@@ -43,6 +46,7 @@ export function locatePrices(fullText: string, limit: number): LocatedPrice[] {
   for (const [index, number] of numbers.entries()) {
     if (found.length >= limit) break;
     if (number.start < consumed) continue;
+    if (MAGNITUDE.test(text.slice(number.end, number.end + 14))) continue;
     const next = numbers[index + 1];
     let { before, after, digits } = number;
     if (before && before.edge < consumed) before = undefined;

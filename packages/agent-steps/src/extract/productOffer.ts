@@ -45,9 +45,10 @@ export function chooseProductOffer(evidence: PriceEvidence): Offer | undefined {
     const rival = findRival(ranked, evidence.prices ?? visible);
     const doubt =
       rival &&
-      `The page also shows ${formatAmount(
-        rival.amount,
-      )}, which may be the price.`;
+      // With the direction, an approved doubt returns when the two amounts change places.
+      `The page also shows a ${
+        rival.amount > best.amount ? 'higher' : 'lower'
+      } amount, ${formatAmount(rival.amount)}, which may be the price.`;
     return { ...toOffer(name, best), doubt };
   }
   const confirmed = ranked.find(

@@ -114,7 +114,7 @@ export function renderPagesWithoutRow(
       `${isMiss ? '**Price unknown.** ' : ''}${escapeMarkdown(reason)}`,
     ]);
   return [
-    '## Pages that gave no row',
+    '## Pages where no price was read',
     // A crawl has at most 500 pages, and people must see all that are missing.
     ...limitedTable(['Page', 'Why'], rows, rows.length),
   ];

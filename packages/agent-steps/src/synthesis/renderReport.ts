@@ -39,11 +39,8 @@ export function renderReport(input: ReportInput): string {
 }
 
 /** The first line of the report, and its name in lists of files. */
-export function titleOf({
-  jobId,
-  facts,
-}: Pick<ReportInput, 'jobId' | 'facts'>): string {
-  return `${facts.nothingFound ? 'Nothing found' : 'Report'}: ${jobId}`;
+export function titleOf({ facts }: Pick<ReportInput, 'facts'>): string {
+  return facts.nothingFound ? 'Nothing found' : 'Report';
 }
 
 function renderResults(input: ReportInput): string[] {
@@ -253,7 +250,7 @@ function renderProvenance(input: ReportInput): string {
         .filter(({ factor }) => factor < 1)
         .map(({ name, factor }) => `all × ${factor.toFixed(2)} for ${name}`),
     ].join(', ')}`,
-    `Workflow: ${workflowUid}`,
+    `Workflow: ${workflowUid}, job ${input.jobId}`,
   ]
     .map(escapeMarkdown)
     .concat(
