@@ -56,7 +56,7 @@ async function makePipelines(
     // Nothing speaks against it but its confidence.
     unsure: [
       ['amount: 900', 'amount: 90'],
-      ['confidence: 0.96, actions, questions', 'confidence: 0.9, actions'],
+      ['0.96, actions, questions', '0.9, actions'],
     ],
     // The names of its files have a meaning elsewhere.
     'own-files': [

@@ -8,6 +8,7 @@ metadata:
     agent-workloads.io/title: Refunds
     agent-workloads.io/description: Proposes refunds for open complaints and pays what is approved.
     agent-workloads.io/owner: group:default/market-research
+    agent-workloads.io/user-parameters: complaints
 spec:
   entrypoint: main
   serviceAccountName: agent-workloads-workflow
@@ -30,6 +31,10 @@ spec:
                 { name: agent-workloads-environment, key: agent_image },
             },
         }
+      - name: complaints
+        description: Routine ones are small and need no question, so a rule can auto-approve them.
+        enum: [all, routine]
+        value: all
   volumes:
     - { name: out, emptyDir: {} }
     - name: in
@@ -46,7 +51,9 @@ spec:
       # If the script fails, the run's page shows why.
       terminationMessagePolicy: FallbackToLogsOnError
       command: [node]
-      env: [{ name: AGENT_DIR, value: /agent }]
+      env:
+        - { name: AGENT_DIR, value: /agent }
+        - { name: COMPLAINTS, value: '{{workflow.parameters.complaints}}' }
       volumeMounts:
         [
           { name: in, mountPath: /agent/in },
@@ -89,20 +96,21 @@ spec:
       script:
         source: |
           const fs = require('fs');
+          const isRoutine = process.env.COMPLAINTS === 'routine';
           const complaints = [
             { id: 'T-1', customer: 'Noor', amount: 20, reason: 'The parcel came two weeks late.' },
             { id: 'T-2', customer: 'Sam', amount: 45.5, reason: 'One of two jackets was missing.' },
             { id: 'T-3', customer: 'Kim', amount: 900, reason: 'The tent leaks.' },
             { id: 'T-4', customer: 'Lee', amount: 12, reason: 'A tent peg is bent.' },
             { id: 'T-5', customer: 'Ada', amount: 60, reason: 'The lamp is too bright.' },
-          ];
+          ].filter(({ amount }) => !isRoutine || amount <= 20);
           // Approvers can send a proposal back. This agent then proposes only small refunds.
           const isSentBack = fs.existsSync(`${process.env.AGENT_DIR}/in/previous.json`);
           const proposed = complaints.filter(({ amount }) => !isSentBack || amount <= 500);
           // With a schema, approvers can edit the parameters.
           const amounts = { type: 'number', minimum: 1, maximum: 1000 };
           const schema = { type: 'object', properties: { amount: amounts }, required: ['amount'] };
-          const questions = [{ id: 'voucher', text: 'Add a voucher to each refund?', type: 'boolean', default: false }];
+          const questions = isRoutine ? [] : [{ id: 'voucher', text: 'Add a voucher to each refund?', type: 'boolean', default: false }];
           const actions = proposed.map(({ id, customer, amount, reason }) => ({
             id,
             kind: 'refund',
@@ -120,7 +128,7 @@ spec:
           fs.writeFileSync(`${out}/evidence/complaints.csv`, ['ticket,customer,EUR,reason', ...rows].join('\n'));
           fs.writeFileSync(
             `${out}/proposal.json`,
-            JSON.stringify({ summary: `${complaints.length} open complaints`, confidence: 0.96, actions, questions }),
+            JSON.stringify({ summary: `${complaints.length} open complaints`, confidence: isRoutine ? 0.9 : 0.96, actions, questions }),
           );
     - name: pay
       outputs:

@@ -113,7 +113,7 @@ export interface Config {
       maxOpenRequests?: number;
       /**
        * A claim that your sign-in resolver adds to the tokens of browser sessions. If it is set, deciding at a gate, Continue
-       * and saving team rules need a token with this claim. Set it if MCP clients sign in with OAuth.
+       * and saving auto-approval rules need a token with this claim. Set it if MCP clients sign in with OAuth.
        */
       requiredClaim?: string;
       /** The only servers to which the portal sends answers. */

@@ -224,7 +224,10 @@ export {
   needsReview,
   updateRuleOrigins,
 } from './domain/rules/origins';
-export type { PipelineVerdict } from './domain/rules/overruleWithTeamRules';
+export {
+  type PipelineVerdict,
+  overruleWithTeamRules,
+} from './domain/rules/overruleWithTeamRules';
 export {
   COMMENT_OR_STRING_PATTERN,
   type RegoRule,

@@ -672,7 +672,7 @@ export const spec = {
                     },
                     "actionIds": {
                       "type": "array",
-                      "description": "The actions for which the caller can preview a rule.",
+                      "description": "The approved actions that a rule of the caller could have auto-approved.",
                       "items": {
                         "type": "string"
                       }
@@ -4648,6 +4648,21 @@ export const spec = {
             ],
             "description": "What holds at its gates when a launch asks for nothing else."
           },
+          "budget": {
+            "type": "object",
+            "description": "Its limits on model usage. Absent if they can't be read.",
+            "properties": {
+              "runUsd": {
+                "type": "number"
+              },
+              "runTokens": {
+                "type": "integer"
+              },
+              "monthUsd": {
+                "type": "number"
+              }
+            }
+          },
           "runSeconds": {
             "type": "integer",
             "description": "The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default."
@@ -4800,6 +4815,10 @@ export const spec = {
           "batch": {
             "type": "string",
             "description": "ID of the batch that launched it."
+          },
+          "schedule": {
+            "type": "string",
+            "description": "Name of the schedule that launched it."
           },
           "pipeline": {
             "type": "object",
@@ -6689,6 +6708,13 @@ export const spec = {
             "type": "string",
             "description": "Of the workload. Absent if the portal did not record it yet."
           },
+          "gateName": {
+            "type": "string"
+          },
+          "nothingProposed": {
+            "type": "boolean",
+            "description": "True if the policy passed the gate because there was nothing to approve."
+          },
           "nodeId": {
             "type": "string"
           },
@@ -6850,8 +6876,13 @@ export const spec = {
           "runs": {
             "type": "integer"
           },
+          "failed": {
+            "type": "integer",
+            "description": "Runs that failed. Not those that were rejected, expired or stopped."
+          },
           "autoApproved": {
-            "type": "integer"
+            "type": "integer",
+            "description": "Without the gates at which nothing was proposed."
           },
           "rejectedByPolicy": {
             "type": "integer"

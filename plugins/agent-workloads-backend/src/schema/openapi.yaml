@@ -139,7 +139,7 @@ paths:
       responses:
         '200':
           description: OK
-          content: { application/json: { schema: { type: object, required: [isKnown], properties: { isKnown: { type: boolean, description: False until the portal has recorded the end of the gate. }, offer: { $ref: '#/components/schemas/RuleOffer' }, actionIds: { type: array, description: The actions for which the caller can preview a rule., items: { type: string } } } } } }
+          content: { application/json: { schema: { type: object, required: [isKnown], properties: { isKnown: { type: boolean, description: False until the portal has recorded the end of the gate. }, offer: { $ref: '#/components/schemas/RuleOffer' }, actionIds: { type: array, description: The approved actions that a rule of the caller could have auto-approved., items: { type: string } } } } } }
         default: { $ref: '#/components/responses/Error' }
 
   /pipelines/{cluster}/{namespace}/{name}/rules/previews:
@@ -1024,6 +1024,7 @@ components:
         terms:
           allOf: [{ $ref: '#/components/schemas/ApprovalRules' }]
           description: What holds at its gates when a launch asks for nothing else.
+        budget: { type: object, description: Its limits on model usage. Absent if they can't be read., properties: { runUsd: { type: number }, runTokens: { type: integer }, monthUsd: { type: number } } }
         runSeconds: { type: integer, description: 'The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default.' }
         gateSeconds: { type: integer, description: 'How long people have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes.' }
         problems: { type: array, items: { type: string }, description: Why the caller can't launch it; empty when they can. }
@@ -1059,6 +1060,7 @@ components:
         requester: { type: string, description: Absent when unknown or when its seal does not hold. }
         target: { type: string, description: Ref of the catalog entity that the run works on. }
         batch: { type: string, description: ID of the batch that launched it. }
+        schedule: { type: string, description: Name of the schedule that launched it. }
         pipeline: { type: object, required: [name, kind], properties: { name: { type: string }, kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate] }, title: { type: string, description: For people; absent when the pipeline has none or is gone. } } }
         phase: { $ref: '#/components/schemas/Phase' }
         state: { $ref: '#/components/schemas/WorkloadState' }
@@ -1529,6 +1531,8 @@ components:
         requester: { type: string }
         target: { type: string, description: Ref of the catalog entity that the run worked on. }
         uid: { type: string, description: 'Of the workload. Absent if the portal did not record it yet.' }
+        gateName: { type: string }
+        nothingProposed: { type: boolean, description: True if the policy passed the gate because there was nothing to approve. }
         nodeId: { type: string }
         attempt: { type: integer }
         outcome: { type: string, enum: [Approved, Rejected, TimedOut] }
@@ -1575,7 +1579,8 @@ components:
       required: [runs, autoApproved, rejectedByPolicy, approved, changed, rejected, expired, isCostLowerBound]
       properties:
         runs: { type: integer }
-        autoApproved: { type: integer }
+        failed: { type: integer, description: 'Runs that failed. Not those that were rejected, expired or stopped.' }
+        autoApproved: { type: integer, description: Without the gates at which nothing was proposed. }
         rejectedByPolicy: { type: integer }
         approved: { type: integer, description: 'By people, as proposed.' }
         changed: { type: integer, description: 'Approved with edited or excluded actions, or sent back.' }

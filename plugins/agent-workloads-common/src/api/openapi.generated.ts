@@ -1390,6 +1390,12 @@ export interface components {
             external?: boolean;
             /** @description What holds at its gates when a launch asks for nothing else. */
             terms?: components["schemas"]["ApprovalRules"];
+            /** @description Its limits on model usage. Absent if they can't be read. */
+            budget?: {
+                runUsd?: number;
+                runTokens?: number;
+                monthUsd?: number;
+            };
             /** @description The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default. */
             runSeconds?: number;
             /** @description How long people have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes. */
@@ -1432,6 +1438,8 @@ export interface components {
             target?: string;
             /** @description ID of the batch that launched it. */
             batch?: string;
+            /** @description Name of the schedule that launched it. */
+            schedule?: string;
             pipeline: {
                 name: string;
                 /** @enum {string} */
@@ -2038,6 +2046,9 @@ export interface components {
             target?: string;
             /** @description Of the workload. Absent if the portal did not record it yet. */
             uid?: string;
+            gateName?: string;
+            /** @description True if the policy passed the gate because there was nothing to approve. */
+            nothingProposed?: boolean;
             nodeId: string;
             attempt: number;
             /** @enum {string} */
@@ -2083,6 +2094,9 @@ export interface components {
         /** @description An attempt counts on the day that it started, and a gate once, on the day that it ended. */
         InsightFigures: {
             runs: number;
+            /** @description Runs that failed. Not those that were rejected, expired or stopped. */
+            failed?: number;
+            /** @description Without the gates at which nothing was proposed. */
             autoApproved: number;
             rejectedByPolicy: number;
             /** @description By people, as proposed. */
@@ -3187,7 +3201,7 @@ export interface operations {
                         /** @description False until the portal has recorded the end of the gate. */
                         isKnown: boolean;
                         offer?: components["schemas"]["RuleOffer"];
-                        /** @description The actions for which the caller can preview a rule. */
+                        /** @description The approved actions that a rule of the caller could have auto-approved. */
                         actionIds?: string[];
                     };
                 };

@@ -37,6 +37,7 @@ export function buildAttemptRecord(
       observed.requester.kind === 'known' ? observed.requester.by : undefined,
     target: observed.target?.entityRef ?? previous?.target,
     batch: metadata.labels?.[LABELS.batch],
+    schedule: metadata.labels?.[LABELS.schedule],
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },
     phase,
     ended,

@@ -34,6 +34,10 @@ import { narrowFilter } from './narrowFilter';
 import { UsageStore } from '../../core/storage/usage/UsageStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const MIGRATIONS = resolvePackagePath(
+  '@agent-workloads/backstage-plugin-agent-workloads-backend',
+  'migrations',
+);
 const ADA = 'user:default/ada';
 const GRACE = 'user:default/grace';
 const RESEARCH = 'group:default/market-research';
@@ -107,7 +111,7 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
             },
             state: 'final',
             usage: {
-              calls: 1,
+              calls: costUsd > 0 || problem ? 1 : 0,
               inputTokens: 1,
               outputTokens: 1,
               costUsd,
@@ -152,6 +156,54 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
     expect(pipelines).toMatchObject([
       { pipeline: BASE.pipeline.name, ...total },
     ]);
+  });
+
+  it('counts failures, and no empty proposal as auto-approved, also in the sums of an earlier version', async () => {
+    const { add, get, db } = await start();
+    const ended = (reason: string) => [
+      {
+        type: 'Succeeded',
+        status: 'False' as const,
+        reason,
+        message: '',
+        lastTransitionTime: OPENED,
+      },
+    ];
+    const gates = decided(0, { by: ['policy'] }).status.gates.map(gate => ({
+      ...gate,
+      nothingFound: { summary: '', mac: '' },
+    }));
+    await add(
+      anAttempt('empty', {
+        phase: 'Completed',
+        status: { gates, conditions: ended('NothingFound') },
+      }),
+      0,
+    );
+    for (const reason of ['WorkflowFailed', 'Stopped', 'GateRejected'])
+      await add(
+        anAttempt(reason, {
+          phase: 'Failed',
+          status: { conditions: ended(reason) },
+        }),
+      );
+    const expected = { runs: 4, failed: 1, autoApproved: 0 };
+    expect((await get()).total).toMatchObject({
+      ...expected,
+      costUsd: 0,
+      isCostLowerBound: false,
+    });
+
+    await db.migrate.down({
+      directory: MIGRATIONS,
+      name: '20270105_insight_counts.js',
+    });
+    await db('insight_days').update({ sums: '{"runs":4,"autoApproved":1}' });
+    await db('attempts').update({
+      summed_events: JSON.stringify(['', gates[0]?.nodeId]),
+    });
+    await migrate(db);
+    expect((await get()).total).toMatchObject(expected);
   });
 
   it('counts an attempt once, however often it is archived and however many replicas add it', async () => {
@@ -336,10 +388,7 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
       .where({ name: 'run-0' })
       .update({ record: '{', created_at: '2000' });
     await db.migrate.down({
-      directory: resolvePackagePath(
-        '@agent-workloads/backstage-plugin-agent-workloads-backend',
-        'migrations',
-      ),
+      directory: MIGRATIONS,
       name: '20261229_insights.js',
     });
     await migrate(db);

@@ -5,6 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   POLICY_ACTOR,
+  computeStanding,
   readSelection,
   truncate,
   type AttemptRecord,
@@ -12,7 +13,7 @@ import {
 } from '../../core';
 
 const COUNTS = [
-  ...(['runs', 'autoApproved', 'rejectedByPolicy'] as const),
+  ...(['runs', 'failed', 'autoApproved', 'rejectedByPolicy'] as const),
   ...(['approved', 'changed', 'rejected', 'expired'] as const),
 ];
 const AMOUNTS = [...COUNTS, 'costUsd'] as const;
@@ -35,7 +36,7 @@ export interface Sums extends Partial<Record<Count, number>> {
   isCostLowerBound?: boolean;
 }
 
-/** The start of an attempt, and the outcomes of its gates. None of them changes later. */
+/** The start of an attempt, its failure, and the outcomes of its gates. None of them changes later. */
 export function listEvents(
   record: AttemptRecord,
 ): Array<{ id: string; at: string; sums: Sums }> {
@@ -53,9 +54,27 @@ export function listEvents(
       sums.buckets = [Math.round(bucket)];
       sums.bucketCounts = [1];
     }
-    return [{ id: gate.nodeId, at: resolution.at, sums }];
+    const event = { id: gate.nodeId, at: resolution.at, sums };
+    // A separate event also corrects the sums of earlier versions, which counted such gates.
+    const correction = {
+      ...event,
+      id: `${gate.nodeId} empty`,
+      sums: { autoApproved: -1 },
+    };
+    return outcome === 'autoApproved' && gate.nothingFound
+      ? [event, correction]
+      : [event];
   });
-  return [{ id: '', at, sums: { runs: 1 } }, ...outcomes];
+  const { state, standing = state } = computeStanding({
+    ...record.status,
+    phase: record.phase,
+  });
+  const hasFailed = record.ended && standing === 'Failed';
+  return [
+    { id: '', at, sums: { runs: 1 } },
+    ...(hasFailed ? [{ id: ' failed', at, sums: { failed: 1 } }] : []),
+    ...outcomes,
+  ];
 }
 
 function classify(resolution: RecordedResolution): Count {
@@ -111,7 +130,7 @@ export function toFigures(items: readonly Sums[]): InsightFigures {
     ...sums
   } = addUp(items);
   return {
-    ...{ runs: 0, autoApproved: 0, rejectedByPolicy: 0 },
+    ...{ runs: 0, failed: 0, autoApproved: 0, rejectedByPolicy: 0 },
     ...{ approved: 0, changed: 0, rejected: 0, expired: 0 },
     ...sums,
     isCostLowerBound,

@@ -53,6 +53,7 @@ export function buildStepNotification(
   if (!notification) return undefined;
   const { title, text = '' } = notification;
   const source = `Sent by the workload ${run.name} in ${run.namespace}, pipeline ${run.pipeline.name}.`;
+  const objective = truncate(run.spec.objective, MAX_WORKLOAD_TITLE_LENGTH);
   return {
     scope: buildNotificationScope(
       'step',
@@ -64,10 +65,7 @@ export function buildStepNotification(
     payload: () => ({
       link: buildWorkloadLink(run, '', { attempt: `${run.attempt}` }),
       topic: TOPICS.runMessage,
-      title: `${truncate(
-        run.spec.objective,
-        MAX_WORKLOAD_TITLE_LENGTH,
-      )}: ${title}`,
+      title: `${objective}${/[?!.:]$/.test(objective) ? '' : ':'} ${title}`,
       // Backstage's page and e-mails drop line breaks, so a list needs a visible separator.
       description: [...text.split(/[\r\n]/), source]
         .filter(line => line.trim() !== '')

@@ -1,19 +1,8 @@
-import { pipelineEntityName } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore, PipelineKey } from '../../core';
 
 export function buildPolicyPageLink(
   store: ClusterStore,
-  { namespace, pipeline: name }: PipelineKey,
+  { namespace, pipeline }: PipelineKey,
 ): string {
-  const isShared =
-    !store.templates.get({ namespace, name }) &&
-    store.clusterTemplates?.get({ namespace: '', name });
-  const kind = isShared ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate';
-  const entity = pipelineEntityName({
-    cluster: store.name,
-    namespace,
-    kind,
-    name,
-  });
-  return `/catalog/default/resource/${entity}/agent-policy`;
+  return `/agent-workloads/pipelines/${store.name}/${namespace}/${pipeline}/policy`;
 }

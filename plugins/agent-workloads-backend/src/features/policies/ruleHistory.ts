@@ -6,6 +6,7 @@ import {
 import {
   daysBetween,
   RULE_REASON_PREFIX,
+  overruleWithTeamRules,
   toGateLink,
   toLocalDay,
   type GateEvaluation,
@@ -185,6 +186,42 @@ export async function replayRule(
   for (const { ids, actions } of approvals)
     if (!ids.some(id => onPage.has(id))) effect.fromList += actions;
   return { ...effect, people: approvers.size };
+}
+
+/** The IDs of the actions that people approved at a gate, and that a new rule would have approved for them. */
+export async function listCoverableActions(
+  history: RuleHistory,
+  gate: GateEvaluation,
+): Promise<string[]> {
+  const { rego, policy, signal, team, author } = history;
+  const { input, openedAt } = gate;
+  const ids = listDecidedActions(gate)
+    .filter(({ isApproved }) => isApproved)
+    .map(({ action }) => action.id);
+  if (ids.length === 0) return [];
+  const text = policy.text || EMPTY_POLICY.text;
+  const { value: current } = await reevaluateGates(
+    rego,
+    { ...policy, text },
+    [[gate]],
+    { signal, team },
+  ).next();
+  const rule = {
+    name: 'new',
+    actions: ids,
+    origin: { people: [author], since: openedAt },
+  };
+  const { autoApprovals } = overruleWithTeamRules({
+    input,
+    openedAt,
+    platform: { ...gate.platform, teamsMayOverrule: team.frame },
+    pipelineVerdict: current && { ...current.pipelineVerdict, rules: [rule] },
+    usage: new Map(),
+    // The daily limits don't decide whether a rule is possible.
+    isExempt: () => true,
+    allowUnknownRequester: team.allowUnknownRequester,
+  });
+  return autoApprovals.flatMap(({ index }) => input.actions[index]?.id ?? []);
 }
 
 export function createEmptyEffect(): RuleEffect {

@@ -33,7 +33,12 @@ import {
 } from './domain/decidedActions';
 import { readTeamRuleLimits } from './platformPolicy';
 import { previewRule, suggestRule } from './proposeRule';
-import { loadDecisions, MAX_GATES, type RuleHistory } from './ruleHistory';
+import {
+  listCoverableActions,
+  loadDecisions,
+  MAX_GATES,
+  type RuleHistory,
+} from './ruleHistory';
 import { requestRule } from './ruleRequests';
 import { getPolicy } from './policies';
 
@@ -66,11 +71,11 @@ export async function getOffer(
   const { gate, history, mayTake, hasDecided } = access;
   if (!gate) return { isKnown: false };
   const mayPreview = typeof history !== 'string' && (mayTake || hasDecided);
-  const decided = mayPreview ? listDecidedActions(gate) : [];
+
   return {
     isKnown: true,
     offer: (await suggestAtGate(access))?.offer,
-    actionIds: decided.map(({ action }) => action.id),
+    actionIds: mayPreview ? await listCoverableActions(history, gate) : [],
   };
 }
 

@@ -458,6 +458,32 @@ it('lets a person make a rule within what people approved, and replaces it with 
   ]);
 });
 
+it('offers a rule only for the actions that one could approve', async () => {
+  const refund = (id: string, amount: number, currency = 'EUR') => ({
+    id,
+    kind: 'refund',
+    title: 'Refund',
+    parameters: { amount, currency },
+  });
+  const actions = [
+    refund('small', 20),
+    refund('excluded', 30),
+    refund('negative', -5),
+    refund('dollars', 5, 'USD'),
+    { ...refund('final', 40), destructive: true },
+  ];
+  const gate = aPastGate({
+    name: LAST.workflowUid,
+    at: '2026-11-21T09:00:00Z',
+    by: ADA,
+    actions,
+    objected: ['excluded'],
+  });
+  await api.gateEvaluations.add(api.store.clusterUid, KEY, gate);
+  const { body } = await call('get', '/rules/offer').query(LAST).expect(200);
+  expect(body.actionIds).toEqual(['small']);
+});
+
 it('previews rules only for those who decided or may govern, and only from gates that they may read', async () => {
   await decided({ rejected: 8 });
   const eve = 'user:default/eve';

@@ -82,6 +82,10 @@ export async function listDecidedGates(
         ...(input.target && { target: input.target.entityRef }),
         uid: gate.workloadUid,
         nodeId: gate.nodeId,
+        gateName: input.gate.name,
+        ...(input.nothingProposed &&
+          gate.byPolicy &&
+          gate.outcome === 'Approved' && { nothingProposed: true }),
         attempt: input.gate.attempt,
         outcome: gate.outcome,
         by: gate.by,

@@ -18,6 +18,7 @@ import {
   isResourceParameter,
   listUserParameters,
 } from '../../domain/pipeline/preflightParameters';
+import { readBudget } from '../../domain/pipeline/budget';
 import {
   checkPipeline,
   listPipelineGates,
@@ -140,6 +141,7 @@ function toPipelineView(
   const description = annotations?.[ANNOTATIONS.description];
   const targetParameter = getTargetParameter(template);
   const fixed = listFixedParameters(template);
+  const { budget, problem } = readBudget(template);
   const launchable = template.metadata.labels?.[LABELS.launchable] === 'true';
   return {
     cluster: store.name,
@@ -158,6 +160,7 @@ function toPipelineView(
     ...(fixed.length > 0 && { fixedParameters: fixed }),
     gates: listPipelineGates(template, lookup),
     terms: computeDefaultTerms(template, defaults.settings),
+    ...(!problem && { budget }),
     runSeconds: readRunSeconds(template),
     gateSeconds: readGateSeconds(template) ?? defaults.gateSeconds,
     problems: checkPipeline(template, lookup).map(({ message }) => message),

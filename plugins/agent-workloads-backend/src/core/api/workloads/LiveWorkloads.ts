@@ -260,6 +260,7 @@ export class LiveWorkloads {
           ? start.target?.entityRef
           : getTargetRef(findWorkloadTemplate(store, workload), spec),
       batch: metadata.labels?.[LABELS.batch],
+      schedule: metadata.labels?.[LABELS.schedule],
       nextAttempt: requests.find(item => item.attempt > attempt)?.attempt,
       archived: false,
       clusterUid,

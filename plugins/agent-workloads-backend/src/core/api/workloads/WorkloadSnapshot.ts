@@ -35,6 +35,7 @@ export interface WorkloadSnapshot {
   /** Ref of the catalog entity that the run works on. Lazy, because it can depend on a pipeline that is read later. */
   target?(): string | undefined;
   batch?: string;
+  schedule?: string;
   /** What approvers wrote when they sent the workload back. */
   feedback?: string;
   /** The attempt that somebody has asked for. */
@@ -80,6 +81,7 @@ export function toArchivedSnapshot(
     feedback: requests.find(request => request.attempt === attempt)?.feedback,
     target: () => record.target,
     batch: record.batch,
+    schedule: record.schedule,
     archived: true,
     stopping: false,
     clusterUid: record.clusterUid,

@@ -42,6 +42,7 @@ export function toWorkloadSummary(
     uid: snapshot.uid,
     target: snapshot.target?.(),
     batch: snapshot.batch,
+    schedule: snapshot.schedule,
     objective: truncateObjective(spec.objective),
     pipeline: withoutUndefined({
       name,

@@ -44,12 +44,11 @@ export function describeGateEnd({
   state,
   reason = '',
 }: Pick<WorkloadGate, 'name' | 'state' | 'reason'>): string {
+  const gate = name === 'gate' ? 'The gate' : `The gate ${name}`;
   if (state === 'Approved' || state === 'Rejected')
-    return `The gate ${name} was ${state.toLowerCase()}${reason.slice(
-      state.length,
-    )}`;
+    return `${gate} was ${state.toLowerCase()}${reason.slice(state.length)}`;
   const how = state === 'TimedOut' ? 'expired' : `was ${state.toLowerCase()}`;
-  return [`The gate ${name} ${how}`, stripTimedOutPrefix(reason)]
+  return [`${gate} ${how}`, stripTimedOutPrefix(reason)]
     .filter(Boolean)
     .join('. ');
 }

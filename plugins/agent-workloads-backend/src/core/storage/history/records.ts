@@ -25,6 +25,8 @@ export interface AttemptRecord extends AttemptKey {
   target?: string;
   /** ID of the batch that launched the workload. */
   batch?: string;
+  /** Name of the schedule that launched it. Absent in old rows. */
+  schedule?: string;
   pipeline: {
     name: string;
     kind: 'WorkflowTemplate' | 'ClusterWorkflowTemplate';

@@ -45,7 +45,9 @@ export interface UsageLoss {
 }
 
 /** PostgreSQL returns the sum of integers as a string. */
-type DayRow = DayKey & Amounts & { lowerBounds: number | string };
+type DayRow = DayKey &
+  Amounts &
+  Record<'lowerBounds' | 'reports', number | string>;
 
 const DAY_KEY = ['day', 'cluster', 'namespace', 'pipeline', 'owner'];
 const parseRecord = (json: string): StepRecord => JSON.parse(json);
@@ -84,6 +86,7 @@ export class UsageStore {
       const record = JSON.stringify({ ...step, scope });
       await query().update({ ...changes, record });
       const added = {
+        reports: state === 'final' && usage ? 1 : 0,
         calls: usage?.calls ?? 0,
         input_tokens: usage?.inputTokens ?? 0,
         output_tokens: usage?.outputTokens ?? 0,
@@ -132,6 +135,7 @@ export class UsageStore {
       .groupBy(DAY_KEY)
       .select(DAY_KEY)
       .sum({
+        reports: 'reports',
         calls: 'calls',
         lowerBounds: 'lower_bounds',
         inputTokens: 'input_tokens',
@@ -139,8 +143,10 @@ export class UsageStore {
         costUsd: 'cost_usd',
       });
     return rows
-      .filter(row => row.calls + row.costUsd + Number(row.lowerBounds) > 0)
-      .map(({ lowerBounds, ...row }) => ({
+      .filter(row =>
+        [row.reports, row.calls, row.costUsd, row.lowerBounds].some(Number),
+      )
+      .map(({ lowerBounds, reports: _, ...row }) => ({
         ...row,
         isLowerBound: Number(lowerBounds) > 0,
       }));
